@@ -36,8 +36,8 @@ export class MessageRouter {
         if (!this.#isAddressedToThisIncarnation(message))
           return this.#sendIncarnation(from, message, effects);
         if (!this.#mayReply(message, message.record.key, now)) return;
-        parts.replica.replicate(from, message, effects);
-        return parts.stabilizer.recordArrived(message.record.key, message.replicas, now, effects);
+        parts.replica.onReplicate(from, message, effects);
+        return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
       case 'replicated':
       case 'unheard':
       case 'fetched':
@@ -48,22 +48,22 @@ export class MessageRouter {
       case 'fetch':
         if (!this.#mayReply(message, message.key, now)) return;
         parts.capacity?.recordUse(message.key);
-        return parts.replica.fetch(from, message, effects);
+        return parts.replica.onFetch(from, message, effects);
       case 'prepare':
         parts.clock.observe(message.ballot);
         if (!this.#mayReply(message, message.key, now)) return;
-        return parts.acceptor.prepare(from, message, effects);
+        return parts.acceptor.onPrepare(from, message, effects);
       case 'accept':
         parts.clock.observe(message.record.version);
         if (!this.#mayReply(message, message.record.key, now)) return;
-        parts.acceptor.accept(from, message, effects);
-        return parts.stabilizer.recordArrived(message.record.key, message.replicas, now, effects);
+        parts.acceptor.onAccept(from, message, effects);
+        return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
       case 'store':
         return this.#handleStore(from, message, now, effects);
       case 'scan':
         return this.#handleScan(from, message, now, effects);
       case 'scanned':
-        return parts.lister.scanned(from, message, effects);
+        return parts.lister.onScanned(from, message, effects);
       case 'follow':
       case 'followed':
       case 'peek':
@@ -76,23 +76,24 @@ export class MessageRouter {
           effects,
         );
       case 'offer':
-        return parts.replica.offer(from, message, now, effects);
+        return parts.replica.onOffer(from, message, now, effects);
       case 'offered':
+        // Hints are delivered by `store`, so the same reply confirms both hints and offers.
         parts.hintedHandoff.confirmHints(from, message.held, effects);
-        return parts.stabilizer.offered(from, message, effects);
+        return parts.stabilizer.onOffered(from, message, effects);
       case 'hint':
         return parts.hintedHandoff.storeHint(from, message, now, effects);
       case 'hinted':
-        return parts.requests.coordinator.hinted(message.request, message.owner, effects);
+        return parts.requests.coordinator.onHinted(message.request, message.owner, effects);
       case 'recall':
-        return parts.relearningSource.recall(from, message, effects);
+        return parts.relearningSource.onRecall(from, message, effects);
       case 'recalled':
         for (const { version } of message.promises) parts.clock.observe(version);
-        return parts.relearning.recalled(from, message, effects);
+        return parts.relearning.onRecalled(from, message, effects);
       case 'compare':
-        return parts.antiEntropy?.compare(from, message, effects);
+        return parts.antiEntropy?.onCompare(from, message, effects);
       case 'compared':
-        return parts.antiEntropy?.compared(from, message, now, effects);
+        return parts.antiEntropy?.onCompared(from, message, now, effects);
       default:
         return this.#receiveCacheMessage(from, message, now, effects);
     }
@@ -105,6 +106,7 @@ export class MessageRouter {
     effects: Effects,
   ): void {
     const { relearning, store } = this.#parts;
+    // A listing covers all keys, so a replica that may have lost any of them must stay silent.
     if (!relearning.canAnswerForAll) return;
     effects.send(from, { kind: 'scanned', request, ...scanKeys(store, listing, now) });
   }
@@ -129,10 +131,13 @@ export class MessageRouter {
     // Always store the records. If this node may not reply, drop the request ID so that the acknowledgement
     // does not count toward a read quorum.
     const messageToStore = mayReply ? message : { ...message, request: undefined };
-    const blockedKeys = replica.store(from, messageToStore, effects);
+    const blockedKeys = replica.onStore(from, messageToStore, effects);
+    // A background repair that a promise blocks needs a consensus round. After a read repair, the coordinator
+    // of the read runs that round itself.
     if (message.request === undefined)
       for (const key of blockedKeys) requests.consensus.repropose(key, now, effects);
-    for (const { key } of message.records) stabilizer.recordArrived(key, view.getReplicas(key), now, effects);
+    for (const { key } of message.records)
+      stabilizer.onRecordArrived(key, view.getReplicas(key), now, effects);
   }
 
   #isAddressedToThisIncarnation(targets: TargetIncarnations): boolean {

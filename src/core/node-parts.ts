@@ -140,7 +140,7 @@ function createClusterParts(
     isUp: (member) => view.isUp(member),
     knownNodes: () => membership.view.others(),
     requestMembers: (...args) => membership.requestMembers(...args),
-    ringInEffect: () => view.inEffect,
+    getCurrentRing: () => view.currentRing,
     hasHandedOver: node.hasHandedOver,
     onEpochAdopted: node.onEpochAdopted,
   });
@@ -153,8 +153,10 @@ function createClientParts(
   { view }: ClusterParts,
   { effects, now }: NodeCallbacks,
 ): ClientParts {
+  // Without this protection, every boot writes as incarnation 1, which reproduces the reuse of versions.
   const writerIncarnation = settings.versionNamesLife ? incarnation : 1;
-  const clock = new VersionClock(id, writerIncarnation, !settings.versionsByClock);
+  const observesVersions = !settings.versionsByClock;
+  const clock = new VersionClock(id, writerIncarnation, observesVersions);
   clock.observeCounter(log.state.counter);
   const openRandom = () => openStream('register');
   const requests = new RequestDispatcher({ id, incarnation, settings, view, clock, openRandom }, store);
@@ -174,6 +176,7 @@ function createReplicaParts(
   { view }: ClusterParts,
   { clock, requests }: ClientParts,
 ): ReplicaParts {
+  // Anti-entropy needs the replica, which needs anti-entropy's purge guard, so it is bound late.
   const repropose: Repropose = (...args) => requests.consensus.repropose(...args);
   const takeUnrequested: Replica['takeUnrequested'] = (entries, now) => replica.takeUnrequested(entries, now);
   const stabilizer = new Stabilizer(id, settings, view, store);

@@ -50,7 +50,7 @@ export class Node {
     this.#now = now;
     this.#settings = settings;
     const isFenced = settings.agreedRing && settings.fenceEpochs;
-    const addEpoch = (message: Message): Message => stampEpoch(this.#parts.ownership?.number, message);
+    const addEpoch = (message: Message): Message => stampEpoch(this.#parts.ownership?.epochNumber, message);
     this.#effects = new Loopback(id, isFenced ? addEpoch : undefined);
     this.#parts = createNodeParts(options, identity, {
       effects: this.#effects,
@@ -116,9 +116,10 @@ export class Node {
   knowsReplicas(key: Key): boolean {
     const { view } = this.#parts;
     for (const { replicas, quorum } of view.getReplicaSets(key)) {
-      let knownReplicas = 0;
-      for (const node of replicas) if (view.getIncarnation(node) > 0) knownReplicas += 1;
-      if (knownReplicas < quorum) return false;
+      let knownCount = 0;
+      // Incarnations start at 1, so 0 means that this node has not heard from the replica.
+      for (const node of replicas) if (view.getIncarnation(node) > 0) knownCount += 1;
+      if (knownCount < quorum) return false;
     }
     return true;
   }
@@ -199,7 +200,7 @@ export class Node {
       case 'appended':
         parts.log.markDurable(input.index, effects);
         parts.capacity?.evict(effects);
-        return parts.watches.recordsBecameDurable(input.now, effects);
+        return parts.watches.onRecordsDurable(input.now, effects);
       case 'snapshotted':
         return parts.log.markSnapshotDurable(input.upTo, effects);
       default:
@@ -212,7 +213,7 @@ export class Node {
     const effects = this.#effects;
     if (!relearning.knowsRing || this.#lacksOwners(operation, now))
       return effects.reply(request, UNAVAILABLE);
-    if (operation.kind !== 'read') caching?.cache.writeStarted(operation.key);
+    if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);
     else if (caching?.cache.read(request, operation, now, effects) === true) return;
     requests.request(request, operation, now, effects);
   }
@@ -228,6 +229,7 @@ export class Node {
     this.#parts.log.beginBatch();
   }
 
+  /** Flushes the log's batch first, because its acknowledgements join the outgoing bundles. */
   #sendBatch(): void {
     this.#parts.log.endBatch(this.#effects);
     this.#effects.sendBatch();
@@ -242,27 +244,27 @@ export class Node {
       case 'join':
         return parts.membership.retryJoin(now, effects);
       case 'gossip':
-        return parts.membership.elapsed(instance, now, effects);
+        return parts.membership.onTimer(instance, now, effects);
       case 'stabilize':
-        return parts.stabilizer.elapsed(now, effects);
+        return parts.stabilizer.onTimer(now, effects);
       case 'anti-entropy':
-        return parts.antiEntropy?.elapsed(instance, now, effects);
+        return parts.antiEntropy?.onTimer(instance, now, effects);
       case 'hand-off':
-        return parts.hintedHandoff.elapsed(now, effects);
+        return parts.hintedHandoff.onTimer(now, effects);
       case 'relearn':
-        return parts.relearning.elapsed(now, effects);
+        return parts.relearning.onTimer(now, effects);
       case 'ring':
-        return parts.ownership?.elapsed(now, effects);
+        return parts.ownership?.onTimer(now, effects);
       case 'operation': {
         // Several components share this kind of timer. Each ignores requests that it does not own.
         const request = instance as RequestId;
-        parts.caching?.elapsed(request, now, effects);
-        parts.watches.elapsed(request, effects);
-        parts.lister.expire(request, effects);
-        return parts.requests.expire(request, now, effects);
+        parts.caching?.onTimer(request, now, effects);
+        parts.watches.onTimer(request, effects);
+        parts.lister.onTimeout(request, effects);
+        return parts.requests.onTimer(request, now, effects);
       }
       case 'register':
-        return parts.requests.consensus.elapsed(instance, now, effects);
+        return parts.requests.consensus.onTimer(instance, now, effects);
       default:
         return unreachable(purpose);
     }
@@ -274,7 +276,8 @@ export class Node {
     // Fast path: most messages are gossip, which needs no epoch check.
     if (message.kind === 'gossip' || isMembershipMessage(message))
       return parts.membership.receive(from, message, now, effects);
-    if (message.inEpoch !== undefined && parts.ownership?.isForThisEpoch(from, message, effects) === false)
+    // `admitMessage` rejects or buffers the message if it returns false.
+    if (message.inEpoch !== undefined && parts.ownership?.admitMessage(from, message, effects) === false)
       return;
     if (message.kind === 'bundle') {
       this.#beginBatch();
@@ -296,20 +299,20 @@ export class Node {
     const seat = membership.view.getSeat(member);
     if (this.#settings.rememberMembers) log.append({ kind: 'member', member, present, seat }, effects);
     if (ownership === undefined) this.#rebuildRingFromMembers(change, member);
-    else if (present) ownership.memberJoined(member, seat, this.#now);
+    else if (present) ownership.onMemberJoined(member, seat, this.#now);
     if (present) return;
-    requests.coordinator.memberRemoved(member, effects);
-    lister.memberRemoved(member, effects);
+    requests.coordinator.onMemberRemoved(member, effects);
+    lister.onMemberRemoved(member, effects);
   }
 
   /** Used when `agreedRing` is off: every membership change is then a ring change. */
   #rebuildRingFromMembers(change: MemberChange, member: NodeId): void {
     const { view, stabilizer, antiEntropy, caching } = this.#parts;
     view.invalidate();
-    stabilizer.ringChanged(this.#effects);
-    antiEntropy?.ringChanged();
-    caching?.cache.ringChanged(this.#now, this.#effects);
-    if (change === 'joined') antiEntropy?.memberJoined(member, this.#effects);
+    stabilizer.onRingChanged(this.#effects);
+    antiEntropy?.onRingChanged();
+    caching?.cache.onRingChanged(this.#now, this.#effects);
+    if (change === 'joined') antiEntropy?.onMemberJoined(member, this.#effects);
   }
 
   /**
@@ -326,12 +329,12 @@ export class Node {
       parts.stabilizer.reset();
     }
     parts.view.invalidate();
-    parts.stabilizer.ringChanged(effects);
-    parts.antiEntropy?.epochChanged();
-    parts.caching?.cache.ringChanged(now, effects);
-    parts.requests.ringChanged(now, effects);
-    parts.lister.ringChanged(effects);
-    parts.watches.ringChanged(effects);
+    parts.stabilizer.onRingChanged(effects);
+    parts.antiEntropy?.onEpochChanged();
+    parts.caching?.cache.onRingChanged(now, effects);
+    parts.requests.onRingChanged(now, effects);
+    parts.lister.onRingChanged(effects);
+    parts.watches.onRingChanged(effects);
     for (const { from, message } of parts.ownership?.takeEarlyMessages() ?? [])
       this.#dispatch(from, message, now);
   }

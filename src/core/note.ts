@@ -117,6 +117,7 @@ export function createReadNote(
     key,
     value,
   } as const;
+  // The spread goes last, because V8 builds such objects much faster.
   return version === undefined ? note : { version, ...note };
 }
 

@@ -132,9 +132,9 @@ export const LAN: Settings = {
   // Rounds, 1 … 100. Every 2 s one removed member gets gossip, so that the parts of a healed partition find
   // each other.
   knockEveryRounds: 4,
-  // ms, 100 … 5 000. A failed member is probed with probability 1 − 1/e per round, so only one failure in 20
-  // 000 goes unnoticed for ten rounds (2 s). Adding 0.2 s for the reply and 0.6 s for the rumour, all nodes
-  // suspect it within 3 s.
+  // ms, 100 … 5 000. A failed member is probed with probability 1 − 1/e per round, so only one failure in
+  // 20,000 goes unnoticed for ten rounds (2 s). Adding 0.2 s for the reply and 0.6 s for the rumour, all
+  // nodes suspect it within 3 s.
   probeIntervalTicks: ticks(200),
   // ms, at most 2/5 of the interval, so that indirect probes complete within the round.
   probeTimeoutTicks: ticks(80),

@@ -27,10 +27,11 @@ export function timer(purpose: TimerPurpose, instance = 0): Timer {
 }
 
 /** The timer for the next gossip round. */
-export const GOSSIP = timer('gossip');
+export const GOSSIP_TIMER = timer('gossip');
 
 /** Extracts the purpose from a timer ID. */
 export function timerPurpose(timer: Timer): TimerPurpose | undefined {
+  // Not `%`, which would give a negative index for negative instances.
   return PURPOSES[timer - timerInstance(timer) * PURPOSES.length];
 }
 

@@ -68,7 +68,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'old-epoch-keeps-its-copies',
     file: 'src/core/node.ts',
-    find: 'parts.caching?.cache.ringChanged(now, effects);',
+    find: 'parts.caching?.cache.onRingChanged(now, effects);',
     replace: '',
     breaks: 'a copy from the replicas of an earlier epoch is used until its lease expires',
   },

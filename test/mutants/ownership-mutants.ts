@@ -117,7 +117,7 @@ const ASKING: readonly Mutant[] = [
   {
     name: 'not-asked-again',
     file: 'src/core/node.ts',
-    find: 'parts.requests.ringChanged(now, effects);',
+    find: 'parts.requests.onRingChanged(now, effects);',
     replace: '',
     breaks: 'open requests are not sent again when a new epoch takes effect',
   },
@@ -230,9 +230,9 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'left-without-hand-over',
     file: `${OWNERSHIP}/next-epoch.ts`,
-    find: 'return { cluster, number: since, owners, target };',
+    find: 'return { cluster, number: nextNumber, owners, target };',
     replace:
-      'return joining.length === 0 ? { cluster, number: since, owners: target } : { cluster, number: since, owners, target };',
+      'return joining.length === 0 ? { cluster, number: nextNumber, owners: target } : { cluster, number: nextNumber, owners, target };',
     breaks: 'a leaving owner is removed at once, without a handover',
   },
   {

@@ -12,7 +12,7 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'surplus-forgotten-at-restart',
     file: 'src/core/repair/stabilizer.ts',
-    find: 'this.recordArrived(key, this.#view.getReplicas(key), now, effects);',
+    find: 'this.onRecordArrived(key, this.#view.getReplicas(key), now, effects);',
     replace: '',
     breaks: 'a restarted node does not repeat the offers that were open at its crash',
   },

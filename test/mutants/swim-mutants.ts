@@ -93,9 +93,9 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'helpers-answer-ignored',
     file: `${SWIM}/prober.ts`,
-    find: 'if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;',
+    find: 'if (probe === undefined || probe.isClosed || probe.sequence !== sequence) return;',
     replace:
-      'if (probe === undefined || probe.isOver || probe.sequence !== sequence || probe.helperCount !== undefined) return;',
+      'if (probe === undefined || probe.isClosed || probe.sequence !== sequence || probe.helperCount !== undefined) return;',
     breaks: 'the reply to an indirect probe does not count',
   },
   {

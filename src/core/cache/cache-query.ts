@@ -6,6 +6,9 @@ import type { KeyQuorum } from '../replication/key-quorum.ts';
 import type { Tick } from '../time.ts';
 import { QuorumPoll } from '../watch/quorum-poll.ts';
 
+/** A `QuorumPoll` has a number for the messages of watches. Cache queries are matched by request ID instead. */
+const UNUSED_POLL_NUMBER = 0;
+
 /** The outcome of a successful `CacheQuery`. `record` is undefined if the quorum has no record of the key. */
 export interface QueryResult {
   readonly record: StoredRecord | undefined;
@@ -19,7 +22,7 @@ export interface QueryResult {
  */
 export class CacheQuery {
   /** The client's request ID, or a negative number for a prefetch. */
-  readonly number: RequestId;
+  readonly request: RequestId;
   readonly key: Key;
   readonly requestedAt: Tick;
   readonly keyQuorum: KeyQuorum;
@@ -37,16 +40,16 @@ export class CacheQuery {
   readonly #leasePoll: QuorumPoll;
 
   constructor(
-    options: Pick<CacheQuery, 'number' | 'key' | 'requestedAt' | 'keyQuorum' | 'operation' | 'cachedRecord'>,
+    options: Pick<CacheQuery, 'request' | 'key' | 'requestedAt' | 'keyQuorum' | 'operation' | 'cachedRecord'>,
   ) {
-    this.number = options.number;
+    this.request = options.request;
     this.key = options.key;
     this.requestedAt = options.requestedAt;
     this.keyQuorum = options.keyQuorum;
     this.operation = options.operation;
     this.cachedRecord = options.cachedRecord;
-    this.#recordPoll = new QuorumPoll(0, [options.key], () => options.keyQuorum);
-    this.#leasePoll = new QuorumPoll(0, [options.key], () => options.keyQuorum);
+    this.#recordPoll = new QuorumPoll(UNUSED_POLL_NUMBER, [options.key], () => options.keyQuorum);
+    this.#leasePoll = new QuorumPoll(UNUSED_POLL_NUMBER, [options.key], () => options.keyQuorum);
   }
 
   /** Counts a reply. Returns the result if the reply completes a quorum. */
@@ -63,7 +66,7 @@ export class CacheQuery {
   }
 
   /** Returns whether no more replies are expected. Suspected replicas are not awaited. */
-  isOver(isSuspected: (replica: NodeId) => boolean): boolean {
-    return this.#recordPoll.isOver(isSuspected);
+  hasAllReplies(isSuspected: (replica: NodeId) => boolean): boolean {
+    return this.#recordPoll.hasAllReplies(isSuspected);
   }
 }

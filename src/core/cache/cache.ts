@@ -56,14 +56,16 @@ export class Cache {
   readonly #queries = new Map<RequestId, CacheQuery>();
   readonly #prefetcher: Prefetcher;
   /** Prefetches use negative request IDs, counting down from -2. `CopyDirectory` uses -1. */
-  #prefetchNumber = -1;
-  #isWarmedUp = false;
+  #lastPrefetchId = -1;
+  /** False while the `warm-start` strategy has yet to ask a peer for its hot keys. */
+  #isWarmedUp: boolean;
 
   constructor(parts: CacheParts) {
     const { cacheCoherence, cacheEntries, cacheBytes, cachePrefetch } = parts.settings;
     this.#parts = parts;
     this.#copies = new Lru({ entries: cacheEntries, bytes: cacheBytes });
     this.#prefetcher = new Prefetcher(parts.settings);
+    // With `validate`, every read contacts the replicas anyway, so warming up would gain nothing.
     this.#isWarmedUp = cachePrefetch !== 'warm-start' || cacheCoherence === 'validate';
   }
 
@@ -92,27 +94,28 @@ export class Cache {
   }
 
   /** Invalidates a key that this node is about to write, so that its clients read their own writes. */
-  writeStarted(key: Key): void {
+  onWriteStarted(key: Key): void {
     this.#copies.delete(key);
     for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
   }
 
   /** Handles a replica's reply to `borrow`. */
-  lent(from: NodeId, message: Extract<Message, { kind: 'lent' }>, now: Tick, effects: Effects): void {
+  onLent(from: NodeId, message: Extract<Message, { kind: 'lent' }>, now: Tick, effects: Effects): void {
     const query = this.#queries.get(message.queryNumber);
+    // Request IDs restart with each boot, so a reply to an earlier incarnation could match a new query.
     if (query === undefined || message.incarnation !== this.#parts.incarnation) return;
     const result = query.addReply(from, message);
     // An expired value needs a normal read, which writes its tombstone to the replicas.
     const hasExpired = isExpired(result?.record, now);
     if (result !== undefined && !hasExpired) this.#finishQuery(query, result, effects);
-    else if (hasExpired || query.isOver((replica) => this.#parts.view.isSuspected(replica)))
+    else if (hasExpired || query.hasAllReplies((replica) => this.#parts.view.isSuspected(replica)))
       this.#fallBackToNormalRead(query, now, effects);
   }
 
   /**
    * Handles a replica's notice of a newer version: drops the copy, or replaces it if the record is included.
    */
-  revoke(from: NodeId, message: Extract<Message, { kind: 'revoke' }>, effects: Effects): void {
+  onRevoke(from: NodeId, message: Extract<Message, { kind: 'revoke' }>, effects: Effects): void {
     const { key, version, record } = message;
     for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
     const copy = this.#copies.peek(key);
@@ -120,6 +123,7 @@ export class Cache {
       copy !== undefined && (copy.record === undefined || compareVersion(copy.record.version, version) < 0);
     if (isOlder && record !== undefined) this.#put(key, { ...copy, record }, effects);
     else if (isOlder) this.#copies.delete(key);
+    // Only leases need a confirmation, because the replica delays its replies until it has one.
     if (this.#parts.settings.cacheCoherence === 'lease')
       effects.send(from, { kind: 'revoked', key, version });
   }
@@ -129,24 +133,25 @@ export class Cache {
     effects.send(to, { kind: 'hot-keys', keys: this.#copies.newest(MAX_HOT_KEYS) });
   }
 
+  /** Prefetches the hot keys that a peer has sent. */
   prefetchAll(keys: readonly Key[], now: Tick, effects: Effects): void {
     for (const key of keys) this.#prefetch(key, now, effects, { refresh: false });
   }
 
   /** Called when a query times out. Falls back to a normal read. */
-  expire(request: RequestId, now: Tick, effects: Effects): void {
+  onQueryTimeout(request: RequestId, now: Tick, effects: Effects): void {
     const query = this.#queries.get(request);
     if (query !== undefined) this.#fallBackToNormalRead(query, now, effects);
   }
 
   /** Empties the cache, because the new replicas do not know about its copies and would not revoke them. */
-  ringChanged(now: Tick, effects: Effects): void {
+  onRingChanged(now: Tick, effects: Effects): void {
     this.#copies.clear();
     for (const query of [...this.#queries.values()]) this.#fallBackToNormalRead(query, now, effects);
   }
 
   #replyFromCopy(request: RequestId, operation: Operation, copy: CachedCopy, effects: Effects): void {
-    copy.prefetched = false;
+    copy.isUnreadPrefetch = false;
     const { record } = copy;
     replyToClient(
       { request, operation, replicas: [], cached: true },
@@ -157,15 +162,17 @@ export class Cache {
   }
 
   #finishQuery(query: CacheQuery, { record, mayBeCached }: QueryResult, effects: Effects): void {
-    const { number, operation, keyQuorum } = query;
-    this.#queries.delete(number);
-    effects.cancelTimer(timer('operation', number));
+    const { request, operation, keyQuorum } = query;
+    this.#queries.delete(request);
+    effects.cancelTimer(timer('operation', request));
     const { cacheCoherence } = this.#parts.settings;
+    // `mayBeCached` requires a quorum that will report the next change. With `ttl` and `validate`, replicas
+    // never report changes, so it is enough that no change was seen during the query.
     if (mayBeCached || (!tracksCopies(cacheCoherence) && !query.isOutdated))
       this.#keepCopy(query, record, effects);
     if (operation === undefined) return;
     const { replicas } = keyQuorum;
-    replyToClient({ request: number, operation, replicas }, toReadResult(record), record?.version, effects);
+    replyToClient({ request, operation, replicas }, toReadResult(record), record?.version, effects);
   }
 
   /** Caches the result of a query, unless a newer version is already cached. */
@@ -182,9 +189,11 @@ export class Cache {
     )
       return;
     const lifetime = getCopyLifetime(settings);
-    const prefetched = operation === undefined;
-    this.#put(key, { record, requestedAt, expiresAt: addTicks(requestedAt, lifetime), prefetched }, effects);
-    effects.note({ kind: 'copy-kept', key, prefetched });
+    const isUnreadPrefetch = operation === undefined;
+    // The lifetime counts from the request, so the copy expires here before the replicas consider it expired.
+    const copy = { record, requestedAt, expiresAt: addTicks(requestedAt, lifetime), isUnreadPrefetch };
+    this.#put(key, copy, effects);
+    effects.note({ kind: 'copy-kept', key, prefetched: isUnreadPrefetch });
   }
 
   #put(key: Key, copy: CachedCopy, effects: Effects): void {
@@ -199,13 +208,13 @@ export class Cache {
     if (!refresh && copy !== undefined && now < copy.expiresAt) return;
     const openPrefetches = [...this.#queries.values()].filter(({ operation }) => operation === undefined);
     if (openPrefetches.length >= MAX_PREFETCHES || openPrefetches.some((query) => query.key === key)) return;
-    this.#prefetchNumber -= 1;
-    this.#queryReplicas(this.#prefetchNumber as RequestId, key, undefined, now, effects);
+    this.#lastPrefetchId -= 1;
+    this.#queryReplicas(this.#lastPrefetchId as RequestId, key, /* operation */ undefined, now, effects);
   }
 
   /** Sends `borrow` to the key's replicas. Returns false if there are too few for a majority. */
   #queryReplicas(
-    number: RequestId,
+    request: RequestId,
     key: Key,
     operation: Operation | undefined,
     now: Tick,
@@ -216,16 +225,16 @@ export class Cache {
     if (keyQuorum.isImpossible) return false;
     const cachedRecord = this.#copies.peek(key)?.record;
     this.#queries.set(
-      number,
-      new CacheQuery({ number, key, requestedAt: now, keyQuorum, operation, cachedRecord }),
+      request,
+      new CacheQuery({ request, key, requestedAt: now, keyQuorum, operation, cachedRecord }),
     );
     effects.setTimer(
-      timer('operation', number),
+      timer('operation', request),
       Math.ceil(settings.operationTimeoutTicks / TIMEOUT_DIVISOR) as Ticks,
     );
     const message: Message = {
       kind: 'borrow',
-      queryNumber: number,
+      queryNumber: request,
       incarnation,
       key,
       ...(operation === undefined ? {} : { isRead: true }),
@@ -236,10 +245,10 @@ export class Cache {
     return true;
   }
 
-  #fallBackToNormalRead({ number, operation }: CacheQuery, now: Tick, effects: Effects): void {
-    this.#queries.delete(number);
-    effects.cancelTimer(timer('operation', number));
-    if (operation !== undefined) this.#parts.read(number, operation, now, effects);
+  #fallBackToNormalRead({ request, operation }: CacheQuery, now: Tick, effects: Effects): void {
+    this.#queries.delete(request);
+    effects.cancelTimer(timer('operation', request));
+    if (operation !== undefined) this.#parts.read(request, operation, now, effects);
   }
 
   /** Asks the next live member by ID for its most recently read keys, in order to warm up the cache. */

@@ -39,10 +39,11 @@ export class Caching {
       now: now(),
       send: (acknowledgement, sendEffects) => log.send(acknowledgement, sendEffects),
     });
+    // The directory must see every change of a record, and be able to delay replies about a leased key.
     log.interceptAcknowledgement = (acknowledgement) => this.directory.delayIfRevoking(acknowledgement);
-    store.onAppended = (record) => this.directory.recordAppended(record, now(), effects);
+    store.onAppended = (record) => this.directory.onRecordAppended(record, now(), effects);
     store.addListener((_key, _previousRecord, record) => {
-      if (record !== undefined) this.directory.recordDurable(record, now(), effects);
+      if (record !== undefined) this.directory.onRecordDurable(record, now(), effects);
     });
     this.#view = view;
     this.#store = store;
@@ -53,11 +54,11 @@ export class Caching {
       case 'borrow':
         return this.#lendCopy(from, message, now, effects);
       case 'lent':
-        return this.cache.lent(from, message, now, effects);
+        return this.cache.onLent(from, message, now, effects);
       case 'revoke':
-        return this.cache.revoke(from, message, effects);
+        return this.cache.onRevoke(from, message, effects);
       case 'revoked':
-        return this.directory.revoked(from, message, effects);
+        return this.directory.onRevoked(from, message, effects);
       case 'hot-keys-wanted':
         return this.cache.sendHotKeys(from, effects);
       case 'hot-keys':
@@ -67,9 +68,10 @@ export class Caching {
     }
   }
 
-  elapsed(request: RequestId, now: Tick, effects: Effects): void {
-    this.directory.elapsed(request, now, effects);
-    this.cache.expire(request, now, effects);
+  /** Called for every `operation` timer. Each side ignores the request IDs that are not its own. */
+  onTimer(request: RequestId, now: Tick, effects: Effects): void {
+    this.directory.onTimer(request, now, effects);
+    this.cache.onQueryTimeout(request, now, effects);
   }
 
   /**
@@ -79,6 +81,7 @@ export class Caching {
   #lendCopy(from: NodeId, message: Extract<Message, { kind: 'borrow' }>, now: Tick, effects: Effects): void {
     const { queryNumber, incarnation, key, known, isRead } = message;
     const record = this.#store.get(key);
+    // A record is stable unless a newer one is being written, or a ring change is pending.
     const isRecordStable = this.#store.newest(key) === record && this.#view.epoch?.target === undefined;
     const willNotify = this.directory.addHolder(from, key, isRecordStable, now);
     const isUnchanged =

@@ -97,19 +97,20 @@ export class CopyDirectory {
   }
 
   /** Called when a record is appended, before it is durable. Revokes copies for `invalidate` and `lease`. */
-  recordAppended({ key, version }: StoredRecord, now: Tick, effects: Effects): void {
+  onRecordAppended({ key, version }: StoredRecord, now: Tick, effects: Effects): void {
     const { cacheCoherence } = this.#settings;
     if (cacheCoherence !== 'invalidate' && cacheCoherence !== 'lease') return;
     const holders = this.#takeHolders(key, now);
     if (holders.size === 0) return;
     for (const holder of holders.keys()) effects.send(holder, { kind: 'revoke', key, version });
+    // With `invalidate`, the notice is best effort. Only leases make the replica wait for confirmations.
     if (cacheCoherence === 'invalidate') return;
     this.#revocations.set(key, { version, holders, delayedReplies: [] });
     this.#schedule(now, effects);
   }
 
   /** Called when a record becomes durable. Pushes it to the holders for coherence `update`. */
-  recordDurable(record: StoredRecord, now: Tick, effects: Effects): void {
+  onRecordDurable(record: StoredRecord, now: Tick, effects: Effects): void {
     if (this.#settings.cacheCoherence !== 'update') return;
     const { key, version } = record;
     for (const [holder, expiresAt] of this.#holders.get(key) ?? [])
@@ -117,8 +118,9 @@ export class CopyDirectory {
   }
 
   /** Handles a coordinator's confirmation that it has given up its lease. */
-  revoked(from: NodeId, { key, version }: Extract<Message, { kind: 'revoked' }>, effects: Effects): void {
+  onRevoked(from: NodeId, { key, version }: Extract<Message, { kind: 'revoked' }>, effects: Effects): void {
     const revocation = this.#revocations.get(key);
+    // A confirmation of an older version answers an earlier revocation of this key.
     if (revocation === undefined || compareVersion(version, revocation.version) < 0) return;
     revocation.holders.delete(from);
     this.#finishRevocationIfDone(key, revocation, effects);
@@ -139,7 +141,7 @@ export class CopyDirectory {
    * Called for every `operation` timer. On its own timer, drops expired leases and resends the other
    * revocations.
    */
-  elapsed(request: RequestId, now: Tick, effects: Effects): void {
+  onTimer(request: RequestId, now: Tick, effects: Effects): void {
     if (request !== LEASE_TIMER_REQUEST) return;
     for (const [key, revocation] of [...this.#revocations]) {
       for (const [holder, expiresAt] of [...revocation.holders]) {
@@ -160,6 +162,7 @@ export class CopyDirectory {
     for (const acknowledgement of delayedReplies) this.#send(acknowledgement, effects);
   }
 
+  /** Sets the timer for the next resend, or for the first lease to expire if that comes sooner. */
   #schedule(now: Tick, effects: Effects): void {
     if (this.#revocations.size === 0) return effects.cancelTimer(LEASE_TIMER);
     let delay = Math.ceil(this.#settings.leaseTicks / REVOKES_PER_LEASE);

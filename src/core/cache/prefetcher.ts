@@ -12,7 +12,7 @@ export interface CachedCopy {
   /** The first tick at which the entry is no longer valid. */
   readonly expiresAt: Tick;
   /** Whether the entry was prefetched and has not been read yet. */
-  prefetched: boolean;
+  isUnreadPrefetch: boolean;
 }
 
 /** The successor table may be this many times larger than the cache, because its entries are small. */
@@ -46,7 +46,9 @@ export class Prefetcher {
     if (cacheCoherence === 'validate') return [];
     switch (cachePrefetch) {
       case 'sequential':
-        return copy === undefined || copy.prefetched ? nextNumberedKeys(key, prefetchDepth) : [];
+        // Read ahead on a miss, and again whenever a prefetched key is read, which shows that the guess was
+        // right.
+        return copy === undefined || copy.isUnreadPrefetch ? nextNumberedKeys(key, prefetchDepth) : [];
       case 'refresh-ahead':
         return copy !== undefined && expiresSoon(copy, now) ? [key] : [];
       case 'successors':
@@ -61,6 +63,7 @@ export class Prefetcher {
    * Records `key` as the successor of the previous read, and returns the chain of its own known successors.
    */
   #followSuccessors(key: Key, depth: number): readonly Key[] {
+    // The table is limited only by its number of entries, so each counts as 0 bytes.
     if (this.#previousKey !== undefined && this.#previousKey !== key)
       this.#successors.put(this.#previousKey, key, 0);
     this.#previousKey = key;
@@ -79,6 +82,7 @@ export class Prefetcher {
  * Returns none if the key does not end in a digit.
  */
 function nextNumberedKeys(key: Key, depth: number): readonly Key[] {
+  // At most nine digits, so that the arithmetic stays exact. Earlier digits count as part of the stem.
   const digits = /[0-9]{1,9}$/.exec(key)?.[0];
   if (digits === undefined) return [];
   const stem = key.slice(0, key.length - digits.length);

@@ -118,6 +118,7 @@ export class DurableState {
       case 'hint':
         return this.hints.put(entry);
       case 'hint-over': {
+        // This kind of entry doubles as the record of a process identity; see `toProcessEntry`.
         const process = fromProcessEntry(entry);
         if (process !== undefined) this.processes.set(entry.owner, process);
         else this.hints.remove(entry.owner, entry.key, entry.version);
@@ -134,6 +135,7 @@ export class DurableState {
         return this.#observeCounter(entry.counter);
       case 'met':
         this.metNodes.add(entry.node);
+        // A new node takes over some keys, and does not know their purge floors.
         this.#purgeFloors.clear();
         return;
       case 'purge':
@@ -155,10 +157,10 @@ export class DurableState {
    * Adopts an epoch. Clears the purge floors, because the new owners of the keys do not know them. With
    * `anew`, the node lost ownership at some point, and also discards its records, promises and hints.
    */
-  #adoptEpoch({ epoch, anew }: Extract<LogEntry, { kind: 'epoch' }>): void {
+  #adoptEpoch({ epoch, anew: mustDiscardData }: Extract<LogEntry, { kind: 'epoch' }>): void {
     this.epoch = epoch;
     this.#purgeFloors.clear();
-    if (!anew) return;
+    if (!mustDiscardData) return;
     this.#clearLosses();
     this.promises.clear();
     this.hints = new HintStore();
@@ -173,6 +175,7 @@ export class DurableState {
     if (this.hasUnidentifiedLoss) this.abstainUpTo = (this.epoch?.number ?? 0) + 2;
     this.lostKeys.clear();
     this.#lostEntries.length = 0;
+    // The lost entries may have raised the floors, so the remaining ones cannot be trusted.
     this.#purgeFloors.clear();
   }
 
@@ -203,6 +206,7 @@ export class DurableState {
   toEntries(): readonly LogEntry[] {
     const { epoch, vote, abstainUpTo } = this;
     const entries: LogEntry[] = [
+      // The order matters: `epoch` and `met` entries clear the purge floors, so `purge` entries follow them.
       ...this.#lostEntries,
       ...(epoch === undefined ? [] : [{ kind: 'epoch', epoch, anew: false } as const]),
       ...(vote === undefined ? [] : [{ kind: 'vote', vote } as const]),

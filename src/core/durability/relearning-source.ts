@@ -55,7 +55,7 @@ export class RelearningSource {
    * Replies with one page of the keys that the sender should have. Does not reply if this node has itself
    * lost entries with unknown keys.
    */
-  recall(from: NodeId, message: Extract<Message, { kind: 'recall' }>, effects: Effects): void {
+  onRecall(from: NodeId, message: Extract<Message, { kind: 'recall' }>, effects: Effects): void {
     const { after, incarnation } = message;
     const { lostKeys, hasUnidentifiedLoss } = this.#log.state;
     // Ignore non-members: an empty page would wrongly tell them that they have nothing to recover.
@@ -67,6 +67,7 @@ export class RelearningSource {
       this.#view.getReplicas(key).includes(from);
     const senderKeys = this.#store.keysWithPromises().filter(isRemainingKeyOfSender);
     const page = senderKeys.slice(0, KEYS_PER_PAGE);
+    // `upTo` is the cursor for the next page, and is undefined on the last one.
     const upTo = senderKeys.length > KEYS_PER_PAGE ? page.at(-1) : undefined;
     // Include records that are not durable yet. They were accepted before the earlier incarnation was fenced
     // off.
@@ -84,6 +85,7 @@ export class RelearningSource {
       promises,
       upTo,
       members,
+      // Even an empty list matters: it tells the receiver that this node has losses, and no purge floors.
       ...(lostKeys.size === 0 ? {} : { lostKeys: lostKeysOfPage }),
     };
     this.#log.acknowledge({ to: from, message: reply }, effects);

@@ -87,6 +87,7 @@ export class Relearning {
     if (this.#mayHaveBrokenPromise(key)) return false;
     const replicas = this.#view.getReplicas(key);
     const finishedCount = replicas.filter((replica) => this.#finishedPeers.has(replica)).length;
+    // More than N − W replicas have reported, so one of them is in every write quorum.
     return finishedCount > replicas.length - this.#view.quorum;
   }
 
@@ -112,7 +113,7 @@ export class Relearning {
   /**
    * Called periodically during recovery. Retries the requests to all peers that have not finished reporting.
    */
-  elapsed(now: Tick, effects: Effects): void {
+  onTimer(now: Tick, effects: Effects): void {
     if (this.#log.state.lostKeys.size === 0) return;
     for (const key of this.#keysToRepropose)
       this.#repropose(key, now, effects, () => this.#reproposedKeys.add(key));
@@ -123,7 +124,7 @@ export class Relearning {
   }
 
   /** Handles one page of the keys that this node should have. */
-  recalled(from: NodeId, message: Recalled, effects: Effects): void {
+  onRecalled(from: NodeId, message: Recalled, effects: Effects): void {
     // A peer whose ring does not include this node cannot know which keys belong here.
     if (!message.members.includes(this.#self)) return;
     // Ignore a peer that has lost one of the same keys. If our own lost keys are unknown, ignore a peer with
@@ -196,6 +197,7 @@ export class Relearning {
     }
     if (missingEntries.length > 0) {
       this.#openPages.set(from, { ...page, missingCount: missingEntries.length });
+      // An unsolicited `offered` makes the peer send the wanted records in a `store`.
       effects.send(from, { kind: 'offered', held: [], wanted: missingEntries });
       return;
     }

@@ -65,7 +65,10 @@ export class WriteAheadLog {
   #unsyncedBytes = 0;
   /** The number of durable entries on disk, including those in the snapshot. */
   #entryCount: number;
-  /** The snapshot being written, if any. */
+  /**
+   * The snapshot being written, if any. Its `entryCount` entries replace the `replacedCount` entries that are
+   * on disk before index `upTo`.
+   */
   #snapshotInProgress:
     | { readonly upTo: number; readonly entryCount: number; readonly replacedCount: number }
     | undefined;

@@ -33,7 +33,7 @@ export class Claim {
   readonly #startedAt: Tick;
   /** The identity that this process claims. */
   #process: ProcessIdentity;
-  #isRelearning = false;
+  #isDiskOutdated = false;
   #epoch: Epoch | undefined;
   /** The latest reply from each owner. */
   readonly #verdicts = new Map<NodeId, { readonly verdict: ClaimVerdict; readonly receivedAt: Tick }>();
@@ -46,6 +46,7 @@ export class Claim {
     this.#initialLogLength = log.durableLength;
     this.#startedAt = now;
     this.#process = {
+      // The driver's boot count may be behind what the log records, so never go below the predecessor's.
       incarnation: Math.max(incarnation, (this.#predecessor?.incarnation ?? 0) + 1),
       nonce: processNonce,
     };
@@ -65,8 +66,8 @@ export class Claim {
   /**
    * Whether the disk turned out to be outdated, so that the node must recover its data from the other owners.
    */
-  get relearns(): boolean {
-    return this.#isRelearning;
+  get isDiskOutdated(): boolean {
+    return this.#isDiskOutdated;
   }
 
   /**
@@ -88,14 +89,14 @@ export class Claim {
    * the epoch number, in order to learn of newer owners.
    */
   sendClaim(effects: Effects): void {
-    const state = {
+    const disk = {
       predecessor: this.#predecessor,
-      relearns: this.#isRelearning,
+      relearns: this.#isDiskOutdated,
       logLength: this.#initialLogLength,
     };
     for (const to of this.#registrars) {
       effects.send(to, { kind: 'epoch', number: this.#epoch?.number ?? 0 });
-      if (this.#verdicts.get(to)?.verdict !== 'granted') this.#sendClaimTo(to, state, effects);
+      if (this.#verdicts.get(to)?.verdict !== 'granted') this.#sendClaimTo(to, disk, effects);
     }
   }
 
@@ -127,9 +128,9 @@ export class Claim {
    * Called when an owner knows of a newer disk for this node. Marks the log as damaged, which triggers
    * recovery, and restarts the claim with a higher incarnation.
    */
-  relearn(newestIncarnation: number, effects: Effects): void {
-    if (!this.#isRelearning) this.#log.append({ kind: 'lost', key: undefined }, effects);
-    this.#isRelearning = true;
+  restartAsOutdated(newestIncarnation: number, effects: Effects): void {
+    if (!this.#isDiskOutdated) this.#log.append({ kind: 'lost', key: undefined }, effects);
+    this.#isDiskOutdated = true;
     this.#process = {
       ...this.#process,
       incarnation: Math.max(newestIncarnation, this.#process.incarnation) + 1,
@@ -154,10 +155,14 @@ export class Claim {
     return 2 * this.#countVerdicts(otherOwners, 'outdated') > otherOwners.length;
   }
 
+  /**
+   * Returns whether a majority of the other `owners` agree or, after a wait, a majority including this node.
+   */
   #isGrantedBy(owners: readonly Owner[], now: Tick): boolean {
     const otherOwners = this.#excludeSelf(owners);
     const grantCount = this.#countVerdicts(otherOwners, 'granted');
     if (otherOwners.length === 0 || 2 * grantCount > otherOwners.length) return true;
+    // 1 if this node is one of `owners`, and otherwise 0.
     const ownVotes = owners.length - otherOwners.length;
     const hasWaited = now - this.#startedAt >= this.#options.settings.suspectAfterTicks;
     return (
@@ -191,14 +196,14 @@ export class Claim {
 
   #sendClaimTo(
     to: NodeId,
-    state: {
+    disk: {
       readonly predecessor: ProcessIdentity | undefined;
       readonly relearns: boolean;
       readonly logLength: number;
     },
     effects: Effects,
   ): void {
-    const { predecessor, relearns, logLength } = state;
+    const { predecessor, relearns, logLength } = disk;
     const message: IdentityMessage = {
       kind: 'claim',
       claimant: this.#process,

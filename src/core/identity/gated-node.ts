@@ -29,9 +29,9 @@ export class GatedNode {
 
   constructor(options: NodeOptions, now: Tick) {
     this.#options = options;
-    const { name } = options;
-    if (name === undefined) this.#node = new Node(options, now);
-    else this.#identity = new Identity(options, name, now);
+    const { name: processNonce } = options;
+    if (processNonce === undefined) this.#node = new Node(options, now);
+    else this.#identity = new Identity(options, processNonce, now);
   }
 
   /** Undefined until the claim is granted. */
@@ -50,7 +50,7 @@ export class GatedNode {
 
   /** Whether the disk was an outdated copy, and the node is still recovering its data. */
   get isRelearning(): boolean {
-    return this.#identity?.claim.relearns === true && this.hasLosses;
+    return this.#identity?.claim.isDiskOutdated === true && this.hasLosses;
   }
 
   /** Whether the log has lost entries that have not been recovered yet. */
@@ -105,8 +105,11 @@ export class GatedNode {
     const { epoch } = claim;
     switch (message.kind) {
       case 'claim':
-      case 'claimed':
-        return identity.receive(from, message, false, now, effects);
+      case 'claimed': {
+        // The failure detector does not run before the grant, so no node is known to be up.
+        const isSenderUp = false;
+        return identity.receive(from, message, isSenderUp, now, effects);
+      }
       case 'ring':
         return claim.updateEpoch(message.epoch);
       case 'epoch':

@@ -32,23 +32,22 @@ export class Identity {
     return this.#isGranted;
   }
 
-  /**
-   * Handles a claim or a reply to one. `isUp` says whether the failure detector considers the sender to be
-   * up.
-   */
+  /** Handles a claim or a reply to one. `isSenderUp` is the failure detector's opinion of the sender. */
   receive(from: NodeId, message: IdentityMessage, isSenderUp: boolean, now: Tick, effects: Effects): void {
     if (message.kind === 'claim') return this.#registrar.receive(from, message, isSenderUp, effects);
     const { verdict, newestIncarnation } = message;
-    if (!this.claim.receive(from, message, now) || verdict === 'granted') return;
+    const isNewVerdict = this.claim.receive(from, message, now);
+    if (!isNewVerdict || verdict === 'granted') return;
     effects.note({ kind: 'claim-refused', by: from, because: verdict });
-    if (verdict === 'outdated' && !this.#isGranted) this.claim.relearn(newestIncarnation, effects);
+    // After the grant, `outdated` means that a later process has taken over, which `onTimer` checks for.
+    if (verdict === 'outdated' && !this.#isGranted) this.claim.restartAsOutdated(newestIncarnation, effects);
   }
 
   /**
    * Called once per ring interval after the grant. Records a `superseded` note if a later process has taken
    * over.
    */
-  elapsed(epoch: Epoch | undefined, effects: Effects): void {
+  onTimer(epoch: Epoch | undefined, effects: Effects): void {
     if (epoch !== undefined) this.claim.updateEpoch(epoch);
     this.claim.reportLogLength(effects);
     if (this.#isSuperseded || !this.claim.isSuperseded) return;

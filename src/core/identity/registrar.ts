@@ -27,7 +27,7 @@ export class Registrar {
     this.#knownProcesses = new Map(log.state.processes);
   }
 
-  /** Answers a claim. `isUp` says whether the failure detector considers the claimed node to be up. */
+  /** Answers a claim. `isNodeUp` says whether the failure detector considers the claimed node to be up. */
   receive(from: NodeId, claim: ClaimMessage, isNodeUp: boolean, effects: Effects): void {
     const { claimant, logLength } = claim;
     const verdict = this.#judge(from, claim, isNodeUp);
@@ -59,6 +59,7 @@ export class Registrar {
     // This node is behind: other owners have granted a later incarnation in the meantime.
     if (predecessor !== undefined && predecessor.incarnation > knownProcess.incarnation) return 'granted';
     const isSuccessor = predecessor !== undefined && isSameProcess(knownProcess, predecessor);
+    // A shorter log than last reported means that the disk was copied while its process was still running.
     return isSuccessor && logLength >= (this.#logLengths.get(from) ?? 0) ? 'granted' : 'outdated';
   }
 }

@@ -28,21 +28,21 @@ export class KeyLister {
   }
 
   /** Restarts all pending listings with the members of the new ring. */
-  ringChanged(effects: Effects): void {
+  onRingChanged(effects: Effects): void {
     for (const [request, { listing }] of [...this.#pending]) this.#scanMembers(request, listing, effects);
   }
 
   #scanMembers(request: RequestId, listing: Listing, effects: Effects): void {
     const members = [...this.#view.members] as NodeId[];
-    const { inEffect, quorum } = this.#view;
+    const { currentRing, quorum } = this.#view;
     const settings = { replicas: this.#settings.replicas, quorum };
-    this.#pending.set(request, new PendingListing(listing, inEffect, settings, members));
+    this.#pending.set(request, new PendingListing(listing, currentRing, settings, members));
     const message: Message = { kind: 'scan', request, listing };
     for (const member of members) effects.send(member, message);
   }
 
   /** Handles a member's reply. */
-  scanned(from: NodeId, message: Extract<Message, { kind: 'scanned' }>, effects: Effects): void {
+  onScanned(from: NodeId, message: Extract<Message, { kind: 'scanned' }>, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending === undefined) return;
     pending.addScan(from, message);
@@ -50,7 +50,7 @@ export class KeyLister {
   }
 
   /** Stops waiting for a member that the failure detector has removed. */
-  memberRemoved(member: NodeId, effects: Effects): void {
+  onMemberRemoved(member: NodeId, effects: Effects): void {
     for (const [request, pending] of [...this.#pending]) {
       pending.removeMember(member);
       this.#replyIfComplete(request, pending, effects);
@@ -58,7 +58,7 @@ export class KeyLister {
   }
 
   /** Fails a listing that has timed out. */
-  expire(request: RequestId, effects: Effects): void {
+  onTimeout(request: RequestId, effects: Effects): void {
     if (this.#pending.delete(request)) effects.replyKeys(request, UNAVAILABLE);
   }
 

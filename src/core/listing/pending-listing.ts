@@ -26,7 +26,7 @@ export class PendingListing {
    */
   #completeUpTo: Key | undefined;
   /** How many leading arcs of the ring already have a quorum of replies. */
-  #coveredArcs = 0;
+  #coveredArcCount = 0;
 
   constructor(
     listing: Listing,
@@ -40,6 +40,7 @@ export class PendingListing {
     this.#awaitedMembers = new Set(members);
   }
 
+  /** Merges in a member's reply. Duplicate replies are ignored. */
   addScan(from: NodeId, { keys, done }: ScannedKeys): void {
     if (!this.#awaitedMembers.delete(from)) return;
     this.#repliedMembers.add(from);
@@ -78,9 +79,9 @@ export class PendingListing {
   /** Resumes at the first arc that lacked a quorum, since an arc never loses its quorum. */
   #hasQuorumForAllArcs(): boolean {
     const { replicas, quorum } = this.#settings;
-    for (; this.#coveredArcs < this.#ring.arcCount; this.#coveredArcs += 1) {
+    for (; this.#coveredArcCount < this.#ring.arcCount; this.#coveredArcCount += 1) {
       const repliedReplicas = this.#ring
-        .preferenceListOfArc(this.#coveredArcs, replicas)
+        .preferenceListOfArc(this.#coveredArcCount, replicas)
         .filter((node) => this.#repliedMembers.has(node));
       if (repliedReplicas.length < quorum) return false;
     }

@@ -71,5 +71,5 @@ export interface FailureDetector {
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void;
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void;
   /** Called when one of the detector's timers fires. `instance` identifies the timer. */
-  elapsed(instance: number, now: Tick, effects: Effects): void;
+  onTimer(instance: number, now: Tick, effects: Effects): void;
 }

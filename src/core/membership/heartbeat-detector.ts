@@ -1,8 +1,8 @@
-import { draw, scale } from '../../lib/random.ts';
+import { drawBelow } from '../../lib/random.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
 import type { Tick } from '../time.ts';
-import { GOSSIP } from '../timer.ts';
+import { GOSSIP_TIMER } from '../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from './detector.ts';
 import { drawPeers } from './gossip-round.ts';
 import type { HeartbeatList } from './heartbeat-list.ts';
@@ -10,6 +10,9 @@ import { HeartbeatTable } from './heartbeat-table.ts';
 import type { MembershipMessage } from './membership-message.ts';
 import { withClusterName } from './membership-message.ts';
 import { PLAIN_SEAT } from './seat.ts';
+
+/** Keeps the choice of a removed member independent of other random numbers from the same stream. */
+const REMOVED_MEMBER_DRAW = 1;
 
 /**
  * The `heartbeat` failure detector. In every gossip round a node increments its own heartbeat counter, and
@@ -38,7 +41,7 @@ export class HeartbeatDetector implements FailureDetector {
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void {
     const { incarnation, seat } = this.#options;
     // Increment the heartbeat on each attempt, so that the introducer does not ignore a retry as old news.
-    const beat = this.view.beat(now);
+    const beat = this.view.incrementHeartbeat(now);
     const message = { kind: 'join', incarnation, beat } as const;
     effects.send(introducer, this.#withCluster(seat === PLAIN_SEAT ? message : { ...message, seat }));
   }
@@ -61,15 +64,17 @@ export class HeartbeatDetector implements FailureDetector {
     }
   }
 
-  elapsed(_instance: number, now: Tick, effects: Effects): void {
+  /** Runs one gossip round. This detector has only one timer. */
+  onTimer(_instance: number, now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     this.#round += 1;
     const message = this.#withCluster({ kind: 'gossip', members: this.#buildGossipList(now) });
     this.#nextRoundAt = now + settings.gossipIntervalTicks;
     effects.sendAll(drawPeers(this.view, settings.gossipFanout, random, this.#round), message);
-    if (settings.knockEveryRounds > 0 && this.#round % settings.knockEveryRounds === 0)
+    const { knockEveryRounds: contactRemovedEvery } = settings;
+    if (contactRemovedEvery > 0 && this.#round % contactRemovedEvery === 0)
       this.#contactRemovedMember(message, effects);
-    effects.setTimer(GOSSIP, settings.gossipIntervalTicks);
+    effects.setTimer(GOSSIP_TIMER, settings.gossipIntervalTicks);
   }
 
   /**
@@ -83,7 +88,7 @@ export class HeartbeatDetector implements FailureDetector {
       this.view.extendDeadlines(now - this.#nextRoundAt, now);
       this.#nextRoundAt = now;
     }
-    this.view.beat(now);
+    this.view.incrementHeartbeat(now);
     return this.view.checkMembers(now);
   }
 
@@ -91,7 +96,11 @@ export class HeartbeatDetector implements FailureDetector {
   #contactRemovedMember(message: MembershipMessage, effects: Effects): void {
     const { random } = this.#options;
     const removedMembers = this.view.removed();
-    const member = removedMembers[scale(draw(random, this.#round, 0, 1, 0), removedMembers.length)];
+    const index = drawBelow(removedMembers.length, random, {
+      purpose: REMOVED_MEMBER_DRAW,
+      round: this.#round,
+    });
+    const member = removedMembers[index];
     if (member !== undefined) effects.send(member as NodeId, message);
   }
 
@@ -100,7 +109,7 @@ export class HeartbeatDetector implements FailureDetector {
     if (this.#isGossiping) return;
     this.#isGossiping = true;
     this.#nextRoundAt = now + this.#options.settings.gossipIntervalTicks;
-    effects.setTimer(GOSSIP, this.#options.settings.gossipIntervalTicks);
+    effects.setTimer(GOSSIP_TIMER, this.#options.settings.gossipIntervalTicks);
     if (this.#options.remembered.size > 0) this.#announceRestart(now, effects);
   }
 

@@ -172,7 +172,7 @@ export class HeartbeatTable implements MembershipView {
   }
 
   /** Increments this node's own heartbeat and returns it. */
-  beat(now: Tick): number {
+  incrementHeartbeat(now: Tick): number {
     const selfRow = this.#selfRow;
     const beat = (this.#beats[selfRow] as number) + 1;
     this.#beats[selfRow] = beat;
@@ -234,12 +234,14 @@ export class HeartbeatTable implements MembershipView {
     const receivedAt = this.#receivedAt;
     const sentAt = this.#sentAt;
     const { words, start } = list;
+    // Both ID lists are sorted, so one pass over each matches them up.
     let row = 0;
     for (let listRow = 0; listRow < ids.length; listRow += 1) {
       const id = ids[listRow] as number;
       while (row < beats.length && (ownRows.ids[row] as number) < id) row += 1;
       const beat = words[start + listRow] as number;
       if (ownRows.ids[row] !== id || beat <= (beats[row] as number)) continue;
+      // Heartbeats of different incarnations cannot be compared. Newer incarnations were adopted above.
       if (incarnations[listRow] !== ownRows.incarnations[row]) continue;
       if (this.#states[row] === ALIVE) {
         beats[row] = beat;
@@ -258,6 +260,7 @@ export class HeartbeatTable implements MembershipView {
   #addUnknownMembers(list: HeartbeatList, clockOffset: number, now: Tick): void {
     const { ids, incarnations } = list.memberRows;
     const ownRows = this.#memberRows;
+    // By the sender's clock, like the ticks in the list.
     const removeBefore = now - this.#settings.removeAfterTicks - clockOffset;
     const { words, start } = list;
     const unknownRows: number[] = [];
@@ -270,6 +273,7 @@ export class HeartbeatTable implements MembershipView {
         continue;
       const hasNews = words[start + listRow] !== NO_NEWS;
       if (!hasNews || !isAfter(words[start + ids.length + listRow] as number, removeBefore)) {
+        // Too old to make the node a member, but requests to it must still address its latest incarnation.
         const latestIncarnation = Math.max(
           this.#reportedIncarnations.get(id as NodeId) ?? UNKNOWN_INCARNATION,
           incarnations[listRow] as number,
@@ -330,31 +334,18 @@ export class HeartbeatTable implements MembershipView {
     const { ids, incarnations, seats } = this.#memberRows;
     // For each new member, the existing row that it goes in front of.
     const insertionRows = unknownRows.map((unknownRow) => this.#findRow(listRows.ids[unknownRow] as number));
-    const insertValues = (
-      column: Int32Array,
-      getValue: (index: number) => number,
-    ): Int32Array<ArrayBuffer> => {
-      const extendedColumn = new Int32Array(column.length + insertionRows.length);
-      let copiedRows = 0;
-      insertionRows.forEach((insertionRow, index) => {
-        extendedColumn.set(column.subarray(copiedRows, insertionRow), copiedRows + index);
-        extendedColumn[insertionRow + index] = getValue(index);
-        copiedRows = insertionRow;
-      });
-      extendedColumn.set(column.subarray(copiedRows), copiedRows + insertionRows.length);
-      return extendedColumn;
-    };
-    const copyFrom = (column: Int32Array) => (index: number) =>
-      column[unknownRows[index] as number] as number;
+    const insertCopies = (column: Int32Array, listColumn: Int32Array) =>
+      insertValues(column, insertionRows, (index) => listColumn[unknownRows[index] as number] as number);
     this.#memberRows = createMemberRows(
-      insertValues(ids, copyFrom(listRows.ids)),
-      insertValues(incarnations, copyFrom(listRows.incarnations)),
-      insertValues(seats, copyFrom(listRows.seats)),
+      insertCopies(ids, listRows.ids),
+      insertCopies(incarnations, listRows.incarnations),
+      insertCopies(seats, listRows.seats),
     );
-    this.#beats = insertValues(this.#beats, () => NO_NEWS);
-    this.#receivedAt = insertValues(this.#receivedAt, () => now);
-    this.#sentAt = insertValues(this.#sentAt, () => now);
-    this.#states = insertValues(this.#states, () => ALIVE);
+    this.#beats = insertValues(this.#beats, insertionRows, () => NO_NEWS);
+    this.#receivedAt = insertValues(this.#receivedAt, insertionRows, () => now);
+    this.#sentAt = insertValues(this.#sentAt, insertionRows, () => now);
+    this.#states = insertValues(this.#states, insertionRows, () => ALIVE);
+    // Each silent row moves down by the number of rows that were inserted before it.
     const oldSilentRows = this.#silentRows.subarray(0, this.#silentCount);
     this.#silentRows = new Int32Array(this.#beats.length);
     this.#silentRows.set(
@@ -377,8 +368,26 @@ export class HeartbeatTable implements MembershipView {
     incarnations[row] = listRows.incarnations[listRow] as number;
     seats[row] = listRows.seats[listRow] as number;
     this.#memberRows = createMemberRows(this.#memberRows.ids, incarnations, seats);
+    // Heartbeats restart with each incarnation, so the next one must count as newer.
     this.#beats[row] = NO_NEWS;
     if (hasSeatChanged && this.#states[row] !== REMOVED)
       this.#listener('joined', this.#memberRows.ids[row] as NodeId);
   }
+}
+
+/** Returns a copy of `column` with `getValue(i)` inserted before row `insertionRows[i]`, which must ascend. */
+function insertValues(
+  column: Int32Array,
+  insertionRows: readonly number[],
+  getValue: (index: number) => number,
+): Int32Array<ArrayBuffer> {
+  const extendedColumn = new Int32Array(column.length + insertionRows.length);
+  let copiedCount = 0;
+  insertionRows.forEach((insertionRow, index) => {
+    extendedColumn.set(column.subarray(copiedCount, insertionRow), copiedCount + index);
+    extendedColumn[insertionRow + index] = getValue(index);
+    copiedCount = insertionRow;
+  });
+  extendedColumn.set(column.subarray(copiedCount), copiedCount + insertionRows.length);
+  return extendedColumn;
 }

@@ -1,13 +1,13 @@
 import type { RandomStream } from '../../lib/random.ts';
-import { draw, scale } from '../../lib/random.ts';
+import { drawBelow } from '../../lib/random.ts';
 import type { NodeId } from '../ids.ts';
 import type { Settings } from '../settings.ts';
 import type { Ticks } from '../time.ts';
 import { ticks } from '../time.ts';
 
-/** Arguments to `draw` that keep these random numbers independent of others from the same stream. */
+// These purposes keep the random numbers independent of others from the same stream.
 const FIRST_INTRODUCER_DRAW = 2;
-const WAIT_DRAW = 3;
+const JITTER_DRAW = 3;
 
 /** One join request. */
 interface JoinAttempt {
@@ -40,7 +40,7 @@ export class IntroducerSchedule {
   next(): JoinAttempt | undefined {
     const { length } = this.#contacts;
     const attempt = this.#attemptCount;
-    const firstIndex = scale(draw(this.#random, 0, 0, FIRST_INTRODUCER_DRAW, 0), length);
+    const firstIndex = drawBelow(length, this.#random, { purpose: FIRST_INTRODUCER_DRAW });
     const introducer = this.#contacts[(firstIndex + attempt) % length];
     if (introducer === undefined) return undefined;
     this.#attemptCount += 1;
@@ -50,6 +50,7 @@ export class IntroducerSchedule {
   #getWaitTicks(attempt: number): Ticks {
     const { joinRetryTicks } = this.#settings;
     if (attempt < this.#contacts.length) return joinRetryTicks;
-    return ticks(joinRetryTicks + scale(draw(this.#random, attempt, 0, WAIT_DRAW, 0), joinRetryTicks + 1));
+    const jitter = drawBelow(joinRetryTicks + 1, this.#random, { purpose: JITTER_DRAW, round: attempt });
+    return ticks(joinRetryTicks + jitter);
   }
 }

@@ -44,16 +44,17 @@ export class Membership {
   start(now: Tick, effects: Effects): void {
     const { introducers, id, remembered } = this.#options;
     for (const member of remembered.keys()) effects.note({ kind: 'member-joined', member });
-    const startsGroup = introducers.includes(id);
-    if (startsGroup) effects.note({ kind: 'group-started' });
+    const isIntroducer = introducers.includes(id);
+    if (isIntroducer) effects.note({ kind: 'group-started' });
     // A restarted node that remembers members can gossip to them without waiting for an introducer.
-    this.#detector.start(startsGroup || remembered.size > 0, now, effects);
+    this.#detector.start(isIntroducer || remembered.size > 0, now, effects);
     this.#requestAdmission(now, effects);
   }
 
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
     const { cluster } = this.#options.settings;
     const senderCluster = message.cluster ?? '';
+    // A refusal always comes from another cluster, so it must be handled before the check below.
     if (message.kind === 'refused') {
       if (!this.#isAdmitted) effects.note({ kind: 'join-refused', introducer: from, cluster: senderCluster });
       return;
@@ -80,8 +81,8 @@ export class Membership {
   }
 
   /** Called when one of the detector's timers fires. `instance` identifies the timer. */
-  elapsed(instance: number, now: Tick, effects: Effects): void {
-    this.#detector.elapsed(instance, now, effects);
+  onTimer(instance: number, now: Tick, effects: Effects): void {
+    this.#detector.onTimer(instance, now, effects);
   }
 
   #requestAdmission(now: Tick, effects: Effects): void {

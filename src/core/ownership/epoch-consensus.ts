@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../lib/random.ts';
-import { draw, scale } from '../../lib/random.ts';
+import { drawBelow } from '../../lib/random.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
@@ -48,7 +48,7 @@ export class EpochConsensus {
   /** The latest vote, which may not be durable yet. */
   #vote: EpochVote | undefined;
   /** How many proposals this node has made. Each attempt draws a different random timeout. */
-  #attempts = 0;
+  #attemptCount = 0;
   /** The highest ballot counter that this node has seen. */
   #highestCounter = 0;
   #proposal: EpochProposal | undefined;
@@ -93,9 +93,9 @@ export class EpochConsensus {
     now: Tick,
     effects: Effects,
   ): void {
-    this.#attempts += 1;
+    this.#attemptCount += 1;
     const intervals =
-      MIN_TIMEOUT_INTERVALS + scale(draw(this.#random, this.#attempts, 0, 0, 0), JITTER_INTERVALS);
+      MIN_TIMEOUT_INTERVALS + drawBelow(JITTER_INTERVALS, this.#random, { round: this.#attemptCount });
     this.#proposalDeadline = addTicks(now, (intervals * this.#intervalTicks) as Ticks);
     this.#highestCounter += 1;
     const ballot = { counter: this.#highestCounter, writer: this.#id, incarnation: this.#incarnation };
@@ -144,11 +144,13 @@ export class EpochConsensus {
     this.#log.acknowledge({ to: from, message: reply }, effects);
   }
 
+  /** Counts a voter's reply to the open proposal. Starts phase 2, or returns the epoch once it is decided. */
   #countReply(from: NodeId, message: VoterReply, effects: Effects): Epoch | undefined {
     const { slot, ballot, higher } = message;
     if (higher !== undefined) this.#observe(higher);
     const proposal = this.#proposal;
     const isOwnProposal = proposal?.slot === slot && compareVersion(proposal.ballot, ballot) === 0;
+    // A refusal needs no action: the proposal times out, and the next one starts above `higher`.
     if (!isOwnProposal || higher !== undefined) return undefined;
     if (message.kind === 'epoch-accepted') return proposal.addAcceptance(from) ? proposal.epoch : undefined;
     if (!proposal.addPromise(from, message.accepted)) return undefined;

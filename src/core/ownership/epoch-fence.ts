@@ -18,6 +18,7 @@ const MAX_EARLY_MESSAGES = 1024;
  */
 export function stampEpoch(epoch: number | undefined, message: Message): Message {
   if (epoch === undefined || message.inEpoch === epoch || !KINDS_WITH_EPOCH.has(message.kind)) return message;
+  // This type drops `readonly` from `inEpoch`, to allow the assignment.
   const stamped: { inEpoch?: number } = message.inEpoch === undefined ? message : { ...message };
   stamped.inEpoch = epoch;
   return stamped as Message;

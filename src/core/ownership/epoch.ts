@@ -42,6 +42,7 @@ export interface Epoch {
   readonly paused?: true;
 }
 
+/** Creates epoch 1, in which the founders own the ring. Every founder computes the same one on its own. */
 export function createFirstEpoch(founders: readonly Pick<Owner, 'id' | 'seat'>[], cluster: string): Epoch {
   assert(founders.length > 0, 'a group has founders');
   const foundersHash = founders.map(({ id }) => id).reduce(absorb, founders.length);

@@ -21,9 +21,12 @@ export function beginChange(
   const joining = join.filter(({ id }) => !owners.some((owner) => owner.id === id));
   const isChange = staying.length < owners.length || joining.length > 0;
   if (!isChange || staying.length + joining.length === 0) return undefined;
-  const since = number + 1;
-  const target = sortOwners([...staying, ...joining.map(({ id, seat }) => ({ id, seat, since }))]);
-  return { cluster, number: since, owners, target };
+  const nextNumber = number + 1;
+  const target = sortOwners([
+    ...staying,
+    ...joining.map(({ id, seat }) => ({ id, seat, since: nextNumber })),
+  ]);
+  return { cluster, number: nextNumber, owners, target };
 }
 
 /** Completes the pending change: the target owners become the owners. */
@@ -37,8 +40,8 @@ export function undoChange({ cluster, number, owners, target }: Epoch): Epoch | 
 }
 
 /**
- * Rolls back the pending change for an operator, and sets `stays` on leaving owners to void their leave
- * requests.
+ * Rolls back the pending change for an operator. Each leaving owner gets the current epoch number in `stays`,
+ * which voids the leave requests made up to now.
  */
 export function cancelChange(epoch: Epoch): Epoch | undefined {
   const { number, target = [] } = epoch;

@@ -24,6 +24,8 @@ import { isInPendingChange } from './ring-change-request.ts';
 import { RingLeader } from './ring-leader.ts';
 
 const RING_TIMER = timer('ring');
+/** Keeps the choice of a gossip peer independent of the random timeouts of `EpochConsensus`. */
+const GOSSIP_PEER_DRAW = 1;
 
 /** The configuration of `Ownership`, and its callbacks into other components of the node. */
 interface OwnershipOptions {
@@ -51,7 +53,7 @@ interface OwnershipOptions {
   /** Asks a node for its member list. */
   readonly requestMembers: (node: NodeId, now: Tick, effects: Effects) => void;
   /** Returns the ring of the current owners, ignoring any pending change. */
-  readonly ringInEffect: () => Ring;
+  readonly getCurrentRing: () => Ring;
   /**
    * Returns whether all records that this node had at the start of the epoch have reached their new replicas.
    */
@@ -96,7 +98,7 @@ export class Ownership {
     readonly peers: readonly NodeId[];
   } = { epoch: undefined, detectedNodes: undefined, peers: [] };
   /** The number of gossip rounds so far. Indexes the random stream that picks a peer. */
-  #gossipRounds = 0;
+  #gossipRoundCount = 0;
 
   constructor(options: OwnershipOptions) {
     const { id, incarnation, settings, log, random, isUp } = options;
@@ -119,7 +121,7 @@ export class Ownership {
   }
 
   /** The number of the epoch in effect; 0 if there is none. */
-  get number(): number {
+  get epochNumber(): number {
     return this.epoch?.number ?? 0;
   }
 
@@ -146,6 +148,7 @@ export class Ownership {
   start(now: Tick, effects: Effects): void {
     const { founders, id, log, settings } = this.#options;
     const isFounder = founders.some((founder) => founder.id === id);
+    // After disk damage, a missing epoch may just have been lost, so the node must learn it from the others.
     if (this.epoch === undefined && isFounder && log.state.lostKeys.size === 0)
       this.#adopt(createFirstEpoch(founders, settings.cluster), now, effects);
     effects.setTimer(RING_TIMER, settings.ringIntervalTicks);
@@ -162,6 +165,7 @@ export class Ownership {
     if (epoch === undefined) return false;
     if (lacksExpectedOwners(epoch, expectedOwners)) return true;
     if (!isTooSmall(epoch, replicas)) return false;
+    // A node outside the ring waits for its own join. An owner waits only if it can vote a joining node in.
     if (findOwner(epoch, this.#options.id) === undefined) return this.#ownJoinRequest(epoch, now).length > 0;
     return this.#consensus.mayVote(epoch.number + 1) && this.#leader.hasOpenJoinRequest(epoch);
   }
@@ -170,7 +174,7 @@ export class Ownership {
    * Called when the failure detector sees a new member. While the first epoch is too small for a quorum, this
    * counts as a join request. That is safe because no node can have been removed from the ring yet.
    */
-  memberJoined(node: NodeId, seat: Seat, now: Tick): void {
+  onMemberJoined(node: NodeId, seat: Seat, now: Tick): void {
     const { epoch } = this;
     if (epoch?.number !== 1 || !isTooSmall(epoch, this.#options.settings.replicas)) return;
     if (findOwner(epoch, node) === undefined) this.#leader.addRequest({ kind: 'join', node, seat }, now);
@@ -184,12 +188,12 @@ export class Ownership {
   }
 
   /** Runs the periodic work, once per `ringIntervalTicks`. */
-  elapsed(now: Tick, effects: Effects): void {
+  onTimer(now: Tick, effects: Effects): void {
     const { settings, identity } = this.#options;
-    this.#gossipRounds += 1;
+    this.#gossipRoundCount += 1;
     const { epoch } = this;
     if (epoch !== undefined) this.#leader.updatePresence(epoch, now);
-    identity?.elapsed(epoch, effects);
+    identity?.onTimer(epoch, effects);
     this.#gossip(now, effects);
     this.#sendChangeRequests(now, effects);
     if (epoch !== undefined && this.#leader.findLeader(epoch) === this.#options.id)
@@ -202,9 +206,10 @@ export class Ownership {
    * effects: the sender of an outdated message is sent the current epoch, and an early message is buffered
    * while this node asks for the newer epoch.
    */
-  isForThisEpoch(from: NodeId, message: Message, effects: Effects): boolean {
-    const { epoch, number } = this;
+  admitMessage(from: NodeId, message: Message, effects: Effects): boolean {
+    const { epoch, epochNumber: number } = this;
     const { inEpoch = number } = message;
+    // While a newer epoch is waiting for the disk, even messages of the current one are held back.
     if (inEpoch === number && this.#epochBeingAdopted === undefined) return true;
     if (epoch !== undefined && inEpoch < number) {
       effects.send(from, { kind: 'ring', epoch });
@@ -223,7 +228,7 @@ export class Ownership {
   }
 
   receive(from: NodeId, message: OwnershipMessage, now: Tick, effects: Effects): void {
-    const { epoch, number } = this;
+    const { epoch, epochNumber: number } = this;
     const { identity, isUp } = this.#options;
     switch (message.kind) {
       case 'epoch':
@@ -251,8 +256,9 @@ export class Ownership {
   }
 
   #receiveConsensus(from: NodeId, message: EpochConsensusMessage, now: Tick, effects: Effects): void {
-    const { epoch, number } = this;
+    const { epoch, epochNumber: number } = this;
     const slot = message.kind === 'accept-epoch' ? message.epoch.number : message.slot;
+    // That epoch is already decided, so the sender only needs to catch up.
     if (epoch !== undefined && slot <= number) return effects.send(from, { kind: 'ring', epoch });
     // A node may vote only on the epoch that directly follows its own.
     if (slot > number + 1) return effects.send(from, { kind: 'ring-wanted' });
@@ -270,15 +276,16 @@ export class Ownership {
     const { id, log, onEpochAdopted, settings } = this.#options;
     const previousEpoch = this.epoch;
     if (!isSameCluster(epoch, settings.cluster, previousEpoch)) return;
-    if (epoch.number <= (this.#epochBeingAdopted?.number ?? this.number)) return;
+    if (epoch.number <= (this.#epochBeingAdopted?.number ?? this.epochNumber)) return;
     const mustDiscardData =
       previousEpoch !== undefined && settings.discardWhenOut && !hasBeenOwnerSince(previousEpoch, epoch, id);
     this.#epochBeingAdopted = epoch;
     log.append({ kind: 'epoch', epoch, anew: mustDiscardData }, effects, () => {
       this.#consensus.abandonProposal();
       const wasInTarget = previousEpoch?.target?.some((owner) => owner.id === id) === true;
-      if (wasInTarget && findOwner(epoch, id) === undefined)
-        this.#joinNotBefore = now + settings.joinPatienceTicks;
+      const wasJoinRolledBack = wasInTarget && findOwner(epoch, id) === undefined;
+      if (wasJoinRolledBack) this.#joinNotBefore = now + settings.joinPatienceTicks;
+      // An even newer epoch may have been appended in the meantime.
       if (this.#epochBeingAdopted === epoch) this.#epochBeingAdopted = undefined;
       effects.note({
         kind: 'epoch-adopted',
@@ -300,9 +307,10 @@ export class Ownership {
     const { epoch } = this;
     const detectedNodes = knownNodes();
     const peers = this.#findPeers(epoch, detectedNodes);
-    const peer = peers[scale(draw(random, 0, this.#gossipRounds, 1, 0), peers.length)];
+    const randomValue = draw(random, 0, this.#gossipRoundCount, GOSSIP_PEER_DRAW, 0);
+    const peer = peers[scale(randomValue, peers.length)];
     if (peer === undefined) return;
-    effects.send(peer, { kind: 'epoch', number: this.number });
+    effects.send(peer, { kind: 'epoch', number: this.epochNumber });
     if (!detectedNodes.includes(peer) && findOwner(epoch, peer) !== undefined)
       requestMembers(peer, now, effects);
   }
@@ -363,7 +371,7 @@ export class Ownership {
    */
   #advanceChange(epoch: Epoch, now: Tick, effects: Effects): void {
     if (this.#epochBeingAdopted !== undefined || this.#consensus.isProposing(now)) return;
-    const ring = this.#options.ringInEffect();
+    const ring = this.#options.getCurrentRing();
     const nextEpoch = this.#leader.planNextEpoch(epoch, ring, now);
     if (nextEpoch !== undefined) {
       const lostOwners = this.#leader.lostOwners(epoch);
@@ -383,5 +391,6 @@ export class Ownership {
 function hasBeenOwnerSince(previousEpoch: Epoch, epoch: Epoch, id: NodeId): boolean {
   const owner = findOwner(epoch, id);
   const previousOwner = findOwner(previousEpoch, id);
+  // `since` is the epoch in which the node began to join, so it changes if the node left and came back.
   return owner !== undefined && previousOwner !== undefined && owner.since === previousOwner.since;
 }

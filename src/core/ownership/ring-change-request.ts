@@ -36,10 +36,11 @@ export function isResolved(request: RingChangeRequest, epoch: Epoch): boolean {
       return epoch.owners.some(({ id }) => id === request.node);
     case 'leave':
       return !appliesToOwner(findOwner(epoch, request.node), request.epoch);
-    case 'halt':
-      return request.halt
-        ? epoch.number !== request.epoch || epoch.paused === true
-        : isResumed(epoch, request.epoch);
+    case 'halt': {
+      const isPauseRequest = request.halt;
+      if (!isPauseRequest) return isResumed(epoch, request.epoch);
+      return epoch.number !== request.epoch || epoch.paused === true;
+    }
     case 'cancel':
       return epoch.number !== request.epoch;
   }
@@ -50,7 +51,9 @@ export function isResolved(request: RingChangeRequest, epoch: Epoch): boolean {
  * or if an operator has since cancelled the removal.
  */
 function appliesToOwner(owner: Owner | undefined, requestedIn: number): boolean {
-  return owner !== undefined && owner.since <= requestedIn && (owner.stays ?? 0) < requestedIn;
+  if (owner === undefined) return false;
+  const { since: joinedIn, stays: removalCancelledIn = 0 } = owner;
+  return joinedIn <= requestedIn && removalCancelledIn < requestedIn;
 }
 
 /**
@@ -65,7 +68,8 @@ function isResumed({ number, paused }: Epoch, requestedIn: number): boolean {
 export function isInPendingChange(request: RingChangeRequest, { target }: Epoch): boolean {
   if (target === undefined || request.kind === 'cancel' || request.kind === 'halt' || isLossReport(request))
     return false;
-  return target.some(({ id }) => id === request.node) === (request.kind === 'join');
+  const isInTarget = target.some(({ id }) => id === request.node);
+  return request.kind === 'join' ? isInTarget : !isInTarget;
 }
 
 /** Combines all open requests into one change. */

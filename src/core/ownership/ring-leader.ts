@@ -42,11 +42,11 @@ export class RingLeader {
   readonly #settings: RingLeaderSettings;
   readonly #isUp: (node: NodeId) => boolean;
   readonly #requests = new Map<string, { readonly request: RingChangeRequest; readonly receivedAt: Tick }>();
-  /**
-   * When each absent owner was first seen down. The timer restarts when `Owner.stays` changes, which means
-   * that an operator has cancelled the owner's removal.
-   */
-  readonly #absences = new Map<NodeId, { readonly noticedAt: Tick; readonly stays: number | undefined }>();
+  /** When each absent owner was first seen down. The wait restarts if an operator cancels the owner's removal. */
+  readonly #absences = new Map<
+    NodeId,
+    { readonly noticedAt: Tick; readonly removalCancelledIn: number | undefined }
+  >();
   /** The owners that have finished their handover in the epoch `#handoverEpoch`. */
   readonly #finishedOwners = new Set<NodeId>();
   #handoverEpoch = 0;
@@ -70,11 +70,11 @@ export class RingLeader {
   /** Updates which owners are absent, and drops requests that are resolved, in progress or expired. */
   updatePresence(epoch: Epoch, now: Tick): void {
     const owners = presentAndFutureOwners(epoch);
-    for (const { id, stays } of owners) {
+    for (const { id, stays: removalCancelledIn } of owners) {
       const absence = this.#absences.get(id);
       if (this.#isUp(id)) this.#absences.delete(id);
-      else if (absence === undefined || absence.stays !== stays)
-        this.#absences.set(id, { noticedAt: now, stays });
+      else if (absence === undefined || absence.removalCancelledIn !== removalCancelledIn)
+        this.#absences.set(id, { noticedAt: now, removalCancelledIn });
     }
     for (const id of this.#absences.keys())
       if (!owners.some((owner) => owner.id === id)) this.#absences.delete(id);
@@ -139,14 +139,17 @@ export class RingLeader {
       const { join, leave } = combineRequests(requests);
       return beginChange(epoch, { join, leave: [...leave, ...this.#ownersToRemove(epoch, now)] });
     }
+    // A change is pending. In order of precedence: cancel it, roll it back, pause or resume it, complete it.
     const { leave: leaving } = combineRequests(requests);
     if (requests.some(({ kind }) => kind === 'cancel')) return cancelChange(epoch);
     if (this.#hasJoinFailed(epoch, leaving, now)) return undoChange(epoch);
+    // A `halt` request pauses or resumes. One from a later epoch must wait until this node has caught up.
     const pauseRequest = requests.find((request) => request.kind === 'halt' && request.epoch <= epoch.number);
     if (pauseRequest?.kind === 'halt') return pauseOrResumeChange(epoch, pauseRequest.halt);
     return epoch.paused !== true && this.#isHandoverComplete(epoch, ring) ? completeChange(epoch) : undefined;
   }
 
+  /** Returns the owners that have been down for `evictAfterTicks`, or none if that setting is 0. */
   #ownersToRemove({ owners }: Epoch, now: Tick): readonly NodeId[] {
     const { evictAfterTicks } = this.#settings;
     if (evictAfterTicks === 0) return [];
@@ -177,6 +180,7 @@ export class RingLeader {
    */
   #isHandoverComplete(epoch: Epoch, ring: Ring): boolean {
     const { replicas, countOldOwners } = this.#settings;
+    // This protection is off only to reproduce the loss of writes that it prevents.
     if (!countOldOwners) return true;
     if (this.#handoverEpoch !== epoch.number) return false;
     const lostOwners = this.lostOwners(epoch);

@@ -79,7 +79,8 @@ export class AntiEntropy {
   /** The highest version counter that this class has appended to the log. */
   #loggedCounter = 0;
   #requestCount = 0;
-  #lastPeer = 0;
+  /** The member that was compared last, or 0 (below every ID) if there is none. */
+  #lastPeerId = 0;
 
   constructor(self: NodeId, settings: Settings, parts: AntiEntropyParts) {
     const { view, log, store, clock } = parts;
@@ -96,8 +97,8 @@ export class AntiEntropy {
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
     this.#expiry = new Expiry(self, settings, view, store, parts.stabilizer, parts.repropose);
-    for (const key of store.keys()) this.#recordChanged(key, undefined, store.get(key));
-    store.addListener((key, before, after) => this.#recordChanged(key, before, after));
+    for (const key of store.keys()) this.#onRecordChanged(key, undefined, store.get(key));
+    store.addListener((key, before, after) => this.#onRecordChanged(key, before, after));
   }
 
   start(effects: Effects): void {
@@ -106,10 +107,10 @@ export class AntiEntropy {
     this.#scheduleNextRound(effects);
   }
 
-  #recordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
-    this.#trees.recordChanged(key, before, after);
-    this.#tombstonePurge.recordChanged(key, after);
-    this.#expiry.recordChanged(key, after);
+  #onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
+    this.#trees.onRecordChanged(key, before, after);
+    this.#tombstonePurge.onRecordChanged(key, after);
+    this.#expiry.onRecordChanged(key, after);
   }
 
   /** Lets the replica refuse records that would resurrect a purged key. */
@@ -118,7 +119,7 @@ export class AntiEntropy {
   }
 
   /** Called when a node joins or rejoins. A node that was never seen before invalidates the purge floors. */
-  memberJoined(member: NodeId, effects: Effects): void {
+  onMemberJoined(member: NodeId, effects: Effects): void {
     if (this.#fullMembership.add(member, effects)) this.#purgeFloors.clear();
   }
 
@@ -131,22 +132,22 @@ export class AntiEntropy {
   }
 
   /** Discards all comparison results, because each pair of nodes now shares different keys. */
-  ringChanged(): void {
+  onRingChanged(): void {
     this.#resultsByPeer.clear();
   }
 
-  /** Like `ringChanged`, but also clears the purge floors, which the new owners of the keys do not know. */
-  epochChanged(): void {
+  /** Like `onRingChanged`, but also clears the purge floors, which the new owners of the keys do not know. */
+  onEpochChanged(): void {
     this.#fullMembership.reset();
     this.#purgeFloors.clear();
-    this.ringChanged();
+    this.onRingChanged();
   }
 
   /**
    * Retries unanswered requests, runs expiry and purging, and starts a comparison with the next member.
    * @param instance identifies the timer: 0 is the round timer, and 1 belongs to `Expiry`
    */
-  elapsed(instance: number, now: Tick, effects: Effects): void {
+  onTimer(instance: number, now: Tick, effects: Effects): void {
     if (instance !== 0) return this.#expiry.expireNext(now, effects);
     for (const round of [...this.#rounds.values()]) {
       const action = round.checkTimeout(now, this.#settings.offerRetryTicks);
@@ -154,8 +155,8 @@ export class AntiEntropy {
       else if (action === 'repeat') this.#sendComparison(round, now, effects);
     }
     this.#fullMembership.update();
-    this.#expiry.elapsed(now, effects);
-    this.#tombstonePurge.elapsed(
+    this.#expiry.onTimer(now, effects);
+    this.#tombstonePurge.onTimer(
       () => (this.#isSettled ? this.#resultsOfAllMembers() : undefined),
       now,
       effects,
@@ -169,45 +170,43 @@ export class AntiEntropy {
     this.#scheduleNextRound(effects);
   }
 
-  /**
-   * Handles a peer's `compare`: for each hash that differs here, replies with its children or its slice's
-   * keys.
-   */
-  compare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, effects: Effects): void {
+  /** Handles a peer's `compare`, and replies with the differences. */
+  onCompare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, effects: Effects): void {
     const { round, ring, counter } = message;
     this.#clock.observeCounter(counter);
+    // Nodes with different views of the ring disagree on which keys they share, so they compare nothing.
+    const peerHashes = ring === this.#view.fingerprint ? message.nodes : [];
+    const differences = this.#describeDifferences(from, peerHashes);
+    const reply: Message = {
+      kind: 'compared',
+      round,
+      ...this.#ringAndCounter,
+      settled: this.#isSettled,
+      ...differences,
+    };
+    this.#persistCounter(effects);
+    this.#log.acknowledge({ to: from, message: reply }, effects);
+  }
+
+  /** For each of the peer's hashes that differs here, lists the child hashes or, for a leaf, the slice's keys. */
+  #describeDifferences(peer: NodeId, peerHashes: readonly TreeHash[]) {
     const nodes: TreeHash[] = [];
     const slices: SliceList[] = [];
     const omittedSlices: number[] = [];
-    // Nodes with different views of the ring disagree on which keys they share, so there is nothing to
-    // compare.
-    const isComparable = ring === this.#view.fingerprint;
-    const tree = this.#trees.treeWith(from);
+    const tree = this.#trees.treeWith(peer);
     let entryCount = 0;
-    for (const hash of isComparable ? message.nodes : []) {
+    for (const hash of peerHashes) {
       if (tree.isSame(hash)) continue;
       const slice = sliceOfLeaf(hash.treeNode);
       if (slice === undefined) nodes.push(...tree.getChildren(hash.treeNode));
       else if (entryCount >= MAX_ENTRIES_PER_REPLY) omittedSlices.push(hash.treeNode);
       else {
-        const entries = this.#trees.entries(slice, from);
+        const entries = this.#trees.entries(slice, peer);
         entryCount += entries.length;
         slices.push(withFloor({ slice, entries }, this.#purgeFloors.getFloor(slice)));
       }
     }
-    const settled = this.#isSettled;
-    const ringAndCounter = this.#ringAndCounter;
-    this.#persistCounter(effects);
-    const reply: Message = {
-      kind: 'compared',
-      round,
-      ...ringAndCounter,
-      settled,
-      nodes,
-      slices,
-      omittedSlices,
-    };
-    this.#log.acknowledge({ to: from, message: reply }, effects);
+    return { nodes, slices, omittedSlices };
   }
 
   /**
@@ -224,7 +223,12 @@ export class AntiEntropy {
   /**
    * Handles a peer's reply: repairs the slices that it lists, and descends into the tree nodes that differ.
    */
-  compared(from: NodeId, message: Extract<Message, { kind: 'compared' }>, now: Tick, effects: Effects): void {
+  onCompared(
+    from: NodeId,
+    message: Extract<Message, { kind: 'compared' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
     this.#clock.observeCounter(message.counter);
     const round = this.#rounds.get(from);
     if (round === undefined || round.requestNumber !== message.round) return;
@@ -237,7 +241,7 @@ export class AntiEntropy {
     for (const sliceList of message.slices)
       if (!this.#reconcile(from, sliceList, now, effects)) round.differingSlices.add(sliceList.slice);
     round.addReply([...differingNodes, ...message.omittedSlices]);
-    if (round.isOver) this.#finishRound(round, message.settled);
+    if (round.isFinished) this.#finishRound(round, message.settled);
     else this.#sendComparison(round, now, effects);
   }
 
@@ -265,6 +269,7 @@ export class AntiEntropy {
     }
     const entriesToRequest = entries.filter((entry) => {
       const record = this.#store.newest(entry.key);
+      // A missing record is not requested if this node has purged its tombstone.
       if (record === undefined) return this.#purgeFloors.findBlockingFloor(entry) === undefined;
       return compareVersion(record.version, entry.version) < 0;
     });
@@ -320,6 +325,7 @@ export class AntiEntropy {
 
   #sendComparison(round: ComparisonRound, now: Tick, effects: Effects): void {
     const tree = this.#trees.treeWith(round.peer);
+    // A retry keeps the number of its request, so that a late reply to the first attempt still counts.
     if (round.isAnswered) this.#requestCount += 1;
     const nodes = round.nextRequest(this.#requestCount, now).map((treeNode) => tree.hashAt(treeNode));
     const { ring, counter } = this.#ringAndCounter;
@@ -329,8 +335,8 @@ export class AntiEntropy {
   /** Picks the next member to compare with, round-robin by ID. */
   #nextPeer(): NodeId | undefined {
     const others = this.#view.others;
-    const next = others.find((member) => member > this.#lastPeer) ?? others[0];
-    this.#lastPeer = next ?? 0;
+    const next = others.find((member) => member > this.#lastPeerId) ?? others[0];
+    this.#lastPeerId = next ?? 0;
     return next;
   }
 

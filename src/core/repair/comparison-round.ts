@@ -22,7 +22,8 @@ export class ComparisonRound {
   #requestedNodes: readonly number[] = [];
   #requestNumber = 0;
   #requestedAt: Tick;
-  #attempts = 0;
+  /** How many times the request in flight has been sent. */
+  #attemptCount = 0;
 
   constructor(peer: NodeId, now: Tick) {
     this.peer = peer;
@@ -30,7 +31,7 @@ export class ComparisonRound {
     this.#requestedAt = now;
   }
 
-  get isOver(): boolean {
+  get isFinished(): boolean {
     return this.#queuedNodes.length === 0 && this.#requestedNodes.length === 0;
   }
 
@@ -50,7 +51,7 @@ export class ComparisonRound {
    */
   nextRequest(requestNumber: number, now: Tick): readonly number[] {
     this.#requestedAt = now;
-    this.#attempts += 1;
+    this.#attemptCount += 1;
     if (!this.isAnswered) return this.#requestedNodes;
     this.#requestNumber = requestNumber;
     this.#requestedNodes = this.#queuedNodes.slice(0, MAX_NODES_PER_REQUEST);
@@ -61,13 +62,13 @@ export class ComparisonRound {
   /** Completes the request in flight, and queues the tree nodes that turned out to differ. */
   addReply(differingNodes: readonly number[]): void {
     this.#requestedNodes = [];
-    this.#attempts = 0;
+    this.#attemptCount = 0;
     this.#queuedNodes = [...differingNodes, ...this.#queuedNodes];
   }
 
   /** Returns what to do about the request in flight. */
   checkTimeout(now: Tick, retryAfter: number): 'wait' | 'repeat' | 'give up' {
     if (now - this.#requestedAt < retryAfter) return 'wait';
-    return this.#attempts < MAX_ATTEMPTS ? 'repeat' : 'give up';
+    return this.#attemptCount < MAX_ATTEMPTS ? 'repeat' : 'give up';
   }
 }

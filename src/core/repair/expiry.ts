@@ -50,13 +50,14 @@ export class Expiry {
     this.#repropose = repropose;
   }
 
-  recordChanged(key: Key, record: StoredRecord | undefined): void {
+  /** Tracks the expiry time of a key's durable record. */
+  onRecordChanged(key: Key, record: StoredRecord | undefined): void {
     if (record?.expires !== undefined) this.#expiresAtByKey.set(key, record.expires);
     else if (this.#expiresAtByKey.size > 0) this.#expiresAtByKey.delete(key);
   }
 
   /** Collects the expired keys, unless some are still queued, and processes the first batch. */
-  elapsed(now: Tick, effects: Effects): void {
+  onTimer(now: Tick, effects: Effects): void {
     if (this.#expiredKeys.length === 0)
       for (const [key, expiresAt] of this.#expiresAtByKey) if (expiresAt <= now) this.#expiredKeys.push(key);
     this.expireNext(now, effects);
@@ -64,6 +65,7 @@ export class Expiry {
 
   /** Processes one batch of expired keys. Batching keeps a mass expiry from blocking client requests. */
   expireNext(now: Tick, effects: Effects): void {
+    // The batches have the same size and spacing as those of rebalancing.
     const { offersAtOnce, stabilizeDelayTicks } = this.#settings;
     for (const key of this.#expiredKeys.splice(0, offersAtOnce)) this.#expire(key, now, effects);
     if (this.#expiredKeys.length > 0) effects.setTimer(EXPIRY_TIMER, stabilizeDelayTicks);

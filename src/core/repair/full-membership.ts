@@ -17,7 +17,7 @@ export class FullMembership {
   readonly #everSeenNodes = new Set<NodeId>();
   #fullRing: ReplicaPlacement | undefined;
   /** The member array for which `#isComplete` was computed. */
-  #members: Int32Array | undefined;
+  #checkedMembers: Int32Array | undefined;
   #isComplete = false;
 
   constructor(view: RingView, log: WriteAheadLog, isRingAgreed: boolean) {
@@ -32,7 +32,7 @@ export class FullMembership {
     if (this.#isRingAgreed || this.#everSeenNodes.has(member)) return false;
     this.#everSeenNodes.add(member);
     this.#fullRing = undefined;
-    this.#members = undefined;
+    this.#checkedMembers = undefined;
     this.#log.append({ kind: 'met', node: member }, effects);
     return true;
   }
@@ -41,8 +41,9 @@ export class FullMembership {
   get isComplete(): boolean {
     if (this.#isRingAgreed) return this.#view.isComplete;
     const { members } = this.#view;
-    if (this.#members !== members) {
-      this.#members = members;
+    // The view returns the same array until its members change.
+    if (this.#checkedMembers !== members) {
+      this.#checkedMembers = members;
       this.#isComplete = [...this.#everSeenNodes].every((member) => this.#view.isMember(member));
     }
     return this.#isComplete;

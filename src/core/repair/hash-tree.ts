@@ -92,14 +92,15 @@ export class HashTree {
 }
 
 /** XORs `hash` into the slice's leaf and its two ancestors. */
-function toggleOnPath(sums: Int32Array, slice: number, hash: number): void {
-  const inner = 1 + Math.floor(slice / FANOUT);
+function toggleOnPath(hashes: Int32Array, slice: number, hash: number): void {
+  const parent = 1 + Math.floor(slice / FANOUT);
   const leaf = FIRST_LEAF + slice;
-  sums[ROOT] = (sums[ROOT] ?? 0) ^ hash;
-  sums[inner] = (sums[inner] ?? 0) ^ hash;
-  sums[leaf] = (sums[leaf] ?? 0) ^ hash;
+  hashes[ROOT] = (hashes[ROOT] ?? 0) ^ hash;
+  hashes[parent] = (hashes[parent] ?? 0) ^ hash;
+  hashes[leaf] = (hashes[leaf] ?? 0) ^ hash;
 }
 
+/** Returns the value that XORs the old version out of a tree, and the new one in. */
 function hashChange(keyHash: number, before: Version | undefined, after: Version | undefined): number {
   return hashVersion(keyHash, before) ^ hashVersion(keyHash, after);
 }
@@ -107,6 +108,7 @@ function hashChange(keyHash: number, before: Version | undefined, after: Version
 function hashVersion(keyHash: number, version: Version | undefined): number {
   if (version === undefined) return 0;
   const { counter, writer, incarnation, expired } = version;
+  // `absorb` takes 32 bits at a time, and a counter may have up to 53.
   const counterHigh = Math.floor(counter / 0x1_0000_0000);
   const hash = absorb(absorb(absorb(absorb(keyHash, counter), counterHigh), writer), incarnation);
   return finish(expired === true ? ~hash : hash);

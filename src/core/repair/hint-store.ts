@@ -52,6 +52,7 @@ export class HintStore {
     const { owner, record } = hint;
     const previousHint = this.get(owner, record.key);
     if (previousHint !== undefined && compareVersion(previousHint.record.version, record.version) > 0) return;
+    // Remove first, so that the sizes stay right and the new hint goes to the end of the insertion order.
     if (previousHint !== undefined) this.remove(owner, record.key, previousHint.record.version);
     const hints = this.#byOwner.get(owner) ?? new Map<Key, Hint>();
     this.#byOwner.set(owner, hints.set(record.key, hint));
@@ -82,6 +83,7 @@ export function hintBytes({ key, value }: StoredRecord): number {
 }
 
 function utf8Length(text: string): number {
+  // Start with one byte per code unit. Those from U+0080 take a second.
   let bytes = text.length;
   for (let index = 0; index < text.length; index += 1) {
     const codeUnit = text.charCodeAt(index);

@@ -76,11 +76,12 @@ export class HintedHandoff {
   }
 
   /** Drops expired hints, and sends the next batch to each owner that is up. */
-  elapsed(now: Tick, effects: Effects): void {
+  onTimer(now: Tick, effects: Effects): void {
     this.#isScheduled = false;
     const { hints } = this.#log.state;
     for (const hint of [...hints]) {
       if (this.#isExpired(hint, now)) this.#dropHint(hint, 'expired', effects);
+      // Without an agreed ring, a removed member may come back as an owner, so its hints are kept.
       else if (this.#settings.agreedRing && !this.#view.isMember(hint.owner))
         this.#dropHint(hint, 'owner-left', effects);
     }
@@ -102,6 +103,7 @@ export class HintedHandoff {
 
   #sendBatch(owner: NodeId, now: Tick, effects: Effects): void {
     const previousBatch = this.#lastBatches.get(owner);
+    // Start with one hint, so that a replica that has just come back is not flooded.
     let size = 1;
     if (previousBatch !== undefined) {
       const wasConfirmed = previousBatch.unconfirmedKeys.size === 0;
@@ -124,8 +126,8 @@ export class HintedHandoff {
   /**
    * A hint that would outlive a new one also counts as expired, because the clock must have been set back.
    */
-  #isExpired({ until }: Hint, now: Tick): boolean {
-    return until <= now || until > addTicks(now, this.#settings.hintLifeTicks);
+  #isExpired({ until: expiresAt }: Hint, now: Tick): boolean {
+    return expiresAt <= now || expiresAt > addTicks(now, this.#settings.hintLifeTicks);
   }
 
   #dropHint({ owner, record }: Hint, reason: 'expired' | 'owner-left', effects: Effects): void {

@@ -22,6 +22,7 @@ export function planHandOver(
   const isMoved =
     oldReplicas.length !== nextReplicas.length ||
     oldReplicas.some((replica) => !nextReplicas.includes(replica));
+  // The old replicas go in their order of preference. Any other node goes after them all.
   const rank = oldReplicas.indexOf(self);
   return {
     targets: isMoved ? nextReplicas.filter((replica) => replica !== self) : [],
@@ -44,6 +45,7 @@ export function planOffers(
     : planOffersAfterMove(self, oldReplicas, newReplicas);
 }
 
+/** The case of `planOffers` in which this node is not a replica, or some replica is new. */
 function planOffersAfterMove(
   self: NodeId,
   oldReplicas: readonly NodeId[],

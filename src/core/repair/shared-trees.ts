@@ -41,9 +41,10 @@ export class SharedTrees {
   }
 
   /** Called when the durable record of a key is added, replaced or removed. */
-  recordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
+  onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
     if (after === undefined) this.#slices.remove(key);
     else if (before === undefined) this.#slices.add(key);
+    // The trees are outdated and will be rebuilt from the store, so there is no need to track the change.
     if (this.#ring !== this.#view.ring) return;
     const pendingChange = this.#pendingChanges.get(key);
     if (pendingChange === undefined)

@@ -61,7 +61,8 @@ export class Stabilizer {
 
   /** Replans the offers for all recovered records, because open offers are not persisted. */
   start(now: Tick, effects: Effects): void {
-    for (const key of this.#store.keys()) this.recordArrived(key, this.#view.getReplicas(key), now, effects);
+    for (const key of this.#store.keys())
+      this.onRecordArrived(key, this.#view.getReplicas(key), now, effects);
     for (const key of this.#listKeysToHandOver()) this.#offerToNextReplicas(key, now);
     if (this.#offers.size > 0) this.#schedule(effects);
   }
@@ -87,6 +88,7 @@ export class Stabilizer {
       const nextReplicas = this.#view.getNextReplicas(key) ?? [];
       const missingReplicas = nextReplicas.filter((replica) => unconfirmedReplicas.includes(replica));
       const holders = nextReplicas.filter((replica) => !missingReplicas.includes(replica));
+      // The second set is that of the next ring. It is absent if no change is pending.
       const [, nextReplicaSet] = this.#view.getReplicaSets(key);
       if (holders.length < (nextReplicaSet?.quorum ?? 0)) return false;
     }
@@ -107,7 +109,7 @@ export class Stabilizer {
   }
 
   /** Plans the offers for the new ring after a short delay. */
-  ringChanged(effects: Effects): void {
+  onRingChanged(effects: Effects): void {
     if (this.#store.isEmpty) this.#plannedRing = undefined;
     else this.#schedule(effects);
   }
@@ -116,19 +118,20 @@ export class Stabilizer {
    * Plans offers for a newly stored record, in case its sender had an outdated view of the ring.
    * @param replicas the replicas of the key according to the sender
    */
-  recordArrived(key: Key, replicas: readonly NodeId[], now: Tick, effects: Effects): void {
+  onRecordArrived(key: Key, replicas: readonly NodeId[], now: Tick, effects: Effects): void {
     this.#plannedRing ??= this.#view.ring;
     this.#planOffers(key, replicas, this.#view.getReplicas(key), now);
     if (this.#offers.size > 0) this.#schedule(effects);
   }
 
   /** Called when the timer fires. Continues planning if necessary, and then sends the offers that are due. */
-  elapsed(now: Tick, effects: Effects): void {
+  onTimer(now: Tick, effects: Effects): void {
     this.#isScheduled = false;
     // No records move while an operator has paused the ring change.
     if (this.#view.epoch?.paused === true) return this.#schedule(effects);
     const isPlanned = this.#planForNewRing(now);
     this.#pruneOffers();
+    // Continue planning in the next tick, after other inputs have had their turn.
     if (!isPlanned) return this.#schedule(effects, 1 as Ticks);
     const { offerRetryTicks, offersAtOnce } = this.#settings;
     for (const [to, keys] of this.#offers.takeDue(now, offerRetryTicks, offersAtOnce)) {
@@ -143,7 +146,7 @@ export class Stabilizer {
   /**
    * Handles the reply to an offer: closes the confirmed offers, and sends the records that the replica wants.
    */
-  offered(from: NodeId, message: Extract<Message, { kind: 'offered' }>, effects: Effects): void {
+  onOffered(from: NodeId, message: Extract<Message, { kind: 'offered' }>, effects: Effects): void {
     this.#confirm(from, message.held, effects);
     const records: StoredRecord[] = [];
     for (const { key } of message.wanted) {
@@ -187,9 +190,9 @@ export class Stabilizer {
     return true;
   }
 
-  /** Plans offers for the keys stored when planning starts. `recordArrived` covers keys that arrive later. */
-  *#planAllKeys(previousRing: ReplicaPlacement, start: Tick): Generator<void, void, Tick> {
-    let now = start;
+  /** Plans offers for the keys stored when planning starts. `onRecordArrived` covers keys that arrive later. */
+  *#planAllKeys(previousRing: ReplicaPlacement, startedAt: Tick): Generator<void, void, Tick> {
+    let now = startedAt;
     const keys = this.#store.keys();
     for (const [index, key] of keys.entries()) {
       if (index > 0 && index % KEYS_PER_PLANNING_STEP === 0) now = yield;
@@ -249,6 +252,7 @@ export class Stabilizer {
       const record = this.#store.newest(key);
       // The record has changed since the offer, and the peer has not confirmed the newer version.
       if (record !== undefined && compareVersion(record.version, version) > 0) continue;
+      // Drop the local copy only when the last open offer of the key has been confirmed.
       if (!this.#offers.confirm(from, key) || this.#offers.isPending(key)) continue;
       // The ring has changed since the offer, so there may be replicas that have not been asked.
       if (this.#plannedRing !== this.#view.ring) continue;

@@ -27,7 +27,7 @@ export class TombstonePurge {
   readonly #floors: PurgeFloors;
   /** When each tombstone was first seen since startup, oldest first. */
   readonly #seenAt = new Map<Key, Tick>();
-  /** Tombstones that get their timestamp at the next call to `elapsed`. */
+  /** Tombstones that get their timestamp at the next call to `onTimer`. */
   readonly #newTombstones = new Set<Key>();
 
   constructor(settings: Settings, store: RecordStore, floors: PurgeFloors) {
@@ -36,7 +36,9 @@ export class TombstonePurge {
     this.#floors = floors;
   }
 
-  recordChanged(key: Key, record: StoredRecord | undefined): void {
+  /** Tracks the tombstones among the durable records. Any change of a key restarts its wait. */
+  onRecordChanged(key: Key, record: StoredRecord | undefined): void {
+    // The size checks skip a hash lookup per write in the common case of no tombstones.
     if (this.#seenAt.size > 0) this.#seenAt.delete(key);
     if (record?.value === null) this.#newTombstones.add(key);
     else if (this.#newTombstones.size > 0) this.#newTombstones.delete(key);
@@ -47,7 +49,7 @@ export class TombstonePurge {
    * began, unless their slice differed.
    * @param getResults returns the last result for every other member, or undefined if this node may not purge
    */
-  elapsed(
+  onTimer(
     getResults: () => ReadonlyMap<NodeId, ComparisonResult> | undefined,
     now: Tick,
     effects: Effects,
@@ -57,9 +59,11 @@ export class TombstonePurge {
     const { hintLifeTicks, purgeCompares } = this.#settings;
     if (hintLifeTicks === 0 || this.#seenAt.size === 0) return;
     const results = getResults();
+    // `purgeCompares` is off only to reproduce the bug of purging by age alone.
     const comparedAt = purgeCompares ? findOldestSettledComparison(results) : now;
     const tombstonesBySlice = new Map<number, StoredRecord[]>();
     for (const [key, seenAt] of this.#seenAt) {
+      // The map is ordered by age, so all remaining tombstones are too young as well.
       if (seenAt + hintLifeTicks > comparedAt) break;
       const slice = sliceOfKey(key);
       const record = this.#store.get(key);
@@ -82,18 +86,20 @@ export class TombstonePurge {
   }
 }
 
+/** Earlier than every tick, so that no tombstone is old enough to purge. */
+const NEVER_COMPARED = -1;
 /** Sorts below the version of every record. */
 const LOWEST_VERSION = { counter: -1, writer: 0 as NodeId, incarnation: 0 };
 
 /**
- * Returns the start time of the oldest comparison, or -1 if there are no results or some member was not
- * settled.
+ * Returns the start time of the oldest comparison, or `NEVER_COMPARED` if there are no results or some member
+ * was not settled.
  */
 function findOldestSettledComparison(results: ReadonlyMap<NodeId, ComparisonResult> | undefined): number {
-  if (results === undefined) return -1;
+  if (results === undefined) return NEVER_COMPARED;
   let oldest = Number.MAX_SAFE_INTEGER;
   for (const { startedAt, isSettled } of results.values())
-    oldest = Math.min(oldest, isSettled ? startedAt : -1);
+    oldest = Math.min(oldest, isSettled ? startedAt : NEVER_COMPARED);
   return oldest;
 }
 

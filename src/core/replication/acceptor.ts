@@ -28,7 +28,7 @@ export class Acceptor {
   }
 
   /** Phase 1: promises the ballot and returns the stored record, or reports a higher ballot. */
-  prepare(from: NodeId, message: Extract<Message, { kind: 'prepare' }>, effects: Effects): void {
+  onPrepare(from: NodeId, message: Extract<Message, { kind: 'prepare' }>, effects: Effects): void {
     const { request, key, ballot } = message;
     const storedRecord = this.#store.newest(key);
     const promised = this.getPromisedBallot(key);
@@ -36,6 +36,7 @@ export class Acceptor {
     const higher = this.#findHigherBallot(key, ballot);
     if (higher === undefined && !isDuplicate) this.#store.promise(key, ballot, effects);
     const reply: Message = { kind: 'promised', request, ballot, record: storedRecord };
+    // The spread goes last, because V8 builds such objects much faster.
     if (higher !== undefined)
       return this.#store.acknowledge({ to: from, message: { higher, ...reply }, keys: [key] }, effects);
     // A promise returns the stored record, so the trace counts it as a read.
@@ -45,16 +46,18 @@ export class Acceptor {
   }
 
   /** Phase 2: stores the record, whose version is its ballot, or reports a higher ballot. */
-  accept(from: NodeId, message: Extract<Message, { kind: 'accept' }>, effects: Effects): void {
+  onAccept(from: NodeId, message: Extract<Message, { kind: 'accept' }>, effects: Effects): void {
     const { request, verb, record } = message;
     const { key, version, value } = record;
     const storedRecord = this.#store.newest(key);
     const isDuplicate = storedRecord !== undefined && compareVersion(storedRecord.version, version) === 0;
+    // A resent record is acknowledged again, even if a higher ballot has been promised since it was stored.
     const higher = isDuplicate ? undefined : this.#findHigherBallot(key, version);
     if (!isDuplicate && higher === undefined) this.#store.put(record, effects);
     const reply: Message = { kind: 'accepted', request, ballot: version };
     const success = higher === undefined;
     const replyWithBallot = success ? reply : { higher, ...reply };
+    // A repair has no client request, and so gets no note in the trace.
     if (request === undefined)
       return this.#store.acknowledge({ to: from, message: replyWithBallot, keys: [key] }, effects);
     const note: Note = { kind: 'operation-judged', request, verb, success, key, value, version };

@@ -111,7 +111,7 @@ export class AtomicRegister {
    * Resends pending requests to the replicas of the new ring. A put that already has a version keeps it,
    * which is safe because the new replicas inherit all promises.
    */
-  ringChanged(effects: Effects): void {
+  onRingChanged(effects: Effects): void {
     for (const pending of this.#pending.values()) {
       const { operation, record, replies, holders, refused } = pending;
       pending.keyQuorum = this.#findQuorum(operation);
@@ -143,11 +143,12 @@ export class AtomicRegister {
   }
 
   /** Handles a replica's reply to the query. */
-  fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
+  onFetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const { request, record, promised } = message;
     const pending = this.#pending.get(request);
     if (pending === undefined || pending.replies.some((reply) => reply.from === from)) return;
     if (pending.stage === 'storing') return this.#compareWithChosenRecord(pending, { from, record }, effects);
+    // A replica has promised a consensus ballot, so ABD alone is no longer safe for this key.
     if (promised !== undefined) return this.#moveToConsensus(pending, now, effects);
     pending.replies.push({ from, record });
     if (!pending.keyQuorum.isReachedBy(pending.replies.map((reply) => reply.from))) return;
@@ -156,7 +157,7 @@ export class AtomicRegister {
   }
 
   /** Handles a replica's reply to the write of a put. */
-  replicated(
+  onReplicated(
     from: NodeId,
     message: Extract<Message, { kind: 'replicated' }>,
     now: Tick,
@@ -170,25 +171,30 @@ export class AtomicRegister {
   /**
    * Handles a replica's report of its previously unknown incarnation, by resending the write addressed to it.
    */
-  unheard(from: NodeId, message: Extract<Message, { kind: 'unheard' }>, effects: Effects): void {
+  onIncarnationReported(
+    from: NodeId,
+    message: Extract<Message, { kind: 'unheard' }>,
+    effects: Effects,
+  ): void {
     const pending = this.#pending.get(message.request);
     if (pending?.stage !== 'storing' || pending.record === undefined) return;
     if (!addTargetIncarnation(pending, from, message.incarnation)) return;
     const write = this.#createWrite(pending, pending.record);
+    // Resend to all that have not replied: any that helped this replica recover ignored the old targets.
     const repliedReplicas = [...pending.holders, ...pending.refused];
     for (const replica of pending.keyQuorum.replicas)
       if (!repliedReplicas.includes(replica)) effects.send(replica, write);
   }
 
   /** Handles a replica's reply to the write-back of a read. */
-  stored(from: NodeId, message: Extract<Message, { kind: 'stored' }>, now: Tick, effects: Effects): void {
+  onStored(from: NodeId, message: Extract<Message, { kind: 'stored' }>, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending !== undefined)
       this.#addStoreReply(pending, from, message.promised === undefined, now, effects);
   }
 
   /** Ends an operation at its deadline. */
-  expire(request: RequestId, effects: Effects): void {
+  onTimeout(request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     const mayBeApplied = pending.stage === 'storing' && pending.operation.kind !== 'read';
@@ -228,6 +234,8 @@ export class AtomicRegister {
     const { newest, isUnanimous } = findNewestRecord(pending.replies, pending.receivedAt);
     pending.stage = 'storing';
     pending.record = newest;
+    // The write-back is needless if a majority already agrees. `readWriteBack` is off only to reproduce a
+    // bug.
     if (newest === undefined || isUnanimous || !this.#settings.readWriteBack) {
       return this.#reply(pending, toReadResult(newest), effects);
     }
@@ -247,7 +255,7 @@ export class AtomicRegister {
     if (pending.operation.kind !== 'read' || chosenRecord === undefined) return;
     if (record === undefined || isNewer(chosenRecord, record)) this.#sendRepair(pending, from, effects);
     else if (compareVersion(chosenRecord.version, record.version) === 0)
-      this.#addStoreReply(pending, from, true, undefined, effects);
+      this.#addStoreReply(pending, from, /* success */ true, /* now */ undefined, effects);
   }
 
   #sendRepair({ request, record, targets }: PendingRequest, to: NodeId, effects: Effects): void {

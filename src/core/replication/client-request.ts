@@ -21,7 +21,7 @@ const CHARACTERS_PER_TICK = 4_096;
 
 /**
  * Returns the extra time that an operation gets for sending and storing a large value.
- * @param stored this node's value for the key, which is used to estimate the size of a read
+ * @param storedValue this node's value for the key, which is used to estimate the size of a read
  */
 export function getTransferTicks(operation: Operation, storedValue: string | null | undefined): Ticks {
   const value = writtenValue(operation) ?? storedValue;

@@ -30,6 +30,7 @@ export interface ProposalPlan {
   readonly version: Version | undefined;
 }
 
+const OUTCOME_UNKNOWN: OperationResult = { kind: 'unknown', reason: 'timeout' };
 const NO_QUORUM = new KeyQuorum([]);
 
 /**
@@ -57,8 +58,8 @@ export class ConsensusProposal {
   keyQuorum = NO_QUORUM;
   /** The replica incarnations that both phases of the current ballot are addressed to. */
   targets: TargetIncarnations = {};
-  rejectedBallots = 0;
-  timedOutBallots = 0;
+  rejectedBallotCount = 0;
+  timedOutBallotCount = 0;
   /**
    * The first ballot in which the client's write was sent. Once this is set, the write may have been applied.
    */
@@ -116,7 +117,7 @@ export class ConsensusProposal {
    * The result to return if the operation cannot finish. Indefinite once the client's write has been sent.
    */
   get failureResult(): OperationResult {
-    return this.firstSentBallot === undefined ? UNAVAILABLE : { kind: 'unknown', reason: 'timeout' };
+    return this.firstSentBallot === undefined ? UNAVAILABLE : OUTCOME_UNKNOWN;
   }
 }
 
@@ -154,24 +155,19 @@ export function planProposal(
   if (appliedVersion !== undefined && newest !== undefined) {
     if (hasOtherFingerprint(newest, appliedVersion, fingerprint))
       return { ...noChange, result: { kind: 'failed', reason: 'token-reused' }, version: undefined };
+    // Always rewrite the record, so that a majority stores the write before it is reported as done.
     const result: OperationResult = { kind: 'ok', value: writtenValue(operation) };
     return { record: { ...newest, version: ballot }, isClientChange: false, result, version: appliedVersion };
   }
+  // The lineage no longer shows whether this write was applied, and applying it twice would be wrong.
   if (lineageLength > 0 && mayHaveBeenApplied(proposal, newest)) {
-    return {
-      ...noChange,
-      record: undefined,
-      result: { kind: 'unknown', reason: 'timeout' },
-      version: undefined,
-    };
+    return { record: undefined, isClientChange: false, result: OUTCOME_UNKNOWN, version: undefined };
   }
   const reason = checkPrecondition(operation, value);
   if (reason !== undefined) {
     // An earlier ballot may have stored the write, and there is no record to override it with.
     const mayBeApplied = firstSentBallot !== undefined && newest === undefined;
-    const result: OperationResult = mayBeApplied
-      ? { kind: 'unknown', reason: 'timeout' }
-      : { kind: 'failed', reason };
+    const result: OperationResult = mayBeApplied ? OUTCOME_UNKNOWN : { kind: 'failed', reason };
     return { ...noChange, result, version: undefined };
   }
   const lineage = extendLineage(newest, writeId, ballot, lineageLength, fingerprint);
@@ -219,6 +215,7 @@ function mayHaveBeenApplied(
   newest: StoredRecord | undefined,
 ): boolean {
   if (firstSentBallot !== undefined && mayHaveForgotten(newest, firstSentBallot)) return true;
+  // The client may have sent this write to another coordinator at any time, so any forgotten write may be it.
   return operation.token?.repeated === true && forgottenUpTo(newest) !== undefined;
 }
 

@@ -44,6 +44,10 @@ type ProposalOutcome = Pick<ProposalPlan, 'result' | 'version'>;
 
 /** Backoff delays and ballot timeouts double at most this many times. */
 const MAX_DOUBLINGS = 4;
+/** The write ID of a repair, which writes nothing new. */
+const NO_WRITE_ID = '';
+/** The lineage length for planning a read, which never extends the lineage. */
+const NO_LINEAGE = 0;
 
 /**
  * The proposer side of CASPaxos, which runs consensus separately for each key. `RequestDispatcher` uses it
@@ -79,6 +83,7 @@ export class ConsensusRegister {
   /** Starts a client operation. */
   request({ request, operation, deadline }: ClientRequest, now: Tick, effects: Effects): void {
     const { id, incarnation } = this.#options;
+    // Without an idempotency token, the ID only has to identify the write across this node's own ballots.
     const writeId = operation.token?.id ?? `n${id}.${incarnation}/${request}`;
     const proposal = this.#createProposal(request, operation, writeId, deadline);
     if (operation.kind === 'read') this.#query(proposal, now, effects);
@@ -86,7 +91,7 @@ export class ConsensusRegister {
   }
 
   /** Restarts all in-flight ballots with the replicas of the new ring. */
-  ringChanged(now: Tick, effects: Effects): void {
+  onRingChanged(now: Tick, effects: Effects): void {
     for (const proposal of [...this.#proposals.values()]) {
       const { stage, isInFlight } = proposal;
       proposal.resetQuorum();
@@ -104,22 +109,33 @@ export class ConsensusRegister {
     if (this.#reproposeCallbacks.has(key)) return;
     this.#reproposeCallbacks.set(key, onDecided);
     const deadline = (now + this.#options.settings.operationTimeoutTicks) as Tick;
-    this.#prepare(this.#createProposal(undefined, { kind: 'read', key }, '', deadline), now, effects);
+    const repair = this.#createProposal(
+      /* request */ undefined,
+      { kind: 'read', key },
+      NO_WRITE_ID,
+      deadline,
+    );
+    this.#prepare(repair, now, effects);
   }
 
   /** Handles a replica's reply to the initial query of a read. */
-  fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
+  onFetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const proposal = this.#findByRequest(message.request);
     if (proposal?.stage !== 'querying' || !this.#isExpectedReply(proposal, from)) return;
     proposal.replies.push({ from, record: message.record });
     if (!proposal.hasMajority) return;
     if (!findNewestRecord(proposal.replies, now).isUnanimous) return this.#prepare(proposal, now, effects);
-    proposal.plan = planProposal(proposal, must(proposal.ballot, 'ballot'), 0, now);
+    proposal.plan = planProposal(proposal, must(proposal.ballot, 'ballot'), NO_LINEAGE, now);
     this.#finishDecided(proposal, now, effects);
   }
 
   /** Handles a replica's reply to `prepare` (phase 1). */
-  promised(from: NodeId, message: Extract<Message, { kind: 'promised' }>, now: Tick, effects: Effects): void {
+  onPromised(
+    from: NodeId,
+    message: Extract<Message, { kind: 'promised' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
     const proposal = this.#findByBallot(message.ballot, 'preparing');
     if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
     if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
@@ -128,7 +144,12 @@ export class ConsensusRegister {
   }
 
   /** Handles a replica's reply to `accept` (phase 2). */
-  accepted(from: NodeId, message: Extract<Message, { kind: 'accepted' }>, now: Tick, effects: Effects): void {
+  onAccepted(
+    from: NodeId,
+    message: Extract<Message, { kind: 'accepted' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
     const proposal = this.#findByBallot(message.ballot, 'accepting');
     if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
     if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
@@ -140,12 +161,12 @@ export class ConsensusRegister {
    * Called when a proposal's timer fires: its ballot timed out, its backoff ended, or it was queued for too
    * long. Starts the next ballot, or fails the operation if its deadline has passed.
    */
-  elapsed(proposalNumber: number, now: Tick, effects: Effects): void {
+  onTimer(proposalNumber: number, now: Tick, effects: Effects): void {
     const proposal = this.#proposals.get(proposalNumber);
     if (proposal === undefined) return;
     if (now >= proposal.deadline)
       return this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
-    if (proposal.isInFlight) proposal.timedOutBallots += 1;
+    if (proposal.isInFlight) proposal.timedOutBallotCount += 1;
     this.#prepare(proposal, now, effects);
   }
 
@@ -220,8 +241,9 @@ export class ConsensusRegister {
     proposal.begin(stage, clock.next(now), keyQuorum, targets);
     // Double the timeout after each timed-out ballot, so that even a slow majority eventually replies in
     // time.
-    const timeout = settings.ballotPatienceTicks << Math.min(proposal.timedOutBallots, MAX_DOUBLINGS);
-    this.#setTimer(proposal, ticks(timeout + getTransferTicks(proposal.operation, null)), now, effects);
+    const timeout = settings.ballotPatienceTicks << Math.min(proposal.timedOutBallotCount, MAX_DOUBLINGS);
+    const transferTicks = getTransferTicks(proposal.operation, /* storedValue */ null);
+    this.#setTimer(proposal, ticks(timeout + transferTicks), now, effects);
     return true;
   }
 
@@ -255,10 +277,10 @@ export class ConsensusRegister {
     if (!proposal.isRejected) return;
     const { settings, openRandom } = this.#options;
     this.#random ??= openRandom();
-    const maxBackoff = settings.ballotBackoffTicks << Math.min(proposal.rejectedBallots, MAX_DOUBLINGS);
-    const backoff =
-      1 + scale(draw(this.#random, proposal.number, proposal.rejectedBallots, 0, 0), maxBackoff);
-    proposal.rejectedBallots += 1;
+    const maxBackoff = settings.ballotBackoffTicks << Math.min(proposal.rejectedBallotCount, MAX_DOUBLINGS);
+    const randomValue = draw(this.#random, proposal.number, proposal.rejectedBallotCount, 0, 0);
+    const backoff = 1 + scale(randomValue, maxBackoff);
+    proposal.rejectedBallotCount += 1;
     proposal.stage = 'pausing';
     this.#setTimer(proposal, ticks(backoff), now, effects);
   }

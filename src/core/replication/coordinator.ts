@@ -79,7 +79,7 @@ export class Coordinator {
   }
 
   /** Handles a replica's reply to a write. */
-  replicated(
+  onReplicated(
     from: NodeId,
     message: Extract<Message, { kind: 'replicated' }>,
     now: Tick,
@@ -87,6 +87,7 @@ export class Coordinator {
   ): void {
     const pending = this.#pending.get(message.request);
     if (pending?.record === undefined || isReplyToEarlierAttempt(message, pending.record)) return;
+    // If the replicas check the precondition, a retry could fail on the write's own first attempt.
     const isJudgedByReplicas = pending.operation.kind !== 'put' && !this.#readsBeforeWrite(pending.operation);
     if (isOvertaken(message) && !isJudgedByReplicas && pending.stage === 'asking') {
       // The replica has a higher version, so retry with a new version above it.
@@ -99,7 +100,11 @@ export class Coordinator {
   /**
    * Handles a replica's report of its previously unknown incarnation, by resending the write addressed to it.
    */
-  unheard(from: NodeId, message: Extract<Message, { kind: 'unheard' }>, effects: Effects): void {
+  onIncarnationReported(
+    from: NodeId,
+    message: Extract<Message, { kind: 'unheard' }>,
+    effects: Effects,
+  ): void {
     const pending = this.#pending.get(message.request);
     if (pending?.record === undefined || !addTargetIncarnation(pending, from, message.incarnation)) return;
     const resentWrite = this.#createRequest(pending);
@@ -109,11 +114,12 @@ export class Coordinator {
   }
 
   /** Handles a replica's reply to a read, or to the read that precedes a conditional write. */
-  fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
+  onFetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const { record } = message;
     const pending = this.#pending.get(message.request);
     // Ignore late replies to the read phase of a write that has already been sent.
     if (pending === undefined || pending.record !== undefined) return;
+    // Unless `readCountsAnswers` is set, a replica without a value counts as a refusal.
     const success = this.#settings.readCountsAnswers || hasValue(record);
     const reply: ReplicaReply = success
       ? { from, record, success }
@@ -126,7 +132,7 @@ export class Coordinator {
   }
 
   /** Handles a replica's acknowledgement of a read repair. */
-  stored(from: NodeId, request: RequestId, effects: Effects): void {
+  onStored(from: NodeId, request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined || pending.holders.includes(from)) return;
     pending.holders.push(from);
@@ -134,7 +140,7 @@ export class Coordinator {
   }
 
   /** Counts a durable hint for a sloppy write as an acknowledgement from the replica `owner`. */
-  hinted(request: RequestId, owner: NodeId, effects: Effects): void {
+  onHinted(request: RequestId, owner: NodeId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending?.addReply({ from: owner, record: undefined, success: true }) === true)
       this.#advance(pending, effects);
@@ -158,7 +164,7 @@ export class Coordinator {
   }
 
   /** Resends undecided operations to the replicas of the new ring, and ends the others. */
-  ringChanged(effects: Effects): void {
+  onRingChanged(effects: Effects): void {
     for (const pending of [...this.#pending.values()]) {
       const { request, operation, record, stage } = pending;
       if (stage === 'asking' || stage === 'repairing') {
@@ -174,7 +180,7 @@ export class Coordinator {
   }
 
   /** Stops waiting for replies from a member that the failure detector has removed. */
-  memberRemoved(member: NodeId, effects: Effects): void {
+  onMemberRemoved(member: NodeId, effects: Effects): void {
     for (const pending of [...this.#pending.values()]) {
       if (pending.markRemoved(member)) this.#advance(pending, effects);
     }
@@ -184,7 +190,7 @@ export class Coordinator {
    * Called when an operation's timer fires. Asks the spare replicas if there are any, and otherwise times
    * out.
    */
-  expire(request: RequestId, effects: Effects): void {
+  onTimer(request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     if (this.#askSpareReplicas(pending, effects)) {
@@ -192,6 +198,7 @@ export class Coordinator {
       effects.setTimer(timer('operation', request), remainingTicks as Ticks);
       return;
     }
+    // Only a write that some replica has applied gets hints, or a failed write could take effect later.
     if (pending.isApplied) this.#hintSender.sendHints(pending, pending.silentReplicas, effects);
     if (pending.stage === 'asking' || pending.stage === 'repairing') pending.recordDecision(false, effects);
     if (pending.stage !== 'replied') effects.reply(request, pending.failureResult());
@@ -263,6 +270,7 @@ export class Coordinator {
     const { incarnations } = targets;
     if (operation.kind === 'read' || operation.kind === 'cas' || record === undefined)
       return { kind: 'fetch', request, key: operation.key, incarnations };
+    // The read phase has already checked the precondition, so the replicas must not check it again.
     const verb = this.#readsBeforeWrite(operation) ? 'put' : operation.kind;
     return { kind: 'replicate', request, verb, record, replicas, incarnations };
   }
@@ -307,6 +315,7 @@ export class Coordinator {
     }
     if (pending.stage === 'repairing' && pending.keyQuorum.isReachedBy(pending.holders))
       this.#reply(pending, effects);
+    // A read in repair waits for acknowledgements of its write-back, which `isComplete` does not count.
     if (!pending.isComplete || pending.stage === 'repairing') return;
     if (pending.stage === 'asking' && this.#askSpareReplicas(pending, effects)) return;
     if (pending.stage === 'refused') effects.reply(pending.request, pending.failureResult());

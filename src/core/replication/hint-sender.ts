@@ -35,6 +35,7 @@ export class HintSender {
     if (unhintedOwners.length === 0) return;
     const keepers = this.#findKeepers(record.key, replicas);
     for (const owner of unhintedOwners) {
+      // Each earlier hint has used up one keeper.
       const keeper = keepers[pending.hintedReplicas.length];
       if (keeper === undefined) return;
       pending.hintedReplicas = [...pending.hintedReplicas, owner];

@@ -32,6 +32,7 @@ export class KeyQuorum {
   constructor(ringQuorums: readonly RingQuorum[]) {
     const [first] = ringQuorums;
     this.ringQuorums = ringQuorums;
+    // The common case of a single ring shares its list, to avoid an allocation per operation.
     this.replicas =
       first !== undefined && ringQuorums.length === 1
         ? first.replicas
@@ -81,6 +82,7 @@ export class KeyQuorum {
 
 /** Returns the quorum rule for a key in this node's current view of the ring. */
 export function findQuorum(view: RingView, key: Key, size: QuorumSize): KeyQuorum {
+  // Asking only the last (newest) ring reproduces the bug that joint quorums prevent.
   const replicaSets = view.asksBothRings ? view.getReplicaSets(key) : view.getReplicaSets(key).slice(-1);
   return new KeyQuorum(
     replicaSets.map((replicaSet) => ({

@@ -38,12 +38,11 @@ export function extendLineage(
 ): Lineage | undefined {
   if (maxWrites === 0) return undefined;
   const recent = [...(base?.lineage?.recent ?? []), { id, version }];
+  // Fingerprints do not count toward the limit. Each follows its write, and is dropped together with it.
   const writes = recent.filter((write) => !write.id.startsWith(FINGERPRINT_PREFIX));
   const oldestKeptWrite = writes[writes.length - maxWrites];
-  const droppedEntries = recent.splice(
-    0,
-    oldestKeptWrite === undefined ? 0 : recent.indexOf(oldestKeptWrite),
-  );
+  const dropCount = oldestKeptWrite === undefined ? 0 : recent.indexOf(oldestKeptWrite);
+  const droppedEntries = recent.splice(0, dropCount);
   if (fingerprint !== undefined) recent.push({ id: fingerprint, version });
   const forgotten = droppedEntries.at(-1)?.version ?? forgottenUpTo(base);
   return forgotten === undefined ? { recent } : { recent, forgotten };
@@ -70,12 +69,12 @@ export function hasOtherFingerprint(
 }
 
 /**
- * Returns whether a write with version `since` or later may have been applied but be missing from the
+ * Returns whether a write with version `minVersion` or later may have been applied but be missing from the
  * lineage.
  */
-export function mayHaveForgotten(record: StoredRecord | undefined, since: Version): boolean {
+export function mayHaveForgotten(record: StoredRecord | undefined, minVersion: Version): boolean {
   const forgotten = forgottenUpTo(record);
-  return forgotten !== undefined && compareVersion(forgotten, since) >= 0;
+  return forgotten !== undefined && compareVersion(forgotten, minVersion) >= 0;
 }
 
 /**

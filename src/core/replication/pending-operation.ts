@@ -148,6 +148,7 @@ export class PendingOperation implements ClientRequest {
     if (this.isRetry || mayHaveApplied || this.isApplied) return { kind: 'unknown', reason: 'partial-write' };
     // A replica that did not reply may have applied the write, or may still do so.
     if (this.#replies.length < this.replicas.length) return { kind: 'unknown', reason: 'timeout' };
+    // Every replica has refused, so the failure is definite.
     const refusal = this.#replies[0]?.refusal;
     if (refusal === 'absent') return { kind: 'failed', reason: 'not-found' };
     return { kind: 'failed', reason: refusal === 'exists' ? 'exists' : 'unavailable' };

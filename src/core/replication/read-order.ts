@@ -22,14 +22,14 @@ export class SpareReplicas {
 
   /** Returns the replicas beyond those needed for a quorum, or none while a ring change is pending. */
   choose({ ringQuorums }: KeyQuorum): readonly NodeId[] {
-    const [part] = ringQuorums;
-    if (part === undefined || ringQuorums.length > 1) return NO_NODES;
-    const nearestFirst = this.#sortNearestFirst(part.replicas);
+    const [ringQuorum] = ringQuorums;
+    if (ringQuorum === undefined || ringQuorums.length > 1) return NO_NODES;
+    const nearestFirst = this.#sortNearestFirst(ringQuorum.replicas);
     const isSuspected = (node: NodeId) => this.#view.isSuspected(node);
     const sorted = nearestFirst.some(isSuspected)
       ? sortForReading(nearestFirst, this.#view.self, isSuspected)
       : nearestFirst;
-    return sorted.slice(part.needed);
+    return sorted.slice(ringQuorum.needed);
   }
 
   #sortNearestFirst(replicas: readonly NodeId[]): readonly NodeId[] {
@@ -43,8 +43,8 @@ export class SpareReplicas {
 }
 
 /**
- * Returns how far `node` is above `self`, with wraparound: from node 3, node 4 is at 1 and node 2 at 2^32 −
- * 1.
+ * Returns how far `node` is above `self`, with wraparound.
+ * From node 3, node 4 is at distance 1, and node 2 at 2^32 − 1.
  */
 function distanceAbove(self: NodeId, node: NodeId): number {
   return (node - self) >>> 0;

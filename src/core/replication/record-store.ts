@@ -55,6 +55,7 @@ export class RecordStore implements StorageSize {
     this.#log = log;
     this.#promises = new Map(log.state.promises);
     this.addListener((key, _, durableRecord) => {
+      // Compare by identity: if a newer record of the key is still unsynced, it must stay in the map.
       if (durableRecord !== undefined && this.#unsyncedRecords.get(key) === durableRecord)
         this.#unsyncedRecords.delete(key);
       this.#buildIndexIfLarge();
@@ -85,11 +86,11 @@ export class RecordStore implements StorageSize {
 
   get keyCount(): number {
     const { records } = this.#log.state;
-    let size = records.size;
+    let count = records.size;
     for (const key of this.#droppingKeys)
-      if (records.has(key) && this.#unsyncedRecords.get(key) === undefined) size -= 1;
-    for (const key of this.#unsyncedRecords.keys()) if (!records.has(key)) size += 1;
-    return size;
+      if (records.has(key) && this.#unsyncedRecords.get(key) === undefined) count -= 1;
+    for (const key of this.#unsyncedRecords.keys()) if (!records.has(key)) count += 1;
+    return count;
   }
 
   get hints(): number {

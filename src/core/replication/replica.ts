@@ -50,13 +50,15 @@ export class Replica {
   }
 
   /** Applies or refuses a client's write, and replies when the result is durable. */
-  replicate(from: NodeId, message: Replicate, effects: Effects): void {
+  onReplicate(from: NodeId, message: Replicate, effects: Effects): void {
     const { request, record, verb } = message;
     const { key, value, version } = record;
     const knownVersions = this.#findKnownVersions(record);
     const judgement = this.#refusals.find(record) ?? judgeReplicate(message, knownVersions);
     const success = judgement === 'applied';
     if (!success) this.#refusals.add(record, judgement);
+    // A write may count as applied without being stored: a duplicate, or an atomic write that is already
+    // overwritten.
     else if (checkVersion(version, knownVersions) === 'storable') this.#store.put(record, effects);
     const newest = success ? version : findHigherVersion(knownVersions, judgement);
     const reply: Message = { kind: 'replicated', request, judgement, version: newest };
@@ -65,12 +67,13 @@ export class Replica {
   }
 
   /** Replies to a read with the durable record. */
-  fetch(from: NodeId, message: Extract<Message, { kind: 'fetch' }>, effects: Effects): void {
+  onFetch(from: NodeId, message: Extract<Message, { kind: 'fetch' }>, effects: Effects): void {
     const { request, key } = message;
     const record = this.#store.get(key);
     const notes = [createReadNote(request, key, record)];
     const promised = this.#getPromisedBallot(key);
     const reply: Message = { kind: 'fetched', request, record };
+    // The spread goes last, because V8 builds such objects much faster.
     this.#store.send(
       { to: from, message: promised === undefined ? reply : { promised, ...reply }, notes, keys: [key] },
       effects,
@@ -81,7 +84,7 @@ export class Replica {
    * Stores the records of a read repair, stabilization or hinted handoff that are newer than the local ones.
    * @returns the keys whose records a promise has blocked. Only a consensus round can repair them.
    */
-  store(from: NodeId, message: Extract<Message, { kind: 'store' }>, effects: Effects): readonly Key[] {
+  onStore(from: NodeId, message: Extract<Message, { kind: 'store' }>, effects: Effects): readonly Key[] {
     const blockedKeys: Key[] = [];
     const heldEntries: KeyVersion[] = [];
     for (const record of message.records) {
@@ -103,6 +106,7 @@ export class Replica {
       } else if (isNewer(record, storedRecord)) this.#store.put(record, effects);
     }
     const reply = this.#createStoreReply(message, heldEntries, blockedKeys);
+    // Listing the keys makes the reply to a read repair wait for cache leases on them.
     const keys = message.request === undefined ? [] : message.records.map(({ key }) => key);
     this.#store.acknowledge({ to: from, message: reply, keys }, effects);
     return blockedKeys;
@@ -128,7 +132,7 @@ export class Replica {
    * (`held`), and the records to send (`wanted`). Records already requested from another node are in neither
    * list, so they will be offered again. An offered promise without a record is adopted and listed as held.
    */
-  offer(from: NodeId, message: Extract<Message, { kind: 'offer' }>, now: Tick, effects: Effects): void {
+  onOffer(from: NodeId, message: Extract<Message, { kind: 'offer' }>, now: Tick, effects: Effects): void {
     const held: KeyVersion[] = [];
     const wanted: KeyVersion[] = [];
     const { entries, promises = [] } = message;
@@ -197,6 +201,7 @@ export function judgeWrite(
   record: StoredRecord,
   storedRecord: StoredRecord | undefined,
 ): WriteJudgement {
+  // Positive if the write is newer than what is stored.
   const order = storedRecord === undefined ? 1 : compareVersion(record.version, storedRecord.version);
   if (order === 0) return 'applied';
   const exists = storedRecord !== undefined && storedRecord.value !== null;

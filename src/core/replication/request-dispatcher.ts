@@ -14,7 +14,10 @@ import { choosePath } from './level.ts';
 import type { RecordStore } from './record-store.ts';
 import { SingleReads } from './single-read.ts';
 
-/** A replica's reply to a plain read or write. `unheard` means that the write must be resent to its new incarnation. */
+/**
+ * A replica's reply to a plain read or write. `unheard` means that the coordinator did not know the replica's
+ * incarnation, and must resend the write.
+ */
 type QuorumReplyMessage = Extract<
   Message,
   { readonly kind: 'replicated' | 'unheard' | 'fetched' | 'stored' }
@@ -56,8 +59,8 @@ export class RequestDispatcher {
     const { settings } = this.#options;
     const deadline = (now + settings.operationTimeoutTicks + this.getTransferTicks(operation)) as Tick;
     const clientRequest: ClientRequest = { request, operation, receivedAt: now, deadline };
-    const path = choosePath(operation, settings);
-    switch (path) {
+    const protocol = choosePath(operation, settings);
+    switch (protocol) {
       case 'single':
         return this.#singleReads.request(clientRequest, now, effects);
       case 'quorum':
@@ -67,7 +70,7 @@ export class RequestDispatcher {
       case 'register':
         return this.consensus.request(clientRequest, now, effects);
       default:
-        return unreachable(path);
+        return unreachable(protocol);
     }
   }
 
@@ -75,31 +78,31 @@ export class RequestDispatcher {
   receiveReply(from: NodeId, message: ReplicaReplyMessage, now: Tick, effects: Effects): void {
     this.#observeVersions(message);
     // Consensus replies are matched by ballot, since a proposal may have no client request.
-    if (message.kind === 'promised') return this.consensus.promised(from, message, now, effects);
-    if (message.kind === 'accepted') return this.consensus.accepted(from, message, now, effects);
+    if (message.kind === 'promised') return this.consensus.onPromised(from, message, now, effects);
+    if (message.kind === 'accepted') return this.consensus.onAccepted(from, message, now, effects);
     const { request } = message;
     if (this.coordinator.isHandling(request)) return this.#passToCoordinator(from, message, now, effects);
     if (this.#atomicRegister.isHandling(request))
       return this.#passToAtomicRegister(from, message, now, effects);
     // The remaining protocols only fetch. The consensus register ignores replies to requests that have ended.
     if (message.kind !== 'fetched') return;
-    if (this.#singleReads.isHandling(request)) this.#singleReads.fetched(message, now, effects);
-    else this.consensus.fetched(from, message, now, effects);
+    if (this.#singleReads.isHandling(request)) this.#singleReads.onFetched(message, now, effects);
+    else this.consensus.onFetched(from, message, now, effects);
   }
 
   /** Resends all open requests after a ring change. */
-  ringChanged(now: Tick, effects: Effects): void {
-    this.coordinator.ringChanged(effects);
-    this.#singleReads.ringChanged(now, effects);
-    this.#atomicRegister.ringChanged(effects);
-    this.consensus.ringChanged(now, effects);
+  onRingChanged(now: Tick, effects: Effects): void {
+    this.coordinator.onRingChanged(effects);
+    this.#singleReads.onRingChanged(now, effects);
+    this.#atomicRegister.onRingChanged(effects);
+    this.consensus.onRingChanged(now, effects);
   }
 
   /** Called when a request's timer fires. The consensus register uses separate timers, one per proposal. */
-  expire(request: RequestId, now: Tick, effects: Effects): void {
-    if (this.coordinator.isHandling(request)) this.coordinator.expire(request, effects);
-    else if (this.#atomicRegister.isHandling(request)) this.#atomicRegister.expire(request, effects);
-    else this.#singleReads.elapsed(request, now, effects);
+  onTimer(request: RequestId, now: Tick, effects: Effects): void {
+    if (this.coordinator.isHandling(request)) this.coordinator.onTimer(request, effects);
+    else if (this.#atomicRegister.isHandling(request)) this.#atomicRegister.onTimeout(request, effects);
+    else this.#singleReads.askNextReplica(request, now, effects);
   }
 
   #observeVersions(message: ReplicaReplyMessage): void {
@@ -113,18 +116,18 @@ export class RequestDispatcher {
   #passToCoordinator(from: NodeId, message: QuorumReplyMessage, now: Tick, effects: Effects): void {
     switch (message.kind) {
       case 'replicated':
-        return this.coordinator.replicated(from, message, now, effects);
+        return this.coordinator.onReplicated(from, message, now, effects);
       case 'unheard':
-        return this.coordinator.unheard(from, message, effects);
+        return this.coordinator.onIncarnationReported(from, message, effects);
       case 'fetched':
         if (message.promised === undefined || !this.coordinator.isOutdatedBy(message))
-          return this.coordinator.fetched(from, message, now, effects);
+          return this.coordinator.onFetched(from, message, now, effects);
         // The replica has a newer record under a consensus ballot, so only consensus can tell the current value.
         // This reply also counts as the first reply to the query there.
         this.#continueInConsensus(message.request, now, effects);
-        return this.consensus.fetched(from, message, now, effects);
+        return this.consensus.onFetched(from, message, now, effects);
       case 'stored':
-        if (message.promised === undefined) return this.coordinator.stored(from, message.request, effects);
+        if (message.promised === undefined) return this.coordinator.onStored(from, message.request, effects);
         return this.#continueInConsensus(message.request, now, effects);
       default:
         return unreachable(message);
@@ -134,13 +137,13 @@ export class RequestDispatcher {
   #passToAtomicRegister(from: NodeId, message: QuorumReplyMessage, now: Tick, effects: Effects): void {
     switch (message.kind) {
       case 'replicated':
-        return this.#atomicRegister.replicated(from, message, now, effects);
+        return this.#atomicRegister.onReplicated(from, message, now, effects);
       case 'unheard':
-        return this.#atomicRegister.unheard(from, message, effects);
+        return this.#atomicRegister.onIncarnationReported(from, message, effects);
       case 'fetched':
-        return this.#atomicRegister.fetched(from, message, now, effects);
+        return this.#atomicRegister.onFetched(from, message, now, effects);
       case 'stored':
-        return this.#atomicRegister.stored(from, message, now, effects);
+        return this.#atomicRegister.onStored(from, message, now, effects);
       default:
         return unreachable(message);
     }

@@ -41,15 +41,15 @@ export class SingleReads {
   request(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
     const { request, operation } = clientRequest;
     this.#pending.set(request, { replicas: this.#sortReplicas(operation), askedCount: 0, ...clientRequest });
-    this.elapsed(request, now, effects);
+    this.askNextReplica(request, now, effects);
   }
 
   /** Restarts all pending reads with the replicas of the new ring. */
-  ringChanged(now: Tick, effects: Effects): void {
+  onRingChanged(now: Tick, effects: Effects): void {
     for (const [request, pending] of [...this.#pending]) {
       pending.replicas = this.#sortReplicas(pending.operation);
       pending.askedCount = 0;
-      this.elapsed(request, now, effects);
+      this.askNextReplica(request, now, effects);
     }
   }
 
@@ -61,12 +61,13 @@ export class SingleReads {
    * Asks the next replica, or fails the read at its deadline. Called at the start and whenever the timer
    * fires.
    */
-  elapsed(request: RequestId, now: Tick, effects: Effects): void {
+  askNextReplica(request: RequestId, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     const { operation, replicas, deadline, askedCount } = pending;
     if (replicas.length === 0 || now >= deadline) return this.#reply(pending, UNAVAILABLE, effects);
     const nextReplica = replicas[askedCount];
+    // Once every replica has been asked, wait for any of them until the deadline.
     const remainingTicks = deadline - now;
     const waitTicks =
       nextReplica === undefined ? remainingTicks : Math.min(this.#settings.nextReplicaTicks, remainingTicks);
@@ -76,7 +77,7 @@ export class SingleReads {
   }
 
   /** Handles a replica's reply, which completes the read. */
-  fetched(message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
+  onFetched(message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending === undefined) return;
     this.#reply(pending, toReadResult(recordAt(message.record, now)), effects);

@@ -46,7 +46,7 @@ export function findKnownVersions(
 /**
  * Whether a replica may store an incoming version.
  *
- * - `storedRecord`: the replica already has exactly this version.
+ * - `held`: the replica already has exactly this version.
  * - `storable`: the version is new and may be stored.
  * - `superseded`: the replica has or had a newer version, and has promised no ballot.
  * - `blocked-by-promise`: the replica has promised a higher ballot, or has both a newer version and a
@@ -59,6 +59,7 @@ export function checkVersion(
   version: Version,
   { storedRecord, floor, promised }: KnownVersions,
 ): VersionCheck {
+  // Without a record, the version is new, unless a purge floor shows that a newer one was deleted.
   const orderWithoutRecord = floor === undefined ? 1 : -1;
   const order =
     storedRecord === undefined ? orderWithoutRecord : compareVersion(version, storedRecord.version);

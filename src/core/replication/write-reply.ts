@@ -16,6 +16,8 @@ export function isReplyToEarlierAttempt(message: Replicated, record: StoredRecor
   const { judgement, version } = message;
   if (version === undefined) return false;
   const order = compareVersion(version, record.version);
+  // An acknowledgement echoes the version that was applied. A refusal names the version that outranks the
+  // write, so if the current attempt is already above it, an earlier one was refused.
   return judgement === 'applied' ? order !== 0 : isOvertaken(message) && order < 0;
 }
 
@@ -31,6 +33,7 @@ export function toWriteReply(
   record: StoredRecord,
 ): ReplicaReply {
   if (judgement === 'applied') return { from, record: undefined, success: true };
+  // A newer record may have overwritten a duplicate of this write that the replica applied earlier.
   const mayHaveApplied = version !== undefined && compareVersion(version, record.version) > 0;
   return { from, record: undefined, success: false, refusal: judgement, mayHaveApplied };
 }

@@ -10,24 +10,24 @@ export interface ReplicaPlacement {
 }
 
 /**
- * The placement during a ring change: a key belongs to its replicas in both the current ring (`inEffect`) and
+ * The placement during a ring change: a key belongs to its replicas in both the current ring and
  * the next ring. Current replicas are listed first.
  */
 export class JointRing implements ReplicaPlacement {
-  readonly inEffect: Ring;
+  readonly current: Ring;
   readonly next: Ring;
 
-  constructor(inEffect: Ring, next: Ring) {
-    this.inEffect = inEffect;
+  constructor(current: Ring, next: Ring) {
+    this.current = current;
     this.next = next;
   }
 
   preferenceList(key: Key, count: number): readonly NodeId[] {
-    return concatDistinct(this.inEffect.preferenceList(key, count), this.next.preferenceList(key, count));
+    return concatDistinct(this.current.preferenceList(key, count), this.next.preferenceList(key, count));
   }
 
   clockwise(key: Key, count: number): readonly NodeId[] {
-    return concatDistinct(this.inEffect.clockwise(key, count), this.next.clockwise(key, count));
+    return concatDistinct(this.current.clockwise(key, count), this.next.clockwise(key, count));
   }
 }
 

@@ -74,7 +74,7 @@ export class RingView {
   }
 
   /** The ring of the current owners, ignoring any pending change. */
-  get inEffect(): Ring {
+  get currentRing(): Ring {
     this.#ring ??= this.#ringCache.getRing(
       this.#getEpoch === undefined ? this.#findMembers() : toRingMembers(this.epoch?.owners ?? []),
       this.#previousRing,
@@ -87,10 +87,10 @@ export class RingView {
    */
   get ring(): ReplicaPlacement {
     const nextOwners = this.epoch?.target;
-    if (nextOwners === undefined) return this.inEffect;
+    if (nextOwners === undefined) return this.currentRing;
     this.#jointRing ??= new JointRing(
-      this.inEffect,
-      this.#ringCache.getRing(toRingMembers(nextOwners), this.inEffect),
+      this.currentRing,
+      this.#ringCache.getRing(toRingMembers(nextOwners), this.currentRing),
     );
     return this.#jointRing;
   }
@@ -136,6 +136,7 @@ export class RingView {
   /** Returns whether this node has heard from `node` since startup and does not suspect it. */
   isUp(node: NodeId): boolean {
     const detector = this.#detector;
+    // Incarnation 0 marks a member that is only remembered from before a restart.
     return detector.isMember(node) && detector.getIncarnation(node) > 0 && !detector.isSuspected(node);
   }
 
@@ -190,22 +191,27 @@ export class RingView {
    * pending.
    */
   getReplicaSets(key: Key): readonly ReplicaSet[] {
-    const arc = this.inEffect.findArc(key);
+    const arc = this.currentRing.findArc(key);
     const nextReplicas = this.getNextReplicas(key);
     if (nextReplicas !== undefined)
-      return [this.#replicaSetInEffect(arc), this.#createReplicaSet(nextReplicas, this.epoch?.target ?? [])];
+      return [
+        this.#createCurrentReplicaSet(arc),
+        this.#createReplicaSet(nextReplicas, this.epoch?.target ?? []),
+      ];
+    // The bounds check is for speed: V8 is slow at reading beyond the end of an array.
     let replicaSets = arc < this.#replicaSetsByArc.length ? this.#replicaSetsByArc[arc] : undefined;
     if (replicaSets === undefined) {
-      replicaSets = [this.#replicaSetInEffect(arc)];
+      replicaSets = [this.#createCurrentReplicaSet(arc)];
       this.#replicaSetsByArc[arc] = replicaSets;
     }
     return replicaSets;
   }
 
-  #replicaSetInEffect(arc: number): ReplicaSet {
+  #createCurrentReplicaSet(arc: number): ReplicaSet {
     const { replicas, quorum } = this.#settings;
-    const replicaList = this.inEffect.preferenceListOfArc(arc, replicas);
+    const replicaList = this.currentRing.preferenceListOfArc(arc, replicas);
     if (this.#getEpoch !== undefined) return this.#createReplicaSet(replicaList, this.epoch?.owners ?? []);
+    // Without an agreed ring, the quorum is configured, and does not shrink with the number of members.
     return { replicas: replicaList, quorum, majority: Math.max(quorum, Math.floor(replicas / 2) + 1) };
   }
 

@@ -24,8 +24,8 @@ export class Ring {
   readonly #zones: Zones;
   /** Cached preference lists, indexed by arc. */
   readonly #preferenceLists: (readonly NodeId[])[] = [];
-  /** The `count` for which `#preferenceLists` was computed. */
-  #listLength = 0;
+  /** The replication factor for which `#preferenceLists` was computed. */
+  #cachedReplicaCount = 0;
 
   /**
    * @param previousRing a ring with the same `tokensPerNode`, whose tokens are reused for unchanged members
@@ -77,17 +77,17 @@ export class Ring {
   }
 
   /** Returns the preference list of an arc. `index` may equal `arcCount`, which wraps around to 0. */
-  preferenceListOfArc(index: number, count: number): readonly NodeId[] {
-    assert(count >= 1, 'a key needs at least one replica, not', count);
-    if (this.#listLength !== count) {
+  preferenceListOfArc(index: number, replicaCount: number): readonly NodeId[] {
+    assert(replicaCount >= 1, 'a key needs at least one replica, not', replicaCount);
+    if (this.#cachedReplicaCount !== replicaCount) {
       this.#preferenceLists.length = 0;
-      this.#listLength = count;
+      this.#cachedReplicaCount = replicaCount;
     }
     const arc = index === this.arcCount ? 0 : index;
     // V8 is slow at reading beyond the end of an array.
     const cachedList = arc < this.#preferenceLists.length ? this.#preferenceLists[arc] : undefined;
     if (cachedList !== undefined) return cachedList;
-    const list = this.#buildPreferenceList(arc, count);
+    const list = this.#buildPreferenceList(arc, replicaCount);
     this.#preferenceLists[arc] = list;
     return list;
   }
@@ -126,6 +126,7 @@ export class Ring {
     }
   }
 
+  /** Returns the owner of a token. Indexes past the end wrap around once. */
   #ownerAt(token: number): NodeId {
     const { owners } = this.#tokens;
     return owners[token < owners.length ? token : token - owners.length] as NodeId;

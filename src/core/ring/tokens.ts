@@ -15,13 +15,13 @@ export interface Tokens {
   readonly low: Uint32Array;
 }
 
-/** Computes the sorted tokens of `members`. Each member gets `perNode` tokens per unit of weight. */
-export function placeTokens({ ids, seats }: RingMembers, perNode: number): Tokens {
-  const counts = seats.map((seat) => perNode * getWeight(seat));
-  const tokens = allocateTokens(counts.reduce((sum, count) => sum + count, 0));
+/** Computes the sorted tokens of `members`. Each member gets `tokensPerWeight` tokens per unit of weight. */
+export function placeTokens({ ids, seats }: RingMembers, tokensPerWeight: number): Tokens {
+  const tokenCounts = seats.map((seat) => tokensPerWeight * getWeight(seat));
+  const tokens = allocateTokens(tokenCounts.reduce((sum, count) => sum + count, 0));
   let token = 0;
   ids.forEach((owner, row) => {
-    for (let tokenIndex = 0; tokenIndex < (counts[row] as number); tokenIndex += 1) {
+    for (let tokenIndex = 0; tokenIndex < (tokenCounts[row] as number); tokenIndex += 1) {
       const { high, low } = tokenPosition(owner as NodeId, tokenIndex);
       tokens.owners[token] = owner;
       tokens.high[token] = high;
@@ -114,6 +114,7 @@ function sortByDigit(
   sortKeys: Uint32Array,
   shift: number,
 ): Int32Array<ArrayBuffer> {
+  // A counting sort: count each digit, sum the counts into bucket ends, then fill each bucket from its end.
   const bucketEnds = new Int32Array(RADIX);
   for (const sortKey of sortKeys) {
     const digit = (sortKey >>> shift) % RADIX;

@@ -31,7 +31,7 @@ export class Followers {
   readonly #store: RecordStore;
   readonly #waitingFollowers = new Map<string, Follower>();
   /** Created lazily, so that nodes without watches pay nothing. */
-  #changes: ChangeLog | undefined;
+  #cachedChangeLog: ChangeLog | undefined;
 
   constructor(options: {
     readonly incarnation: number;
@@ -46,7 +46,7 @@ export class Followers {
   /**
    * Handles a `follow` request: replies now if there is anything to report, and otherwise holds the request.
    */
-  follow(from: NodeId, message: Follow, now: Tick, effects: Effects): void {
+  onFollow(from: NodeId, message: Follow, now: Tick, effects: Effects): void {
     const isCurrentIncarnation = message.incarnation === this.#incarnation;
     let { after } = message;
     // Change numbers from another incarnation are meaningless. Start over, or at the end of the log if the
@@ -56,6 +56,8 @@ export class Followers {
     const expiresAt = (now + MAX_MISSED_INTERVALS * this.#settings.watchIntervalTicks) as Tick;
     const follower: Follower = { from, request, searchedUpTo: after, expiresAt };
     this.#waitingFollowers.delete(followerKey(from, message));
+    // Even an empty reply is useful if it moves the watch's cursor: to this incarnation, or past unselected
+    // keys.
     const replyIfEmpty = !isCurrentIncarnation || after < this.#changeLog.lastNumber;
     if (!this.#replyIfChanged(follower, effects, { replyIfEmpty }))
       this.#waitingFollowers.set(followerKey(from, message), follower);
@@ -100,14 +102,14 @@ export class Followers {
   }
 
   get #changeLog(): ChangeLog {
-    if (this.#changes !== undefined) return this.#changes;
-    const changes = new ChangeLog(this.#store.keys());
-    this.#store.addListener((key, _, after) => {
-      if (after === undefined) changes.remove(key);
-      else changes.add(key);
+    if (this.#cachedChangeLog !== undefined) return this.#cachedChangeLog;
+    const changeLog = new ChangeLog(this.#store.keys());
+    this.#store.addListener((key, _previousRecord, newRecord) => {
+      if (newRecord === undefined) changeLog.remove(key);
+      else changeLog.add(key);
     });
-    this.#changes = changes;
-    return changes;
+    this.#cachedChangeLog = changeLog;
+    return changeLog;
   }
 }
 

@@ -41,7 +41,7 @@ export class QuorumPoll {
    * Returns whether no more replies are expected for the unconfirmed keys. Suspected replicas are not
    * awaited.
    */
-  isOver(isSuspected: (replica: NodeId) => boolean): boolean {
+  hasAllReplies(isSuspected: (replica: NodeId) => boolean): boolean {
     for (const { keyQuorum, replies } of this.#openPolls.values())
       if (keyQuorum.replicas.some((replica) => !replies.has(replica) && !isSuspected(replica))) return false;
     return true;

@@ -33,6 +33,7 @@ export class ReportedVersions {
   }
 
   add(key: Key, version: Version, isDeletion = false): void {
+    // Delete first, so that the key moves to the end of the map's iteration order.
     this.#versions.delete(key);
     this.#versions.set(key, { version, isDeletion });
     if (this.#versions.size <= this.#capacity) return;

@@ -116,7 +116,7 @@ export class Watch {
   }
 
   /** Handles a member's list of changed keys. */
-  followed(from: NodeId, message: Extract<Message, { kind: 'followed' }>, effects: Effects): void {
+  onFollowed(from: NodeId, message: Extract<Message, { kind: 'followed' }>, effects: Effects): void {
     const { incarnation, after, upTo, changed } = message;
     const cursor = this.#getCursor(from);
     // Ignore duplicate and outdated replies, which do not continue from the cursor.
@@ -140,11 +140,11 @@ export class Watch {
   }
 
   /** Handles a replica's reply to the current poll. */
-  peeked(from: NodeId, message: Extract<Message, { kind: 'peeked' }>, effects: Effects): void {
+  onPeeked(from: NodeId, message: Extract<Message, { kind: 'peeked' }>, effects: Effects): void {
     if (message.poll !== this.#poll?.number) return;
     for (const confirmedRecord of this.#poll.addReply(from, message.records, message.absentKeys))
       this.#deliverRecord(confirmedRecord, effects);
-    if (!this.#poll.isOver((replica) => this.#view.isSuspected(replica))) return;
+    if (!this.#poll.hasAllReplies((replica) => this.#view.isSuspected(replica))) return;
     this.#endPoll();
     this.#advance(effects);
   }
@@ -156,6 +156,7 @@ export class Watch {
       if (this.#changedKeys.size + this.#unconfirmedKeys.size >= MAX_CHANGED_KEYS) return;
       this.#membersToFollow.delete(member);
       const { incarnation, upTo } = this.#getCursor(member);
+      // A limit of 0 asks only where the member's change log ends.
       const limit = this.#isStartingNow && !this.#cursors.has(member) ? 0 : MAX_CHANGED_KEYS;
       effects.send(member, { kind: 'follow', watch, selection, incarnation, after: upTo, limit });
     }
@@ -175,6 +176,7 @@ export class Watch {
     const version = record?.version;
     const shouldDeliver = this.#shouldDeliver(key, version);
     this.#unconfirmedKeys.delete(key);
+    // If the key has changed again during the poll, it stays open for the next one.
     if (!this.#changedKeys.has(key)) {
       this.#oldestChangeByKey.delete(key);
       this.#checkpoint?.markReported(key);
@@ -217,6 +219,7 @@ export class Watch {
   #updateIsStartingNow(): void {
     const isMissing = (member: NodeId) => !this.#cursors.has(member) && !this.#view.isSuspected(member);
     this.#isStartingNow = this.#view.members.some((member) => isMissing(member as NodeId));
+    // The first `reached` event tells the client that the watch has started.
     this.#needsCheckpoint = true;
   }
 
@@ -248,6 +251,7 @@ export class Watch {
       ...(this.#poll?.unconfirmedKeys ?? []),
     ];
     this.#checkpoint = new Checkpoint(this.#position, unreportedKeys);
+    // A checkpoint with nothing left to report is reached at once.
     if (unreportedKeys.length === 0) this.#deliverPosition(effects);
   }
 

@@ -50,17 +50,17 @@ export class Watches {
     }
   }
 
-  elapsed(watch: RequestId, effects: Effects): void {
+  onTimer(watch: RequestId, effects: Effects): void {
     this.#watches.get(watch)?.refresh(effects);
   }
 
   /** Refreshes all watches, because their keys may have new replicas. */
-  ringChanged(effects: Effects): void {
+  onRingChanged(effects: Effects): void {
     for (const watch of this.#watches.values()) watch.refresh(effects);
   }
 
   /** Called after a disk sync, to notify the watches that are waiting for changes on this node. */
-  recordsBecameDurable(now: Tick, effects: Effects): void {
+  onRecordsDurable(now: Tick, effects: Effects): void {
     this.#followers.notify(now, effects);
   }
 
@@ -74,13 +74,13 @@ export class Watches {
   ): void {
     switch (message.kind) {
       case 'follow':
-        return this.#followers.follow(from, message, now, effects);
+        return this.#followers.onFollow(from, message, now, effects);
       case 'followed':
-        return this.#watches.get(message.watch)?.followed(from, message, effects);
+        return this.#watches.get(message.watch)?.onFollowed(from, message, effects);
       case 'peek':
         return this.#handlePeek(from, message, canAnswerFor, now, effects);
       case 'peeked':
-        return this.#watches.get(message.watch)?.peeked(from, message, effects);
+        return this.#watches.get(message.watch)?.onPeeked(from, message, effects);
     }
   }
 

@@ -33,7 +33,7 @@ class Lender {
   }
 
   appendRecord(counter: number, now: number): readonly string[] {
-    this.directory.recordAppended(record(counter), tick(now), this.effects);
+    this.directory.onRecordAppended(record(counter), tick(now), this.effects);
     return this.effects
       .take()
       .flatMap((effect) => (effect.kind === 'send' ? [`${effect.message.kind} to ${effect.to}`] : []));
@@ -41,7 +41,7 @@ class Lender {
 
   revoked(from: number, counter: number): void {
     const message = { kind: 'revoked', key: KEY, version: version(counter) } as const;
-    this.directory.revoked(nodeId(from), message, this.effects);
+    this.directory.onRevoked(nodeId(from), message, this.effects);
   }
 }
 
@@ -63,10 +63,10 @@ test('lease: a replica waits for a copy that is not returned until the lease and
   lender.lend(2, 1000);
   lender.appendRecord(7, 1020);
   lender.directory.delayIfRevoking(reply);
-  lender.directory.elapsed(LEASE_REQUEST, tick(1089), lender.effects);
+  lender.directory.onTimer(LEASE_REQUEST, tick(1089), lender.effects);
   t.deepEqual(lender.sentReplies, []);
   t.true(lender.directory.mayHaveLeases(tick(1089)));
-  lender.directory.elapsed(LEASE_REQUEST, tick(1090), lender.effects);
+  lender.directory.onTimer(LEASE_REQUEST, tick(1090), lender.effects);
   t.deepEqual(lender.sentReplies, [reply]);
   t.false(lender.directory.mayHaveLeases(tick(1090)));
 });
@@ -109,7 +109,7 @@ test('update: holders get each newer record when it is durable', (t) => {
   lender.lend(2, 1000);
   t.deepEqual(lender.appendRecord(7, 1010), []);
   for (const counter of [7, 8]) {
-    lender.directory.recordDurable(record(counter), tick(1020), lender.effects);
+    lender.directory.onRecordDurable(record(counter), tick(1020), lender.effects);
     t.like(lender.effects.take()[0], { kind: 'send', to: 2, message: { record: record(counter) } });
   }
 });

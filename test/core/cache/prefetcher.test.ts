@@ -8,11 +8,11 @@ import { tick } from '../../../src/core/time.ts';
 function prefetcher(cachePrefetch: Settings['cachePrefetch'], prefetchDepth = 2): Prefetcher {
   return new Prefetcher({ ...DRILL, cacheCoherence: 'ttl', cachePrefetch, prefetchDepth });
 }
-const copy = (requestedAt: number, expiresAt: number, prefetched = false) => ({
+const copy = (requestedAt: number, expiresAt: number, isUnreadPrefetch = false) => ({
   record: undefined,
   requestedAt: tick(requestedAt),
   expiresAt: tick(expiresAt),
-  prefetched,
+  isUnreadPrefetch,
 });
 
 test('sequential: a miss fetches the next keys by number, with leading zeros', (t) => {

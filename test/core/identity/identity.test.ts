@@ -29,7 +29,7 @@ test('a node that restarts with its disk is granted as its next incarnation', (t
   settle(third, owners);
   t.true(third.isGranted);
   t.is(third.identity.claim.incarnation, 2);
-  t.false(third.identity.claim.relearns);
+  t.false(third.identity.claim.isDiskOutdated);
 });
 
 const older: readonly (readonly [what: string, log: readonly LogEntry[]])[] = [
@@ -44,7 +44,7 @@ for (const [what, log] of older)
     settle(outdated, owners);
     t.true(outdated.isGranted);
     t.is(outdated.identity.claim.incarnation, 3);
-    t.true(outdated.identity.claim.relearns);
+    t.true(outdated.identity.claim.isDiskOutdated);
     t.true(outdated.identity.log.state.lostKeys.has(undefined));
   });
 
@@ -56,10 +56,10 @@ test('a copy that was made while the node ran is recognised by the length of its
   third.log.push({ kind: 'counter', counter: 7 });
   const again = new Process(3, 98, third.log);
   settle(again, owners);
-  t.false(again.identity.claim.relearns);
+  t.false(again.identity.claim.isDiskOutdated);
   const outdated = new Process(3, 99, copy);
   settle(outdated, owners);
-  t.true(outdated.identity.claim.relearns);
+  t.true(outdated.identity.claim.isDiskOutdated);
 });
 
 test('one dead owner of three delays a claim only for a time, and does not count as a grant', (t) => {

@@ -65,7 +65,7 @@ export class RecordedTable {
 
   /** Sends a heartbeat and checks the members. Without a heartbeat the node would suspect itself. */
   checkMembers(now: number): HeartbeatList {
-    this.table.beat(tick(now));
+    this.table.incrementHeartbeat(tick(now));
     return this.table.checkMembers(tick(now));
   }
 

@@ -6,14 +6,14 @@ import type { Settings } from '../../settings.ts';
 import type { MembershipMessage } from '../membership-message.ts';
 import { withClusterName } from '../membership-message.ts';
 import type { MemberTable } from './member-table.ts';
-import { RECORD_WORDS } from './record.ts';
+import { NO_ACCUSER, RECORD_WORDS } from './record.ts';
 import { RumourQueue } from './rumour-queue.ts';
 import type { Suspicions } from './suspicions.ts';
-import { SPREAD, swimTimer } from './timers.ts';
+import { SPREAD_INSTANCE, swimTimer } from './timers.ts';
 
 /** An argument to `draw` that keeps these random numbers independent of others from the same stream. */
 const PEERS_DRAW = 5;
-const SPREAD_TIMER = swimTimer(SPREAD);
+const SPREAD_TIMER = swimTimer(SPREAD_INSTANCE);
 
 /**
  * The dissemination component of SWIM: chooses the member records to piggyback on each message.
@@ -61,12 +61,13 @@ export class Gossip {
   /** Returns the packed records to piggyback on a message to `to`. */
   recordsFor(to: NodeId): Int32Array {
     const accusedReceiver = this.#table.isSuspected(to) || this.#table.isDown(to) ? [to] : [];
-    return this.#collectRecords([...accusedReceiver, ...this.#takeNews(1)]);
+    const news = this.#takeNews(1); // Piggybacked on one message.
+    return this.#collectRecords([...accusedReceiver, ...news]);
   }
 
   /** Returns the packed records of all known members, including those that are down. */
   allRecords(): Int32Array {
-    return this.#table.packAllRecords((member) => this.#suspicions.getAccusers(member)[0] ?? 0);
+    return this.#table.packAllRecords((member) => this.#suspicions.getAccusers(member)[0] ?? NO_ACCUSER);
   }
 
   /**
@@ -74,7 +75,7 @@ export class Gossip {
    * if there is no position, or the history does not reach back that far.
    */
   recordsSince(position: number | undefined): Int32Array {
-    const members = position === undefined ? undefined : this.#table.history?.since(position);
+    const members = position === undefined ? undefined : this.#table.history?.changedSince(position);
     return members === undefined ? this.allRecords() : this.#collectRecords(members);
   }
 
@@ -91,6 +92,7 @@ export class Gossip {
       this.#round,
       PEERS_DRAW,
     );
+    // Count the updates as sent even without peers, or they would stay queued forever.
     const records = this.#collectRecords(this.#takeNews(Math.max(1, peerIndexes.length)));
     for (const index of peerIndexes)
       this.send(this.#table.other(index), { kind: 'rumours', records }, effects);
@@ -99,23 +101,24 @@ export class Gossip {
     effects.setTimer(SPREAD_TIMER, this.#settings.rumourIntervalTicks);
   }
 
-  /** Returns the members whose updates to send next, and counts them as sent `copies` times. */
-  #takeNews(copies: number): readonly number[] {
+  /** Returns the members whose updates to send next, and counts them as sent `messageCount` times. */
+  #takeNews(messageCount: number): readonly number[] {
     const { rumoursPerMessage, rumourMultiplier } = this.#settings;
-    const sizeBits = 32 - Math.clz32(this.#table.size);
-    return this.#queue.take(rumoursPerMessage, copies, rumourMultiplier * sizeBits);
+    // ⌈log₂(N + 1)⌉ is the bit length of N.
+    const logOfSize = 32 - Math.clz32(this.#table.size);
+    return this.#queue.take(rumoursPerMessage, messageCount, rumourMultiplier * logOfSize);
   }
 
   /** Packs this node's own record, followed by the records of `members`. */
   #collectRecords(members: readonly number[]): Int32Array {
     const { self } = this.#table;
     this.#bufferedWords = 0;
-    this.#writeRecord(self, 0);
+    this.#writeRecord(self, NO_ACCUSER);
     for (const member of members) {
       if (member === self) continue;
       // A suspected member gets one record per accuser.
       const accusers = this.#suspicions.getAccusers(member as NodeId);
-      if (accusers.length === 0) this.#writeRecord(member, 0);
+      if (accusers.length === 0) this.#writeRecord(member, NO_ACCUSER);
       for (const accuser of accusers) this.#writeRecord(member, accuser);
     }
     return this.#buffer.slice(0, this.#bufferedWords);

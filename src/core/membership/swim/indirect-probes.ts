@@ -3,7 +3,7 @@ import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
 import { ticks } from '../../time.ts';
 import type { Gossip } from './gossip.ts';
-import { INDIRECT_PROBES, swimTimer } from './timers.ts';
+import { FIRST_NACK_INSTANCE, swimTimer } from './timers.ts';
 
 /** A ping-req that this node is carrying out on behalf of `asker`. */
 interface IndirectProbe {
@@ -44,24 +44,24 @@ export class IndirectProbes {
     this.#gossip.send(target, { kind: 'probe', sequence, records }, effects);
     const { numerator, denominator } = NACK_TIMEOUT_FRACTION;
     const nackTimeout = Math.ceil((this.#settings.probeTimeoutTicks * numerator) / denominator);
-    effects.setTimer(swimTimer(INDIRECT_PROBES + sequence), ticks(nackTimeout));
+    effects.setTimer(swimTimer(FIRST_NACK_INSTANCE + sequence), ticks(nackTimeout));
   }
 
   /** Handles an ack from the target by forwarding it to the asker. */
   handleAck(sequence: number, effects: Effects): void {
     const request = this.#takePending(sequence);
     if (request === undefined) return;
-    effects.cancelTimer(swimTimer(INDIRECT_PROBES + sequence));
+    effects.cancelTimer(swimTimer(FIRST_NACK_INSTANCE + sequence));
     const records = this.#gossip.recordsFor(request.asker);
     this.#gossip.send(request.asker, { kind: 'probed', sequence: request.sequence, records }, effects);
   }
 
   /**
    * Called when the target has not replied in time. Sends the asker a nack.
-   * @param instance the timer instance: `INDIRECT_PROBES` plus the sequence number of the ping
+   * @param instance the timer instance: `FIRST_NACK_INSTANCE` plus the sequence number of the ping
    */
-  elapsed(instance: number, effects: Effects): void {
-    const request = this.#takePending(instance - INDIRECT_PROBES);
+  onAckTimeout(instance: number, effects: Effects): void {
+    const request = this.#takePending(instance - FIRST_NACK_INSTANCE);
     if (request === undefined) return;
     const records = this.#gossip.recordsFor(request.asker);
     this.#gossip.send(request.asker, { kind: 'not-probed', sequence: request.sequence, records }, effects);

@@ -19,7 +19,7 @@ export class MemberHistory {
   }
 
   /** The position after the latest entry. */
-  get end(): number {
+  get endPosition(): number {
     return this.#firstPosition + this.#changedMembers.length;
   }
 
@@ -36,8 +36,8 @@ export class MemberHistory {
    * Returns the distinct members that have changed since `position`, or undefined if it is outside the
    * history.
    */
-  since(position: number): readonly number[] | undefined {
-    if (position < this.#firstPosition || position > this.end) return undefined;
+  changedSince(position: number): readonly number[] | undefined {
+    if (position < this.#firstPosition || position > this.endPosition) return undefined;
     return [...new Set(this.#changedMembers.slice(position - this.#firstPosition))];
   }
 }

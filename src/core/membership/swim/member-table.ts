@@ -6,7 +6,16 @@ import type { MembershipListener, MembershipView } from '../detector.ts';
 import type { Seat } from '../seat.ts';
 import { PLAIN_SEAT } from '../seat.ts';
 import type { MemberHistory } from './member-history.ts';
-import { ACCUSER, INCARNATION, RECORD_WORDS, REFUTATION, SEAT, STANDING, STANDINGS } from './record.ts';
+import {
+  ACCUSER,
+  INCARNATION,
+  NO_ACCUSER,
+  RECORD_WORDS,
+  REFUTATION,
+  SEAT,
+  STANDING,
+  STANDINGS,
+} from './record.ts';
 import { SortedNodeIds } from './sorted-node-ids.ts';
 
 const { alive, suspected, down } = STANDINGS;
@@ -66,9 +75,15 @@ export class MemberTable implements MembershipView {
     this.history = history;
     this.#listener = listener;
     const { id, incarnation, seat } = initial;
+    const storeAlive = (member: NodeId, memberIncarnation: number, memberSeat: Seat): void => {
+      const words = new Int32Array(RECORD_WORDS);
+      words[INCARNATION] = memberIncarnation;
+      words[SEAT] = memberSeat;
+      this.#storeRecord(member, words, 0, alive, now);
+    };
     for (const [member, memberSeat] of initial.remembered)
-      this.#storeRecord(member, Int32Array.of(member, UNKNOWN_INCARNATION, 0, memberSeat), 0, alive, now);
-    this.#storeRecord(id, Int32Array.of(id, incarnation, 0, seat), 0, alive, now);
+      storeAlive(member, UNKNOWN_INCARNATION, memberSeat);
+    storeAlive(id, incarnation, seat);
   }
 
   get size(): number {
@@ -101,8 +116,10 @@ export class MemberTable implements MembershipView {
    * Returns the member `places` positions after this node in ID order, wrapping around. 0 < places < size.
    */
   memberAfter(places: number): NodeId {
+    // This node's index in `members()`: its row, minus the down members before it.
     const rank = this.#ids.findRow(this.self) - this.#excludedMembers.indexOf(this.self);
     const wantedRank = (rank + places) % this.size;
+    // `other` skips this node, so the members after it have an index that is one lower.
     return this.other(wantedRank < rank ? wantedRank : wantedRank - 1);
   }
 
@@ -114,6 +131,7 @@ export class MemberTable implements MembershipView {
     let high = excluded.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
+      // The left side is the number of included members before `excluded[middle]`.
       if (this.#ids.findRow(excluded[middle] as number) - middle <= index) low = middle + 1;
       else high = middle;
     }
@@ -141,6 +159,7 @@ export class MemberTable implements MembershipView {
     return this.#ids.has(id) ? this.#getRecord(id).incarnation : UNKNOWN_INCARNATION;
   }
 
+  /** SWIM gossips the incarnations of down members too, so there is nothing more recent to add. */
   getLatestIncarnation(id: NodeId): number {
     return this.getIncarnation(id);
   }
@@ -203,7 +222,7 @@ export class MemberTable implements MembershipView {
 
   /**
    * Returns the packed records of all known members, including those that are down.
-   * @param getAccuser returns the node to name as the accuser of a suspected member, or 0
+   * @param getAccuser returns the node to name as the accuser of a suspected member
    */
   packAllRecords(getAccuser: (id: NodeId) => number): Int32Array {
     const { size } = this.#ids;
@@ -211,7 +230,7 @@ export class MemberTable implements MembershipView {
     let offset = 0;
     for (let row = 0; row < size; row += 1) {
       const id = this.#ids.at(row);
-      const accuser = this.isSuspected(id) ? getAccuser(id) : 0;
+      const accuser = this.isSuspected(id) ? getAccuser(id) : NO_ACCUSER;
       if (this.packRecord(id, accuser, words, offset)) offset += RECORD_WORDS;
     }
     return offset === words.length ? words : words.slice(0, offset);

@@ -4,7 +4,16 @@ import type { Tick } from '../../time.ts';
 import type { Gossip } from './gossip.ts';
 import type { LocalHealth } from './local-health.ts';
 import type { MemberTable } from './member-table.ts';
-import { ACCUSER, INCARNATION, RECORD_WORDS, REFUTATION, STANDING, STANDINGS } from './record.ts';
+import {
+  ACCUSER,
+  INCARNATION,
+  NO_ACCUSER,
+  RECORD_WORDS,
+  REFUTATION,
+  SEAT,
+  STANDING,
+  STANDINGS,
+} from './record.ts';
 import type { Suspicions } from './suspicions.ts';
 
 const { alive, suspected, down } = STANDINGS;
@@ -27,6 +36,7 @@ interface MemberUpdatesParts {
  */
 export class MemberUpdates {
   readonly #parts: MemberUpdatesParts;
+  /** This node's own refutation number. */
   #refutation = 0;
   /**
    * True while a new node applies its first full list. The rest of the cluster already knows those records.
@@ -54,22 +64,29 @@ export class MemberUpdates {
   /** Suspects a member that did not answer this node's probe, and notifies it so that it can refute. */
   suspect(member: NodeId, now: Tick, effects: Effects): void {
     const { table, gossip } = this.#parts;
-    const words = new Int32Array(RECORD_WORDS);
-    // A member remembered from before a restart may have no record yet, so make up the lowest possible one.
-    if (!table.packRecord(member, table.self, words, 0)) words.set([member, 0, 0, table.getSeat(member)]);
-    words[ACCUSER] = table.self;
+    const words = this.#packKnownRecord(member, table.self);
     if (!this.#mergeSuspicion(words, 0, table.self, now, effects)) return;
     gossip.send(member, { kind: 'rumours', records: gossip.recordsFor(member) }, effects);
   }
 
   /** Declares down the suspected members that have not refuted in time. */
   removeExpiredSuspects(now: Tick, effects: Effects): void {
-    const { table, suspicions } = this.#parts;
+    const { suspicions } = this.#parts;
     for (const member of suspicions.findExpired(now)) {
-      const words = new Int32Array(RECORD_WORDS);
-      if (!table.packRecord(member, 0, words, 0)) words.set([member, 0, 0, table.getSeat(member)]);
-      this.#applyRecord(words, 0, down, now, effects);
+      this.#applyRecord(this.#packKnownRecord(member, NO_ACCUSER), 0, down, now, effects);
     }
+  }
+
+  /** Returns a member's stored record in packed form, at offset 0 of a new array. */
+  #packKnownRecord(member: NodeId, accuser: number): Int32Array {
+    const { table } = this.#parts;
+    const words = new Int32Array(RECORD_WORDS);
+    if (table.packRecord(member, accuser, words, 0)) return words;
+    // A member remembered from before a restart may have no record yet, so make up the lowest possible one.
+    words[0] = member;
+    words[SEAT] = table.getSeat(member);
+    words[ACCUSER] = accuser;
+    return words;
   }
 
   #mergeRecord(
@@ -101,6 +118,7 @@ export class MemberUpdates {
       return true;
     }
     if (order <= 0) return false;
+    // The size must count this node and the suspect, which may not be in the table yet.
     suspicions.begin(member, accuser, Math.max(2, table.size), now);
     this.#applyRecord(words, offset, suspected, now, effects);
     return true;
@@ -119,6 +137,7 @@ export class MemberUpdates {
     const { incarnation, table, gossip, health } = this.#parts;
     if (words[offset + STANDING] === alive || words[offset + INCARNATION] !== incarnation) return;
     const refutation = words[offset + REFUTATION] as number;
+    // This node has already refuted that accusation.
     if (refutation < this.#refutation) return;
     this.#refutation = refutation + 1;
     table.refute(refutation);

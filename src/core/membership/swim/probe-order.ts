@@ -52,6 +52,7 @@ export class ProbeOrder {
     return undefined;
   }
 
+  /** Starts a new pass over `members`, in an order given by a Fisher-Yates shuffle. */
   #shuffle(members: Int32Array): void {
     this.#pass += 1;
     this.#dice = new Dice(this.#random, this.#pass, SHUFFLE_DRAW);
@@ -75,7 +76,7 @@ export class ProbeOrder {
  * The offset alternates between the near and the far half of the cluster. Even if half of the nodes fail as
  * one contiguous block, each of them is probed by a live node within two rounds.
  */
-export class ProbeSteps {
+export class SynchronizedProbeOrder {
   readonly #table: MemberTable;
   readonly #interval: Ticks;
 
@@ -84,10 +85,12 @@ export class ProbeSteps {
     this.#interval = interval;
   }
 
+  /** Returns the member to probe now, or undefined if there are no other members. */
   next(now: Tick): NodeId | undefined {
     const otherCount = this.#table.size - 1;
     if (otherCount === 0) return undefined;
     const round = Math.floor(now / this.#interval) % otherCount;
+    // With 6 other members, rounds 0 to 5 use the offsets 1, 4, 2, 5, 3, 6.
     const farHalfOffset = round % 2 === 0 ? 0 : Math.ceil(otherCount / 2);
     return this.#table.memberAfter(1 + Math.floor(round / 2) + farHalfOffset);
   }

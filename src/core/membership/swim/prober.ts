@@ -9,12 +9,12 @@ import type { Gossip } from './gossip.ts';
 import type { LocalHealth } from './local-health.ts';
 import type { MemberTable } from './member-table.ts';
 import type { MemberUpdates } from './member-updates.ts';
-import { ProbeOrder, ProbeSteps } from './probe-order.ts';
-import { PROBE_TIMEOUT, swimTimer } from './timers.ts';
+import { ProbeOrder, SynchronizedProbeOrder } from './probe-order.ts';
+import { ACK_TIMEOUT_INSTANCE, swimTimer } from './timers.ts';
 
 /** An argument to `draw` that keeps these random numbers independent of others from the same stream. */
 const HELPERS_DRAW = 6;
-const ACK_TIMER = swimTimer(PROBE_TIMEOUT);
+const ACK_TIMER = swimTimer(ACK_TIMEOUT_INSTANCE);
 
 interface ProberParts {
   readonly settings: Settings;
@@ -34,7 +34,7 @@ interface Probe {
   /** The number of helpers that have reported that the target did not reply. */
   nackCount: number;
   /** True once the probe was answered, or cancelled because this node was paused. */
-  isOver: boolean;
+  isClosed: boolean;
 }
 
 /**
@@ -46,7 +46,7 @@ export class Prober {
   readonly #parts: ProberParts;
   readonly #order: ProbeOrder;
   /** Used instead of `#order` if `probeInStep` is set. */
-  readonly #steps: ProbeSteps | undefined;
+  readonly #steps: SynchronizedProbeOrder | undefined;
   #probe: Probe | undefined;
   #sequence = 0;
 
@@ -54,7 +54,9 @@ export class Prober {
     this.#parts = parts;
     const { settings, table, random } = parts;
     this.#order = new ProbeOrder(random);
-    this.#steps = settings.probeInStep ? new ProbeSteps(table, settings.probeIntervalTicks) : undefined;
+    this.#steps = settings.probeInStep
+      ? new SynchronizedProbeOrder(table, settings.probeIntervalTicks)
+      : undefined;
   }
 
   /** Adds a new member to the probe order. */
@@ -70,7 +72,7 @@ export class Prober {
     // Use even sequence numbers. `IndirectProbes` uses the odd ones.
     this.#sequence += 2;
     const sequence = this.#sequence;
-    this.#probe = { target, sequence, helperCount: undefined, nackCount: 0, isOver: false };
+    this.#probe = { target, sequence, helperCount: undefined, nackCount: 0, isClosed: false };
     gossip.send(target, { kind: 'probe', sequence, records: gossip.recordsFor(target) }, effects);
     effects.setTimer(ACK_TIMER, health.scaleDuration(settings.probeTimeoutTicks));
   }
@@ -89,7 +91,7 @@ export class Prober {
   startIndirectProbes(effects: Effects): void {
     const { settings, table, gossip, random } = this.#parts;
     const probe = this.#probe;
-    if (probe === undefined || probe.isOver) return;
+    if (probe === undefined || probe.isClosed) return;
     const { target, sequence } = probe;
     const candidates = table
       .others()
@@ -112,8 +114,8 @@ export class Prober {
   /** Handles an ack from the target, received directly or through a helper. */
   handleAck(sequence: number, effects: Effects): void {
     const probe = this.#probe;
-    if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;
-    probe.isOver = true;
+    if (probe === undefined || probe.isClosed || probe.sequence !== sequence) return;
+    probe.isClosed = true;
     effects.cancelTimer(ACK_TIMER);
     this.#parts.health.adjustScore(-1);
   }
@@ -125,14 +127,14 @@ export class Prober {
 
   /** Whether the probe is still waiting for a direct ack. */
   get isAwaitingDirectAck(): boolean {
-    return this.#probe !== undefined && !this.#probe.isOver && this.#probe.helperCount === undefined;
+    return this.#probe !== undefined && !this.#probe.isClosed && this.#probe.helperCount === undefined;
   }
 
   /**
    * Discards the current probe. Called after a pause, during which this node could not have received the ack.
    */
   cancelProbe(): void {
-    if (this.#probe !== undefined) this.#probe.isOver = true;
+    if (this.#probe !== undefined) this.#probe.isClosed = true;
   }
 
   /**
@@ -142,8 +144,9 @@ export class Prober {
   endRound(now: Tick, effects: Effects): void {
     const probe = this.#probe;
     this.#probe = undefined;
-    if (probe === undefined || probe.isOver) return;
+    if (probe === undefined || probe.isClosed) return;
     const { table, memberUpdates, health } = this.#parts;
+    // Lifeguard: one point for each helper that sent no nack, or one point if there was no helper to ask.
     const { helperCount = 0, nackCount } = probe;
     health.adjustScore(helperCount === 0 ? 1 : Math.max(0, helperCount - nackCount));
     if (table.isMember(probe.target)) memberUpdates.suspect(probe.target, now, effects);

@@ -20,8 +20,11 @@ export const REFUTATION = 2;
 export const SEAT = 3;
 /** Whether the member is alive, suspected or down: one of `STANDINGS`. */
 export const STANDING = 4;
-/** For a suspected member, the node whose probe went unanswered. 0 if there is none. */
+/** For a suspected member, the node whose probe went unanswered. Otherwise `NO_ACCUSER`. */
 export const ACCUSER = 5;
+
+/** Node IDs start at 1, so 0 is free to mean that nobody accuses the member. */
+export const NO_ACCUSER = 0;
 
 /** The values of the `STANDING` field, in order of precedence. */
 export const STANDINGS = { alive: 0, suspected: 1, down: 2 } as const;

@@ -40,30 +40,26 @@ export class RumourQueue {
 
   /**
    * Returns up to `maxMembers` members whose updates to send next, and counts them as sent.
-   * @param copies the number of messages that will carry the updates
+   * @param messageCount the number of messages that will carry the updates
    * @param maxSends an update leaves the queue once it has been sent this many times
    */
-  take(maxMembers: number, copies: number, maxSends: number): readonly number[] {
+  take(maxMembers: number, messageCount: number, maxSends: number): readonly number[] {
     if (this.isEmpty) return [];
     const takenRumours: Rumour[] = [];
-    for (
-      let sentCount = 0;
-      sentCount < this.#buckets.length && takenRumours.length < maxMembers;
-      sentCount += 1
-    ) {
+    for (let sentCount = 0; sentCount < this.#buckets.length; sentCount += 1) {
+      if (takenRumours.length >= maxMembers) break;
       const bucket = this.#getBucket(sentCount);
-      for (
-        ;
-        bucket.takenCount < bucket.rumours.length && takenRumours.length < maxMembers;
-        bucket.takenCount += 1
-      ) {
+      while (bucket.takenCount < bucket.rumours.length && takenRumours.length < maxMembers) {
         const rumour = bucket.rumours[bucket.takenCount] as Rumour;
-        if (rumour.sentCount !== sentCount) continue;
+        bucket.takenCount += 1;
+        const isStale = rumour.sentCount !== sentCount;
+        if (isStale) continue;
         takenRumours.push(rumour);
-        rumour.sentCount += copies;
+        rumour.sentCount += messageCount;
       }
       compactBucket(bucket);
     }
+    // Requeue only now, or the loop above could take the same rumour again from a later bucket.
     for (const rumour of takenRumours) {
       if (rumour.sentCount >= maxSends) this.#rumours.delete(rumour.member);
       else this.#getBucket(rumour.sentCount).rumours.push(rumour);

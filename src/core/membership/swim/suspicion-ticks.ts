@@ -12,15 +12,16 @@ const LOG2_OF_10 = binaryLogarithm(10);
  *
  * where min = α · T · max(1, log₁₀ N) and max = β · min. `Settings` defines α, β, T and K.
  * Source: Dadgar, Phillips and Currey, Lifeguard, 2018, §IV-B.
- * @param size N, the number of members including the suspect
+ * @param memberCount N, the number of members including the suspect
  * @param confirmations C, the number of accusers after the first
  */
-export function suspicionTicks(settings: Settings, size: number, confirmations: number): number {
+export function suspicionTicks(settings: Settings, memberCount: number, confirmations: number): number {
   const { probeIntervalTicks, suspicionMultiplier, suspicionMaxMultiplier } = settings;
   const minTimeout = Math.ceil(
-    (suspicionMultiplier * probeIntervalTicks * Math.max(LOG2_OF_10, binaryLogarithm(size))) / LOG2_OF_10,
+    (suspicionMultiplier * probeIntervalTicks * Math.max(LOG2_OF_10, binaryLogarithm(memberCount))) /
+      LOG2_OF_10,
   );
-  const maxConfirmations = wantedConfirmations(settings, size);
+  const maxConfirmations = wantedConfirmations(settings, memberCount);
   if (confirmations >= maxConfirmations) return minTimeout;
   const timeoutRange = minTimeout * (suspicionMaxMultiplier - 1);
   const reduction = Math.floor(
@@ -32,8 +33,9 @@ export function suspicionTicks(settings: Settings, size: number, confirmations: 
 /**
  * Returns K, the number of confirmations that minimize the timeout, capped by the nodes available to confirm.
  */
-export function wantedConfirmations({ suspicionConfirmations }: Settings, size: number): number {
-  return Math.max(0, Math.min(suspicionConfirmations, size - 2));
+export function wantedConfirmations({ suspicionConfirmations }: Settings, memberCount: number): number {
+  // Neither the suspect nor its first accuser can confirm.
+  return Math.max(0, Math.min(suspicionConfirmations, memberCount - 2));
 }
 
 /**
@@ -49,13 +51,17 @@ const SPREADING_ROUNDS = 10;
  * assuming a healthy network. That is the time to probe the member, plus the suspicion timeout, plus gossip.
  * @param isConfirmed whether the other nodes can be expected to confirm the suspicion
  */
-export function maxRemovalTicks(settings: Settings, size: number, isConfirmed: boolean): number {
-  const roundsInTwoPasses = 2 * Math.max(1, size - 1);
+export function maxRemovalTicks(settings: Settings, memberCount: number, isConfirmed: boolean): number {
+  // Every node probes every other member at least once in two passes; see `ProbeOrder`.
+  const roundsInTwoPasses = 2 * Math.max(1, memberCount - 1);
   const removalTicks = (rounds: number, confirmations: number): number =>
     (rounds + SPREADING_ROUNDS) * settings.probeIntervalTicks +
-    suspicionTicks(settings, Math.max(2, size), confirmations);
+    suspicionTicks(settings, Math.max(2, memberCount), confirmations);
   const withoutConfirmation = removalTicks(Math.min(roundsInTwoPasses, MAX_DETECTION_ROUNDS), 0);
   return isConfirmed
-    ? Math.min(withoutConfirmation, removalTicks(roundsInTwoPasses, wantedConfirmations(settings, size)))
+    ? Math.min(
+        withoutConfirmation,
+        removalTicks(roundsInTwoPasses, wantedConfirmations(settings, memberCount)),
+      )
     : withoutConfirmation;
 }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../ids.ts';
+import { NO_NODES } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
 import type { Tick } from '../../time.ts';
 import { suspicionTicks, wantedConfirmations } from './suspicion-ticks.ts';
@@ -10,8 +11,6 @@ interface Suspicion {
   readonly accusers: NodeId[];
   startedAt: number;
 }
-
-const NO_NODES: readonly NodeId[] = [];
 
 /** Tracks SWIM's open suspicions: who accuses each suspected member, and when its time to refute runs out. */
 export class Suspicions {

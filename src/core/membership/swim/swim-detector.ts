@@ -1,8 +1,8 @@
-import { draw, scale } from '../../../lib/random.ts';
+import { drawBelow } from '../../../lib/random.ts';
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
 import type { MemberChange } from '../../note.ts';
-import type { Tick } from '../../time.ts';
+import type { Tick, Ticks } from '../../time.ts';
 import { ticks } from '../../time.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
 import type { MembershipMessage } from '../membership-message.ts';
@@ -14,9 +14,15 @@ import { MemberTable } from './member-table.ts';
 import { MemberUpdates } from './member-updates.ts';
 import { Prober } from './prober.ts';
 import { Suspicions } from './suspicions.ts';
-import { EXCHANGE, PROBE_TIMEOUT, ROUND, SPREAD, swimTimer } from './timers.ts';
+import {
+  ACK_TIMEOUT_INSTANCE,
+  EXCHANGE_INSTANCE,
+  ROUND_INSTANCE,
+  SPREAD_INSTANCE,
+  swimTimer,
+} from './timers.ts';
 
-// Arguments to `draw` that keep these random numbers independent of others from the same stream.
+// These purposes keep the random numbers independent of others from the same stream.
 const PHASE_DRAW = 7;
 const PARTNER_DRAW = 8;
 const ABSENT_NODE_DRAW = 9;
@@ -96,14 +102,14 @@ export class SwimDetector implements FailureDetector {
   start(_isReady: boolean, now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     const { probeIntervalTicks, introductionTicks } = settings;
-    const firstRoundDelay = ticks(1 + scale(draw(random, 0, 0, PHASE_DRAW, 0), probeIntervalTicks));
+    const firstRoundDelay = ticks(1 + drawBelow(probeIntervalTicks, random, { purpose: PHASE_DRAW }));
     this.#roundDueAt = now + firstRoundDelay;
-    effects.setTimer(swimTimer(ROUND), firstRoundDelay);
+    effects.setTimer(swimTimer(ROUND_INSTANCE), firstRoundDelay);
     const firstExchangeDelay =
       introductionTicks > 0
         ? introductionTicks
         : firstRoundDelay + FIRST_EXCHANGE_ROUNDS * probeIntervalTicks;
-    effects.setTimer(swimTimer(EXCHANGE), ticks(firstExchangeDelay));
+    effects.setTimer(swimTimer(EXCHANGE_INSTANCE), ticks(firstExchangeDelay));
   }
 
   requestMembers(introducer: NodeId, _now: Tick, effects: Effects): void {
@@ -111,10 +117,14 @@ export class SwimDetector implements FailureDetector {
   }
 
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
+    // Every SWIM message carries records. Those without belong to the other detectors.
     if (!('records' in message)) return;
     this.#checkForPause(now);
+    // Check the sender's standing before its records change it. An absent node that acks a probe may be an
+    // introducer that was never a member, which counts as having been down too.
     const isFromAbsentNode = message.kind === 'probed' && message.sequence === NO_SEQUENCE;
     const wasDown = isFromAbsentNode ? !this.view.isMember(from) : this.view.isDown(from);
+    // An `exchange` with `since` carries only updates. A reply does not say, so it always counts as full.
     const isFullList =
       message.kind === 'exchanged' || (message.kind === 'exchange' && message.since === undefined);
     this.#memberUpdates.receive(from, message.records, isFullList, now, effects);
@@ -125,20 +135,21 @@ export class SwimDetector implements FailureDetector {
     this.#reply(from, message, effects);
   }
 
-  elapsed(instance: number, now: Tick, effects: Effects): void {
+  onTimer(instance: number, now: Tick, effects: Effects): void {
     this.#checkForPause(now);
     switch (instance) {
-      case ROUND:
+      case ROUND_INSTANCE:
         return this.#nextRound(now, effects);
-      case PROBE_TIMEOUT:
+      case ACK_TIMEOUT_INSTANCE:
         return this.#prober.startIndirectProbes(effects);
-      case SPREAD:
+      case SPREAD_INSTANCE:
         return this.#gossip.spread(effects);
-      case EXCHANGE:
+      case EXCHANGE_INSTANCE:
         if (this.#options.settings.introductionTicks > 0) return this.#requestNewMembers(effects);
         return this.#exchangeWithRandomMember(now, effects);
       default:
-        return this.#indirectProbes.elapsed(instance, effects);
+        // All other instances are the nack timers of indirect probes.
+        return this.#indirectProbes.onAckTimeout(instance, effects);
     }
   }
 
@@ -166,6 +177,7 @@ export class SwimDetector implements FailureDetector {
       case 'exchange':
         return this.#replyToExchange(from, message.since, effects);
       default:
+      // The other kinds need no reply.
     }
   }
 
@@ -179,7 +191,7 @@ export class SwimDetector implements FailureDetector {
     this.#probeTimeoutAt = now + this.#health.scaleDuration(settings.probeTimeoutTicks);
     const interval = this.#health.scaleDuration(settings.probeIntervalTicks);
     this.#roundDueAt = now + interval;
-    effects.setTimer(swimTimer(ROUND), interval);
+    effects.setTimer(swimTimer(ROUND_INSTANCE), interval);
   }
 
   /**
@@ -208,14 +220,14 @@ export class SwimDetector implements FailureDetector {
    */
   #probeAbsentNode(effects: Effects): void {
     const { settings, introducers, random } = this.#options;
-    if (settings.knockEveryRounds === 0 || this.#round % settings.knockEveryRounds !== 0) return;
+    const { knockEveryRounds: probeAbsentEvery } = settings;
+    if (probeAbsentEvery === 0 || this.#round % probeAbsentEvery !== 0) return;
     const table = this.view;
     const unknownIntroducers = introducers.filter((id) => !table.isMember(id) && !table.isDown(id));
     const absentNodes = [...table.removed(), ...unknownIntroducers];
-    const index = scale(
-      draw(random, this.#round, 0, ABSENT_NODE_DRAW, 0),
-      Math.max(table.size, absentNodes.length),
-    );
+    // An index beyond `absentNodes` means no probe, so each absent node is picked by about one member.
+    const indexBound = Math.max(table.size, absentNodes.length);
+    const index = drawBelow(indexBound, random, { purpose: ABSENT_NODE_DRAW, round: this.#round });
     const to = absentNodes[index] as NodeId | undefined;
     if (to === undefined) return;
     const records = this.#gossip.recordsFor(to);
@@ -227,15 +239,19 @@ export class SwimDetector implements FailureDetector {
     const { settings, random } = this.#options;
     this.#exchangeCount += 1;
     const otherCount = this.view.size - 1;
-    const index = scale(draw(random, this.#exchangeCount, 0, PARTNER_DRAW, 0), otherCount);
+    const index = drawBelow(otherCount, random, { purpose: PARTNER_DRAW, round: this.#exchangeCount });
     if (otherCount > 0) this.#sendFullExchange(this.view.other(index), effects);
     this.view.forgetDownMembers(now - settings.forgetAfterTicks);
+    effects.setTimer(swimTimer(EXCHANGE_INSTANCE), this.#getExchangeDelay());
+  }
+
+  /** The delay doubles after each exchange, up to a regular interval that grows with the cluster. */
+  #getExchangeDelay(): Ticks {
+    const { exchangeIntervalTicks, probeIntervalTicks } = this.#options.settings;
     const sizeBits = 32 - Math.clz32(this.view.size);
-    const intervals = 1 + Math.max(0, sizeBits - BASE_SIZE_BITS);
-    const regularInterval = settings.exchangeIntervalTicks * intervals;
+    const regularInterval = exchangeIntervalTicks * (1 + Math.max(0, sizeBits - BASE_SIZE_BITS));
     const backoffFactor = 1 << Math.min(MAX_EXCHANGE_DOUBLINGS, this.#exchangeCount);
-    const earlyInterval = FIRST_EXCHANGE_ROUNDS * settings.probeIntervalTicks * backoffFactor;
-    effects.setTimer(swimTimer(EXCHANGE), ticks(Math.min(regularInterval, earlyInterval)));
+    return ticks(Math.min(regularInterval, FIRST_EXCHANGE_ROUNDS * probeIntervalTicks * backoffFactor));
   }
 
   /**
@@ -248,8 +264,9 @@ export class SwimDetector implements FailureDetector {
     const introducer = introducers.find(
       (id) => id !== table.self && table.isMember(id) && !table.isSuspected(id),
     );
-    effects.setTimer(swimTimer(EXCHANGE), settings.introductionTicks);
+    effects.setTimer(swimTimer(EXCHANGE_INSTANCE), settings.introductionTicks);
     if (introducer === undefined) return;
+    // A position is meaningful only in the history of the introducer that it came from.
     if (this.#lastIntroduction?.by !== introducer) return this.#sendFullExchange(introducer, effects);
     const records = this.#gossip.recordsFor(introducer);
     this.#gossip.send(introducer, { kind: 'exchange', records, since: this.#lastIntroduction.upTo }, effects);
@@ -257,7 +274,7 @@ export class SwimDetector implements FailureDetector {
 
   /** Replies to `exchange` with the updates after `since`, or with all records. */
   #replyToExchange(to: NodeId, since: number | undefined, effects: Effects): void {
-    const upTo = this.view.history?.end;
+    const upTo = this.view.history?.endPosition;
     const records = this.#gossip.recordsSince(since);
     const message = { kind: 'exchanged', records } as const;
     this.#gossip.send(to, upTo === undefined ? message : { ...message, upTo }, effects);

@@ -5,15 +5,15 @@ import { timer } from '../../timer.ts';
 // numbers.
 
 /** Starts the next protocol period. */
-export const ROUND = 0;
+export const ROUND_INSTANCE = 0;
 /** Fires if the probed member has not sent an ack in time. */
-export const PROBE_TIMEOUT = 1;
+export const ACK_TIMEOUT_INSTANCE = 1;
 /** Sends the next round of dedicated gossip messages. */
-export const SPREAD = 2;
+export const SPREAD_INSTANCE = 2;
 /** Starts the next exchange of full member lists. */
-export const EXCHANGE = 3;
+export const EXCHANGE_INSTANCE = 3;
 /** The base for the timers of indirect probes: each uses this plus its sequence number. */
-export const INDIRECT_PROBES = 4;
+export const FIRST_NACK_INSTANCE = 4;
 
 export function swimTimer(instance: number): Timer {
   return timer('gossip', instance);

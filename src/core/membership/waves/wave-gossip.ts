@@ -1,7 +1,7 @@
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Tick } from '../../time.ts';
-import { GOSSIP } from '../../timer.ts';
+import { GOSSIP_TIMER } from '../../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
 import { drawPeers } from '../gossip-round.ts';
 import type { MembershipMessage } from '../membership-message.ts';
@@ -30,6 +30,7 @@ export class WaveGossip implements FailureDetector {
 
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void {
     const { incarnation } = this.#options;
+    // Under this detector, a heartbeat is simply the tick at which it is sent.
     effects.send(introducer, this.#withCluster({ kind: 'join', incarnation, beat: now }));
   }
 
@@ -40,22 +41,24 @@ export class WaveGossip implements FailureDetector {
     }
     if (message.kind !== 'waves') return;
     this.view.merge(message.waves, now);
+    // Any waves from a peer, whether a reply to `join` or gossip, show that this node has been admitted.
     this.#startGossip(effects);
   }
 
-  elapsed(_instance: number, now: Tick, effects: Effects): void {
+  /** Runs one gossip round. This detector has only one timer. */
+  onTimer(_instance: number, now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     this.#round += 1;
     const message = this.#withCluster({ kind: 'waves', waves: this.view.checkMembers(now) });
     effects.sendAll(drawPeers(this.view, settings.gossipFanout, random, this.#round), message);
-    effects.setTimer(GOSSIP, settings.gossipIntervalTicks);
+    effects.setTimer(GOSSIP_TIMER, settings.gossipIntervalTicks);
   }
 
   /** Starts the gossip rounds. A no-op if they are already running. */
   #startGossip(effects: Effects): void {
     if (this.#isGossiping) return;
     this.#isGossiping = true;
-    effects.setTimer(GOSSIP, this.#options.settings.gossipIntervalTicks);
+    effects.setTimer(GOSSIP_TIMER, this.#options.settings.gossipIntervalTicks);
   }
 
   #withCluster(message: MembershipMessage): MembershipMessage {

@@ -1,5 +1,6 @@
 import { assert } from '../../../lib/assert.ts';
 import type { NodeId } from '../../ids.ts';
+import { UNKNOWN_INCARNATION } from '../../replication/target-incarnations.ts';
 import type { RingMembers } from '../../ring/ring-members.ts';
 import type { Settings } from '../../settings.ts';
 import type { Tick } from '../../time.ts';
@@ -121,7 +122,7 @@ export class WaveTable implements MembershipView {
 
   /** Nodes never restart under this detector, so every member is in its first incarnation. */
   getIncarnation(id: NodeId): number {
-    return this.isMember(id) ? 1 : 0;
+    return this.isMember(id) ? 1 : UNKNOWN_INCARNATION;
   }
 
   getLatestIncarnation(id: NodeId): number {
@@ -137,6 +138,7 @@ export class WaveTable implements MembershipView {
     assert(id < NODE_ID_LIMIT, 'an identity too large for waves:', id);
     this.#advance(now);
     this.#widen(wordIndex(id) + 1);
+    // A heartbeat belongs in the wave of its own tick, and in all older waves.
     for (let age = now - sentAt; age < this.#keptWaveCount; age += 1) {
       const position = this.#currentWaveStart - age * this.#wordsPerWave + wordIndex(id);
       this.#words[position] = (this.#words[position] as number) | bitMask(id);
@@ -151,7 +153,9 @@ export class WaveTable implements MembershipView {
     // Skip the waves that are already too old to clear a suspicion.
     const staleWaveCount = Math.max(0, count + age - this.#gossipedWaveCount);
     const sourceStart = start + staleWaveCount * wordsPerWave;
+    // The oldest wave to merge is `age + count − 1 − staleWaveCount` ticks old.
     const targetStart = this.#currentWaveStart - (age + count - 1 - staleWaveCount) * this.#wordsPerWave;
+    // Waves of equal width line up, so they can be merged as one run of words.
     if (wordsPerWave === this.#wordsPerWave)
       return mergeWords(
         this.#words,
@@ -176,27 +180,27 @@ export class WaveTable implements MembershipView {
     this.#updateStates();
     const wordsPerWave = this.#wordsPerWave;
     const count = this.#gossipedWaveCount;
-    const size = count * wordsPerWave;
+    const wordCount = count * wordsPerWave;
     const oldestWaveStart = this.#currentWaveStart - (count - 1) * wordsPerWave;
-    if (size > MAX_SHARED_WORDS)
+    if (wordCount > MAX_SHARED_WORDS)
       return {
         newestTick: now,
         count,
         wordsPerWave,
-        words: this.#words.slice(oldestWaveStart, oldestWaveStart + size),
+        words: this.#words.slice(oldestWaveStart, oldestWaveStart + wordCount),
         start: 0,
       };
-    const start = this.#listBuffer.reserve(size);
+    const start = this.#listBuffer.reserve(wordCount);
     const { words } = this.#listBuffer;
-    for (let word = 0; word < size; word += 1)
+    for (let word = 0; word < wordCount; word += 1)
       words[start + word] = this.#words[oldestWaveStart + word] as number;
     return { newestTick: now, count, wordsPerWave, words, start };
   }
 
-  /** Returns one word of the member set, with this node's bit cleared. */
-  #othersIn(wordNumber: number): number {
-    const word = this.#members[wordNumber] as number;
-    return wordNumber === wordIndex(this.self) ? word & ~bitMask(this.self) : word;
+  /** Returns word `index` of the member set, with this node's bit cleared. */
+  #othersIn(index: number): number {
+    const word = this.#members[index] as number;
+    return index === wordIndex(this.self) ? word & ~bitMask(this.self) : word;
   }
 
   /** Recomputes the member and suspect sets from the waves, and notifies the listener of the changes. */
@@ -251,6 +255,7 @@ export class WaveTable implements MembershipView {
     this.#lastTick = now;
   }
 
+  /** Moves the kept waves to the start of the buffer, which frees the spare room behind them. */
   #moveToFront(): void {
     const keptWords = this.#keptWaveCount * this.#wordsPerWave;
     const end = this.#currentWaveStart + this.#wordsPerWave;

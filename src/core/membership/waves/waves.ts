@@ -36,6 +36,7 @@ export function hasMember(set: Int32Array, member: number): boolean {
  * @param index the index of the word in its bit set
  */
 export function lowestMember(word: number, index: number): number {
+  // `word & -word` isolates the lowest set bit, and `31 - clz32` gives its position.
   return 32 * index + 31 - Math.clz32(word & -word);
 }
 
@@ -46,6 +47,7 @@ export function lowestMember(word: number, index: number): number {
 export function listMembers(set: Int32Array, size: number): Int32Array {
   const members = new Int32Array(size);
   let count = 0;
+  // `bits & (bits - 1)` clears the lowest set bit.
   for (let index = 0; index < set.length; index += 1)
     for (let remainingBits = set[index] as number; remainingBits !== 0; remainingBits &= remainingBits - 1) {
       members[count] = lowestMember(remainingBits, index);

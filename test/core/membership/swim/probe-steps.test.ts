@@ -1,5 +1,5 @@
 import test from 'ava';
-import { ProbeSteps } from '../../../../src/core/membership/swim/probe-order.ts';
+import { SynchronizedProbeOrder } from '../../../../src/core/membership/swim/probe-order.ts';
 import { tick, ticks } from '../../../../src/core/time.ts';
 import { createRecordedTable } from './records.ts';
 
@@ -14,7 +14,7 @@ function createProbers(size: number, failed: readonly number[] = []) {
       const { table, hear: receive } = createRecordedTable(self);
       for (const member of ids) if (member !== self) receive({ member, standing: 'alive' });
       for (const member of failed) receive({ member, standing: 'down' });
-      return [self, new ProbeSteps(table, ticks(INTERVAL))];
+      return [self, new SynchronizedProbeOrder(table, ticks(INTERVAL))];
     }),
   );
   const targets = (round: number) =>
@@ -53,5 +53,5 @@ test('if neighbours fail together, up to half of the group, each is probed in on
 });
 
 test('a node without other members probes nobody', (t) => {
-  t.is(new ProbeSteps(createRecordedTable(7).table, ticks(INTERVAL)).next(tick(0)), undefined);
+  t.is(new SynchronizedProbeOrder(createRecordedTable(7).table, ticks(INTERVAL)).next(tick(0)), undefined);
 });
