@@ -15,12 +15,13 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-const struct call calls[CALLS] = {
+/** By call number: the entry handler, the exit handler, and whether the call needs a simulated network. */
+const struct call calls[CALL_TABLE_SIZE] = {
   // Clocks
   [SYS_clock_gettime] = { get_clock },
   [SYS_gettimeofday] = { get_time_of_day },
   [SYS_time] = { get_seconds },
-  [SYS_getrusage] = { get_usage },
+  [SYS_getrusage] = { get_resource_usage },
   [SYS_times] = { get_times },
   [SYS_sysinfo] = { get_sysinfo },
   // Sleeps and timers
@@ -58,6 +59,7 @@ const struct call calls[CALLS] = {
   [SYS_gettid] = { get_thread_id },
   [SYS_getppid] = { get_parent_id },
   [SYS_set_tid_address] = { stop_at_exit, leave_with_id },
+  // These need no entry handler: ptrace reports a new child by itself.
   [SYS_clone] = { NULL, leave_with_id },
   [SYS_fork] = { NULL, leave_with_id },
   [SYS_vfork] = { NULL, leave_with_id },
@@ -104,11 +106,11 @@ const struct call calls[CALLS] = {
   [SYS_geteuid] = { get_user, NULL, true },
   [SYS_getgid] = { get_user, NULL, true },
   [SYS_getegid] = { get_user, NULL, true },
-  [SYS_stat] = { stop_at_exit, leave_status, true },
-  [SYS_lstat] = { stop_at_exit, leave_status, true },
-  [SYS_fstat] = { stop_at_exit, leave_status, true },
-  [SYS_newfstatat] = { stop_at_exit, leave_status, true },
-  [SYS_statx] = { stop_at_exit, leave_status, true },
+  [SYS_stat] = { stop_at_exit, leave_stat, true },
+  [SYS_lstat] = { stop_at_exit, leave_stat, true },
+  [SYS_fstat] = { stop_at_exit, leave_stat, true },
+  [SYS_newfstatat] = { stop_at_exit, leave_stat, true },
+  [SYS_statx] = { stop_at_exit, leave_stat, true },
 };
 
 /** A system call that the filter skips. It fails with `error`, or succeeds if `error` is 0. */
@@ -137,13 +139,15 @@ static const struct stub stubs[] = {
   { SYS_bind, EADDRNOTAVAIL },
 };
 
-static struct sock_filter instructions[2 * CALLS + 64];
+static struct sock_filter instructions[2 * CALL_TABLE_SIZE + 64];
 static unsigned short instruction_count;
 
+/** Appends a BPF instruction. A jump gives the number of instructions to skip. */
 static void emit(uint16_t code, uint32_t value, uint8_t jump_if_true, uint8_t jump_if_false) {
   instructions[instruction_count++] = (struct sock_filter){ code, jump_if_true, jump_if_false, value };
 }
 
+/** Emits two instructions: if the loaded value equals `call`, the filter returns `action`. */
 static void add_rule(uint32_t call, uint32_t action) {
   emit(BPF_JMP | BPF_JEQ | BPF_K, call, 0, 1);
   emit(BPF_RET | BPF_K, action, 0, 0);
@@ -154,8 +158,9 @@ static void add_rule(uint32_t call, uint32_t action) {
  * rest.
  */
 static void add_socket_rule(void) {
-  uint32_t inet_action = own_address == 0 ? SECCOMP_RET_ERRNO | EAFNOSUPPORT : SECCOMP_RET_TRACE;
-  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, 6);
+  uint32_t inet_action = !has_network() ? SECCOMP_RET_ERRNO | EAFNOSUPPORT : SECCOMP_RET_TRACE;
+  const uint8_t rest_of_rule = 6;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, rest_of_rule);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
   add_rule(AF_UNIX, SECCOMP_RET_ALLOW);
   add_rule(AF_INET, inet_action);
@@ -164,7 +169,8 @@ static void add_socket_rule(void) {
 
 /** Intercepts write(2), except to standard output: that is a pipe, which the tracer drains itself. */
 static void add_output_rule(void) {
-  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_write, 0, 4);
+  const uint8_t rest_of_rule = 4;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_write, 0, rest_of_rule);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
   add_rule(STDOUT_FILENO, SECCOMP_RET_ALLOW);
   emit(BPF_RET | BPF_K, SECCOMP_RET_TRACE, 0, 0);
@@ -172,6 +178,7 @@ static void add_output_rule(void) {
 
 void install_filter(void) {
   const uint32_t x32_syscall_bit = 0x40000000;
+  // The 32-bit and x32 ABIs number their calls differently, and would slip past the rules below.
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, arch), 0, 0);
   emit(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0);
   emit(BPF_RET | BPF_K, SECCOMP_RET_KILL_PROCESS, 0, 0);
@@ -180,8 +187,8 @@ void install_filter(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
   add_output_rule();
   add_socket_rule();
-  for (uint32_t call = 0; call < CALLS; call++)
-    if (calls[call].enter != NULL && (own_address != 0 || !calls[call].needs_network)) add_rule(call, SECCOMP_RET_TRACE);
+  for (uint32_t call = 0; call < CALL_TABLE_SIZE; call++)
+    if (calls[call].enter != NULL && (has_network() || !calls[call].needs_network)) add_rule(call, SECCOMP_RET_TRACE);
   for (size_t i = 0; i < sizeof stubs / sizeof *stubs; i++)
     add_rule(stubs[i].call, SECCOMP_RET_ERRNO | stubs[i].error);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);

@@ -36,58 +36,71 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { MAX_SOCKETS = 4096, FIRST_PORT = 32768 };
+enum { MAX_SOCKETS = 4096, FIRST_EPHEMERAL_PORT = 32768 };
 /** Limit of bytes that the program has written and the network has not accepted yet. Further writes block. */
-static const int64_t WINDOW = 256 << 10;
+static const int64_t SEND_WINDOW_BYTES = 256 << 10;
 
 uint32_t own_address;
 static struct socket sockets[MAX_SOCKETS];
-static int used_sockets;
+static int socket_slot_count;
 
-struct socket *add_socket(void) {
-  static int last_id;
+bool has_network(void) {
+  return own_address != 0;
+}
+
+/** Returns an unused slot, or else that of the oldest failed connection, or else NULL. */
+static struct socket *find_reusable_slot(void) {
   struct socket *slot = NULL;
-  for (int i = 0; i < used_sockets; i++) {
+  for (int i = 0; i < socket_slot_count; i++) {
     struct socket *candidate = &sockets[i];
     if (candidate->stage != UNUSED && candidate->stage != FAILED) continue;
-    // A failed connection is kept as long as possible, since the program may ask for its error.
     bool is_older = slot != NULL && candidate->stage == slot->stage && candidate->id < slot->id;
+    // UNUSED comes before FAILED in `enum stage`.
     if (slot == NULL || candidate->stage < slot->stage || is_older) slot = candidate;
   }
-  if ((slot == NULL || slot->stage == FAILED) && used_sockets < MAX_SOCKETS) slot = &sockets[used_sockets++];
+  return slot;
+}
+
+struct socket *add_socket(void) {
+  static int last_even_id;
+  struct socket *slot = find_reusable_slot();
+  // A failed connection is kept as long as possible, since the program may ask for its error.
+  if ((slot == NULL || slot->stage == FAILED) && socket_slot_count < MAX_SOCKETS) slot = &sockets[socket_slot_count++];
   if (slot == NULL) end_program("sockets", MAX_SOCKETS);
-  *slot = (struct socket){ .stage = NEW, .id = last_id += 2, .send_window = WINDOW, .input = slot->input };
+  last_even_id += 2;
+  // The input buffer of the previous socket is reused.
+  *slot = (struct socket){ .stage = NEW, .id = last_even_id, .send_window = SEND_WINDOW_BYTES, .input = slot->input };
   slot->input.size = 0;
   return slot;
 }
 
 static void release_socket(struct socket *socket) {
-  if (socket->end > 0) close(socket->end);
-  socket->end = 0;
+  if (socket->tracer_end > 0) close(socket->tracer_end);
+  socket->tracer_end = 0;
   socket->stage = UNUSED;
 }
 
-struct socket *socket_of(uint64_t inode) {
-  for (int i = 0; i < used_sockets; i++)
+struct socket *find_socket_by_inode(uint64_t inode) {
+  for (int i = 0; i < socket_slot_count; i++)
     if (sockets[i].stage != UNUSED && sockets[i].inode == inode) return &sockets[i];
   return NULL;
 }
 
 struct socket *find_server(int port) {
-  for (int i = 0; i < used_sockets; i++)
+  for (int i = 0; i < socket_slot_count; i++)
     if (sockets[i].stage == LISTENING && ntohs(sockets[i].local.sin_port) == port) return &sockets[i];
   return NULL;
 }
 
 int allocate_port(void) {
-  static int next_port = FIRST_PORT;
+  static int next_port = FIRST_EPHEMERAL_PORT;
   while (find_server(next_port) != NULL) next_port++;
   return next_port++;
 }
 
 struct socket *find_arrived(const struct socket *server) {
   struct socket *oldest = NULL;
-  for (int i = 0; i < used_sockets; i++) {
+  for (int i = 0; i < socket_slot_count; i++) {
     struct socket *candidate = &sockets[i];
     if (candidate->stage != ARRIVED || candidate->local.sin_port != server->local.sin_port) continue;
     if (oldest == NULL || candidate->id < oldest->id) oldest = candidate;
@@ -118,7 +131,7 @@ static void accept_peer(int id, int port, char *address) {
   char byte = 0, *peer_port = strchr(address, ' ');
   *peer_port++ = 0;
   struct socket *server = find_server(port);
-  if (server == NULL || write(server->end, &byte, 1) != 1) {
+  if (server == NULL || write(server->tracer_end, &byte, 1) != 1) {
     add_record("reset", id, 0, 0);
     return;
   }
@@ -132,7 +145,7 @@ static void accept_peer(int id, int port, char *address) {
 /** Completes a connect: drains the filler with which `enter_connect` made the socket unwritable. */
 static void open_connection(struct socket *socket, int port) {
   char filler[65536];
-  while (read(socket->end, filler, sizeof filler) > 0) continue;
+  while (read(socket->tracer_end, filler, sizeof filler) > 0) continue;
   socket->local.sin_port = htons(port);
   socket->stage = OPEN;
 }
@@ -147,11 +160,12 @@ static void reset_connection(struct socket *socket, int error) {
   char byte = 0;
   if (file != 0) {
     struct stat found;
+    // The program may have closed the descriptor and reused its number for another file.
     if (fstat(file, &found) == 0 && found.st_ino == socket->inode) send(file, &byte, 1, MSG_DONTWAIT | MSG_NOSIGNAL);
     close(file);
   }
-  close(socket->end);
-  socket->end = 0;
+  close(socket->tracer_end);
+  socket->tracer_end = 0;
   socket->error = error;
   socket->stage = socket->stage == ARRIVED ? UNUSED : FAILED;
 }
@@ -159,11 +173,12 @@ static void reset_connection(struct socket *socket, int error) {
 static void apply_record(const char *kind, int id, int64_t number, char *bytes, size_t size) {
   if (strcmp(kind, "accept") == 0) return accept_peer(id, (int)number, bytes);
   struct socket *socket = NULL;
-  for (int i = 0; i < used_sockets && socket == NULL; i++)
+  // The stages after LISTENING are those of a connection.
+  for (int i = 0; i < socket_slot_count && socket == NULL; i++)
     if (sockets[i].id == id && sockets[i].stage > LISTENING) socket = &sockets[i];
   // The program has closed the socket in the meantime. The simulator will learn that from the reply.
   if (socket == NULL) return;
-  if (strcmp(kind, "data") == 0) memcpy(extend(&socket->input, size), bytes, size);
+  if (strcmp(kind, "data") == 0) memcpy(extend_buffer(&socket->input, size), bytes, size);
   else if (strcmp(kind, "open") == 0) open_connection(socket, (int)number);
   else if (strcmp(kind, "end") == 0) socket->is_eof_pending = true;
   else if (strcmp(kind, "reset") == 0) reset_connection(socket, (int)number);
@@ -179,14 +194,15 @@ void apply_records(char *bytes, size_t size) {
     size_t count = strtoull(rest, &rest, 10);
     apply_record(kind, id, number, rest + 1, count);
     bytes = rest + 1 + count;
-    progress++;
+    progress_count++;
   }
 }
 
 /** Writes buffered input to the socket pair. Returns whether the program got data or end of file. */
 static bool deliver_input(struct socket *socket) {
   if (socket->input.size == 0 && !socket->is_eof_pending) return false;
-  ssize_t sent = socket->input.size == 0 ? 0 : send(socket->end, socket->input.bytes, socket->input.size, MSG_NOSIGNAL);
+  ssize_t sent = 0;
+  if (socket->input.size > 0) sent = send(socket->tracer_end, socket->input.bytes, socket->input.size, MSG_NOSIGNAL);
   // The program no longer reads, so drop the input. `collect_output` reports the close.
   if (sent < 0 && errno != EAGAIN) sent = socket->input.size;
   if (sent > 0) {
@@ -197,7 +213,7 @@ static bool deliver_input(struct socket *socket) {
   if (is_full != socket->is_full) add_record("full", socket->id, is_full, 0);
   socket->is_full = is_full;
   if (!is_full && socket->is_eof_pending) {
-    shutdown(socket->end, SHUT_WR);
+    shutdown(socket->tracer_end, SHUT_WR);
     socket->is_eof_pending = false;
     return true;
   }
@@ -206,10 +222,11 @@ static bool deliver_input(struct socket *socket) {
 
 /** Whether the program has closed the socket, and not only shut down its writing side. */
 static bool is_closed(struct socket *socket) {
-  struct pollfd end = { socket->end, 0, 0 };
+  struct pollfd end = { socket->tracer_end, 0, 0 };
   return poll(&end, 1, 0) > 0 && end.revents & (POLLHUP | POLLERR);
 }
 
+/** Tells the simulator that the program has stopped writing to a socket, or has closed it. */
 static void end_output(struct socket *socket, bool was_reset) {
   bool closed = was_reset || is_closed(socket);
   if (socket->stage == LISTENING) add_record("unlisten", socket->id, ntohs(socket->local.sin_port), 0);
@@ -223,13 +240,14 @@ static void end_output(struct socket *socket, bool was_reset) {
 static bool collect_output(struct socket *socket) {
   char bytes[65536];
   bool has_read = false;
+  // Nothing to forward: the pair holds only the filler of `enter_connect`, or the output has ended.
   if (socket->stage == CONNECTING || socket->has_output_ended) {
     if (is_closed(socket)) end_output(socket, false);
     return false;
   }
   while (socket->send_window > 0) {
     size_t max_size = socket->send_window < (int64_t)sizeof bytes ? (size_t)socket->send_window : sizeof bytes;
-    ssize_t size = read(socket->end, bytes, max_size);
+    ssize_t size = read(socket->tracer_end, bytes, max_size);
     if (size < 0 && errno == EAGAIN) break;
     if (size <= 0) {
       end_output(socket, size < 0);
@@ -244,11 +262,11 @@ static bool collect_output(struct socket *socket) {
 
 bool transfer_socket_data(void) {
   bool has_moved = false;
-  for (int i = 0; i < used_sockets; i++) {
-    if (sockets[i].end <= 0) continue;
+  for (int i = 0; i < socket_slot_count; i++) {
+    if (sockets[i].tracer_end <= 0) continue;
     if (sockets[i].stage == OPEN && deliver_input(&sockets[i])) has_moved = true;
     if (collect_output(&sockets[i])) has_moved = true;
   }
-  if (has_moved) progress++;
+  if (has_moved) progress_count++;
   return has_moved;
 }

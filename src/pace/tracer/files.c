@@ -25,11 +25,11 @@ bool stat_descriptor(struct thread *thread, int descriptor, struct stat *file) {
 enum action open_for_program(struct thread *thread, int file, int flags) {
   char path[64] = { 0 };
   snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), file);
-  struct user_regs_struct call = thread->call;
-  call.orig_rax = SYS_open;
-  call.rdi = below_stack(thread);
-  call.rsi = flags;
-  write_memory(thread->tid, call.rdi, path, sizeof path);
+  struct registers call = thread->call;
+  call.number = SYS_open;
+  call.arg1 = below_stack(thread);
+  call.arg2 = flags;
+  write_memory(thread->tid, call.arg1, path, sizeof path);
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
   return STOP_AT_EXIT;
 }
@@ -50,12 +50,14 @@ enum action enter_blocking(struct thread *thread) {
 
 /** read(file, buffer, size) */
 enum action enter_read(struct thread *thread) {
+  const int descriptor = (int)thread->call.arg1;
+  const uint64_t buffer = thread->call.arg2, requested_size = thread->call.arg3;
   struct stat file;
-  if (!stat_descriptor(thread, (int)thread->call.rdi, &file)) return CONTINUE;
+  if (!stat_descriptor(thread, descriptor, &file)) return CONTINUE;
   if (is_random(&file)) {
     const uint64_t max_size = 1 << 20;
-    uint64_t size = thread->call.rdx < max_size ? thread->call.rdx : max_size;
-    fill_randomly(thread, thread->call.rsi, size);
+    uint64_t size = requested_size < max_size ? requested_size : max_size;
+    fill_randomly(thread, buffer, size);
     return finish_call(thread, size);
   }
   if (is_stdin(file.st_ino)) return read_input(thread);
@@ -75,23 +77,24 @@ enum action enter_send(struct thread *thread) {
 
 /** write(file, buffer, size) */
 enum action enter_write(struct thread *thread) {
+  const uint64_t buffer = thread->call.arg2, size = thread->call.arg3;
   struct stat file;
-  if (!stat_descriptor(thread, (int)thread->call.rdi, &file)) return CONTINUE;
+  if (!stat_descriptor(thread, (int)thread->call.arg1, &file)) return CONTINUE;
   if (is_stderr(file.st_ino) && (uint64_t)file.st_size > limits.output) end_program("output", limits.output);
   if (!is_stdout(file.st_ino)) return may_block(file.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
-  add_output(thread->tid, thread->call.rsi, thread->call.rdx);
-  return finish_call(thread, thread->call.rdx);
+  add_output(thread->tid, buffer, size);
+  return finish_call(thread, size);
 }
 
 /** writev(file, parts, count) */
 enum action enter_writev(struct thread *thread) {
   struct stat file;
   struct iovec parts[IOV_MAX];
-  uint64_t count = thread->call.rdx, total = 0;
-  if (!stat_descriptor(thread, (int)thread->call.rdi, &file)) return CONTINUE;
+  uint64_t count = thread->call.arg3, total = 0;
+  if (!stat_descriptor(thread, (int)thread->call.arg1, &file)) return CONTINUE;
   if (!is_stdout(file.st_ino) || count > IOV_MAX)
     return may_block(file.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
-  if (!read_memory(thread->tid, thread->call.rsi, parts, count * sizeof *parts)) return finish_call(thread, -EFAULT);
+  if (!read_memory(thread->tid, thread->call.arg2, parts, count * sizeof *parts)) return finish_call(thread, -EFAULT);
   for (uint64_t i = 0; i < count; i++) {
     add_output(thread->tid, (uint64_t)parts[i].iov_base, parts[i].iov_len);
     total += parts[i].iov_len;

@@ -9,34 +9,59 @@
 #include <linux/futex.h>
 #include <time.h>
 
+/** The decoded arguments of a call. */
+struct futex_call {
+  uint64_t address, second_address;
+  /** `operation` is `command` plus flags. */
+  int operation, command;
+  /** For a wait: the expected word. For a wake: how many threads to wake at most. */
+  uint32_t value;
+  /** For a wait: the address of the timeout, or 0. For a wake: how many threads to wake or requeue next. */
+  uint64_t timeout_or_count;
+  /** Depending on the command: a bitset, the expected word, or the code of FUTEX_WAKE_OP. */
+  uint32_t value3;
+};
+
+static struct futex_call decode_call(const struct registers *call) {
+  return (struct futex_call){
+    .address = call->arg1,
+    .operation = (int)call->arg2,
+    .command = (int)call->arg2 & FUTEX_CMD_MASK,
+    .value = (uint32_t)call->arg3,
+    .timeout_or_count = call->arg4,
+    .second_address = call->arg5,
+    .value3 = (uint32_t)call->arg6,
+  };
+}
+
 static uint32_t read_word(struct thread *thread, uint64_t address) {
   uint32_t word = 0;
   read_memory(thread->tid, address, &word, sizeof word);
   return word;
 }
 
-static enum action wait_on_futex(struct thread *thread, int operation, int command) {
-  struct user_regs_struct *call = &thread->call;
+static enum action wait_on_futex(struct thread *thread, struct futex_call call) {
   uint32_t word;
-  if (!read_memory(thread->tid, call->rdi, &word, sizeof word)) return finish_call(thread, -EFAULT);
-  if (word != (uint32_t)call->rdx) return finish_call(thread, -EAGAIN);
+  if (!read_memory(thread->tid, call.address, &word, sizeof word)) return finish_call(thread, -EFAULT);
+  if (word != call.value) return finish_call(thread, -EAGAIN);
   nanoseconds deadline = NEVER, now = virtual_clock->now;
-  if (call->r10 != 0) {
-    deadline = read_timespec(thread, call->r10) + now;
-    if (command == FUTEX_WAIT_BITSET)
-      deadline -= read_clock(operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
+  if (call.timeout_or_count != 0) {
+    deadline = read_timespec(thread, call.timeout_or_count) + now;
+    // This command takes an absolute time, whereas FUTEX_WAIT takes a duration.
+    if (call.command == FUTEX_WAIT_BITSET)
+      deadline -= read_clock(call.operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
     if (deadline <= now) return finish_call(thread, -ETIMEDOUT);
   }
   park(thread, deadline, -ETIMEDOUT);
-  thread->wait.futex = call->rdi;
-  thread->wait.mask = command == FUTEX_WAIT_BITSET ? (uint32_t)call->r9 : FUTEX_BITSET_MATCH_ANY;
-  thread->wait.shared = !(operation & FUTEX_PRIVATE_FLAG);
+  thread->wait.futex = call.address;
+  thread->wait.mask = call.command == FUTEX_WAIT_BITSET ? call.value3 : FUTEX_BITSET_MATCH_ANY;
+  thread->wait.is_shared = !(call.operation & FUTEX_PRIVATE_FLAG);
   return STAY_STOPPED;
 }
 
-static struct thread *longest_waiting(pid_t process, uint64_t address, uint32_t mask) {
+static struct thread *find_longest_waiter(pid_t process, uint64_t address, uint32_t mask) {
   struct thread *first = NULL;
-  for (int i = 0; i < used_threads; i++) {
+  for (int i = 0; i < thread_slot_count; i++) {
     struct thread *thread = &threads[i];
     if (thread->tid == 0 || thread->state != WAITING || thread->process != process) continue;
     if (thread->wait.futex != address || !(thread->wait.mask & mask)) continue;
@@ -50,31 +75,32 @@ static struct thread *longest_waiting(pid_t process, uint64_t address, uint32_t 
  * that address in other processes. Spurious wakeups are harmless, since waiters recheck the word.
  */
 static void wake_other_processes(pid_t process, uint64_t address) {
-  for (int i = 0; i < used_threads; i++) {
+  for (int i = 0; i < thread_slot_count; i++) {
     struct thread *thread = &threads[i];
     if (thread->tid == 0 || thread->state != WAITING || thread->process == process) continue;
-    if (thread->wait.futex == address && thread->wait.shared) wake_thread(thread, 0);
+    if (thread->wait.futex == address && thread->wait.is_shared) wake_thread(thread, 0);
   }
 }
 
 static int wake_futex(struct thread *caller, uint64_t address, uint32_t mask, int max_count) {
-  int woken = 0;
+  int woken_count = 0;
   struct thread *waiter;
-  while (woken < max_count && (waiter = longest_waiting(caller->process, address, mask)) != NULL) {
+  while (woken_count < max_count && (waiter = find_longest_waiter(caller->process, address, mask)) != NULL) {
     wake_thread(waiter, 0);
-    woken++;
+    woken_count++;
   }
-  return woken;
+  return woken_count;
 }
 
 static int requeue_futex(struct thread *caller, uint64_t from, uint64_t to, int max_count) {
-  int moved = 0;
+  int moved_count = 0;
   struct thread *waiter;
-  while (from != to && moved < max_count && (waiter = longest_waiting(caller->process, from, FUTEX_BITSET_MATCH_ANY)) != NULL) {
+  while (from != to && moved_count < max_count &&
+         (waiter = find_longest_waiter(caller->process, from, FUTEX_BITSET_MATCH_ANY)) != NULL) {
     waiter->wait.futex = to;
-    moved++;
+    moved_count++;
   }
-  return moved;
+  return moved_count;
 }
 
 /**
@@ -83,49 +109,52 @@ static int requeue_futex(struct thread *caller, uint64_t from, uint64_t to, int 
  */
 static bool apply_wake_op(struct thread *thread, uint64_t address, uint32_t code) {
   uint32_t old = read_word(thread, address);
+  // Shifting left and then right extracts a 12-bit field with its sign.
   int32_t operand = (int32_t)(code << 8) >> 20, compared = (int32_t)(code << 20) >> 20;
   if (code >> 28 & FUTEX_OP_OPARG_SHIFT) operand = 1 << (operand & 31);
+  // Indexed by FUTEX_OP_SET, ADD, OR, ANDN and XOR.
   uint32_t values[] = { operand, old + operand, old | operand, old & ~operand, old ^ operand };
   uint32_t operation = code >> 28 & 7;
-  if (operation < 5) write_memory(thread->tid, address, &values[operation], sizeof old);
+  if (operation <= FUTEX_OP_XOR) write_memory(thread->tid, address, &values[operation], sizeof old);
   int32_t value = old;
   // Indexed by FUTEX_OP_CMP_EQ, NE, LT, LE, GT and GE.
   bool results[] = {
     value == compared, value != compared, value < compared, value <= compared, value > compared, value >= compared,
   };
   uint32_t comparison = code >> 24 & 15;
-  return comparison < 6 && results[comparison];
+  return comparison <= FUTEX_OP_CMP_GE && results[comparison];
 }
 
 /** Returns from a wake, and yields half of the time. Some races need the woken thread to run first. */
-static enum action after_wake(struct thread *thread, int woken) {
-  finish_call(thread, woken);
-  if (woken == 0 || next_random(SCHEDULE) & 1) return CONTINUE;
+static enum action finish_wake(struct thread *thread, int woken_count) {
+  finish_call(thread, woken_count);
+  if (woken_count == 0 || next_random(SCHEDULE) & 1) return CONTINUE;
   thread->state = READY;
   return STAY_STOPPED;
 }
 
 enum action enter_futex(struct thread *thread) {
-  struct user_regs_struct *call = &thread->call;
-  int operation = (int)call->rsi, command = operation & FUTEX_CMD_MASK, max_count = (int)call->rdx;
-  if (command == FUTEX_WAIT || command == FUTEX_WAIT_BITSET) return wait_on_futex(thread, operation, command);
-  if (command == FUTEX_CMP_REQUEUE && read_word(thread, call->rdi) != (uint32_t)call->r9)
+  const struct futex_call call = decode_call(&thread->call);
+  if (call.command == FUTEX_WAIT || call.command == FUTEX_WAIT_BITSET) return wait_on_futex(thread, call);
+  if (call.command == FUTEX_CMP_REQUEUE && read_word(thread, call.address) != call.value3)
     return finish_call(thread, -EAGAIN);
-  uint32_t mask = command == FUTEX_WAKE_BITSET ? (uint32_t)call->r9 : FUTEX_BITSET_MATCH_ANY;
-  bool wakes_second = command == FUTEX_WAKE_OP && apply_wake_op(thread, call->r8, (uint32_t)call->r9);
-  if (!(operation & FUTEX_PRIVATE_FLAG)) wake_other_processes(thread->process, call->rdi);
-  switch (command) {
-    case FUTEX_WAKE:
-    case FUTEX_WAKE_BITSET:
-      return after_wake(thread, wake_futex(thread, call->rdi, mask, max_count));
-    case FUTEX_WAKE_OP: {
-      int woken = wake_futex(thread, call->rdi, mask, max_count);
-      return after_wake(thread, woken + (wakes_second ? wake_futex(thread, call->r8, mask, (int)call->r10) : 0));
-    }
-    case FUTEX_REQUEUE:
-    case FUTEX_CMP_REQUEUE: {
-      int woken = wake_futex(thread, call->rdi, mask, max_count);
-      return after_wake(thread, woken + requeue_futex(thread, call->rdi, call->r8, (int)call->r10));
+  const int max_count = (int)call.value, second_max_count = (int)call.timeout_or_count;
+  uint32_t mask = call.command == FUTEX_WAKE_BITSET ? call.value3 : FUTEX_BITSET_MATCH_ANY;
+  bool wakes_second = call.command == FUTEX_WAKE_OP && apply_wake_op(thread, call.second_address, call.value3);
+  if (!(call.operation & FUTEX_PRIVATE_FLAG)) wake_other_processes(thread->process, call.address);
+  switch (call.command) {
+  case FUTEX_WAKE:
+  case FUTEX_WAKE_BITSET:
+    return finish_wake(thread, wake_futex(thread, call.address, mask, max_count));
+  case FUTEX_WAKE_OP: {
+    int woken_count = wake_futex(thread, call.address, mask, max_count);
+    if (wakes_second) woken_count += wake_futex(thread, call.second_address, mask, second_max_count);
+    return finish_wake(thread, woken_count);
+  }
+  case FUTEX_REQUEUE:
+  case FUTEX_CMP_REQUEUE: {
+    int woken_count = wake_futex(thread, call.address, mask, max_count);
+    return finish_wake(thread, woken_count + requeue_futex(thread, call.address, call.second_address, second_max_count));
     }
     default:
       return finish_call(thread, -ENOSYS);
@@ -134,9 +163,9 @@ enum action enter_futex(struct thread *thread) {
 
 /** The kernel clears a word when a thread exits (CLONE_CHILD_CLEARTID), but cannot wake emulated waiters. */
 void wake_changed_futexes(pid_t process) {
-  for (int i = 0; i < used_threads; i++) {
+  for (int i = 0; i < thread_slot_count; i++) {
     struct thread *thread = &threads[i];
     if (thread->tid == 0 || thread->state != WAITING || thread->process != process || !thread->wait.futex) continue;
-    if (read_word(thread, thread->wait.futex) != (uint32_t)thread->call.rdx) wake_thread(thread, 0);
+    if (read_word(thread, thread->wait.futex) != decode_call(&thread->call).value) wake_thread(thread, 0);
   }
 }

@@ -43,30 +43,33 @@ static void run_to_next_stop(struct thread *thread, int request) {
   while (waitpid(thread->tid, &status, __WALL) < 0 && errno == EINTR) continue;
 }
 
-int64_t inject_call(struct thread *thread, int number, uint64_t a, uint64_t b, uint64_t c, uint64_t d, uint64_t e, uint64_t f) {
-  struct user_regs_struct before, call;
+int64_t inject_call(struct thread *thread, int number, uint64_t arg1, uint64_t arg2, uint64_t arg3, uint64_t arg4,
+                    uint64_t arg5, uint64_t arg6) {
+  struct registers before, call;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &before);
   long code = ptrace(PTRACE_PEEKTEXT, thread->tid, before.rip, 0);
   // Temporarily overwrite the next instruction with `syscall` (0f 05), and single-step it.
   ptrace(PTRACE_POKETEXT, thread->tid, before.rip, (code & ~0xffffl) | 0x050f);
   call = before;
-  call.orig_rax = -1;
-  call.rax = number;
-  call.rdi = a, call.rsi = b, call.rdx = c, call.r10 = d, call.r8 = e, call.r9 = f;
+  call.number = NO_CALL;
+  // `syscall` reads the number from the register that later holds the result.
+  call.result = number;
+  call.arg1 = arg1, call.arg2 = arg2, call.arg3 = arg3, call.arg4 = arg4, call.arg5 = arg5, call.arg6 = arg6;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
   run_to_next_stop(thread, PTRACE_SINGLESTEP);
   ptrace(PTRACE_GETREGS, thread->tid, 0, &call);
   ptrace(PTRACE_POKETEXT, thread->tid, before.rip, code);
   ptrace(PTRACE_SETREGS, thread->tid, 0, &before);
-  return call.rax;
+  return call.result;
 }
 
 /** Maps the clock page and the vDSO into the program. Returns false on failure. */
 static bool map_clock(struct thread *thread) {
-  struct user_regs_struct registers;
+  struct registers registers;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
   char path[64] = { 0 };
   snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), image_fd);
+  // Scratch space below the stack and its red zone.
   uint64_t path_address = registers.rsp - 512;
   write_memory(thread->tid, path_address, path, sizeof path);
   int64_t file = inject_call(thread, SYS_open, path_address, O_RDWR, 0, 0, 0, 0);
@@ -81,11 +84,12 @@ static bool map_clock(struct thread *thread) {
 
 /** Finds the auxiliary vector. The initial stack holds argc, argv, NULL, envp, NULL, and then the vector. */
 static uint64_t find_auxv(struct thread *thread) {
-  struct user_regs_struct registers;
+  struct registers registers;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
   uint64_t argc = 0, pointer = 1, address = registers.rsp;
   read_memory(thread->tid, address, &argc, sizeof argc);
-  for (address += (argc + 2) * 8; pointer != 0; address += 8)
+  // Skip argc, argv and its NULL, then scan past the NULL that ends envp.
+  for (address += (argc + 2) * sizeof pointer; pointer != 0; address += sizeof pointer)
     if (!read_memory(thread->tid, address, &pointer, sizeof pointer)) return 0;
   return address;
 }
@@ -95,14 +99,14 @@ void prepare_program(struct thread *thread) {
   run_to_next_stop(thread, PTRACE_SYSCALL);
   // The time stamp counter is a clock too. Make rdtsc fault, so that stops.c can emulate it.
   inject_call(thread, SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0, 0);
-  bool mapped = map_clock(thread);
+  bool is_mapped = map_clock(thread);
   Elf64_auxv_t entry;
   for (uint64_t address = find_auxv(thread); address != 0; address += sizeof entry) {
     if (!read_memory(thread->tid, address, &entry, sizeof entry) || entry.a_type == AT_NULL) return;
     if (entry.a_type == AT_RANDOM) fill_randomly(thread, entry.a_un.a_val, 16);
     if (entry.a_type != AT_SYSINFO_EHDR) continue;
     // Without a vDSO the program falls back to system calls, which are slower but return the same time.
-    entry = mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { CODE_ADDRESS } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };
+    entry = is_mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { CODE_ADDRESS } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };
     write_memory(thread->tid, address, &entry, sizeof entry);
   }
 }

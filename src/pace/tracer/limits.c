@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 struct limits limits;
-static nanoseconds step_begin;
+static nanoseconds step_start_time;
 /** The CPU time of all processes at the first check of this step; -1 until then. */
 static nanoseconds initial_cpu_time;
 /**
@@ -30,23 +30,24 @@ static void on_alarm(int signal) {
   (void)signal;
 }
 
-static void set_checks(bool on) {
-  const struct timeval period = { 0, on ? CHECK_INTERVAL_MICROSECONDS : 0 };
+static void set_limit_checks(bool is_enabled) {
+  const struct timeval period = { 0, is_enabled ? CHECK_INTERVAL_MICROSECONDS : 0 };
   const struct itimerval interval = { period, period };
-  is_checking = on;
+  is_checking = is_enabled;
   setitimer(ITIMER_REAL, &interval, NULL);
 }
 
 void begin_step(void) {
   const struct sigaction action = { .sa_handler = on_alarm };
-  if (step_begin == 0) sigaction(SIGALRM, &action, NULL);
-  step_begin = real_time();
+  // Install the handler in the first step. Without SA_RESTART, the signal interrupts blocking calls.
+  if (step_start_time == 0) sigaction(SIGALRM, &action, NULL);
+  step_start_time = real_time();
   initial_cpu_time = -1;
-  if (!is_checking) set_checks(true);
+  if (!is_checking) set_limit_checks(true);
 }
 
-void stop_checks(void) {
-  set_checks(false);
+void stop_limit_checks(void) {
+  set_limit_checks(false);
 }
 
 /**
@@ -79,14 +80,15 @@ void check_limits(void) {
   unblock_output();
   uint64_t memory = 0, shared = 0;
   nanoseconds cpu_time = 0;
-  for (int i = 0; i < used_threads; i++)
+  // Measure each process once, at its main thread.
+  for (int i = 0; i < thread_slot_count; i++)
     if (threads[i].tid != 0 && threads[i].tid == threads[i].process) {
       memory += private_memory_of(threads[i].process, &shared);
       cpu_time += processor_time_of(threads[i].process);
     }
   if (memory + shared > limits.memory) end_program("memory", limits.memory);
   if (initial_cpu_time < 0) initial_cpu_time = cpu_time;
-  const nanoseconds elapsed = real_time() - step_begin;
+  const nanoseconds elapsed = real_time() - step_start_time;
   const bool is_cpu_bound = cpu_time - initial_cpu_time > limits.step / 2;
   if (elapsed > limits.step * (is_cpu_bound ? 1 : BUSY_FACTOR)) end_program("time", limits.step);
 }

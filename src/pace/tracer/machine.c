@@ -51,6 +51,7 @@ static int format_proc_file(const char *name, int id, char *text, size_t capacit
   if (strcmp(name, "stat") == 0 && id == 0)
     return snprintf(text, capacity, "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n");
   if (strcmp(name, "stat") == 0)
+    // Fields 14, 23 and 24 of proc_pid_stat(5) are the user time in 1/100 s, mapped bytes and resident pages.
     return snprintf(text, capacity, "%d (program) R 1 %d %d 0 -1 0 0 0 0 0 %ld 0 0 0 20 0 1 0 0 %ld %d 18446744073709551615\n", id, id, id,
                     now / (SECOND / 100), (long)MAPPED_PAGES * 4096, RESIDENT_PAGES);
   if (strcmp(name, "statm") == 0)
@@ -65,24 +66,35 @@ static int format_proc_file(const char *name, int id, char *text, size_t capacit
   return snprintf(text, capacity, "MemTotal: %lu kB\nMemFree: %lu kB\nMemAvailable: %lu kB\n", total, total / 2, total / 2);
 }
 
-/** read(file, buffer, size) on a file in /proc or /sys. */
-enum action read_machine_file(struct thread *thread) {
-  char link[64], path[256], text[1024];
-  snprintf(link, sizeof link, "/proc/%d/fd/%d", thread->tid, (int)thread->call.rdi);
+/** Formats the fake content of the file behind a descriptor. Returns its length, or -1 if it is not faked. */
+static int format_machine_file(struct thread *thread, int descriptor, char *text, size_t capacity) {
+  char link[64], path[256];
+  snprintf(link, sizeof link, "/proc/%d/fd/%d", thread->tid, descriptor);
   ssize_t length = readlink(link, path, sizeof path - 1);
   path[length > 0 ? length : 0] = 0;
-  int process = 0;
-  const char *task = strstr(path, "/task/"), *name = strrchr(path, '/');
-  if (sscanf(path, "/proc/%d", &process) == 1 && task != NULL) sscanf(task, "/task/%d", &process);
-  int size = format_kernel_setting(path, text, sizeof text);
-  if (size < 0 && name != NULL && strncmp(path, "/proc/", 6) == 0)
-    size = format_proc_file(name + 1, process == 0 ? 0 : id_of(process), text, sizeof text);
-  int file = size < 0 ? 0 : duplicate_descriptor(thread, (int)thread->call.rdi);
+  int size = format_kernel_setting(path, text, capacity);
+  if (size >= 0 || strncmp(path, "/proc/", strlen("/proc/")) != 0) return size;
+  // The path is /proc/NAME, /proc/PID/NAME or /proc/PID/task/TID/NAME.
+  int real_id = 0;
+  const char *task = strstr(path, "/task/"), *name = strrchr(path, '/') + 1;
+  if (sscanf(path, "/proc/%d", &real_id) == 1 && task != NULL) sscanf(task, "/task/%d", &real_id);
+  return format_proc_file(name, real_id == 0 ? 0 : to_virtual_id(real_id), text, capacity);
+}
+
+/** read(file, buffer, size) on a file in /proc or /sys. */
+enum action read_machine_file(struct thread *thread) {
+  const int descriptor = (int)thread->call.arg1;
+  const uint64_t buffer = thread->call.arg2, requested_size = thread->call.arg3;
+  char text[1024];
+  int text_size = format_machine_file(thread, descriptor, text, sizeof text);
+  int file = text_size < 0 ? 0 : duplicate_descriptor(thread, descriptor);
   if (file == 0) return CONTINUE;
+  // The offset of the real file keeps the position in the fake text between reads.
   off_t offset = lseek(file, 0, SEEK_CUR);
-  size_t left = offset < size ? size - offset : 0, part = left < thread->call.rdx ? left : thread->call.rdx;
-  lseek(file, offset + (off_t)part, SEEK_SET);
+  size_t remaining = offset < text_size ? text_size - offset : 0;
+  size_t size = remaining < requested_size ? remaining : requested_size;
+  lseek(file, offset + (off_t)size, SEEK_SET);
   close(file);
-  bool written = write_memory(thread->tid, thread->call.rsi, text + offset, part) || part == 0;
-  return finish_call(thread, written ? (int64_t)part : -EFAULT);
+  bool was_written = write_memory(thread->tid, buffer, text + offset, size) || size == 0;
+  return finish_call(thread, was_written ? (int64_t)size : -EFAULT);
 }

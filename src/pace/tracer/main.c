@@ -14,6 +14,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -23,6 +24,7 @@ static void die_with_parent(pid_t parent) {
   if (getppid() != parent) _exit(0);
 }
 
+/** Forks a tracer for the request, and publishes the simulator's ends of its pipes. */
 static void start_tracer(char *request, size_t size) {
   int orders[2], replies[2];
   pid_t parent = getpid();
@@ -30,6 +32,7 @@ static void start_tracer(char *request, size_t size) {
   pid_t child = fork();
   if (child == 0) {
     die_with_parent(parent);
+    // Unlike this server, the tracer waits for its children.
     signal(SIGCHLD, SIG_DFL);
     close(orders[1]);
     close(replies[0]);
@@ -41,13 +44,19 @@ static void start_tracer(char *request, size_t size) {
   publish_pipes(orders[1], replies[0]);
 }
 
+/** Replies with the kind `ready`, and no detail or output. */
+static void send_ready(void) {
+  const char reply[] = "ready 0 0\n";
+  write_reply(reply, strlen(reply));
+}
+
 int main(int argc, char **argv) {
   if (argc != 2) {
     fprintf(stderr, "usage: pace PARENT\nOrrery runs programs in virtual time with it.\n");
     return 2;
   }
-  simulator = atoi(argv[1]);
-  die_with_parent(simulator);
+  simulator_pid = atoi(argv[1]);
+  die_with_parent(simulator_pid);
   signal(SIGPIPE, SIG_IGN);
   // Have the kernel reap the tracers.
   signal(SIGCHLD, SIG_IGN);
@@ -64,7 +73,7 @@ int main(int argc, char **argv) {
       continue;
     }
     start_tracer(request, size);
-    write_reply("ready 0 0\n", 10);
+    send_ready();
   }
   return 0;
 }

@@ -19,16 +19,18 @@ size_t read_string(pid_t tid, uint64_t address, char *to, size_t capacity) {
   const size_t PAGE = 4096;
   for (size_t size = 0; size < capacity;) {
     // Read page by page, since the next page may not be mapped.
-    size_t part = PAGE - (address + size) % PAGE;
-    if (part > capacity - size) part = capacity - size;
-    if (!read_memory(tid, address + size, to + size, part)) return capacity;
-    const char *end = memchr(to + size, 0, part);
+    size_t chunk_size = PAGE - (address + size) % PAGE;
+    if (chunk_size > capacity - size) chunk_size = capacity - size;
+    if (!read_memory(tid, address + size, to + size, chunk_size)) return capacity;
+    const char *end = memchr(to + size, 0, chunk_size);
     if (end != NULL) return end - to;
-    size += part;
+    size += chunk_size;
   }
   return capacity;
 }
 
 uint64_t below_stack(const struct thread *thread) {
-  return (thread->call.rsp - 512) & ~15ull;
+  // The x86-64 ABI lets a function use the 128 bytes below its stack pointer, so stay well clear of them.
+  const uint64_t distance = 512, alignment = 16;
+  return (thread->call.rsp - distance) & ~(alignment - 1);
 }

@@ -25,10 +25,11 @@ static struct {
   /** The memory file with the content, or 0 for a socket. */
   int file;
   /** For a socket: its real, abstract address (which starts with NUL), and the length of that address. */
-  char socket[8];
-  socklen_t socket_size;
+  char abstract_address[8];
+  socklen_t abstract_size;
 } names[MAX_NAMES];
 
+/** Returns the slot of a path, or -1. The empty path finds a free slot. */
 static int find_name(const char *path) {
   for (int i = 0; i < MAX_NAMES; i++)
     if (strcmp(names[i].path, path) == 0) return i;
@@ -54,7 +55,9 @@ void create_names(const char *hosts) {
 /** Whether a file must be kept in memory: shared memory, or the lock file next to PostgreSQL's socket. */
 static bool is_virtual_path(const char *path) {
   const char *name = strrchr(path, '/');
-  return strncmp(path, "/dev/shm/", 9) == 0 || (name != NULL && strncmp(name, "/.s.PGSQL.", 10) == 0);
+  const char *shared_memory = "/dev/shm/", *postgres_lock = "/.s.PGSQL.";
+  return strncmp(path, shared_memory, strlen(shared_memory)) == 0 ||
+         (name != NULL && strncmp(name, postgres_lock, strlen(postgres_lock)) == 0);
 }
 
 /** Reads a path into a static buffer. Returns "" if it is too long or unreadable. */
@@ -67,43 +70,46 @@ static const char *read_path(struct thread *thread, uint64_t address) {
 
 /** open(path, flags, …) and openat(folder, path, flags, …) */
 enum action enter_open(struct thread *thread) {
-  bool is_open = thread->call.orig_rax == SYS_open;
-  const char *path = read_path(thread, is_open ? thread->call.rdi : thread->call.rsi);
-  int flags = (int)(is_open ? thread->call.rsi : thread->call.rdx);
+  bool is_open = thread->call.number == SYS_open;
+  const char *path = read_path(thread, is_open ? thread->call.arg1 : thread->call.arg2);
+  int flags = (int)(is_open ? thread->call.arg2 : thread->call.arg3);
   if (path[0] != '/') return CONTINUE;
-  int name = find_name(path);
-  if (name < 0) {
+  int slot = find_name(path);
+  if (slot < 0) {
     if (!is_virtual_path(path)) return CONTINUE;
     if (!(flags & O_CREAT)) return finish_call(thread, -ENOENT);
-    name = add_name(path, memfd_create("shared", MFD_CLOEXEC));
-    if (name < 0) return finish_call(thread, -ENOSPC);
+    slot = add_name(path, memfd_create("shared", MFD_CLOEXEC));
+    if (slot < 0) return finish_call(thread, -ENOSPC);
   } else if (flags & O_CREAT && flags & O_EXCL) {
     return finish_call(thread, -EEXIST);
   }
-  if (names[name].file == 0) return finish_call(thread, -ENXIO);
-  return open_for_program(thread, names[name].file, flags & ~(O_CREAT | O_EXCL | O_NOFOLLOW));
+  // As in Linux, a socket cannot be opened.
+  if (names[slot].file == 0) return finish_call(thread, -ENXIO);
+  // The file exists by now, and its path in /proc is a symbolic link.
+  return open_for_program(thread, names[slot].file, flags & ~(O_CREAT | O_EXCL | O_NOFOLLOW));
 }
 
 /** unlink(path) */
 enum action enter_unlink(struct thread *thread) {
-  const char *path = read_path(thread, thread->call.rdi);
-  int name = path[0] == 0 ? -1 : find_name(path);
-  if (name < 0) return is_virtual_path(path) ? finish_call(thread, -ENOENT) : CONTINUE;
-  if (names[name].file != 0) close(names[name].file);
-  names[name].path[0] = 0;
+  const char *path = read_path(thread, thread->call.arg1);
+  int slot = path[0] == 0 ? -1 : find_name(path);
+  if (slot < 0) return is_virtual_path(path) ? finish_call(thread, -ENOENT) : CONTINUE;
+  if (names[slot].file != 0) close(names[slot].file);
+  names[slot].path[0] = 0;
   return finish_call(thread, 0);
 }
 
-/** chmod(path, mode) */
+/** chmod(path, mode): succeeds without effect for a path in `names`. */
 enum action enter_chmod(struct thread *thread) {
-  const char *path = read_path(thread, thread->call.rdi);
+  const char *path = read_path(thread, thread->call.arg1);
   return path[0] == 0 || find_name(path) < 0 ? CONTINUE : finish_call(thread, 0);
 }
 
+/** Reads the (address, length) arguments of bind or connect. Returns false unless the address is AF_UNIX. */
 static bool read_local_address(struct thread *thread, struct sockaddr_un *address) {
-  size_t size = thread->call.rdx < sizeof *address ? thread->call.rdx : sizeof *address - 1;
+  size_t size = thread->call.arg3 < sizeof *address ? thread->call.arg3 : sizeof *address - 1;
   memset(address, 0, sizeof *address);
-  return read_memory(thread->tid, thread->call.rsi, address, size) && address->sun_family == AF_UNIX;
+  return read_memory(thread->tid, thread->call.arg2, address, size) && address->sun_family == AF_UNIX;
 }
 
 /**
@@ -114,8 +120,8 @@ enum action bind_local(struct thread *thread) {
   struct sockaddr_un address;
   if (!read_local_address(thread, &address)) return finish_call(thread, -EINVAL);
   if (address.sun_path[0] != 0 && find_name(address.sun_path) >= 0) return finish_call(thread, -EADDRINUSE);
-  struct user_regs_struct call = thread->call;
-  call.rdx = sizeof address.sun_family;
+  struct registers call = thread->call;
+  call.arg3 = sizeof address.sun_family;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
   return STOP_AT_EXIT;
 }
@@ -125,11 +131,11 @@ enum action leave_bind(struct thread *thread, int64_t result) {
   socklen_t size = sizeof chosen;
   if (result != 0 || !read_local_address(thread, &address) || address.sun_path[0] == 0)
     return finish_call(thread, result);
-  int file = duplicate_descriptor(thread, (int)thread->call.rdi), name = add_name(address.sun_path, 0);
-  if (name < 0 || getsockname(file, (struct sockaddr *)&chosen, &size) != 0) end_program("network", errno);
+  int file = duplicate_descriptor(thread, (int)thread->call.arg1), slot = add_name(address.sun_path, 0);
+  if (slot < 0 || getsockname(file, (struct sockaddr *)&chosen, &size) != 0) end_program("network", errno);
   close(file);
-  names[name].socket_size = size - sizeof chosen.sun_family;
-  memcpy(names[name].socket, chosen.sun_path, names[name].socket_size);
+  names[slot].abstract_size = size - sizeof chosen.sun_family;
+  memcpy(names[slot].abstract_address, chosen.sun_path, names[slot].abstract_size);
   return finish_call(thread, result);
 }
 
@@ -137,13 +143,13 @@ enum action leave_bind(struct thread *thread, int64_t result) {
 enum action connect_local(struct thread *thread) {
   struct sockaddr_un address;
   if (!read_local_address(thread, &address) || address.sun_path[0] == 0) return finish_call(thread, -ECONNREFUSED);
-  int name = find_name(address.sun_path);
-  if (name < 0 || names[name].file != 0) return finish_call(thread, name < 0 ? -ENOENT : -ECONNREFUSED);
-  memcpy(address.sun_path, names[name].socket, names[name].socket_size);
-  struct user_regs_struct call = thread->call;
-  call.rsi = below_stack(thread);
-  call.rdx = sizeof address.sun_family + names[name].socket_size;
-  write_memory(thread->tid, call.rsi, &address, call.rdx);
+  int slot = find_name(address.sun_path);
+  if (slot < 0 || names[slot].file != 0) return finish_call(thread, slot < 0 ? -ENOENT : -ECONNREFUSED);
+  memcpy(address.sun_path, names[slot].abstract_address, names[slot].abstract_size);
+  struct registers call = thread->call;
+  call.arg2 = below_stack(thread);
+  call.arg3 = sizeof address.sun_family + names[slot].abstract_size;
+  write_memory(thread->tid, call.arg2, &address, call.arg3);
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
   return STOP_AT_EXIT;
 }

@@ -3,7 +3,7 @@
  * /proc/…/fd/100 and 101.
  *
  * An order tells the tracer to run the program for one step. It is a line `NOW SIZE`, followed by SIZE bytes
- * of input. A reply is a line `KIND NUMBER SIZE`, followed by SIZE bytes of output. If KIND is `wait`, NUMBER
+ * of input. A reply is a line `KIND DETAIL SIZE`, followed by SIZE bytes of output. If KIND is `wait`, DETAIL
  * is the time at which the program must run next, or -1 for never. Any other KIND says how the program ended.
  * Once the program has started, the tracer sends an initial `wait 0 0`.
  */
@@ -19,13 +19,13 @@
 #include <unistd.h>
 
 enum { ORDERS_FD = 100, REPLIES_FD = 101 };
-static int orders, replies;
+static int orders_fd, replies_fd;
 
 void use_pipes(int from, int to) {
-  if (orders != 0) close(orders);
-  if (replies != 0) close(replies);
-  orders = from;
-  replies = to;
+  if (orders_fd != 0) close(orders_fd);
+  if (replies_fd != 0) close(replies_fd);
+  orders_fd = from;
+  replies_fd = to;
 }
 
 /** The reply pipe is published last, so its presence tells the simulator that both are ready. */
@@ -41,7 +41,7 @@ void close_published_pipes(void) {
 }
 
 bool is_simulator_gone(void) {
-  struct pollfd order_pipe = { orders, 0, 0 };
+  struct pollfd order_pipe = { orders_fd, 0, 0 };
   return poll(&order_pipe, 1, 0) > 0 && order_pipe.revents & POLLHUP;
 }
 
@@ -49,21 +49,22 @@ bool is_simulator_gone(void) {
 static char unparsed[65536];
 static size_t unparsed_size;
 
+/** Blocks until more bytes are in `unparsed`. Returns false if the pipe is closed. */
 static bool read_more(void) {
   for (;;) {
-    ssize_t more = read(orders, unparsed + unparsed_size, sizeof unparsed - unparsed_size);
-    if (more < 0 && errno == EINTR) {
+    ssize_t read_size = read(orders_fd, unparsed + unparsed_size, sizeof unparsed - unparsed_size);
+    if (read_size < 0 && errno == EINTR) {
       // The tracer is idle between steps, so there are no limits to check.
-      stop_checks();
+      stop_limit_checks();
       continue;
     }
-    if (more <= 0) return false;
-    unparsed_size += more;
+    if (read_size <= 0) return false;
+    unparsed_size += read_size;
     return true;
   }
 }
 
-static void drop(size_t count) {
+static void drop_parsed(size_t count) {
   unparsed_size -= count;
   memmove(unparsed, unparsed + count, unparsed_size);
 }
@@ -73,24 +74,25 @@ bool read_order(nanoseconds *now) {
   while ((end = memchr(unparsed, '\n', unparsed_size)) == NULL)
     if (!read_more()) return false;
   *now = strtoll(unparsed, &end, 10);
-  size_t left = strtoull(end, &end, 10);
-  drop(end + 1 - unparsed);
+  size_t remaining = strtoull(end, &end, 10);
+  drop_parsed(end + 1 - unparsed);
   for (;;) {
-    size_t part = unparsed_size < left ? unparsed_size : left;
-    add_input(unparsed, part);
-    drop(part);
-    left -= part;
-    if (left == 0) return true;
+    size_t chunk_size = unparsed_size < remaining ? unparsed_size : remaining;
+    add_input(unparsed, chunk_size);
+    drop_parsed(chunk_size);
+    remaining -= chunk_size;
+    if (remaining == 0) return true;
     if (!read_more()) return false;
   }
 }
 
 void write_reply(const char *from, size_t count) {
   while (count > 0) {
-    ssize_t written = write(replies, from, count);
-    if (written < 0 && errno == EINTR) continue;
-    if (written <= 0) _exit(0);
-    from += written;
-    count -= written;
+    ssize_t written_size = write(replies_fd, from, count);
+    if (written_size < 0 && errno == EINTR) continue;
+    // The simulator is gone.
+    if (written_size <= 0) _exit(0);
+    from += written_size;
+    count -= written_size;
   }
 }

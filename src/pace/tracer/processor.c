@@ -15,19 +15,20 @@
 /** How often to check whether the simulator has moved to another CPU. */
 enum { STEPS_PER_CHECK = 64 };
 
-pid_t simulator;
+pid_t simulator_pid;
 
 /** Returns the CPU that the simulator last ran on (field 39 of /proc/pid/stat), or -1. */
 static int processor_of_simulator(void) {
   static int file;
   char path[64], text[512];
-  snprintf(path, sizeof path, "/proc/%d/stat", simulator);
+  snprintf(path, sizeof path, "/proc/%d/stat", simulator_pid);
   if (file == 0) file = open(path, O_RDONLY | O_CLOEXEC);
   ssize_t size = pread(file, text, sizeof text - 1, 0);
   text[size > 0 ? size : 0] = 0;
   // Field 2, the command name, may contain spaces, so start counting after it.
   char *field = strrchr(text, ')');
-  for (int i = 2; i < 39 && field != NULL; i++) field = strchr(field + 1, ' ');
+  const int name_field = 2, processor_field = 39;
+  for (int i = name_field; i < processor_field && field != NULL; i++) field = strchr(field + 1, ' ');
   return field == NULL ? -1 : atoi(field);
 }
 
@@ -42,6 +43,6 @@ void pin_to_simulator_cpu(void) {
   CPU_ZERO(&set);
   CPU_SET(processor, &set);
   sched_setaffinity(0, sizeof set, &set);
-  for (int i = 0; i < used_threads; i++)
+  for (int i = 0; i < thread_slot_count; i++)
     if (threads[i].tid != 0) sched_setaffinity(threads[i].tid, sizeof set, &set);
 }

@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 /** How far the clock of the program may run ahead of the simulation within one step. */
-static const nanoseconds MAX_LEAD = 100000;
+static const nanoseconds MAX_CLOCK_LEAD = 100000;
 
 /** Carries errno from the child to the tracer if execvp fails. */
 static int exec_error_pipe[2];
@@ -47,16 +47,19 @@ static _Noreturn void become_program(char **command, int gate) {
   // Start a new session, so that signals to the process group stay within the program.
   setsid();
   attach_streams();
+  // Fix the stack size at Linux's default of 8 MiB, whatever the limits of the simulator are.
   struct rlimit no_core = { 0, 0 }, stack = { 8 << 20, 8 << 20 };
   setrlimit(RLIMIT_CORE, &no_core);
   setrlimit(RLIMIT_STACK, &stack);
   // Disable address randomization, since behavior may depend on the order of pointers.
   personality(ADDR_NO_RANDOMIZE);
+  // The fork server ignores SIGPIPE, which the program would inherit.
   signal(SIGPIPE, SIG_DFL);
   raise_oom_score();
   install_filter();
   execvp(command[0], command);
   int error = errno;
+  // The exit statuses are a shell's for a command that cannot be run or is not found.
   if (write(exec_error_pipe[1], &error, sizeof error) < 0) _exit(126);
   _exit(127);
 }
@@ -82,7 +85,7 @@ static void start_program(char **command) {
     end_program("trace", error);
   }
   struct thread *first = add_thread(child);
-  first->id = new_id(child);
+  first->virtual_id = assign_virtual_id(child);
   close(gate[0]);
   close(gate[1]);
   await_start(first);
@@ -108,16 +111,18 @@ enum field {
 
 /** Configures the tracer from a start request, and returns the program's argv. */
 static char **read_request(char *request, size_t size) {
-  size_t count = 0;
-  for (size_t i = 0; i < size; i++) count += request[i] == 0;
-  char **fields = calloc(2 * count + 2, sizeof *fields), **command = fields + count + 1;
-  for (size_t i = 0; i < count; i++, request += strlen(request) + 1) fields[i] = request;
+  size_t field_count = 0;
+  for (size_t i = 0; i < size; i++) field_count += request[i] == 0;
+  // One allocation holds both NULL-terminated lists: all fields, and then argv.
+  char **fields = calloc(2 * field_count + 2, sizeof *fields), **command = fields + field_count + 1;
+  for (size_t i = 0; i < field_count; i++, request += strlen(request) + 1) fields[i] = request;
   own_address = *fields[IP_ADDRESS] == 0 ? 0 : inet_addr(fields[IP_ADDRESS]);
-  if (own_address != 0) create_names(fields[HOSTS_FILE]);
+  if (has_network()) create_names(fields[HOSTS_FILE]);
   size_t variable_count = strtoull(fields[VARIABLE_COUNT], NULL, 10);
   environ = calloc(variable_count + 1, sizeof *environ);
   memcpy(environ, fields + FIRST_VARIABLE, variable_count * sizeof *environ);
-  memcpy(command, fields + FIRST_VARIABLE + variable_count, (count - FIRST_VARIABLE - variable_count) * sizeof *command);
+  size_t command_index = FIRST_VARIABLE + variable_count;
+  memcpy(command, fields + command_index, (field_count - command_index) * sizeof *command);
   seed_randomness(strtoull(fields[SEED], NULL, 10));
   create_clock(strtoll(fields[EPOCH], NULL, 10));
   limits.memory = strtoull(fields[MEMORY_LIMIT], NULL, 10);
@@ -130,28 +135,31 @@ static char **read_request(char *request, size_t size) {
 
 /** Delivers pending input and collects output. Returns true if that may have unblocked a thread. */
 static bool transfer_io(void) {
-  bool was_output_full = empty_output();
-  return (own_address == 0 ? feed_input() : transfer_socket_data()) || was_output_full;
+  bool was_output_full = empty_output_pipe();
+  return (!has_network() ? feed_input() : transfer_socket_data()) || was_output_full;
 }
 
 _Noreturn void trace_program(char *request, size_t size) {
   char **command = read_request(request, size);
-  virtual_clock->limit = MAX_LEAD;
+  virtual_clock->limit = MAX_CLOCK_LEAD;
   begin_step();
   start_program(command);
+  // The initial reply tells the simulator that the program has started.
   send_reply("wait", 0);
   nanoseconds now;
   while (read_order(&now)) {
+    // The clock of the program may be ahead already, and must not go back.
     if (now > virtual_clock->now) virtual_clock->now = now;
-    virtual_clock->limit = now + MAX_LEAD;
+    virtual_clock->limit = now + MAX_CLOCK_LEAD;
     begin_step();
     pin_to_simulator_cpu();
     nanoseconds deadline;
-    if (own_address != 0) {
+    if (has_network()) {
       size_t payload_size;
       char *bytes = take_input(&payload_size);
       apply_records(bytes, payload_size);
     }
+    // Moving data may unblock threads, so repeat until nothing moves.
     do {
       transfer_io();
       deadline = run_until_idle();

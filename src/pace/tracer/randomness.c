@@ -3,12 +3,14 @@
 
 #include <errno.h>
 
+enum { STREAM_COUNT = IDS + 1 };
 /** One state per `enum stream`, so that an extra thread does not change what `getrandom` returns. */
-static uint64_t states[3];
+static uint64_t states[STREAM_COUNT];
 
 void seed_randomness(uint64_t seed) {
-  for (int i = 0; i < 3; i++) states[i] = seed * 3 + i;
-  for (int i = 0; i < 3; i++) states[i] = next_random(i);
+  for (int i = 0; i < STREAM_COUNT; i++) states[i] = seed * STREAM_COUNT + i;
+  // Scramble the states, which are consecutive numbers so far.
+  for (int i = 0; i < STREAM_COUNT; i++) states[i] = next_random(i);
 }
 
 /** SplitMix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014). */
@@ -22,19 +24,20 @@ uint64_t next_random(enum stream stream) {
 void fill_randomly(struct thread *thread, uint64_t address, uint64_t size) {
   uint64_t bits[512];
   while (size > 0) {
-    uint64_t part = size < sizeof bits ? size : sizeof bits;
-    for (uint64_t i = 0; i * 8 < part; i++) bits[i] = next_random(BYTES);
-    if (!write_memory(thread->tid, address, bits, part)) return;
-    address += part;
-    size -= part;
+    uint64_t chunk_size = size < sizeof bits ? size : sizeof bits;
+    for (uint64_t i = 0; i * 8 < chunk_size; i++) bits[i] = next_random(BYTES);
+    if (!write_memory(thread->tid, address, bits, chunk_size)) return;
+    address += chunk_size;
+    size -= chunk_size;
   }
 }
 
 /** getrandom(buffer, size, flags) */
 enum action get_random(struct thread *thread) {
-  uint64_t size = thread->call.rsi < INT32_MAX ? thread->call.rsi : INT32_MAX;
-  char first;
-  if (size > 0 && !read_memory(thread->tid, thread->call.rdi, &first, 1)) return finish_call(thread, -EFAULT);
-  fill_randomly(thread, thread->call.rdi, size);
+  const uint64_t buffer = thread->call.arg1, size = thread->call.arg2 < INT32_MAX ? thread->call.arg2 : INT32_MAX;
+  // Probe the buffer, since `fill_randomly` does not report a bad address.
+  char first_byte;
+  if (size > 0 && !read_memory(thread->tid, buffer, &first_byte, 1)) return finish_call(thread, -EFAULT);
+  fill_randomly(thread, buffer, size);
   return finish_call(thread, size);
 }

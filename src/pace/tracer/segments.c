@@ -13,8 +13,8 @@
  * shmget(key, size, flags): replaces the key with IPC_PRIVATE, so the segment is reachable only by its id.
  */
 enum action create_segment(struct thread *thread) {
-  struct user_regs_struct call = thread->call;
-  call.rdi = IPC_PRIVATE;
+  struct registers call = thread->call;
+  call.arg1 = IPC_PRIVATE;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
   return STOP_AT_EXIT;
 }
@@ -27,6 +27,6 @@ enum action leave_attach(struct thread *thread, int64_t result) {
   finish_call(thread, result);
   // Results from -4095 to -1 are errors. Anything else is an address.
   if (result < 0 && result > -4096) return CONTINUE;
-  inject_call(thread, SYS_shmctl, thread->call.rdi, IPC_RMID, 0, 0, 0, 0);
+  inject_call(thread, SYS_shmctl, thread->call.arg1, IPC_RMID, 0, 0, 0, 0);
   return CONTINUE;
 }

@@ -21,29 +21,30 @@ static struct {
   uint64_t inode;
   int pipe[2];
 } files[MAX_SIGNAL_FILES];
-static int used_slots;
+static int slot_count;
 
 /** Returns a free slot, reusing those of exited processes, or -1 if there is none. */
 static int allocate_slot(void) {
-  for (int i = 0; i < used_slots; i++) {
+  for (int i = 0; i < slot_count; i++) {
     if (find_thread(files[i].process) != NULL) continue;
     close(files[i].pipe[0]);
     close(files[i].pipe[1]);
     return i;
   }
-  return used_slots < MAX_SIGNAL_FILES ? used_slots++ : -1;
+  return slot_count < MAX_SIGNAL_FILES ? slot_count++ : -1;
 }
 
 /** signalfd4(file, mask, size, flags): creates a signalfd if `file` is -1, and otherwise changes its mask. */
 enum action create_signal_file(struct thread *thread) {
+  const int descriptor = (int)thread->call.arg1, flags = (int)thread->call.arg4;
   uint64_t signals;
   struct stat file;
-  if (!read_memory(thread->tid, thread->call.rsi, &signals, sizeof signals)) return finish_call(thread, -EFAULT);
-  if ((int)thread->call.rdi != -1) {
-    if (!stat_descriptor(thread, (int)thread->call.rdi, &file)) return finish_call(thread, -EBADF);
-    for (int i = 0; i < used_slots; i++)
+  if (!read_memory(thread->tid, thread->call.arg2, &signals, sizeof signals)) return finish_call(thread, -EFAULT);
+  if (descriptor != -1) {
+    if (!stat_descriptor(thread, descriptor, &file)) return finish_call(thread, -EBADF);
+    for (int i = 0; i < slot_count; i++)
       if (files[i].inode == file.st_ino) files[i].signals = signals;
-    return finish_call(thread, (int)thread->call.rdi);
+    return finish_call(thread, descriptor);
   }
   int slot = allocate_slot();
   if (slot < 0) return finish_call(thread, -EMFILE);
@@ -52,14 +53,15 @@ enum action create_signal_file(struct thread *thread) {
   files[slot].process = thread->process;
   files[slot].signals = signals;
   files[slot].inode = file.st_ino;
-  return open_for_program(thread, files[slot].pipe[0], (int)thread->call.r10);
+  return open_for_program(thread, files[slot].pipe[0], flags);
 }
 
 bool put_into_signal_file(pid_t process, int signal) {
   uint64_t blocked = 0, bit = signal > 0 ? 1ull << (signal - 1) : 0;
-  for (int i = 0; i < used_slots; i++) {
+  for (int i = 0; i < slot_count; i++) {
     if (files[i].process != process || !(files[i].signals & bit)) continue;
     ptrace(PTRACE_GETSIGMASK, process, sizeof blocked, &blocked);
+    // A signal that is not blocked goes to its handler instead; see signalfd(2).
     if (!(blocked & bit)) continue;
     struct signalfd_siginfo info = { .ssi_signo = signal, .ssi_code = SI_USER };
     // If the pipe is full, drop the signal: the reader has plenty pending.

@@ -17,28 +17,29 @@
 #include <unistd.h>
 
 /** Returns the simulated socket in the call's first argument, or NULL for any other descriptor. */
-static struct socket *find_socket(struct thread *thread) {
+static struct socket *find_socket_argument(struct thread *thread) {
   struct stat file;
-  bool found = stat_descriptor(thread, (int)thread->call.rdi, &file) && S_ISSOCK(file.st_mode);
-  return found ? socket_of(file.st_ino) : NULL;
+  bool found = stat_descriptor(thread, (int)thread->call.arg1, &file) && S_ISSOCK(file.st_mode);
+  return found ? find_socket_by_inode(file.st_ino) : NULL;
 }
 
 /** Whether the descriptor in the call's first argument has O_NONBLOCK set. */
 static bool is_nonblocking(struct thread *thread) {
-  int file = duplicate_descriptor(thread, (int)thread->call.rdi);
+  int file = duplicate_descriptor(thread, (int)thread->call.arg1);
   if (file == 0) return false;
   bool nonblocking = fcntl(file, F_GETFL) & O_NONBLOCK;
   close(file);
   return nonblocking;
 }
 
+/** Turns the call into socketpair(AF_UNIX, type, 0, pair). The two descriptors land in scratch memory. */
 static enum action replace_with_socketpair(struct thread *thread, int flags) {
-  struct user_regs_struct call = thread->call;
-  call.orig_rax = SYS_socketpair;
-  call.rdi = AF_UNIX;
-  call.rsi = SOCK_STREAM | (flags & (SOCK_NONBLOCK | SOCK_CLOEXEC));
-  call.rdx = 0;
-  call.r10 = below_stack(thread);
+  struct registers call = thread->call;
+  call.number = SYS_socketpair;
+  call.arg1 = AF_UNIX;
+  call.arg2 = SOCK_STREAM | (flags & (SOCK_NONBLOCK | SOCK_CLOEXEC));
+  call.arg3 = 0;
+  call.arg4 = below_stack(thread);
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
   return STOP_AT_EXIT;
 }
@@ -48,9 +49,9 @@ static int take_tracer_end(struct thread *thread, struct socket *socket) {
   int pair[2] = { -1, -1 };
   struct stat file;
   read_memory(thread->tid, below_stack(thread), pair, sizeof pair);
-  socket->end = duplicate_descriptor(thread, pair[1]);
-  if (socket->end == 0) end_program("network", errno);
-  fcntl(socket->end, F_SETFL, O_NONBLOCK);
+  socket->tracer_end = duplicate_descriptor(thread, pair[1]);
+  if (socket->tracer_end == 0) end_program("network", errno);
+  fcntl(socket->tracer_end, F_SETFL, O_NONBLOCK);
   inject_call(thread, SYS_close, pair[1], 0, 0, 0, 0, 0);
   char path[64];
   snprintf(path, sizeof path, "/proc/%d/fd/%d", thread->tid, pair[0]);
@@ -62,7 +63,7 @@ static int take_tracer_end(struct thread *thread, struct socket *socket) {
 
 /** socket(family, type, protocol). Only AF_INET gets here; the seccomp filter handles other families. */
 enum action enter_socket(struct thread *thread) {
-  int type = (int)thread->call.rsi;
+  int type = (int)thread->call.arg2;
   // Datagrams are not supported, so DNS lookups fail. The low 4 bits of `type` are the type, the rest flags.
   return (type & 0xf) == SOCK_STREAM ? replace_with_socketpair(thread, type) : finish_call(thread, -EAFNOSUPPORT);
 }
@@ -79,37 +80,38 @@ static enum action write_address(struct thread *thread, uint64_t address, uint64
   if (address == 0) return finish_call(thread, result);
   read_memory(thread->tid, length, &capacity, sizeof capacity);
   value.sin_family = AF_INET;
-  bool written = write_memory(thread->tid, address, &value, capacity < size ? capacity : size);
-  return finish_call(thread, written && write_memory(thread->tid, length, &size, sizeof size) ? result : -EFAULT);
+  bool was_written = write_memory(thread->tid, address, &value, capacity < size ? capacity : size);
+  return finish_call(thread, was_written && write_memory(thread->tid, length, &size, sizeof size) ? result : -EFAULT);
 }
 
 /** getsockname(socket, address, length) */
 enum action get_own_address(struct thread *thread) {
-  struct socket *socket = find_socket(thread);
-  return socket == NULL ? CONTINUE : write_address(thread, thread->call.rsi, thread->call.rdx, socket->local, 0);
+  struct socket *socket = find_socket_argument(thread);
+  return socket == NULL ? CONTINUE : write_address(thread, thread->call.arg2, thread->call.arg3, socket->local, 0);
 }
 
 /** getpeername(socket, address, length) */
 enum action get_peer_address(struct thread *thread) {
-  struct socket *socket = find_socket(thread);
+  struct socket *socket = find_socket_argument(thread);
   if (socket == NULL) return CONTINUE;
   if (socket->stage != OPEN) return finish_call(thread, -ENOTCONN);
-  return write_address(thread, thread->call.rsi, thread->call.rdx, socket->remote, 0);
+  return write_address(thread, thread->call.arg2, thread->call.arg3, socket->remote, 0);
 }
 
 static bool read_address(struct thread *thread, struct sockaddr_in *address) {
-  return thread->call.rdx >= sizeof *address && read_memory(thread->tid, thread->call.rsi, address, sizeof *address) &&
+  return thread->call.arg3 >= sizeof *address && read_memory(thread->tid, thread->call.arg2, address, sizeof *address) &&
          address->sin_family == AF_INET;
 }
 
 /** bind(socket, address, length) */
 enum action enter_bind(struct thread *thread) {
-  struct socket *socket = find_socket(thread);
+  struct socket *socket = find_socket_argument(thread);
   struct sockaddr_in address;
   if (socket == NULL) return bind_local(thread);
   if (!read_address(thread, &address)) return finish_call(thread, -EAFNOSUPPORT);
   uint32_t ip = ntohl(address.sin_addr.s_addr);
-  if (ip != 0 && ip >> 24 != 127 && address.sin_addr.s_addr != own_address) return finish_call(thread, -EADDRNOTAVAIL);
+  bool is_local = ip == INADDR_ANY || ip >> 24 == IN_LOOPBACKNET || address.sin_addr.s_addr == own_address;
+  if (!is_local) return finish_call(thread, -EADDRNOTAVAIL);
   if (find_server(ntohs(address.sin_port)) != NULL) return finish_call(thread, -EADDRINUSE);
   if (address.sin_port == 0) address.sin_port = htons(allocate_port());
   socket->local = address;
@@ -118,7 +120,7 @@ enum action enter_bind(struct thread *thread) {
 
 /** listen(socket, backlog) */
 enum action enter_listen(struct thread *thread) {
-  struct socket *socket = find_socket(thread);
+  struct socket *socket = find_socket_argument(thread);
   if (socket == NULL) return CONTINUE;
   if (socket->stage == LISTENING) return finish_call(thread, 0);
   if (socket->stage != NEW) return finish_call(thread, -EINVAL);
@@ -136,24 +138,24 @@ static enum action wait_for_peer(struct thread *thread) {
 
 /** accept(socket, address, length) and accept4(socket, address, length, flags) */
 enum action enter_accept(struct thread *thread) {
-  struct socket *server = find_socket(thread);
+  struct socket *server = find_socket_argument(thread);
   if (server == NULL) return enter_blocking(thread);
   if (server->stage != LISTENING) return finish_call(thread, -EINVAL);
-  int flags = thread->call.orig_rax == SYS_accept4 ? (int)thread->call.r10 : 0;
+  int flags = thread->call.number == SYS_accept4 ? (int)thread->call.arg4 : 0;
   if (find_arrived(server) != NULL) return replace_with_socketpair(thread, flags);
   return is_nonblocking(thread) ? finish_call(thread, -EAGAIN) : wait_for_peer(thread);
 }
 
 enum action leave_accept(struct thread *thread, int64_t result) {
-  struct socket *server = find_socket(thread), *arrived = server == NULL ? NULL : find_arrived(server);
+  struct socket *server = find_socket_argument(thread), *arrived = server == NULL ? NULL : find_arrived(server);
   if (result < 0 || arrived == NULL) return finish_call(thread, result);
   // Consume the byte that made the listening socket readable; see `accept_peer`.
   char byte;
-  int file = duplicate_descriptor(thread, (int)thread->call.rdi);
+  int file = duplicate_descriptor(thread, (int)thread->call.arg1);
   if (file != 0 && (recv(file, &byte, 1, MSG_DONTWAIT) < 0 || close(file) != 0)) end_program("lost", errno);
   int descriptor = take_tracer_end(thread, arrived);
   arrived->stage = OPEN;
-  return write_address(thread, thread->call.rsi, thread->call.rdx, arrived->remote, descriptor);
+  return write_address(thread, thread->call.arg2, thread->call.arg3, arrived->remote, descriptor);
 }
 
 /**
@@ -162,24 +164,28 @@ enum action leave_accept(struct thread *thread, int64_t result) {
  */
 enum action enter_connect(struct thread *thread) {
   static const char filler[65536];
-  struct socket *socket = find_socket(thread);
+  struct socket *socket = find_socket_argument(thread);
   struct sockaddr_in address;
   if (socket == NULL) return connect_local(thread);
+  // A blocking connect is retried by the tracer until the peer answers. A second call by the program fails.
   if (socket->stage == CONNECTING) return thread->is_retry ? wait_for_peer(thread) : finish_call(thread, -EALREADY);
   if (socket->stage == OPEN) return finish_call(thread, thread->is_retry ? 0 : -EISCONN);
   if (socket->stage != NEW) return finish_call(thread, socket->stage == FAILED ? -take_error(socket) : -EISCONN);
   if (!read_address(thread, &address)) return finish_call(thread, -EAFNOSUPPORT);
-  int file = duplicate_descriptor(thread, (int)thread->call.rdi);
+  int file = duplicate_descriptor(thread, (int)thread->call.arg1);
   while (send(file, filler, sizeof filler, MSG_DONTWAIT | MSG_NOSIGNAL) > 0) continue;
   close(file);
   request_connection(socket, address);
   return is_nonblocking(thread) ? finish_call(thread, -EINPROGRESS) : wait_for_peer(thread);
 }
 
-/** getsockopt(socket, level, name, value, length) */
+/**
+ * getsockopt(socket, level, name, value, length): answers as a TCP socket would. Options of other levels read
+ * as 0.
+ */
 enum action get_option(struct thread *thread) {
-  struct socket *socket = find_socket(thread);
-  int level = (int)thread->call.rsi, name = (int)thread->call.rdx, value = 0;
+  struct socket *socket = find_socket_argument(thread);
+  int level = (int)thread->call.arg2, name = (int)thread->call.arg3, value = 0;
   socklen_t size = sizeof value;
   if (socket == NULL) return CONTINUE;
   if (level == SOL_SOCKET) {
@@ -189,12 +195,12 @@ enum action get_option(struct thread *thread) {
     else if (name == SO_ACCEPTCONN) value = socket->stage == LISTENING;
     else return CONTINUE;
   }
-  bool written = write_memory(thread->tid, thread->call.r10, &value, sizeof value) &&
-                 write_memory(thread->tid, thread->call.r8, &size, sizeof size);
-  return finish_call(thread, written ? 0 : -EFAULT);
+  bool was_written = write_memory(thread->tid, thread->call.arg4, &value, sizeof value) &&
+                 write_memory(thread->tid, thread->call.arg5, &size, sizeof size);
+  return finish_call(thread, was_written ? 0 : -EFAULT);
 }
 
 /** setsockopt(socket, …): a no-op for simulated sockets. */
 enum action set_option(struct thread *thread) {
-  return find_socket(thread) == NULL ? CONTINUE : finish_call(thread, 0);
+  return find_socket_argument(thread) == NULL ? CONTINUE : finish_call(thread, 0);
 }

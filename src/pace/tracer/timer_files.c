@@ -16,7 +16,8 @@ static uint64_t take_expirations(struct timer *timer) {
   return read(timer->pipe[0], &expirations, sizeof expirations) > 0 ? expirations : 0;
 }
 
-static void fill_pipe(struct timer *timer, uint64_t expirations) {
+static void add_expirations(struct timer *timer, uint64_t expirations) {
+  // The pipe holds at most one count, so add to the one that the program has not read yet.
   expirations += take_expirations(timer);
   if (write(timer->pipe[1], &expirations, sizeof expirations) < 0) end_program("lost", errno);
 }
@@ -24,33 +25,34 @@ static void fill_pipe(struct timer *timer, uint64_t expirations) {
 /** timerfd_create(clock, flags): gives the program the read end of a new pipe. */
 enum action create_timer_file(struct thread *thread) {
   struct stat file;
-  struct timer *timer = add_timer(fill_pipe);
+  struct timer *timer = add_timer(add_expirations);
   if (timer == NULL) return finish_call(thread, -EMFILE);
   if (pipe2(timer->pipe, O_CLOEXEC | O_NONBLOCK) != 0 || fstat(timer->pipe[0], &file) != 0) {
-    timer->expire = NULL;
+    timer->on_expiry = NULL;
     return finish_call(thread, -EMFILE);
   }
   timer->inode = file.st_ino;
-  timer->clock = (int)thread->call.rdi;
-  return open_for_program(thread, timer->pipe[0], (int)thread->call.rsi);
+  timer->clock = (int)thread->call.arg1;
+  return open_for_program(thread, timer->pipe[0], (int)thread->call.arg2);
 }
 
 static bool has_inode(const struct timer *timer, uint64_t inode) {
-  return timer->expire == fill_pipe && timer->inode == inode;
+  return timer->on_expiry == add_expirations && timer->inode == inode;
 }
 
 static struct timer *find_timer_file(struct thread *thread) {
   struct stat file;
-  return stat_descriptor(thread, (int)thread->call.rdi, &file) ? find_timer(has_inode, file.st_ino) : NULL;
+  return stat_descriptor(thread, (int)thread->call.arg1, &file) ? find_timer(has_inode, file.st_ino) : NULL;
 }
 
 /** timerfd_settime(file, flags, new, old) */
 enum action set_timer_file(struct thread *thread) {
   struct timer *timer = find_timer_file(thread);
   if (timer == NULL) return finish_call(thread, -EINVAL);
-  if (!write_itimerspec(thread, thread->call.r10, timer)) return finish_call(thread, -EFAULT);
+  if (!write_itimerspec(thread, thread->call.arg4, timer)) return finish_call(thread, -EFAULT);
+  // Setting a timer discards its unread expirations; see timerfd_create(2).
   take_expirations(timer);
-  arm_from_itimerspec(thread, timer, thread->call.rsi & TFD_TIMER_ABSTIME);
+  arm_from_itimerspec(thread, timer, thread->call.arg2 & TFD_TIMER_ABSTIME);
   return finish_call(thread, 0);
 }
 
@@ -58,5 +60,5 @@ enum action set_timer_file(struct thread *thread) {
 enum action get_timer_file(struct thread *thread) {
   struct timer *timer = find_timer_file(thread);
   if (timer == NULL) return finish_call(thread, -EINVAL);
-  return finish_call(thread, write_itimerspec(thread, thread->call.rsi, timer) ? 0 : -EFAULT);
+  return finish_call(thread, write_itimerspec(thread, thread->call.arg2, timer) ? 0 : -EFAULT);
 }

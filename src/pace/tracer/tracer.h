@@ -12,7 +12,8 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
-#include <sys/user.h>
+
+#include "registers.h"
 
 typedef int64_t nanoseconds;
 static const nanoseconds SECOND = 1000000000, MILLISECOND = 1000000, MICROSECOND = 1000, NEVER = INT64_MAX;
@@ -32,22 +33,22 @@ struct thread {
   /** Real kernel ids. A `tid` of 0 marks an unused slot. */
   pid_t tid, process, parent;
   /** The virtual thread id that the program sees. */
-  int id;
+  int virtual_id;
   enum state state;
   /** The registers at the entry of the latest intercepted system call. */
-  struct user_regs_struct call;
+  struct registers call;
   /** Whether the current call may block in the kernel. If so, the tracer polls the thread until it stops. */
   bool may_block;
   /** Whether the thread blocked in the kernel and was sent PTRACE_INTERRUPT. */
-  bool interrupted;
+  bool was_interrupted;
   /** The number of consecutive checks that found the thread asleep. */
-  int asleep_checks;
-  /** The value of `progress` when the thread was last found blocked in the kernel. */
+  int asleep_check_count;
+  /** The value of `progress_count` when the thread was last found blocked in the kernel. */
   uint64_t blocked_progress;
   /** Whether the current call is a retry, in which case the deadline in `wait` still applies. */
   bool is_retry;
   /** The number of consecutive polls that found nothing. Used to detect busy-waiting. */
-  int idle_polls;
+  int idle_poll_count;
   /** The vfork(2) child that borrows this thread's memory until it exits or calls execve. */
   pid_t vfork_child;
   /** Where to write the virtual id before the thread first runs (CLONE_CHILD_SETTID), or 0. */
@@ -62,20 +63,21 @@ struct thread {
     /** The address of the futex, or 0. A wake applies only if its bitset overlaps `mask`. */
     uint64_t futex;
     uint32_t mask;
-    bool shared;
+    /** Whether other processes may wake it (no FUTEX_PRIVATE_FLAG). */
+    bool is_shared;
     /** The tracer's duplicate of the awaited descriptor, or 0, and the poll(2) events to wait for. */
     int file;
     short events;
     /** Whether to retry the call after any progress, because the tracer cannot tell when it will succeed. */
     bool should_retry;
     /** Whether the call reads standard input. */
-    bool input;
-    /** The value of `progress` at the latest attempt. */
+    bool is_for_stdin;
+    /** The value of `progress_count` at the latest attempt. */
     uint64_t seen_progress;
     /** Increases with each wait, so that futex waiters wake in FIFO order. */
     uint64_t sequence;
     /** A copy of the fd sets of `select`, which the kernel clears when nothing is ready. */
-    uint8_t sets[3][128];
+    uint8_t fd_sets[3][128];
   } wait;
 };
 
@@ -86,12 +88,12 @@ enum { MAX_IDLE_POLLS = 32 };
 
 enum { MAX_THREADS = 1024 };
 extern struct thread threads[MAX_THREADS];
-/** The high-water mark of `threads`. */
-extern int used_threads;
+/** The number of slots of `threads` that have ever been used. Loops over all threads stop there. */
+extern int thread_slot_count;
 /** The thread that the scheduler picked last. */
-extern struct thread *current;
-/** Counts events that may have changed the readiness of a file. */
-extern uint64_t progress;
+extern struct thread *current_thread;
+/** Counts events that may have unblocked a thread. A parked thread is rechecked only after it has changed. */
+extern uint64_t progress_count;
 
 /** How to resume a thread after a stop: run freely, run until its system call returns, or not at all. */
 enum action { CONTINUE, STOP_AT_EXIT, STAY_STOPPED };
@@ -100,6 +102,7 @@ typedef enum action enter_handler(struct thread *);
 typedef enum action leave_handler(struct thread *, int64_t result);
 
 /* threads.c */
+/** Returns NULL for an unknown thread. A `tid` of 0 finds an unused slot. */
 struct thread *find_thread(pid_t tid);
 struct thread *add_thread(pid_t tid);
 void remove_thread(struct thread *thread);
@@ -111,21 +114,18 @@ void repeat_call(struct thread *thread);
 enum action park(struct thread *thread, nanoseconds deadline, int64_t timeout_result);
 /** Makes a parked thread runnable, with `result` as the return value of its call. */
 void wake_thread(struct thread *thread, int64_t result);
-/**
- * Runs threads one at a time until all are blocked or the step's time limit is reached.
- * @returns the virtual time at which the program must run next, or NEVER
- */
+/** Runs threads until all are blocked or the step is over. Returns when the program must run next, or NEVER. */
 nanoseconds run_until_idle(void);
 
 /* stops.c */
 /** Whether any thread has run since the output was last read. */
-extern bool has_run;
+extern bool has_any_thread_run;
 /** Resumes a thread and handles ptrace stops until no thread is running. */
 void run_thread(struct thread *thread);
 /** Runs the new process up to its execve, and stops it before the program's first instruction. */
 void await_start(struct thread *first);
 /** Marks all threads of a dying process as running, so that the tracer waits for each of them to exit. */
-void expect_end(pid_t process);
+void expect_process_exit(pid_t process);
 
 /* calls.c */
 struct call {
@@ -134,8 +134,8 @@ struct call {
   /** Whether the call is intercepted only for programs with a simulated network. */
   bool needs_network;
 };
-enum { CALLS = 512 };
-extern const struct call calls[CALLS];
+enum { CALL_TABLE_SIZE = 512 };
+extern const struct call calls[CALL_TABLE_SIZE];
 /** Installs the seccomp(2) filter that reports calls to the tracer. Child processes inherit it. */
 void install_filter(void);
 
@@ -150,7 +150,7 @@ struct clock {
 extern struct clock *virtual_clock;
 nanoseconds read_clock(int clock);
 nanoseconds read_timespec(struct thread *thread, uint64_t address);
-enter_handler get_clock, get_time_of_day, get_seconds, get_usage, get_times, get_sysinfo;
+enter_handler get_clock, get_time_of_day, get_seconds, get_resource_usage, get_times, get_sysinfo;
 enter_handler sleep_relative, sleep_on_clock, yield;
 /** Writes the unslept time of an interrupted sleep to the `remaining` argument of the call. */
 void write_remaining_time(struct thread *thread);
@@ -193,24 +193,25 @@ enter_handler get_random;
 
 /* ids.c */
 /** Assigns a virtual id to a new process or thread. */
-int new_id(pid_t tid);
+int assign_virtual_id(pid_t tid);
 /** Maps a real id to the virtual id that the program sees. Unknown ids map to themselves. */
-int id_of(pid_t tid);
+int to_virtual_id(pid_t tid);
 enter_handler get_process_id, get_thread_id, get_parent_id, get_affinity;
 enter_handler translate_ids, enter_kill, stop_at_exit, enter_exit, enter_exit_group;
 leave_handler leave_as_is, leave_with_id, leave_wait, leave_signal;
 /** Maps a virtual id to the real id. Unknown ids map to themselves. */
-pid_t tid_of(int id);
+pid_t to_real_id(int id);
 /** Call these after sending a signal. They wake the parked thread that will receive it. */
 void signal_process(pid_t process, int signal);
 void signal_thread(pid_t tid, int signal);
 
 /* timers.c */
 struct timer {
+  /** `number` is the id that timer_create(2) returns, and `clock` a CLOCK_… constant. */
   int number, clock;
   nanoseconds deadline, interval;
   /** Called with the number of expirations; NULL marks an unused slot. */
-  void (*expire)(struct timer *, uint64_t expirations);
+  void (*on_expiry)(struct timer *, uint64_t expirations);
   /** For a timer file: its pipe, and the inode that identifies it. */
   int pipe[2];
   uint64_t inode;
@@ -220,7 +221,7 @@ struct timer {
   uint64_t value;
 };
 enum { MAX_TIMERS = 1024 };
-struct timer *add_timer(void (*expire)(struct timer *, uint64_t));
+struct timer *add_timer(void (*on_expiry)(struct timer *, uint64_t));
 struct timer *find_timer(bool (*matches)(const struct timer *, uint64_t), uint64_t key);
 /** Starts a timer that expires after `delay`, and then at each interval. A `delay` of 0 stops it. */
 void set_timer(struct timer *timer, nanoseconds delay, nanoseconds interval);
@@ -228,7 +229,7 @@ nanoseconds time_left(const struct timer *timer);
 /** Writes the timer's `itimerspec` to `address` in the program, unless `address` is 0. */
 bool write_itimerspec(struct thread *thread, uint64_t address, const struct timer *timer);
 /** Arms the timer from the `itimerspec` in the third argument of the thread's call. */
-void arm_from_itimerspec(struct thread *thread, struct timer *timer, bool absolute);
+void arm_from_itimerspec(struct thread *thread, struct timer *timer, bool is_absolute);
 nanoseconds next_timer(void);
 void fire_timers(void);
 
@@ -241,7 +242,8 @@ void create_clock(nanoseconds epoch);
 /** Called after execve. Maps the virtual clock into the program, and seeds its AT_RANDOM bytes. */
 void prepare_program(struct thread *thread);
 /** Makes a stopped thread execute a system call. The call must be one that the filter lets through. */
-int64_t inject_call(struct thread *thread, int number, uint64_t a, uint64_t b, uint64_t c, uint64_t d, uint64_t e, uint64_t f);
+int64_t inject_call(struct thread *thread, int number, uint64_t arg1, uint64_t arg2, uint64_t arg3, uint64_t arg4,
+                    uint64_t arg5, uint64_t arg6);
 
 /* memory.c */
 bool read_memory(pid_t tid, uint64_t address, void *to, size_t size);
@@ -261,7 +263,7 @@ struct limits {
 extern struct limits limits;
 /** Starts timing a step. From then on, SIGALRM periodically interrupts the tracer to check the limits. */
 void begin_step(void);
-void stop_checks(void);
+void stop_limit_checks(void);
 /** Kills the program if it has exceeded a limit, and exits if the simulator is gone. */
 void check_limits(void);
 
@@ -271,7 +273,7 @@ struct buffer {
   size_t size, capacity;
 };
 /** Grows a buffer by `size` bytes, and returns a pointer to the new bytes. */
-char *extend(struct buffer *buffer, size_t size);
+char *extend_buffer(struct buffer *buffer, size_t size);
 /** Appends a record to the next reply. The caller must write `size` bytes to the returned address. */
 char *add_record(const char *kind, int connection, int64_t number, size_t size);
 /** Creates the pipes for the program's standard input and output. */
@@ -295,10 +297,10 @@ bool is_stderr(uint64_t inode);
  */
 void unblock_output(void);
 /** Drains the output pipe. Returns true if it was so full that a writer may have been waiting. */
-bool empty_output(void);
+bool empty_output_pipe(void);
 void add_output(pid_t tid, uint64_t address, uint64_t size);
-/** Replies to the latest order with a kind, a number, and the program's output since the last reply. */
-void send_reply(const char *kind, int64_t number);
+/** Replies to the latest order with a kind, a detail, and the program's output since the last reply. */
+void send_reply(const char *kind, int64_t detail);
 
 /* sockets.c */
 enter_handler enter_socket, enter_bind, enter_listen, enter_accept, enter_connect;
@@ -319,7 +321,7 @@ leave_handler leave_attach;
 /** The content of the virtual /etc/passwd. */
 extern const char PASSWD_FILE[];
 enter_handler get_user;
-leave_handler leave_status;
+leave_handler leave_stat;
 
 /* signal_files.c */
 enter_handler create_signal_file;
@@ -338,7 +340,7 @@ struct socket {
   pid_t process;
   int descriptor;
   /** The tracer's end of the socket pair, or 0. */
-  int end;
+  int tracer_end;
   struct sockaddr_in local, remote;
   /** The pending error (SO_ERROR), cleared when the program reads it. */
   int error;
@@ -355,8 +357,9 @@ struct socket {
 };
 /** The program's simulated IPv4 address in network byte order, or 0 if it has no network. */
 extern uint32_t own_address;
+bool has_network(void);
 struct socket *add_socket(void);
-struct socket *socket_of(uint64_t inode);
+struct socket *find_socket_by_inode(uint64_t inode);
 /** Returns the socket that listens on a port, or NULL. */
 struct socket *find_server(int port);
 /** Returns the oldest connection that `server` has not accepted yet, or NULL. */
@@ -383,7 +386,7 @@ void write_reply(const char *from, size_t count);
 
 /* processor.c */
 /** The id of the simulator's process. */
-extern pid_t simulator;
+extern pid_t simulator_pid;
 /** Pins the tracer and all threads to the CPU that the simulator runs on. */
 void pin_to_simulator_cpu(void);
 

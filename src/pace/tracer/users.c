@@ -36,12 +36,12 @@ static void replace_owner(struct thread *thread, uint64_t user_address, uint64_t
  * Exit of stat(path, status), lstat, fstat, newfstatat(folder, path, status, flags) or statx(folder, path,
  * flags, mask, status).
  */
-enum action leave_status(struct thread *thread, int64_t result) {
-  const struct user_regs_struct *call = &thread->call;
-  if (result == 0 && call->orig_rax == SYS_statx) {
-    replace_owner(thread, call->r8 + offsetof(struct statx, stx_uid), call->r8 + offsetof(struct statx, stx_gid));
+enum action leave_stat(struct thread *thread, int64_t result) {
+  const struct registers *call = &thread->call;
+  if (result == 0 && call->number == SYS_statx) {
+    replace_owner(thread, call->arg5 + offsetof(struct statx, stx_uid), call->arg5 + offsetof(struct statx, stx_gid));
   } else if (result == 0) {
-    uint64_t status = call->orig_rax == SYS_newfstatat ? call->rdx : call->rsi;
+    uint64_t status = call->number == SYS_newfstatat ? call->arg3 : call->arg2;
     replace_owner(thread, status + offsetof(struct stat, st_uid), status + offsetof(struct stat, st_gid));
   }
   return finish_call(thread, result);
