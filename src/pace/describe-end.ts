@@ -6,13 +6,16 @@ const MIB = 1024 * 1024;
 const ENOENT = 2;
 const EACCES = 13;
 
-/** Turns the tracer's final reply into a message about how the program ended, such as `exit status 1`. */
-export function describeEnd({ kind, number }: TracerReply, { command, limits }: ProgramPlan): string {
+/**
+ * Turns the tracer's final reply into a message about how the program ended, such as `exit status 1`.
+ * Depending on the kind, `detail` is an exit status, a signal, the exceeded limit or an errno.
+ */
+export function describeEnd({ kind, detail }: TracerReply, { command, limits }: ProgramPlan): string {
   switch (kind) {
     case 'exit':
-      return `exit status ${number}`;
+      return `exit status ${detail}`;
     case 'signal':
-      return `signal ${number}`;
+      return `signal ${detail}`;
     case 'memory':
       return `more than ${Math.round(limits.memoryBytes / MIB)} MiB of memory`;
     case 'output':
@@ -20,22 +23,23 @@ export function describeEnd({ kind, number }: TracerReply, { command, limits }: 
     case 'time':
       return `it went on for ${limits.stepMs / 1000} seconds without waiting for input`;
     case 'network':
-      return `it could not be given a simulated network (error ${number}): allow pidfd_getfd for this user or container, which needs Linux 5.6`;
+      return `it could not be given a simulated network (error ${detail}): allow pidfd_getfd for this user or container, which needs Linux 5.6`;
     case 'sockets':
-      return `more than ${number} sockets`;
+      return `more than ${detail} sockets`;
     case 'threads':
-      return `more than ${number} threads`;
+      return `more than ${detail} threads`;
     case 'timers':
-      return `more than ${number} timers`;
+      return `more than ${detail} timers`;
     case 'trace':
-      return `it could not be traced (error ${number}): allow ptrace for this user or container`;
+      return `it could not be traced (error ${detail}): allow ptrace for this user or container`;
+    // The working directory or the error file could not be opened.
     case 'place':
-      return `its folder or the file of its standard error cannot be opened (error ${number})`;
+      return `its folder or the file of its standard error cannot be opened (error ${detail})`;
     case 'start':
-      if (number === ENOENT)
+      if (detail === ENOENT)
         return `there is no program ${command}: give its path, or a name that PATH leads to`;
-      if (number === EACCES) return `${command} is no executable file: try chmod +x ${command}`;
-      return `${command} does not start (error ${number})`;
+      if (detail === EACCES) return `${command} is no executable file: try chmod +x ${command}`;
+      return `${command} does not start (error ${detail})`;
     default:
       return 'its tracer has ended';
   }

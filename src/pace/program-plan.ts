@@ -21,7 +21,7 @@ export interface NetworkedPlan extends ProgramPlan {
   /** The IP address of the program's host, such as `10.0.0.1`. */
   readonly address: string;
   /** The content of the program's `/etc/hosts`, which lists all simulated hosts. */
-  readonly names: string;
+  readonly hostsFile: string;
 }
 
 /** A program that exceeds a limit is killed. */

@@ -5,6 +5,8 @@ import { TracerPipes } from './tracer-pipes.ts';
 /** The wall-clock time that programs see at the start of a run: 2020-01-01, in nanoseconds since 1970. */
 const START_TIME_NS = '1577836800000000000';
 const EMPTY = Buffer.alloc(0);
+/** Every order carries a virtual time, which the fork server ignores. */
+const NO_TIME = 0;
 
 /**
  * Client of the fork server (`tracer/main.c`) that starts one tracer per program. The server dies with this
@@ -27,7 +29,7 @@ class TracerSpawner {
 
   /** Starts a tracer for the program, and returns the pipes to it. */
   start(plan: ProgramPlan | NetworkedPlan): TracerPipes {
-    const { address, names } = 'address' in plan ? plan : { address: '', names: '' };
+    const { address, hostsFile } = 'address' in plan ? plan : { address: '', hostsFile: '' };
     const { command, args, folder, environment, errorFile, seed, limits } = plan;
     const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
     // The order of the fields must match `enum field` in `tracer/program.c`.
@@ -36,17 +38,18 @@ class TracerSpawner {
       START_TIME_NS,
       limits.memoryBytes,
       limits.outputBytes,
-      limits.stepMs * 1e6,
+      limits.stepMs * 1e6, // in nanoseconds
       address,
-      names,
+      hostsFile,
       variables.length,
     ];
     const fields = [folder, errorFile, ...values.map(String), ...variables, command, ...args];
-    this.#pipes.order(0, Buffer.from(fields.map((field) => `${field}\0`).join('')));
+    this.#pipes.sendOrder(NO_TIME, Buffer.from(fields.map((field) => `${field}\0`).join('')));
     if (this.#pipes.read().kind !== 'ready') throw new Error('the process that starts tracers has ended');
+    // The server has now published the pipes of the new tracer in place of its own.
     const pipes = new TracerPipes(this.#pid);
     // An empty order tells the server that the new pipes are open, so it can close its copies.
-    this.#pipes.order(0, EMPTY);
+    this.#pipes.sendOrder(NO_TIME, EMPTY);
     return pipes;
   }
 }
@@ -63,6 +66,7 @@ export function startTracer(tracerPath: string, plan: ProgramPlan | NetworkedPla
   try {
     return spawner.start(plan);
   } catch (error) {
+    // The server may have died, so the next call starts a new one.
     spawner = undefined;
     throw error;
   }

@@ -64,9 +64,10 @@ export class TracedProgram {
     if (!this.#isRunning) this.#sendOrder(now);
     const reply = this.#readReply(this.#tracer);
     this.#isRunning = false;
+    // Any kind but `wait` says how the program ended. With `wait`, `detail` is the wake time, or -1.
     if (reply.kind !== 'wait') return this.#finish(reply);
     const lines = this.#takeLines(reply.output);
-    if (this.#input.length === 0) return { lines, wakeAt: reply.number < 0 ? undefined : reply.number };
+    if (this.#input.length === 0) return { lines, wakeAt: reply.detail < 0 ? undefined : reply.detail };
     // Input was queued after `begin`, so run another step to deliver it.
     const next = this.run(now);
     return { ...next, lines: [...lines, ...next.lines] };
@@ -76,12 +77,13 @@ export class TracedProgram {
   #readReply(tracer: TracerPipes): TracerReply {
     if (this.#hasStarted) return tracer.read();
     this.#hasStarted = true;
-    const start = tracer.read();
-    return start.kind === 'wait' ? tracer.read() : start;
+    const startupReply = tracer.read();
+    // If the program failed to start, no further reply follows.
+    return startupReply.kind === 'wait' ? tracer.read() : startupReply;
   }
 
   #sendOrder(now: number): void {
-    this.#tracer?.order(now, this.#input.join(''));
+    this.#tracer?.sendOrder(now, this.#input.join(''));
     this.#input = [];
     this.#isRunning = true;
   }
@@ -102,13 +104,13 @@ export class TracedProgram {
   }
 
   #takeLines(output: Buffer): readonly string[] {
-    const end = output.lastIndexOf('\n');
-    if (end === -1) {
+    const lastLineBreak = output.lastIndexOf('\n');
+    if (lastLineBreak === -1) {
       if (output.length > 0) this.#partialLine = Buffer.concat([this.#partialLine, output]);
       return [];
     }
-    const lines = Buffer.concat([this.#partialLine, output.subarray(0, end)]).toString();
-    this.#partialLine = Buffer.from(output.subarray(end + 1));
+    const lines = Buffer.concat([this.#partialLine, output.subarray(0, lastLineBreak)]).toString();
+    this.#partialLine = Buffer.from(output.subarray(lastLineBreak + 1));
     return lines.split('\n');
   }
 }

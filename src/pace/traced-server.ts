@@ -9,6 +9,7 @@ import type { TracerPipes } from './tracer-pipes.ts';
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
   readonly connection: number;
+  /** A port, errno, byte count or flag, depending on `kind`. */
   readonly number: number;
   readonly bytes: Uint8Array;
 }
@@ -59,11 +60,12 @@ export class TracedServer {
     let reply = this.#hasStarted ? undefined : tracer.read();
     this.#hasStarted = true;
     if (reply === undefined || reply.kind === 'wait') {
-      tracer.order(now, Buffer.concat(records.map(formatRecord)));
+      tracer.sendOrder(now, Buffer.concat(records.map(formatRecord)));
       reply = tracer.read();
     }
     const step = { records: parseRecords(reply.output) };
-    if (reply.kind === 'wait') return { ...step, wakeAt: reply.number < 0 ? undefined : reply.number };
+    // With `wait`, `detail` is the wake time, or -1. Any other kind says how the program ended.
+    if (reply.kind === 'wait') return { ...step, wakeAt: reply.detail < 0 ? undefined : reply.detail };
     this.kill();
     return { ...step, wakeAt: undefined, ended: describeEnd(reply, this.#plan) };
   }

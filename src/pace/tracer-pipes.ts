@@ -5,6 +5,7 @@ const ORDERS_FD = 100;
 const REPLIES_FD = 101;
 /** How long to wait for the tracer to create its pipes. */
 const START_TIMEOUT_MS = 10_000;
+const RETRY_PAUSE_MS = 0.1;
 const LINE_FEED = 10;
 const EMPTY = Buffer.alloc(0);
 
@@ -13,12 +14,12 @@ const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 const readBuffer = Buffer.alloc(65536);
 
 /**
- * A reply from the tracer, with the program's output since the previous reply. If `kind` is `wait`, `number`
+ * A reply from the tracer, with the program's output since the previous reply. If `kind` is `wait`, `detail`
  * is the time at which the program must run next, or -1. `describeEnd` lists the other kinds.
  */
 export interface TracerReply {
   readonly kind: string;
-  readonly number: number;
+  readonly detail: number;
   readonly output: Buffer;
 }
 
@@ -28,25 +29,25 @@ export interface TracerReply {
  * this class opens them through `/proc`.
  */
 export class TracerPipes {
-  readonly #replies: number;
-  readonly #orders: number;
+  readonly #repliesFd: number;
+  readonly #ordersFd: number;
   /** Bytes that were read past the end of the previous reply. */
   #unparsed: Buffer = EMPTY;
   #isClosed = false;
 
   /** Blocks until the tracer with this process id has created its pipes. */
   constructor(pid: number) {
-    this.#replies = openWhenReady(`/proc/${pid}/fd/${REPLIES_FD}`, 'r');
-    this.#orders = openWhenReady(`/proc/${pid}/fd/${ORDERS_FD}`, 'w');
+    this.#repliesFd = openWhenReady(`/proc/${pid}/fd/${REPLIES_FD}`, 'r');
+    this.#ordersFd = openWhenReady(`/proc/${pid}/fd/${ORDERS_FD}`, 'w');
   }
 
   /** Sends an order with the current virtual time, in nanoseconds, and the input for the program. */
-  order(now: number, input: string | Buffer): void {
+  sendOrder(now: number, input: string | Buffer): void {
     const header = `${now} ${Buffer.byteLength(input)}\n`;
     const order =
       typeof input === 'string' ? Buffer.from(header + input) : Buffer.concat([Buffer.from(header), input]);
     try {
-      for (let written = 0; written < order.length; ) written += writeSync(this.#orders, order, written);
+      for (let written = 0; written < order.length; ) written += writeSync(this.#ordersFd, order, written);
     } catch (error) {
       // The tracer was killed. The next `read` reports that.
       if ((error as NodeJS.ErrnoException).code !== 'EPIPE') throw error;
@@ -55,32 +56,33 @@ export class TracerPipes {
 
   /** Blocks until the next reply is complete. Returns a reply of kind `lost` if the tracer has died. */
   read(): TracerReply {
+    // A reply is the line `KIND DETAIL SIZE`, followed by SIZE bytes of output.
     let bytes = this.#unparsed.length === 0 ? this.#readChunk() : this.#unparsed;
     while (!bytes.includes(LINE_FEED)) bytes = Buffer.concat([bytes, this.#readChunk()]);
-    const start = bytes.indexOf(LINE_FEED) + 1;
-    const [kind = '', number, size] = bytes.toString('latin1', 0, start - 1).split(' ');
-    const end = start + Number(size);
+    const outputStart = bytes.indexOf(LINE_FEED) + 1;
+    const [kind = '', detail, size] = bytes.toString('latin1', 0, outputStart - 1).split(' ');
+    const outputEnd = outputStart + Number(size);
     const parts = [bytes];
-    for (let length = bytes.length; length < end; ) {
+    for (let length = bytes.length; length < outputEnd; ) {
       const part = this.#readChunk();
       parts.push(part);
       length += part.length;
     }
     const received = parts.length === 1 ? bytes : Buffer.concat(parts);
-    this.#unparsed = received.subarray(end);
-    return { kind, number: Number(number), output: received.subarray(start, end) };
+    this.#unparsed = received.subarray(outputEnd);
+    return { kind, detail: Number(detail), output: received.subarray(outputStart, outputEnd) };
   }
 
   /** Closes the pipes. The tracer then kills its program and ends. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    closeSync(this.#orders);
-    closeSync(this.#replies);
+    closeSync(this.#ordersFd);
+    closeSync(this.#repliesFd);
   }
 
   #readChunk(): Buffer {
-    const size = readSync(this.#replies, readBuffer);
+    const size = readSync(this.#repliesFd, readBuffer);
     // End of file: the tracer has died.
     return size === 0 ? Buffer.from('lost 0 0\n') : Buffer.from(readBuffer.subarray(0, size));
   }
@@ -94,6 +96,6 @@ function openWhenReady(path: string, flags: string): number {
     } catch (error) {
       if (Date.now() > deadline) throw error;
     }
-    Atomics.wait(sleepCell, 0, 0, 0.1);
+    Atomics.wait(sleepCell, 0, 0, RETRY_PAUSE_MS);
   }
 }

@@ -23,6 +23,7 @@ function unquoteWord(word: string): string {
   return word.replaceAll(
     /"((?:[^"\\]|\\.)*)"|'([^']*)'|\\(.)/g,
     (_, doubleQuoted?: string, singleQuoted?: string, escaped?: string) =>
+      // As in a shell, a backslash within double quotes escapes only these four characters.
       doubleQuoted?.replaceAll(/\\(["\\$`])/g, '$1') ?? singleQuoted ?? escaped ?? '',
   );
 }
@@ -34,6 +35,7 @@ function unquoteWord(word: string): string {
 export function resolveWords(words: readonly string[], folder: string): readonly string[] {
   return words.map((word, index) => {
     const path = resolve(folder, word);
+    // An empty word would resolve to `folder` itself, and a word with a leading dash is a flag.
     const isFile =
       index === 0 ? word.includes('/') : existsSync(path) && word !== '' && !word.startsWith('-');
     return isFile ? path : word;

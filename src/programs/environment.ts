@@ -54,6 +54,7 @@ export function createEnvironment(
     HOME,
     LANG: 'C.UTF-8',
     TZ: 'UTC',
+    // Python would otherwise randomize string hashes, and with them the order of sets.
     PYTHONHASHSEED: `${seed}`,
     // Otherwise the first run would write compiled files, and later runs would skip that work.
     PYTHONDONTWRITEBYTECODE: '1',

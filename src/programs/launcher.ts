@@ -43,6 +43,7 @@ export class Launcher {
     const shell = spawn('/bin/sh', [], {
       stdio: [input, 'ignore', 'ignore'],
       cwd: this.folder,
+      // In its own session, the shell survives a signal to this process group, and can clean up.
       detached: true,
     });
     shell.unref();

@@ -14,7 +14,7 @@ import { LIMITS, lastLines } from './program-runner.ts';
 /** All runs share the prepared folder, so its content must not depend on the seed of a run. */
 const SEED = 1;
 /** The command runs on a network without other hosts. */
-const NETWORK = { address: '10.0.0.1', names: '127.0.0.1 localhost\n' };
+const NETWORK = { address: '10.0.0.1', hostsFile: '127.0.0.1 localhost\n' };
 /** Source: errno(3). */
 const ECONNREFUSED = 111;
 
@@ -28,13 +28,13 @@ const preparedFolders = new Map<string, PreparedFolder>();
  */
 export function getPreparedFolder(
   argv: readonly string[],
-  tracer: string,
+  tracerPath: string,
   createFolderPath: () => string,
 ): PreparedFolder {
   const files = argv.filter(isAbsolute);
   const modificationTimes = files.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs);
   const key = JSON.stringify([argv, modificationTimes]);
-  const folder = preparedFolders.get(key) ?? new PreparedFolder(argv, tracer, createFolderPath());
+  const folder = preparedFolders.get(key) ?? new PreparedFolder(argv, tracerPath, createFolderPath());
   preparedFolders.set(key, folder);
   return folder;
 }
@@ -42,14 +42,14 @@ export function getPreparedFolder(
 /** A template folder, filled once by running a command in virtual time. Each host starts with a copy. */
 export class PreparedFolder {
   readonly #argv: readonly string[];
-  readonly #tracer: string;
+  readonly #tracerPath: string;
   readonly #folder: string;
   #isFilled = false;
 
-  constructor(argv: readonly string[], tracer: string, folder: string) {
+  constructor(argv: readonly string[], tracerPath: string, folder: string) {
     const [program = '', ...args] = argv;
     this.#argv = [findProgram(program, argv.join(' ')), ...args];
-    this.#tracer = tracer;
+    this.#tracerPath = tracerPath;
     this.#folder = folder;
   }
 
@@ -69,7 +69,7 @@ export class PreparedFolder {
     mkdirSync(this.#folder, { recursive: true });
     const [command = '', ...args] = this.#argv;
     const errorFile = `${this.#folder}.log`;
-    const program = new TracedServer(this.#tracer, {
+    const program = new TracedServer(this.#tracerPath, {
       command,
       args,
       folder: this.#folder,

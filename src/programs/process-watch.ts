@@ -44,16 +44,17 @@ export class ProcessWatch {
   }
 
   /** The ids of the main process and its child processes. */
-  processes(): readonly number[] {
+  processIds(): readonly number[] {
     return [...this.#processes.keys()];
   }
 
   close(): void {
-    for (const pid of this.processes()) this.#remove(pid);
+    for (const pid of this.processIds()) this.#remove(pid);
   }
 
   /** Whether any thread has run since the previous call. */
   #hasAnyThreadRun(): boolean {
+    // No early return: each thread must update its sample.
     let hasRun = false;
     for (const { threads } of this.#processes.values())
       for (const thread of threads.values()) if (thread.hasRunSinceLastCheck()) hasRun = true;
@@ -180,9 +181,10 @@ export function waitsForTime(pid: number): boolean {
   } catch {
     return false;
   }
-  const [number = '', ...args] = call.split(' ');
-  const timeoutIndex = TIMEOUT_ARGUMENTS.get(Number(number));
-  if (timeoutIndex === undefined || number === '') return false;
+  // The line holds the number of the call in decimal, and then its arguments in hexadecimal.
+  const [callNumber = '', ...args] = call.split(' ');
+  const timeoutIndex = TIMEOUT_ARGUMENTS.get(Number(callNumber));
+  if (timeoutIndex === undefined || callNumber === '') return false;
   const timeout = BigInt(args[timeoutIndex] ?? '0x0');
-  return MILLISECOND_TIMEOUTS.has(Number(number)) ? BigInt.asIntN(32, timeout) >= 0n : timeout !== 0n;
+  return MILLISECOND_TIMEOUTS.has(Number(callNumber)) ? BigInt.asIntN(32, timeout) >= 0n : timeout !== 0n;
 }

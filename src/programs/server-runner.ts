@@ -87,7 +87,7 @@ export class ServerRunner {
       seed,
       limits: LIMITS,
       address,
-      names: hostsFile,
+      hostsFile,
     });
     return new StartedServer(program, folder);
   }

@@ -22,11 +22,13 @@ import { ProcessWatch, waitsForTime } from './process-watch.ts';
 /** The first step gets a longer timeout, since some languages compile the program at startup. */
 const FIRST_STEP_TIMEOUT_FACTOR = 3;
 /** How many times to poll before sleeping between polls. Most steps take only microseconds. */
-const CHECKS_WITHOUT_PAUSE = 20;
+const POLLS_WITHOUT_PAUSE = 20;
 /** Within a long step, every nth poll also checks whether the program is in a timed wait. */
-const CHECKS_PER_TIMEOUT_CHECK = 10;
+const POLLS_PER_TIMED_WAIT_CHECK = 10;
 const MIN_PAUSE_MS = 0.05;
 const MAX_PAUSE_MS = 2;
+const PAUSE_GROWTH_FACTOR = 1.2;
+const MAX_PID_LINE_BYTES = 32;
 /** The output file is truncated once this many bytes have been read from it. */
 const TRUNCATE_AFTER_BYTES = 4 * 1024 * 1024;
 
@@ -34,7 +36,7 @@ const TRUNCATE_AFTER_BYTES = 4 * 1024 * 1024;
  * The first n steps end with a check for a timed wait, and after that every nth step. The check costs as much
  * as a short step, and most programs set their timers at startup.
  */
-const TIMEOUT_CHECK_STEPS = 50;
+const STEPS_PER_TIMED_WAIT_CHECK = 50;
 const TIMED_WAIT_MESSAGE =
   'it waits for a time (a timer, a sleep or a timeout), and there is no tracer here that gives it that of the simulation';
 
@@ -69,6 +71,7 @@ export class WatchedProgram implements SteppedProgram {
   #stepCount = 0;
   /** If set, the remaining output is not read, since it may not fit into memory. */
   #wasKilledForLimit = false;
+  /** Whether `begin` has already written input of the coming step. */
   #hasWrittenInBegin = false;
 
   constructor(plan: ProgramPlan) {
@@ -76,6 +79,7 @@ export class WatchedProgram implements SteppedProgram {
     programCount += 1;
     this.#inputPath = this.#launcher.takePipe();
     this.#outputPath = join(this.#launcher.folder, `output${programCount}`);
+    // Opening a named pipe only for writing would fail until the program has opened its end.
     this.#inputFd = openSync(this.#inputPath, constants.O_RDWR | constants.O_NONBLOCK);
     this.#outputFd = openSync(this.#outputPath, 'w+');
     this.#launcher.run(this.#startScript());
@@ -104,6 +108,7 @@ export class WatchedProgram implements SteppedProgram {
     const pid = this.#waitForStart(Date.now() + this.#plan.limits.stepMs);
     if (pid !== undefined) {
       killProcessGroup(pid);
+      // `forget` is defined in the launcher's shell, and reaps the process.
       this.#launcher.run(`forget ${pid}`);
     }
     this.#watch?.close();
@@ -122,6 +127,7 @@ export class WatchedProgram implements SteppedProgram {
     const commandLine = [command, ...args].map(quoteWord).join(' ');
     const start = `cd ${quoteWord(folder)} && echo $$ && exec env -i ${variables.join(' ')} ${commandLine}`;
     const redirections = `<${quoteWord(this.#inputPath)} >>${quoteWord(this.#outputPath)} 2>>${quoteWord(errorFile)}`;
+    // Adding the pid to `programs` lets the launcher kill it on exit.
     return `setsid /bin/sh -c ${quoteWord(start)} ${redirections} & programs="$programs$! "`;
   }
 
@@ -141,6 +147,7 @@ export class WatchedProgram implements SteppedProgram {
       this.#hasWrittenInBegin = false;
       const endReason = this.#waitForEndOfStep(this.#watch, pid, deadline);
       if (endReason !== undefined) return endReason;
+      // Input that did not fit into the pipe needs another round, unless the program has stopped reading.
       if (this.#pendingInput.length === 0 || !hasWritten) return this.#checkForTimedWait(pid);
     }
   }
@@ -151,20 +158,20 @@ export class WatchedProgram implements SteppedProgram {
    */
   #checkForTimedWait(pid: number): string | undefined {
     this.#stepCount += 1;
-    if (this.#stepCount > TIMEOUT_CHECK_STEPS && this.#stepCount % TIMEOUT_CHECK_STEPS !== 0)
+    if (this.#stepCount > STEPS_PER_TIMED_WAIT_CHECK && this.#stepCount % STEPS_PER_TIMED_WAIT_CHECK !== 0)
       return undefined;
-    return waitsForTime(pid) ? this.#stop(pid, TIMED_WAIT_MESSAGE) : undefined;
+    return waitsForTime(pid) ? this.#killForLimit(pid, TIMED_WAIT_MESSAGE) : undefined;
   }
 
   /** Waits for the program to print its pid. Returns the pid, or undefined after the deadline. */
   #waitForStart(deadline: number): number | undefined {
     for (let pauseMs = MIN_PAUSE_MS; this.#pid === undefined; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
-      const byteCount = readSync(this.#outputFd, readBuffer, 0, 32, 0);
+      const byteCount = readSync(this.#outputFd, readBuffer, 0, MAX_PID_LINE_BYTES, 0);
       const text = readBuffer.toString('latin1', 0, byteCount);
-      const end = text.indexOf('\n');
-      if (end !== -1) {
-        this.#pid = Number(text.slice(0, end));
-        this.#readOffset = end + 1;
+      const lineEnd = text.indexOf('\n');
+      if (lineEnd !== -1) {
+        this.#pid = Number(text.slice(0, lineEnd));
+        this.#readOffset = lineEnd + 1;
       } else if (Date.now() > deadline) return undefined;
       else pause(pauseMs);
     }
@@ -188,27 +195,27 @@ export class WatchedProgram implements SteppedProgram {
   /** Polls with backoff until the program blocks. Returns how it ended, or undefined if it is alive. */
   #waitForEndOfStep(watch: ProcessWatch, pid: number, deadline: number): string | undefined {
     let pauseMs = MIN_PAUSE_MS;
-    for (let checks = 1; ; checks += 1) {
+    for (let pollCount = 1; ; pollCount += 1) {
       if (watch.hasEnded()) return describeExit(pid);
       if (watch.isWaiting()) return undefined;
-      if (checks <= CHECKS_WITHOUT_PAUSE) continue;
+      if (pollCount <= POLLS_WITHOUT_PAUSE) continue;
       const exceededLimit = this.#findExceededLimit(watch);
-      if (exceededLimit !== undefined) return this.#stop(pid, exceededLimit);
+      if (exceededLimit !== undefined) return this.#killForLimit(pid, exceededLimit);
       // A program that sleeps for short times in a loop may never be seen waiting.
-      if (checks % CHECKS_PER_TIMEOUT_CHECK === 0 && waitsForTime(pid))
-        return this.#stop(pid, TIMED_WAIT_MESSAGE);
+      if (pollCount % POLLS_PER_TIMED_WAIT_CHECK === 0 && waitsForTime(pid))
+        return this.#killForLimit(pid, TIMED_WAIT_MESSAGE);
       if (Date.now() > deadline)
-        return this.#stop(
+        return this.#killForLimit(
           pid,
           `it went on for ${this.#plan.limits.stepMs / 1000} seconds without waiting for input`,
         );
       pause(pauseMs);
-      pauseMs = Math.min(1.2 * pauseMs, MAX_PAUSE_MS);
+      pauseMs = Math.min(PAUSE_GROWTH_FACTOR * pauseMs, MAX_PAUSE_MS);
     }
   }
 
   /** Kills the program and returns `reason`. */
-  #stop(pid: number, reason: string): string {
+  #killForLimit(pid: number, reason: string): string {
     killProcessGroup(pid);
     this.#wasKilledForLimit = true;
     return reason;
@@ -217,7 +224,7 @@ export class WatchedProgram implements SteppedProgram {
   /** Returns a description of the limit that the program exceeds, if any. */
   #findExceededLimit(watch: ProcessWatch): string | undefined {
     const { memoryBytes, outputBytes } = this.#plan.limits;
-    const usedBytes = watch.processes().reduce((sum, id) => sum + readResidentBytes(id), 0);
+    const usedBytes = watch.processIds().reduce((sum, id) => sum + readResidentBytes(id), 0);
     if (usedBytes > memoryBytes) return `more than ${formatMebibytes(memoryBytes)} of memory`;
     const unreadBytes = fstatSync(this.#outputFd).size - this.#readOffset;
     const errorBytes = statSync(this.#plan.errorFile, { throwIfNoEntry: false })?.size ?? 0;
@@ -255,6 +262,7 @@ function killProcessGroup(pid: number): void {
   }
 }
 
+/** Source: the second field of proc_pid_statm(5), which counts pages. Returns 0 if the process is gone. */
 function readResidentBytes(pid: number): number {
   const PAGE_BYTES = 4096;
   try {
