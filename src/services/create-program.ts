@@ -39,7 +39,9 @@ export function createServicesProgram(
 ): Pick<ProtocolProgram, 'start' | 'runStep' | 'signal' | 'discard' | 'getHostName'> {
   /** The process of each running host. */
   const processes = new WeakMap<NodeRuntime, ServiceProcess>();
+  /** The external program of each host that runs one. */
   const servers = new WeakMap<NodeRuntime, ServerProgram>();
+  /** The host that is being stepped. `start` runs within a step, and is not passed its runtime. */
   let currentRuntime: NodeRuntime | undefined;
   const start = (node: NodeContext, hosts: readonly ServiceHost[]): Handlers => {
     const runtime = must(currentRuntime, 'an acting node');
@@ -72,6 +74,7 @@ export function createServicesProgram(
     runStep: (node, callback) => {
       const process = processes.get(node);
       currentRuntime = node;
+      // In its first step, a host has no process yet.
       if (process === undefined) callback();
       else process.step(callback);
     },
@@ -94,11 +97,11 @@ export function createServicesProgram(
  * Starts an external program. Its real files should survive a crash only if the host keeps its simulated
  * disk, so a marker entry on that disk tracks whether to keep them.
  */
-function startServer(start: StartServer, process: ServiceProcess): ServerProgram {
+function startServer(startProgram: StartServer, process: ServiceProcess): ServerProgram {
   const { node, loop, plan, name } = process;
   const keepsFiles = node.saved.length > 0;
   if (!keepsFiles) node.save('has files', () => {});
-  return start({
+  return startProgram({
     hostKey: loop.node.hostKey,
     keepsFiles,
     address: getAddress(node.id),

@@ -77,9 +77,9 @@ export class CommandProcess {
   #run(): void {
     this.#stopWakeTimer?.();
     this.#stopWakeTimer = undefined;
-    const { now } = this.#process;
-    const tickEnd = (now + 1) * NANOSECONDS_PER_TICK;
-    this.#programTime = Math.max(this.#programTime, now * NANOSECONDS_PER_TICK);
+    const tick = this.#process.now;
+    const tickEnd = (tick + 1) * NANOSECONDS_PER_TICK;
+    this.#programTime = Math.max(this.#programTime, tick * NANOSECONDS_PER_TICK);
     for (let steps = 0; steps < MAX_STEPS_PER_TICK; steps += 1) {
       const inputs = this.#pendingInputs;
       this.#pendingInputs = [];
@@ -88,7 +88,7 @@ export class CommandProcess {
       if (ended !== undefined) return this.#handleEnd(ended);
       if (wakeAt === undefined) return;
       if (wakeAt >= tickEnd) {
-        const delayTicks = Math.floor(wakeAt / NANOSECONDS_PER_TICK) - now;
+        const delayTicks = Math.floor(wakeAt / NANOSECONDS_PER_TICK) - tick;
         this.#stopWakeTimer = this.#process.startTimer(delayTicks, () => this.#run());
         return;
       }
@@ -98,6 +98,7 @@ export class CommandProcess {
   }
 
   #handleEnd(reason: string): void {
+    // `exit` throws, so the rest handles failures only.
     if (reason === 'exit status 0') this.#process.exit(0);
     const errorOutput = this.#program.lastErrorOutput();
     const details = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
@@ -105,15 +106,15 @@ export class CommandProcess {
   }
 
   #handleOutput(record: ProgramOutput): void {
-    const { kind, connection: id, number, bytes } = record;
+    const { kind, connection: id, number: port, bytes } = record;
     switch (kind) {
       case 'listen':
-        this.#stack.listen(number, (connection) => this.#accept(connection, number));
+        this.#stack.listen(port, (connection) => this.#accept(connection, port));
         return;
       case 'unlisten':
-        return this.#stack.closeServer(number);
+        return this.#stack.closeServer(port);
       case 'connect':
-        return this.#connect(id, Buffer.from(bytes).toString(), number);
+        return this.#connect(id, Buffer.from(bytes).toString(), port);
       case 'output':
         return this.#recordOutput(this.#outputDecoder.write(bytes));
       default:
@@ -121,8 +122,9 @@ export class CommandProcess {
     }
   }
 
+  /** Handles the records `data`, `full`, `reset` and `end`. Those of a closed connection are ignored. */
   #handleConnectionOutput(
-    { kind, connection: id, number, bytes }: ProgramOutput,
+    { kind, connection: id, number: flag, bytes }: ProgramOutput,
     entry: OpenConnection | undefined,
   ): void {
     if (entry === undefined) return;
@@ -131,12 +133,12 @@ export class CommandProcess {
       entry.unsentBytes += bytes.length;
       connection.write(Buffer.from(bytes), () => this.#handleSent(id, entry, bytes.length));
     } else if (kind === 'full') {
-      entry.isPaused = number === 1;
+      entry.isPaused = flag === 1;
       if (!entry.isPaused) connection.read();
     } else if (kind === 'reset') {
       connection.reset();
       this.#connections.delete(id);
-    } else if (number === 1) {
+    } else if (flag === 1) {
       // The program closed the socket, rather than only shutting down its writing side.
       connection.close();
       this.#connections.delete(id);
@@ -150,6 +152,7 @@ export class CommandProcess {
     if (wasBacklogged) this.#runSoon();
   }
 
+  /** Queues a record and wakes the program. `ProgramInput` defines `number` and `bytes` for each kind. */
   #sendInput(kind: ProgramInput['kind'], connection: number, number = 0, bytes: Uint8Array = NO_BYTES): void {
     this.#pendingInputs.push({ kind, connection, number, bytes });
     this.#runSoon();
@@ -158,7 +161,7 @@ export class CommandProcess {
   #accept(connection: Connection, port: number): ConnectionUser {
     this.#lastAcceptedId += 2;
     const id = this.#lastAcceptedId;
-    const peer = `${this.#peerAddress(connection.remote)} ${connection.remotePort}\n`;
+    const peer = `${this.#peerAddress(connection.remoteHost)} ${connection.remotePort}\n`;
     return this.#register(id, connection, () => this.#sendInput('accept', id, port, Buffer.from(peer)));
   }
 

@@ -4,6 +4,7 @@
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
   readonly connection: number;
+  /** A port, errno, byte count or flag, depending on `kind`. */
   readonly number: number;
   readonly bytes: Uint8Array;
 }

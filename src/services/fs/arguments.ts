@@ -45,6 +45,7 @@ export function parseFlags(value: unknown): number {
   if (typeof value === 'number') return value;
   const flags = typeof value === 'string' && Object.hasOwn(FLAGS, value) ? FLAGS[value] : undefined;
   if (flags !== undefined) return flags;
+  // These flags make each write synchronous, but only an asynchronous call can take simulated time.
   if (/^(rs|sr|as|sa)\+?$/.test(`${value}`))
     throw new Error(`the flags '${value}' of fs are not simulated: open without s, and await fsync`);
   throw createInvalidValueError(`The argument 'flags' is invalid. Received ${inspect(value)}`);

@@ -31,8 +31,8 @@ interface CallPaths {
 }
 
 /**
- * Runs `callback`, and rethrows a `FileSystemError` in Node's format, such as `ENOENT: no such file or
- * directory, open 'x'`.
+ * Runs `callback`, and rethrows a `FileSystemError` in Node's format, such as
+ * `ENOENT: no such file or directory, open 'x'`.
  */
 export function runSystemCall<T>(syscall: string, paths: CallPaths, callback: () => T): T {
   try {

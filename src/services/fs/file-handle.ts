@@ -2,7 +2,7 @@ import type { createStreams } from './streams.ts';
 import type { Transfer } from './transfer.ts';
 
 /** The parts of the simulated `fs` module that a file handle delegates to. */
-interface HandleModule {
+export interface HandleModule {
   /** The promise variants of the `fs` functions, by name. */
   readonly calls: Readonly<Record<string, (...args: readonly unknown[]) => Promise<unknown>>>;
   readonly sync: (fd: number) => Promise<void>;
@@ -66,6 +66,7 @@ export class FileHandle {
   }
 
   createReadStream(options: object = {}): object {
+    // The streams ignore the path if they get a descriptor.
     return new this.#module.streams.ReadStream('', { ...options, fd: this.fd });
   }
 

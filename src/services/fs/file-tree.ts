@@ -52,6 +52,7 @@ export class FileTree {
   /** Removes a file, or a folder with its content. */
   remove(path: string, now: number): void {
     const { folder, name } = this.find(path);
+    // The root cannot be removed.
     if (folder === undefined) throw new FileSystemError('EINVAL');
     folder.delete(name);
     folder.changedAt = now;
@@ -62,6 +63,7 @@ export class FileTree {
     const node = this.find(from);
     const existing = this.findIfPresent(to);
     if (existing === node) return;
+    // A folder cannot move into itself, and the root cannot move at all.
     if (`${to}/`.startsWith(`${from}/`) || node.folder === undefined) throw new FileSystemError('EINVAL');
     if (existing instanceof Folder) {
       if (!(node instanceof Folder)) throw new FileSystemError('EISDIR');

@@ -6,6 +6,7 @@ import { createUnsupportedModule, withUnsupported } from '../modules/unsupported
 import { parseCallback, parsePath } from './arguments.ts';
 import type { FileCall, FileCalls, RunInPool } from './call-variants.ts';
 import { createExists, mapCalls, withCallback, withPromise } from './call-variants.ts';
+import type { HandleModule } from './file-handle.ts';
 import { FileHandle } from './file-handle.ts';
 import { HostFiles } from './host-files.ts';
 import { OpenFiles } from './open-files.ts';
@@ -31,14 +32,7 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
   const calls = { ...pathCalls, ...createDescriptorCalls(openFiles) };
   const transfers = createTransfers(openFiles);
   const exists = createExistsSync(pathCalls);
-  const fsync: FileCall = (fd, callback) => {
-    const onSynced = parseCallback(callback);
-    const { node } = openFiles.get(fd as number, 'fsync');
-    process.recordWait('waits');
-    files.sync(node, () => {
-      if (!process.hasExited) onSynced(null);
-    });
-  };
+  const fsync = createFsync(process, files, openFiles);
   const callbacks = {
     ...mapCalls(calls, (call) => withCallback(call, pool)),
     read: createTransferWithCallback(transfers.read, pool, 'bytesRead'),
@@ -51,18 +45,18 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
   const unsupported = createUnsupportedModule('fs', ({ message }) =>
     process.note(message),
   ) as UnsupportedModule;
-  const promiseCalls = mapCalls({ ...calls, ...transfers }, (call) => withPromise(call, pool));
-  const sync = promisify(fsync) as (fd: number) => Promise<void>;
-  const openHandle = async (path: unknown, flags?: unknown): Promise<FileHandle> => {
-    const fd = (await promiseCalls['open']?.(path, flags)) as number;
-    const unsupportedMethods = Object.fromEntries(
-      UNSUPPORTED_HANDLE_METHODS.map((name) => [name, unsupported.FileHandle[name]]),
-    );
-    return Object.assign(new FileHandle({ calls: promiseCalls, sync, streams }, fd), unsupportedMethods);
-  };
+  const openHandle = createOpenHandle(
+    {
+      calls: mapCalls({ ...calls, ...transfers }, (call) => withPromise(call, pool)),
+      sync: promisify(fsync) as (fd: number) => Promise<void>,
+      streams,
+    },
+    unsupported,
+  );
   const promises = {
     ...mapCalls(pathCalls, (call) => withPromise(acceptHandles(call), pool)),
     open: openHandle,
+    constants: fs.constants,
   };
   const module = withUnsupported(
     fs,
@@ -77,20 +71,45 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
       Dirent,
       Stats,
       constants: fs.constants,
-      promises: withUnsupported(fs.promises, { ...promises, constants: fs.constants }, unsupported.promises),
+      promises: withUnsupported(fs.promises, promises, unsupported.promises),
     },
     unsupported,
   );
+  // Node also offers these functions as `realpath.native` and `realpathSync.native`.
   for (const realpath of [module['realpath'], module['realpathSync']])
     Object.assign(realpath as FileCall, { native: realpath });
   return module;
+}
+
+/** Creates `fsync`. It has no synchronous variant, since it waits for the simulated disk. */
+function createFsync(process: ModuleContext['process'], files: HostFiles, openFiles: OpenFiles): FileCall {
+  return (fd, callback) => {
+    const onSynced = parseCallback(callback);
+    const { node } = openFiles.get(fd as number, 'fsync');
+    process.recordWait();
+    files.sync(node, () => {
+      if (!process.hasExited) onSynced(null);
+    });
+  };
+}
+
+/** Creates `open` of `fs/promises`, which returns a `FileHandle` instead of a descriptor. */
+function createOpenHandle(handleModule: HandleModule, unsupported: UnsupportedModule): FileCall {
+  return async (path, flags) => {
+    const fd = (await handleModule.calls['open']?.(path, flags)) as number;
+    const unsupportedMethods = Object.fromEntries(
+      UNSUPPORTED_HANDLE_METHODS.map((name) => [name, unsupported.FileHandle[name]]),
+    );
+    return Object.assign(new FileHandle(handleModule, fd), unsupportedMethods);
+  };
 }
 
 /** Creates `existsSync`, which returns false instead of throwing. */
 function createExistsSync(pathCalls: FileCalls): FileCall {
   return (path) => {
     try {
-      return pathCalls['access']?.(path) === undefined;
+      pathCalls['access']?.(path);
+      return true;
     } catch {
       return false;
     }

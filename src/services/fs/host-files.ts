@@ -49,17 +49,18 @@ export class HostFiles {
 
   constructor(process: ServiceProcess) {
     this.#process = process;
-    const { serviceFolder, node } = process;
+    const { serviceFolder } = process;
     this.tree = new FileTree(EPOCH_MS);
-    this.tree.root.set(WORKING_DIRECTORY.slice(1), createRealFolder(serviceFolder, ''));
+    this.tree.root.set(posix.basename(WORKING_DIRECTORY), mirrorRealFolder(serviceFolder));
     // Programs see their real folder in `__dirname`, and may create files next to it.
     for (const folder of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)])
       this.#addFolders(folder);
     for (const packages of serviceFolder?.packages ?? []) {
       const parent = this.#addFolders(posix.dirname(packages.path));
-      parent.set(posix.basename(packages.path), createRealFolder(packages, ''));
+      parent.set(posix.basename(packages.path), mirrorRealFolder(packages));
     }
-    for (const change of node.saved as readonly (DiskEntry | undefined)[]) {
+    // After a restart, replay what had reached the disk.
+    for (const change of process.node.saved as readonly (DiskEntry | undefined)[]) {
       restoreEntry(this.tree, change);
       if (change?.kind === 'written') this.#writtenBytes += Buffer.byteLength(change.bytes, 'base64');
     }
@@ -76,9 +77,9 @@ export class HostFiles {
 
   add(path: string, kind: 'file' | 'folder'): TreeNode {
     const time = this.#process.wallClock;
-    const node = this.tree.add(path, kind, time);
+    const entry = this.tree.add(path, kind, time);
     this.#queueMetadata({ kind, path, time });
-    return node;
+    return entry;
   }
 
   remove(path: string): void {
@@ -97,6 +98,7 @@ export class HostFiles {
     const time = this.#process.wallClock;
     file.resize(size, time);
     const path = this.tree.getPath(file);
+    // A deleted file that is still open has no path, and nothing of it survives a crash.
     if (path !== undefined) this.#queueMetadata({ kind: 'resized', path, size, time });
   }
 
@@ -113,11 +115,11 @@ export class HostFiles {
    * Implements `fsync`: calls `callback` once the file's contents and all metadata are durable. More than one
    * block is flushed in two parts, split at a random block, so that a crash in between leaves a torn write.
    */
-  sync(node: TreeNode, callback: () => void): void {
-    const blocks = node instanceof StoredFile ? Math.ceil(node.unsavedBytes / BLOCK_BYTES) : 0;
-    if (blocks < 2) return this.#saveFile(node, callback);
-    const firstPartBytes = BLOCK_BYTES * (1 + this.#process.node.random(blocks - 1));
-    this.#saveFile(node, () => this.#saveFile(node, callback), firstPartBytes);
+  sync(entry: TreeNode, callback: () => void): void {
+    const blockCount = entry instanceof StoredFile ? Math.ceil(entry.unsavedBytes / BLOCK_BYTES) : 0;
+    if (blockCount < 2) return this.#saveFile(entry, callback);
+    const firstPartBytes = BLOCK_BYTES * (1 + this.#process.node.random(blockCount - 1));
+    this.#saveFile(entry, () => this.#saveFile(entry, callback), firstPartBytes);
   }
 
   #queueMetadata(change: DiskEntry): void {
@@ -138,19 +140,20 @@ export class HostFiles {
   }
 
   /** Flushes all metadata, then up to `maxBytes` of the file's unsaved contents under its current path. */
-  #saveFile(node: TreeNode, callback: () => void, maxBytes?: number): void {
+  #saveFile(entry: TreeNode, callback: () => void, maxBytes?: number): void {
     this.#saveMetadata();
-    const path = this.tree.getPath(node);
-    const unsaved = node instanceof StoredFile ? node.takeUnsaved(maxBytes) : undefined;
-    if (node instanceof StoredFile && node.unsavedBytes === 0) this.#unsavedFiles.delete(node);
+    const path = this.tree.getPath(entry);
+    const unsaved = entry instanceof StoredFile ? entry.takeUnsaved(maxBytes) : undefined;
+    if (entry instanceof StoredFile && entry.unsavedBytes === 0) this.#unsavedFiles.delete(entry);
     if (path !== undefined && unsaved !== undefined) {
       const bytes = unsaved.bytes.toString('base64');
-      this.#save({ kind: 'written', path, at: unsaved.at, bytes, time: node.changedAt });
+      this.#save({ kind: 'written', path, at: unsaved.offset, bytes, time: entry.changedAt });
     }
     // Entries become durable in order, so this barrier completes after all of the above.
     this.#process.node.save({ kind: 'synced' }, callback);
   }
 
+  /** Appends to the simulated disk, without waiting for it. */
   #save(change: DiskEntry): void {
     this.#process.node.save(change, undefined);
   }
@@ -169,14 +172,14 @@ export class HostFiles {
 }
 
 /** Mirrors a real folder lazily. Its entries get the start of the run as their timestamp. */
-function createRealFolder(serviceFolder: ServiceFolder | undefined, path: string): Folder {
+function mirrorRealFolder(serviceFolder: ServiceFolder | undefined, path = ''): Folder {
   return new Folder(EPOCH_MS, () =>
     (serviceFolder?.list(path) ?? []).map(({ name, isFolder }) => {
       const innerPath = posix.join(path, name);
       return [
         name,
         isFolder
-          ? createRealFolder(serviceFolder, innerPath)
+          ? mirrorRealFolder(serviceFolder, innerPath)
           : new StoredFile(EPOCH_MS, () => serviceFolder?.read(innerPath) ?? Buffer.alloc(0)),
       ];
     }),

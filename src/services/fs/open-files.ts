@@ -12,15 +12,9 @@ const OUTPUT_DESCRIPTORS = new Map([
   ['/dev/stdout', 1],
   ['/dev/stderr', 2],
 ]);
-const {
-  O_ACCMODE = 3,
-  O_APPEND,
-  O_CREAT,
-  O_EXCL,
-  O_RDONLY,
-  O_TRUNC,
-  O_WRONLY,
-} = constants as typeof constants & { readonly O_ACCMODE?: number };
+const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
+/** The bits of the flags that hold the access mode. Node does not export it. Source: open(2). */
+const O_ACCMODE = 3;
 
 interface OpenFile {
   readonly node: TreeNode;
@@ -49,6 +43,7 @@ export class OpenFiles {
     if (output !== undefined) return output;
     const node = runSystemCall('open', { path }, () => this.#findOrCreate(this.#files.resolve(path), flags));
     const access = flags & O_ACCMODE;
+    // As in POSIX, take the lowest free descriptor.
     let descriptor = FIRST_DESCRIPTOR;
     while (this.#byDescriptor.has(descriptor)) descriptor += 1;
     this.#byDescriptor.set(descriptor, {
@@ -63,6 +58,7 @@ export class OpenFiles {
 
   close(descriptor: number): void {
     if (isOutput(descriptor)) return;
+    // Throws if the descriptor is not open.
     this.get(descriptor, 'close');
     this.#byDescriptor.delete(descriptor);
   }
@@ -97,6 +93,7 @@ export class OpenFiles {
     const file = this.get(descriptor, 'write');
     runSystemCall('write', {}, () => {
       if (!file.canWrite || file.node instanceof Folder) throw new FileSystemError('EBADF');
+      // As in Linux, a file that was opened for appending ignores `position`.
       const offset = file.appends ? file.node.size : (position ?? file.position);
       this.#files.write(file.node, offset, bytes);
       if (position === null) file.position = offset + bytes.length;

@@ -25,25 +25,14 @@ export function createPathCalls(
 ): FileCalls {
   const { tree } = files;
   const find = (path: string): TreeNode => tree.find(files.resolve(path));
-  const createStat =
-    (syscall: string): FileCall =>
-    (pathArgument, options) => {
-      const path = parsePath(pathArgument);
-      const { bigint, throwIfNoEntry } = parseOptions(options);
-      if (bigint) throw new Error(`fs.${syscall} with bigint is not simulated: leave bigint out`);
-      try {
-        return runSystemCall(syscall, { path }, () => new Stats(find(path)));
-      } catch (error) {
-        if (throwIfNoEntry === false && (error as { readonly code?: unknown }).code === 'ENOENT')
-          return undefined;
-        throw error;
-      }
-    };
+  const stat = (syscall: string, pathArgument: unknown, options: unknown): Stats | undefined =>
+    readStats(syscall, parsePath(pathArgument), parseOptions(options), find);
   return {
     ...createContentCalls(openFiles),
     ...createFolderCalls(files, random),
-    stat: createStat('stat'),
-    lstat: createStat('lstat'),
+    stat: (path, options) => stat('stat', path, options),
+    // There are no symbolic links, so this differs from `stat` only in its errors.
+    lstat: (path, options) => stat('lstat', path, options),
     access: (pathArgument, mode = constants.F_OK) => {
       const path = parsePath(pathArgument);
       runSystemCall('access', { path }, () => {
@@ -70,12 +59,24 @@ export function createPathCalls(
     rm: (pathArgument, options) => {
       const path = parsePath(pathArgument);
       const { force = false, recursive = false } = parseOptions(options);
-      if (force && createStat('lstat')(path, { throwIfNoEntry: false }) === undefined) return;
+      if (force && stat('lstat', path, { throwIfNoEntry: false }) === undefined) return;
+      // Node calls lstat first, so a missing file is reported under that name.
       const node = runSystemCall('lstat', { path }, () => find(path));
       if (node instanceof Folder && !recursive) throw createFolderError(path);
       runSystemCall('rm', { path }, () => files.remove(files.resolve(path)));
     },
   };
+}
+
+function readStats(
+  syscall: string,
+  path: string,
+  { bigint, throwIfNoEntry }: FileOptions,
+  find: (path: string) => TreeNode,
+): Stats | undefined {
+  if (bigint) throw new Error(`fs.${syscall} with bigint is not simulated: leave bigint out`);
+  const read = (): Stats => new Stats(find(path));
+  return runSystemCall(syscall, { path }, throwIfNoEntry === false ? () => unlessMissing(read) : read);
 }
 
 /**
@@ -148,6 +149,27 @@ function decode(bytes: Buffer, encoding: FileOptions['encoding']): Buffer | stri
   return typeof encoding === 'string' && encoding !== 'buffer' ? bytes.toString(encoding) : bytes;
 }
 
+/** Like `mkdir -p`. Returns the first folder that it created, or undefined if all existed. */
+function addWithParents(files: HostFiles, path: string): string | undefined {
+  if (path === '/') return undefined;
+  const firstCreated = addWithParents(files, posix.dirname(path));
+  const existing = files.tree.findIfPresent(path);
+  if (existing === undefined) files.add(path, 'folder');
+  else if (!(existing instanceof Folder)) throw new FileSystemError('ENOTDIR');
+  return firstCreated ?? (existing === undefined ? path : undefined);
+}
+
+function listFolder(folder: Folder, path: string, isRecursive: boolean): readonly Dirent[] {
+  return folder.names.flatMap((name) => {
+    const node = folder.get(name);
+    if (node === undefined) return [];
+    const descendants =
+      isRecursive && node instanceof Folder ? listFolder(node, posix.join(path, name), isRecursive) : [];
+    return [new Dirent(name, path, node), ...descendants];
+  });
+}
+
+/** Implements the functions that create, list and remove folders. */
 function createFolderCalls(files: HostFiles, random: (limit: number) => number): FileCalls {
   const { tree } = files;
   const findFolder = (path: string): Folder => {
@@ -155,36 +177,21 @@ function createFolderCalls(files: HostFiles, random: (limit: number) => number):
     if (!(node instanceof Folder)) throw new FileSystemError('ENOTDIR');
     return node;
   };
-  /** Like `mkdir -p`. Returns the first folder that it created, or undefined if all existed. */
-  const addWithParents = (path: string): string | undefined => {
-    if (path === '/') return undefined;
-    const firstCreated = addWithParents(posix.dirname(path));
-    const existing = tree.findIfPresent(path);
-    if (existing === undefined) files.add(path, 'folder');
-    else if (!(existing instanceof Folder)) throw new FileSystemError('ENOTDIR');
-    return firstCreated ?? (existing === undefined ? path : undefined);
-  };
-  const list = (folder: Folder, path: string, isRecursive: boolean): readonly Dirent[] =>
-    folder.names.flatMap((name) => {
-      const node = folder.get(name);
-      if (node === undefined) return [];
-      const descendants =
-        isRecursive && node instanceof Folder ? list(node, posix.join(path, name), true) : [];
-      return [new Dirent(name, path, node), ...descendants];
-    });
   return {
     mkdir: (pathArgument, options) => {
       const path = parsePath(pathArgument);
+      // Instead of options, callers may pass a mode, which is ignored.
       const { recursive } = typeof options === 'object' ? parseOptions(options) : {};
       return runSystemCall('mkdir', { path }, () => {
         const absolutePath = files.resolve(path);
         if (!recursive) return void files.add(absolutePath, 'folder');
-        const existing = findIfPresent(() => tree.find(absolutePath));
+        const existing = unlessMissing(() => tree.find(absolutePath));
         if (existing !== undefined && !(existing instanceof Folder)) throw new FileSystemError('EEXIST');
-        return addWithParents(absolutePath);
+        return addWithParents(files, absolutePath);
       });
     },
     mkdtemp: (prefix, options) => {
+      // The options are only validated.
       parseOptions(options);
       const suffix = Array.from(
         { length: SUFFIX_LENGTH },
@@ -199,7 +206,7 @@ function createFolderCalls(files: HostFiles, random: (limit: number) => number):
       const { recursive = false, withFileTypes, encoding } = parseOptions(options);
       if (encoding === 'buffer')
         throw new Error('fs.readdir of buffers is not simulated: read names as text');
-      const entries = runSystemCall('scandir', { path }, () => list(findFolder(path), path, recursive));
+      const entries = runSystemCall('scandir', { path }, () => listFolder(findFolder(path), path, recursive));
       return withFileTypes
         ? entries
         : entries.map((entry) => posix.relative(path, posix.join(entry.parentPath, entry.name)));
@@ -214,7 +221,8 @@ function createFolderCalls(files: HostFiles, random: (limit: number) => number):
   };
 }
 
-function findIfPresent<T>(find: () => T): T | undefined {
+/** Returns the result of `find`, or undefined if it fails with ENOENT. */
+function unlessMissing<T>(find: () => T): T | undefined {
   try {
     return find();
   } catch (error) {

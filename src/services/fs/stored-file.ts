@@ -48,6 +48,7 @@ export class StoredFile extends TreeEntry {
     this.#loadContent();
     if (size > this.#size) this.#grow(size);
     this.#size = size;
+    // Cut the dirty range off at the new size.
     const { from, to } = this.#unsavedRange ?? { from: 0, to: 0 };
     this.#unsavedRange = from < Math.min(to, size) ? { from, to: Math.min(to, size) } : undefined;
     this.changedAt = now;
@@ -61,12 +62,12 @@ export class StoredFile extends TreeEntry {
   /**
    * Returns up to `maxBytes` from the start of the dirty range, with their offset, and marks them as saved.
    */
-  takeUnsaved(maxBytes = this.unsavedBytes): { readonly at: number; readonly bytes: Buffer } | undefined {
+  takeUnsaved(maxBytes = this.unsavedBytes): { readonly offset: number; readonly bytes: Buffer } | undefined {
     if (this.#unsavedRange === undefined) return undefined;
     const { from, to } = this.#unsavedRange;
     const end = Math.min(to, from + maxBytes);
     this.#unsavedRange = end < to ? { from: end, to } : undefined;
-    return { at: from, bytes: this.read(from, end) };
+    return { offset: from, bytes: this.read(from, end) };
   }
 
   #loadContent(): void {
@@ -86,6 +87,9 @@ export class StoredFile extends TreeEntry {
     this.#size = size;
   }
 
+  /**
+   * Makes `#bytes` writable and at least `size` long. It grows by doubling, so that appending stays cheap.
+   */
   #ensureCapacity(size: number): void {
     if (!this.#isSharedBuffer && size <= this.#bytes.length) return;
     const newBuffer = Buffer.alloc(Math.max(size, Math.min(2 * this.#size, MAX_FILE_BYTES)));

@@ -8,7 +8,8 @@ const MAX_DURATION_MS = 2;
  * concurrent calls can finish in either order.
  */
 export function runInPool(process: ServiceProcess, callback: () => void): void {
-  process.recordWait('waits');
+  process.recordWait();
+  // FSREQCALLBACK is the resource type under which Node reports `fs` calls to `async_hooks`.
   const run = keepContext(() => {
     if (!process.hasExited) callback();
   }, 'FSREQCALLBACK');

@@ -30,18 +30,15 @@ export function readFromArguments(
   const data = isBuffer ? first : (namedOptions?.buffer ?? Buffer.alloc(DEFAULT_BUFFER_BYTES));
   const { offset, length, position } = namedOptions ?? toOptions(args.slice(1));
   const target = parseData(data);
-  const start = offset ?? 0;
-  const count = length ?? target.length - start;
-  if (start < 0 || count < 0 || start + count > target.length)
-    throw createRangeError(`"offset" and "length" must lie in the ${target.length} bytes of the buffer`);
+  const { start, count } = checkRange(target, offset, length);
   const bytes = openFiles.read(descriptor, count, parsePosition(position));
   target.set(bytes, start);
   return { count: bytes.length, data };
 }
 
 /**
- * Handles `write(fd, buffer, offset, length, position)`, `write(fd, buffer, options)` and `write(fd, string,
- * position, encoding)`.
+ * Handles `write(fd, buffer, offset, length, position)`, `write(fd, buffer, options)` and
+ * `write(fd, string, position, encoding)`.
  */
 export function writeFromArguments(
   openFiles: OpenFiles,
@@ -57,10 +54,7 @@ export function writeFromArguments(
   const source = parseData(data);
   const hasOptions = typeof second === 'object' && second !== null;
   const { offset, length, position } = hasOptions ? (second as TransferOptions) : toOptions(args.slice(1));
-  const start = offset ?? 0;
-  const count = length ?? source.length - start;
-  if (start < 0 || count < 0 || start + count > source.length)
-    throw createRangeError(`"offset" and "length" must lie in the ${source.length} bytes of the buffer`);
+  const { start, count } = checkRange(source, offset, length);
   openFiles.write(descriptor, source.subarray(start, start + count), parsePosition(position));
   return { count, data };
 }
@@ -78,6 +72,17 @@ function parsePosition(position: TransferOptions['position']): number | null {
   return typeof index === 'number' && index >= 0 ? index : null;
 }
 
-function createRangeError(message: string): Error {
-  return Object.assign(new RangeError(message), { code: 'ERR_OUT_OF_RANGE' });
+/** Returns the part of `buffer` to transfer, which by default is all of it. Throws if it is out of bounds. */
+function checkRange(
+  buffer: Uint8Array,
+  offset: TransferOptions['offset'],
+  length: TransferOptions['length'],
+): { readonly start: number; readonly count: number } {
+  const start = offset ?? 0;
+  const count = length ?? buffer.length - start;
+  if (start < 0 || count < 0 || start + count > buffer.length) {
+    const message = `"offset" and "length" must lie in the ${buffer.length} bytes of the buffer`;
+    throw Object.assign(new RangeError(message), { code: 'ERR_OUT_OF_RANGE' });
+  }
+  return { start, count };
 }

@@ -8,7 +8,7 @@ import type { IncomingMessage, request as requestOverHttp } from 'node:http';
 import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
-import { BOUNDARY } from './fetch.ts';
+import { FORM_BOUNDARY } from './fetch.ts';
 import type { ExternalResponse } from './http-operation.ts';
 import { formatRequestLine, HTTP_KEY } from './http-operation.ts';
 
@@ -19,7 +19,9 @@ const START_TIMEOUT_MS = 10_000;
 
 /** An internal header that marks the body as base64. It is removed before the service sees the request. */
 const ENCODING_HEADER = 'orrery-body-encoding';
-const TIMEOUT = { kind: 'unknown', reason: 'timeout' } as const;
+/** The request may or may not have taken effect. */
+const OUTCOME_UNKNOWN = { kind: 'unknown', reason: 'timeout' } as const;
+/** The request had no effect. */
 const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const;
 
 interface HttpRequest {
@@ -35,7 +37,7 @@ interface HttpRequest {
  * body.
  */
 export function encodeHttpRequest({ method, path, headers, body }: HttpRequest): ClientRequest {
-  const [boundary] = headers['content-type']?.match(BOUNDARY) ?? [];
+  const [boundary] = headers['content-type']?.match(FORM_BOUNDARY) ?? [];
   // Zero the random digits of a multipart boundary, so that the request is the same in every run.
   const normalizeBoundary = (text: string): string =>
     boundary === undefined ? text : text.replaceAll(boundary, boundary.replace(/\d/g, '0'));
@@ -78,25 +80,26 @@ export function sendExternalRequest(
   const lengthHeader = body.length === 0 ? {} : { 'content-length': body.length };
   const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...httpRequest.headers };
   const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
-  const onExit = (): void => reply(TIMEOUT);
+  const onExit = (): void => reply(OUTCOME_UNKNOWN);
   const finish = (answer: Answer): void => {
     process.exitListeners.delete(onExit);
     reply(answer);
   };
   const send = (): void => {
-    const line = formatRequestLine(method, path);
+    const requestLine = formatRequestLine(method, path);
+    // `agent: false` opens a connection per request. The notes below replace the socket's own tracing.
     const options = { port, method, path, headers, agent: false, isTraced: false };
-    process.note(`gets ${line}`);
+    process.note(`gets ${requestLine}`);
     const clientRequest = request(options, (response) => {
-      process.note(`replies to ${line} → ${response.statusCode}`);
-      response.on('error', () => finish(TIMEOUT));
+      process.note(`replies to ${requestLine} → ${response.statusCode}`);
+      response.on('error', () => finish(OUTCOME_UNKNOWN));
       readBody(response, (text) => finish(toAnswer(operation, response, text)));
     });
     // A refused connection means that the request had no effect. After any other error, the outcome is
     // unknown.
     clientRequest.on('error', ({ code }: NodeJS.ErrnoException) => {
-      process.note(`replies to ${line} → ${code}`);
-      finish(code === 'ECONNREFUSED' ? UNAVAILABLE : TIMEOUT);
+      process.note(`replies to ${requestLine} → ${code}`);
+      finish(code === 'ECONNREFUSED' ? UNAVAILABLE : OUTCOME_UNKNOWN);
     });
     clientRequest.end(body);
   };
@@ -136,6 +139,7 @@ function readBody(response: IncomingMessage, callback: (text: string) => void): 
   response.on('end', () => callback(Buffer.concat(chunks).toString('latin1')));
 }
 
+/** Converts a response to the result of the operation. `text` has one Latin-1 character per byte. */
 function toAnswer(
   operation: ClientRequest,
   { statusCode = 0, rawHeaders }: IncomingMessage,
@@ -146,7 +150,8 @@ function toAnswer(
     return { kind: 'ok', value: JSON.stringify(response) };
   }
   if (statusCode === 404) return { kind: 'failed', reason: 'not-found' };
-  if (statusCode >= 500) return TIMEOUT;
+  // A server error may come after the effect, whereas a client error means that the request was rejected.
+  if (statusCode >= 500) return OUTCOME_UNKNOWN;
   if (statusCode >= 400) return UNAVAILABLE;
   if (operation.kind === 'read') return { kind: 'ok', value: Buffer.from(text, 'latin1').toString() };
   return { kind: 'ok', value: 'value' in operation ? operation.value : null };

@@ -33,7 +33,7 @@ export const DECOMPRESS: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
  * Matches the multipart boundary that `fetch` generates. It comes from real randomness, so it must be
  * replaced.
  */
-export const BOUNDARY = /----formdata-undici-\d+/g;
+export const FORM_BOUNDARY = /----formdata-undici-\d+/g;
 
 /**
  * Creates `fetch` for a simulated process: Node's own, with a dispatcher that sends over the simulated
@@ -47,9 +47,10 @@ export function createFetch(
   const dispatch = (options: DispatchOptions, handler: DispatchHandler): boolean => {
     const url = new URL(options.path, options.origin);
     const boundary = `----formdata-undici-0${process.node.random(1 << 20)}`;
-    const replaceBoundary = (text: string): string => text.replace(BOUNDARY, boundary);
+    const replaceBoundary = (text: string): string => text.replace(FORM_BOUNDARY, boundary);
+    // Replacing the boundary of a form changes the length of its body, so the header is dropped for forms.
     const { 'content-length': _, ...headers } = options.headers;
-    const isForm = options.headers['content-type']?.match(BOUNDARY) != null;
+    const isForm = options.headers['content-type']?.match(FORM_BOUNDARY) != null;
     const request = (url.protocol === 'https:' ? https : http)(url, {
       method: options.method,
       headers: isForm
@@ -76,8 +77,10 @@ export function createFetch(
         ? Buffer.from(replaceBoundary(Buffer.from(chunk).toString('latin1')), 'latin1')
         : Buffer.from(chunk);
     writeBody(request, options.body, convertChunk).catch(fail);
+    // Tells undici that the dispatcher can take more requests.
     return true;
   };
+  // `dispatcher` is undici's extension of the standard options.
   return (input, init) => fetch(input, { ...init, dispatcher: { dispatch } } as object);
 }
 

@@ -31,6 +31,7 @@ class SimulatedResponse extends http.ServerResponse {
   }
 }
 
+/** Node's agent, opening simulated sockets. */
 export class HttpAgent extends http.Agent {
   protocol = 'http:';
   defaultPort = 80;
@@ -78,29 +79,30 @@ Object.assign(HttpServer.prototype, {
   },
 });
 
+/** Closes the keep-alive connections that are between two requests. */
 function closeIdleConnections(this: HttpServer): void {
   for (const socket of this.sockets)
     if (!(socket as BusySocket)._httpMessage && socket.bytesRead > 0) socket.destroy();
 }
 
-/** Creates the `http` or `https` module of a simulated process: Node's own, running on simulated sockets. */
-export function createHttp(SchemeAgent: typeof HttpAgent): object {
-  const globalAgent = new SchemeAgent({ keepAlive: true, timeout: 5_000 });
+/** Adds a process's `ServerResponse` class to the arguments of a server constructor. */
+function withResponseClass(args: Arguments, ServerResponse: typeof SimulatedResponse): Arguments {
+  const [first, ...rest] = args;
+  return typeof first === 'function'
+    ? [{ ServerResponse }, first]
+    : [{ ServerResponse, ...(first as object | undefined) }, ...rest];
+}
+
+/** Creates the exported classes of one process. `ProcessClass` explains why each process has its own. */
+function createClasses(SchemeAgent: typeof HttpAgent, globalAgent: HttpAgent) {
   const ServerResponse = new ProcessClass(
     SimulatedResponse,
     () => class ServerResponse extends SimulatedResponse {},
   );
-  /** Adds this process's `ServerResponse` class to the arguments of a server constructor. */
-  const withResponseClass = (args: Arguments): Arguments => {
-    const [first, ...rest] = args;
-    const responseClass = { ServerResponse: ServerResponse.current };
-    return typeof first === 'function'
-      ? [responseClass, first]
-      : [{ ...responseClass, ...(first as object | undefined) }, ...rest];
-  };
-  const classes = {
+  return {
     Agent: new ProcessClass(SchemeAgent, () => {
       class Agent extends SchemeAgent {}
+      // Keeps `globalAgent instanceof http.Agent` true.
       Object.setPrototypeOf(globalAgent, Agent.prototype);
       return Agent;
     }),
@@ -118,12 +120,19 @@ export function createHttp(SchemeAgent: typeof HttpAgent): object {
       () =>
         class Server extends HttpServer {
           constructor(...args: Arguments) {
-            super(...withResponseClass(args));
+            super(...withResponseClass(args, ServerResponse.current));
           }
         },
     ),
     ServerResponse,
   };
+}
+
+/** Creates the `http` or `https` module of a simulated process: Node's own, running on simulated sockets. */
+export function createHttp(SchemeAgent: typeof HttpAgent): object {
+  // The same options as Node's global agent.
+  const globalAgent = new SchemeAgent({ keepAlive: true, timeout: 5_000 });
+  const classes = createClasses(SchemeAgent, globalAgent);
   const request = (...args: Arguments): http.ClientRequest =>
     new classes.ClientRequest.current(...(withAgent(args, globalAgent) as [string]));
   const get = (...args: Arguments): http.ClientRequest => {
@@ -133,8 +142,10 @@ export function createHttp(SchemeAgent: typeof HttpAgent): object {
   };
   const module = {
     ...http,
+    // Node's own would connect over the real network.
     WebSocket: undefined,
-    createServer: (...args: Arguments) => new classes.Server.current(...withResponseClass(args)),
+    createServer: (...args: Arguments) =>
+      new classes.Server.current(...withResponseClass(args, classes.ServerResponse.current)),
     globalAgent,
     request,
     get,

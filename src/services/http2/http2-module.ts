@@ -44,6 +44,7 @@ export function createHttp2({ process }: ModuleContext): object {
     getUnpackedSettings,
     connect,
     createServer,
+    // TLS is not simulated, so a secure server is a plain one.
     createSecureServer: createServer,
     Http2ServerRequest: http2.Http2ServerRequest,
     Http2ServerResponse: http2.Http2ServerResponse,
@@ -61,6 +62,7 @@ class Http2Server extends SimulatedServer {
     });
   }
 
+  /** Part of Node's API. Idle timeouts are not simulated. */
   setTimeout(): this {
     return this;
   }

@@ -9,9 +9,14 @@ import { SessionStream } from './stream.ts';
 type OnPing = (error: Error | null, duration: number, payload: Buffer) => void;
 
 const DEFAULT_WINDOW_BYTES = 65_535;
+/** The stream id of frames that concern the whole session. */
+const SESSION_STREAM_ID = 0;
+/** The size of the payload of a ping. Source: RFC 9113, 6.7. */
+const PING_BYTES = 8;
 
 /** The simulated `Http2Session`: multiplexes streams over one socket. There is no HTTP/2 flow control. */
 export class Session extends EventEmitter {
+  // The public fields are Node's API.
   readonly socket: SimulatedSocket;
   readonly type: number;
   readonly encrypted = false;
@@ -44,13 +49,14 @@ export class Session extends EventEmitter {
     socket.on('close', () => this.destroy());
     if (socket.connecting) socket.once('connect', () => this.emit('connect', this, socket));
     else process.addImmediate(() => this.emit('connect', this, socket));
-    this.send({ kind: 'settings', stream: 0 });
+    this.send({ kind: 'settings', stream: SESSION_STREAM_ID });
   }
 
   get connecting(): boolean {
     return this.socket.connecting;
   }
 
+  /** Not Node's API: writes a frame, or drops it if the socket is closed. */
   send(frame: Frame, done?: () => void): void {
     if (!this.socket.writable) done?.();
     else this.socket.write(encodeFrame(frame), done);
@@ -69,6 +75,7 @@ export class Session extends EventEmitter {
     return stream;
   }
 
+  /** Not Node's API: called by a stream that has closed. */
   removeStream(streamId: number): void {
     this.#streams.delete(streamId);
     if (this.closed && this.#streams.size === 0) this.destroy();
@@ -77,12 +84,12 @@ export class Session extends EventEmitter {
   ping(payload: Buffer | OnPing, callback?: OnPing): boolean {
     if (this.destroyed) return false;
     this.#pendingPings.push({ sentAt: this.#process.now, callback: callback ?? (payload as OnPing) });
-    this.send({ kind: 'ping', stream: 0 });
+    this.send({ kind: 'ping', stream: SESSION_STREAM_ID });
     return true;
   }
 
   goaway(code: number = constants.NGHTTP2_NO_ERROR): void {
-    this.send({ kind: 'goaway', stream: 0, code });
+    this.send({ kind: 'goaway', stream: SESSION_STREAM_ID, code });
   }
 
   /** Accepts no new streams, and closes the connection when the existing ones have ended. */
@@ -106,7 +113,7 @@ export class Session extends EventEmitter {
     });
   }
 
-  // These methods are no-ops in the simulator.
+  // Node's API, without effect here: settings, flow control and idle timeouts are not simulated.
   settings(): void {}
   setLocalWindowSize(): void {}
   setTimeout(): this {
@@ -124,15 +131,15 @@ export class Session extends EventEmitter {
   #receive(frame: Frame): void {
     const { kind, stream: id, headers = {}, code } = frame;
     if (kind === 'settings') this.emit('remoteSettings', this.remoteSettings);
-    else if (kind === 'ping') this.send({ kind: 'pong', stream: 0 });
+    else if (kind === 'ping') this.send({ kind: 'pong', stream: SESSION_STREAM_ID });
     else if (kind === 'pong') {
       const ping = this.#pendingPings.shift();
-      ping?.callback(null, this.#process.now - ping.sentAt, Buffer.alloc(8));
+      ping?.callback(null, this.#process.now - ping.sentAt, Buffer.alloc(PING_BYTES));
     } else if (kind === 'goaway') {
-      this.emit('goaway', code, 0, Buffer.alloc(0));
+      this.emit('goaway', code, /* lastStreamID */ 0, /* opaqueData */ Buffer.alloc(0));
       this.close();
     } else if (this.type === constants.NGHTTP2_SESSION_SERVER && kind === 'headers')
-      this.emit('stream', this.#open(id), normalizeHeaders(headers), 0);
+      this.emit('stream', this.#open(id), normalizeHeaders(headers), /* flags */ 0);
     else this.#streams.get(id)?.receive(frame);
   }
 }

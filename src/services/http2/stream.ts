@@ -18,17 +18,21 @@ export interface StreamSession {
   removeStream(streamId: number): void;
 }
 
-/** The simulated `Http2Stream`: one request and its response, on either the client or the server. */
+/**
+ * The simulated `Http2Stream`: one request and its response, on either the client or the server. All public
+ * members are Node's API, except `receive` and `abort`, which the session calls.
+ */
 export class SessionStream extends Duplex {
   readonly id: number;
   readonly session: StreamSession;
+  /** The error code with which the stream was reset. */
   rstCode = NGHTTP2_NO_ERROR;
   aborted = false;
   headersSent = false;
   readonly pushAllowed = false;
   #waitsForTrailers = false;
   /** Whether the peer needs no `end` frame, because another frame has already ended the stream. */
-  #hasEnded = false;
+  #isEndSignaled = false;
 
   constructor(session: StreamSession, id: number) {
     super({ allowHalfOpen: true, autoDestroy: true });
@@ -46,19 +50,18 @@ export class SessionStream extends Duplex {
     const allHeaders = { ':status': 200, ...headers };
     this.session.send({ kind: 'headers', stream: this.id, headers: allHeaders, isLast: endStream });
     if (!endStream) return;
-    this.#hasEnded = true;
+    this.#isEndSignaled = true;
     this.end();
   }
 
   sendTrailers(headers: Headers): void {
-    this.#hasEnded = true;
+    this.#isEndSignaled = true;
     this.session.send({ kind: 'trailers', stream: this.id, headers });
   }
 
+  // Without effect here: informational headers, priorities and idle timeouts are not simulated.
   additionalHeaders(): void {}
-
   priority(): void {}
-
   setTimeout(): this {
     return this;
   }
@@ -69,12 +72,15 @@ export class SessionStream extends Duplex {
     if (this.destroyed) return;
     this.rstCode = code;
     this.session.send({ kind: 'reset', stream: this.id, code });
-    this.#hasEnded = true;
+    this.#isEndSignaled = true;
     this.push(null);
     this.end();
     this.destroy();
   }
 
+  /**
+   * Handles a frame from the peer. Request headers never get here, since they make the session open a stream.
+   */
   receive({ kind, headers = {}, data = '', code = NGHTTP2_CANCEL, isLast }: Frame): void {
     const receivedHeaders = normalizeHeaders(headers);
     if (kind === 'headers') this.emit('response', receivedHeaders, isLast ? NGHTTP2_FLAG_END_STREAM : 0);
@@ -93,13 +99,14 @@ export class SessionStream extends Duplex {
     if (this.destroyed) return;
     this.rstCode = code;
     this.aborted = true;
-    this.#hasEnded = true;
+    this.#isEndSignaled = true;
     this.emit('aborted');
     const isError = code !== NGHTTP2_NO_ERROR && code !== NGHTTP2_CANCEL;
     const error = new Error(`Stream closed with error code ${code}`);
     this.destroy(isError ? Object.assign(error, { code: 'ERR_HTTP2_STREAM_ERROR' }) : undefined);
   }
 
+  /** There is no flow control: `receive` pushes data as it arrives. */
   override _read(): void {}
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: () => void): void {
@@ -108,8 +115,9 @@ export class SessionStream extends Duplex {
   }
 
   override _final(done: () => void): void {
-    if (this.#waitsForTrailers && !this.#hasEnded) this.emit('wantTrailers');
-    if (!this.#hasEnded) this.session.send({ kind: 'end', stream: this.id });
+    // A listener may call `sendTrailers`, which ends the stream, so the flag is checked again afterward.
+    if (this.#waitsForTrailers && !this.#isEndSignaled) this.emit('wantTrailers');
+    if (!this.#isEndSignaled) this.session.send({ kind: 'end', stream: this.id });
     done();
   }
 

@@ -81,28 +81,12 @@ export function createUtil({ process, requireBuiltin }: ModuleContext): object {
     };
     return Object.assign(log, { enabled });
   };
-  const deprecate = (deprecated: (...args: unknown[]) => unknown, message: string) => {
-    let hasWarned = false;
-    const warn = (): void => {
-      if (!hasWarned) getProcess().emitWarning(message);
-      hasWarned = true;
-    };
-    return new Proxy(deprecated, {
-      apply: (...args) => {
-        warn();
-        return Reflect.apply(...args);
-      },
-      construct: (...args) => {
-        warn();
-        return Reflect.construct(...args);
-      },
-    });
-  };
   return {
     ...util,
     debug: debuglog,
     debuglog,
-    deprecate,
+    deprecate: (deprecated: AnyFunction, message: string) =>
+      onFirstUse(deprecated, () => getProcess().emitWarning(message)),
     log: (...args: unknown[]) => process.note(util.format(...args)),
     parseArgs: (config?: util.ParseArgsConfig) =>
       util.parseArgs({ ...config, args: config?.args ?? getProcess().argv.slice(2) }),
@@ -112,4 +96,25 @@ export function createUtil({ process, requireBuiltin }: ModuleContext): object {
       return options?.validateStream === false ? util.styleText(...args) : text;
     },
   };
+}
+
+type AnyFunction = (...args: unknown[]) => unknown;
+
+/** Wraps a function or class so that `callback` runs when it is first called or constructed. */
+function onFirstUse(target: AnyFunction, callback: () => void): AnyFunction {
+  let wasUsed = false;
+  const recordUse = (): void => {
+    if (!wasUsed) callback();
+    wasUsed = true;
+  };
+  return new Proxy(target, {
+    apply: (...args) => {
+      recordUse();
+      return Reflect.apply(...args);
+    },
+    construct: (...args) => {
+      recordUse();
+      return Reflect.construct(...args);
+    },
+  });
 }

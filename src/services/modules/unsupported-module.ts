@@ -22,8 +22,8 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
  * @param onUse called with the error before it is thrown
  */
 export function createUnsupportedModule(name: string, onUse: (error: Error) => void): object {
-  const [root = name] = name.split('/');
-  const defaultAdvice = ALTERNATIVES[root] ?? 'leave it out where NODE_ENV is test';
+  const [moduleName = name] = name.split('/');
+  const defaultAdvice = ALTERNATIVES[moduleName] ?? 'leave it out where NODE_ENV is test';
   const createStub = (path: string): object => {
     const throwUnsupported = (): never => {
       const error = new Error(`${path} is not simulated: ${ALTERNATIVES[path] ?? defaultAdvice}`);
@@ -32,7 +32,10 @@ export function createUnsupportedModule(name: string, onUse: (error: Error) => v
     };
     const members = new Map<string, object>();
     const get = (target: object, key: string | symbol): unknown => {
+      // The language reads these itself, for example in `class X extends stub`, and needs the real values.
       if (typeof key === 'symbol' || key === 'prototype') return Reflect.get(target, key);
+      // With a `then`, `await` would take the stub for a promise and call it. With the other two, bundlers
+      // would take it for an ES module.
       if (key === 'then' || key === '__esModule' || key === 'default') return undefined;
       const member = members.get(key) ?? createStub(`${path}.${key}`);
       members.set(key, member);
@@ -53,9 +56,8 @@ export function withUnsupported(
   unsupported: object,
 ): Readonly<Record<string, unknown>> {
   const result = { ...simulated };
-  for (const name of Object.keys(realModule).filter(
-    (functionName) => !Object.hasOwn(simulated, functionName),
-  ))
+  const missingNames = Object.keys(realModule).filter((name) => !Object.hasOwn(simulated, name));
+  for (const name of missingNames)
     Object.defineProperty(result, name, {
       configurable: true,
       enumerable: true,

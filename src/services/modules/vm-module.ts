@@ -14,25 +14,8 @@ type Options = object | string | undefined;
  * randomness.
  */
 export function createVm({ process: { loop }, globals }: ModuleContext): object {
-  const createContext = (sandbox: object = {}, options?: vm.CreateContextOptions): vm.Context => {
-    if (vm.isContext(sandbox)) return sandbox;
-    const context = vm.createContext(sandbox, options);
-    const realm = vm.runInContext('({ Date, Math })', context) as Realm;
-    const random = { value: () => randomFraction(loop), writable: true, configurable: true };
-    Object.defineProperty(realm.Math, 'random', random);
-    replaceLocaleMethods(vm.runInContext('globalThis', context));
-    const simulatedGlobals = {
-      Date: localizeDate(defineDate(loop, realm)),
-      FinalizationRegistry: InertFinalizationRegistry,
-      Intl: globals['Intl'],
-      WeakRef: StrongRef,
-    };
-    // Not enumerable, so that they do not show up when a program lists the sandbox's keys.
-    for (const [name, value] of Object.entries(simulatedGlobals))
-      if (!Object.hasOwn(sandbox, name))
-        Object.defineProperty(sandbox, name, { value, writable: true, configurable: true });
-    return context;
-  };
+  const createContext = (sandbox: object = {}, options?: vm.CreateContextOptions): vm.Context =>
+    vm.isContext(sandbox) ? sandbox : createSimulatedContext(loop, globals, sandbox, options);
   class Script extends vm.Script {
     readonly #code: string;
 
@@ -50,6 +33,7 @@ export function createVm({ process: { loop }, globals }: ModuleContext): object 
     }
 
     override runInThisContext(): unknown {
+      // Node's "this context" would be the simulator's, with the real globals.
       return evaluateWithGlobals(globals, this.#code);
     }
   }
@@ -58,6 +42,7 @@ export function createVm({ process: { loop }, globals }: ModuleContext): object 
     parameters: readonly string[] = [],
     options: vm.CompileFunctionOptions = {},
   ): unknown => {
+    // A parsing context comes from `createContext`, so its globals are simulated already.
     if (options.parsingContext !== undefined) return vm.compileFunction(code, parameters, options);
     if (options.contextExtensions?.length)
       throw new Error('contextExtensions of vm are not simulated: give the function parameters');
@@ -75,6 +60,31 @@ export function createVm({ process: { loop }, globals }: ModuleContext): object 
       new Script(code, options).runInNewContext(sandbox, options),
     runInThisContext: (code: string, options?: Options) => new Script(code, options).runInThisContext(),
   };
+}
+
+/** Creates a context. It has its own `Date` and `Math`, so those are made deterministic anew. */
+function createSimulatedContext(
+  loop: ModuleContext['process']['loop'],
+  globals: ModuleContext['globals'],
+  sandbox: object,
+  options: vm.CreateContextOptions | undefined,
+): vm.Context {
+  const context = vm.createContext(sandbox, options);
+  const realm = vm.runInContext('({ Date, Math })', context) as Realm;
+  const random = { value: () => randomFraction(loop), writable: true, configurable: true };
+  Object.defineProperty(realm.Math, 'random', random);
+  replaceLocaleMethods(vm.runInContext('globalThis', context));
+  const simulatedGlobals = {
+    Date: localizeDate(defineDate(loop, realm)),
+    FinalizationRegistry: InertFinalizationRegistry,
+    Intl: globals['Intl'],
+    WeakRef: StrongRef,
+  };
+  // Not enumerable, so that they do not show up when a program lists the sandbox's keys.
+  for (const [name, value] of Object.entries(simulatedGlobals))
+    if (!Object.hasOwn(sandbox, name))
+      Object.defineProperty(sandbox, name, { value, writable: true, configurable: true });
+  return context;
 }
 
 /** Drops the options that depend on real time or signals. The simulator detects endless loops itself. */

@@ -3,7 +3,8 @@ import { Transform } from 'node:stream';
 import zlib from 'node:zlib';
 import type { ServiceProcess } from '../process/service-process.ts';
 
-type Compress = (bytes: Buffer, options?: object) => Buffer;
+/** A synchronous function of `zlib`, which compresses or decompresses. */
+type Convert = (bytes: Buffer, options?: object) => Buffer;
 type Callback = (error: unknown, bytes?: Buffer) => void;
 
 /** Maps each stream class to the function that does the same for a whole buffer. */
@@ -27,45 +28,16 @@ const STREAMS: Readonly<Record<string, string>> = {
 export function createZlib(process: ServiceProcess): object {
   const nodeZlib = zlib as object as Readonly<Record<string, unknown>>;
   const entries = Object.entries(STREAMS).flatMap(([name, functionName]) => {
-    const compress = nodeZlib[`${functionName}Sync`] as Compress;
-    const compressLater = (bytes: Buffer, ...rest: readonly (object | Callback)[]): void => {
+    const convert = nodeZlib[`${functionName}Sync`] as Convert;
+    const convertLater = (bytes: Buffer, ...rest: readonly (object | Callback)[]): void => {
       const callback = rest.at(-1) as Callback;
       process.addImmediate(() =>
-        callWithResult(() => compress(bytes, rest.length > 1 ? rest[0] : {}), callback),
+        callWithResult(() => convert(bytes, rest.length > 1 ? rest[0] : {}), callback),
       );
     };
-    class Stream extends Transform {
-      bytesWritten = 0;
-      readonly #options: object;
-      readonly #chunks: Buffer[] = [];
-
-      constructor(options: object = {}) {
-        super();
-        this.#options = options;
-      }
-
-      override _transform(chunk: Buffer, _: BufferEncoding, done: TransformCallback): void {
-        this.bytesWritten += chunk.length;
-        this.#chunks.push(chunk);
-        done();
-      }
-
-      override _flush(done: TransformCallback): void {
-        callWithResult(() => compress(Buffer.concat(this.#chunks), this.#options), done as Callback);
-      }
-
-      flush(...rest: readonly unknown[]): void {
-        const callback = rest.at(-1);
-        if (typeof callback === 'function') process.addImmediate(() => callback());
-      }
-
-      close(callback?: () => void): void {
-        if (callback !== undefined) this.once('close', callback);
-        this.destroy();
-      }
-    }
+    const Stream = createStreamClass(convert, process);
     return [
-      [functionName, compressLater],
+      [functionName, convertLater],
       [name, Stream],
       [`create${name}`, (options?: object) => new Stream(options)],
     ];
@@ -73,10 +45,45 @@ export function createZlib(process: ServiceProcess): object {
   return { ...zlib, ...(Object.fromEntries(entries) as object) };
 }
 
-function callWithResult(compress: () => Buffer, callback: Callback): void {
+/** Creates a class such as `Gzip`, which collects its input and converts all of it at the end. */
+function createStreamClass(convert: Convert, process: ServiceProcess): new (options?: object) => Transform {
+  return class Stream extends Transform {
+    bytesWritten = 0;
+    readonly #options: object;
+    readonly #chunks: Buffer[] = [];
+
+    constructor(options: object = {}) {
+      super();
+      this.#options = options;
+    }
+
+    override _transform(chunk: Buffer, _: BufferEncoding, done: TransformCallback): void {
+      this.bytesWritten += chunk.length;
+      this.#chunks.push(chunk);
+      done();
+    }
+
+    override _flush(done: TransformCallback): void {
+      callWithResult(() => convert(Buffer.concat(this.#chunks), this.#options), done as Callback);
+    }
+
+    /** Only calls back: there is no output before the end of the input. */
+    flush(...rest: readonly unknown[]): void {
+      const callback = rest.at(-1);
+      if (typeof callback === 'function') process.addImmediate(() => callback());
+    }
+
+    close(callback?: () => void): void {
+      if (callback !== undefined) this.once('close', callback);
+      this.destroy();
+    }
+  };
+}
+
+function callWithResult(convert: () => Buffer, callback: Callback): void {
   let bytes: Buffer;
   try {
-    bytes = compress();
+    bytes = convert();
   } catch (error) {
     callback(error);
     return;

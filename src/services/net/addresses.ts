@@ -13,13 +13,13 @@ export function getAddress(host: number): string {
  * Returns the hosts that match a host name (`shop2`), a service name (`shop`, all its hosts) or an IP
  * address.
  */
-export function findHosts({ names, hosts, node }: ServiceProcess, name: string): readonly number[] {
+export function findHosts({ hostNames, hosts, node }: ServiceProcess, name: string): readonly number[] {
   if (LOOPBACK.has(name) || name === '') return [node.id];
   const requested = name.toLowerCase();
   return hosts
     .filter(
       ({ number, process }, index) =>
-        names[index]?.toLowerCase() === requested ||
+        hostNames[index]?.toLowerCase() === requested ||
         process?.service.toLowerCase() === requested ||
         getAddress(number) === name,
     )
@@ -39,9 +39,9 @@ export function resolveName(process: ServiceProcess, name: string): readonly str
 }
 
 /** Formats an `/etc/hosts` file that lists all hosts and services. */
-export function formatHostsFile({ names, hosts }: ServiceProcess): string {
+export function formatHostsFile({ hostNames, hosts }: ServiceProcess): string {
   const lines = hosts.map(({ number, process }, index) =>
-    [getAddress(number), names[index], process?.service].join(' '),
+    [getAddress(number), hostNames[index], process?.service].join(' '),
   );
   return ['127.0.0.1 localhost', ...lines, ''].join('\n');
 }

@@ -40,6 +40,7 @@ export function connectToAny(
     connection = undefined;
   };
   const attempt = (address: string): void => {
+    // Each earlier attempt has left one error, so `errors.length` is the index of this one.
     const nextAddress = addresses[errors.length + 1];
     const onError = (code: ErrorCode): void => {
       cancel();
@@ -50,6 +51,7 @@ export function connectToAny(
     };
     const onOpen = (): void => {
       stopTimer?.();
+      // The caller now owns the connection, so `cancel` must no longer close it.
       const openConnection = connection;
       connection = undefined;
       if (openConnection !== undefined) onResult(openConnection);
@@ -59,6 +61,7 @@ export function connectToAny(
     if (host !== undefined)
       connection = stack.connect(host, port, { onOpen, onError, onData: () => true, onEnd: () => {} });
     const timeoutMs = nextAddress === undefined ? CONNECT_TIMEOUT_MS : attemptTimeoutMs;
+    // The last attempt on an existing host needs no timer, since TCP gives up by itself.
     if (host === undefined || nextAddress !== undefined)
       stopTimer = process.startTimer(timeoutMs, () => onError('ETIMEDOUT'));
   };

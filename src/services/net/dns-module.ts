@@ -2,6 +2,9 @@ import type { ServiceProcess } from '../process/service-process.ts';
 import { findHosts, resolveName } from './addresses.ts';
 import { createSystemError } from './system-error.ts';
 
+/** The address family of all simulated hosts. */
+const IPV4 = 4;
+
 type Callback = (error: Error | null, ...results: unknown[]) => void;
 
 interface LookupOptions {
@@ -17,8 +20,10 @@ export function createDns(process: ServiceProcess): object {
     if (addresses.length === 0) throw createSystemError('ENOTFOUND', syscall, { hostname: name });
     return addresses;
   };
+  const lookupAll = (name: string) =>
+    resolveOrThrow(name, 'getaddrinfo').map((address) => ({ address, family: IPV4 }));
   const lookup = async (name: string, options?: LookupOptions | number): Promise<unknown> => {
-    const addresses = resolveOrThrow(name, 'getaddrinfo').map((address) => ({ address, family: 4 }));
+    const addresses = lookupAll(name);
     return typeof options === 'object' && options.all === true ? addresses : addresses[0];
   };
   const resolve4 = async (name: string): Promise<readonly string[]> => resolveOrThrow(name, 'queryA');
@@ -30,9 +35,9 @@ export function createDns(process: ServiceProcess): object {
     const callback = lastArgument ?? (options as Callback);
     process.addImmediate(() => {
       try {
-        const addresses = resolveOrThrow(name, 'getaddrinfo').map((address) => ({ address, family: 4 }));
+        const addresses = lookupAll(name);
         if (typeof options === 'object' && options?.all === true) callback(null, addresses);
-        else callback(null, addresses[0]?.address, 4);
+        else callback(null, addresses[0]?.address, IPV4);
       } catch (error) {
         callback(error as Error);
       }
@@ -42,7 +47,7 @@ export function createDns(process: ServiceProcess): object {
     const [host] = findHosts(process, address);
     const hostIndex = process.hosts.findIndex(({ number }) => number === host);
     if (hostIndex === -1) throw createSystemError('ENOTFOUND', 'getHostByAddr', { hostname: address });
-    return [process.names[hostIndex] ?? ''];
+    return [process.hostNames[hostIndex] ?? ''];
   };
   const reverseWithCallback = (address: string, callback: Callback): void => {
     reverse(address).then((names) => callback(null, names), callback);
@@ -56,6 +61,7 @@ export function createDns(process: ServiceProcess): object {
     readonly resolve = resolveWithCallback;
     readonly resolve4 = resolveWithCallback;
     readonly reverse = reverseWithCallback;
+    // There are no name servers to choose, and no queries in flight to cancel.
     setServers(): void {}
     cancel(): void {}
   }
@@ -70,6 +76,7 @@ export function createDns(process: ServiceProcess): object {
     setServers: () => {},
     setDefaultResultOrder: () => {},
     getDefaultResultOrder: () => 'verbatim',
+    // Flags for the `hints` option of `lookup`, which ignores them.
     ADDRCONFIG: 1024,
     V4MAPPED: 2048,
     ALL: 256,

@@ -15,10 +15,11 @@ export class HttpTrace {
 
   constructor(process: ServiceProcess, host: number) {
     this.#process = process;
-    this.#serverName = process.names[host - 1] ?? '';
+    this.#serverName = process.hostNames[host - 1] ?? '';
   }
 
   recordSent(bytes: Buffer): void {
+    // Decode only the start of the chunk: enough for the method and as much of the path as is shown.
     const [, method, path = ''] = REQUEST_LINE.exec(bytes.toString('latin1', 0, 2 * MAX_PATH_LENGTH)) ?? [];
     if (method === undefined) return;
     const line = formatRequestLine(method, path);

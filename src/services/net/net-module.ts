@@ -32,6 +32,7 @@ export function createNet(): NetModule {
   };
   const { Socket } = currentNetwork();
   defineLazily(module, 'Socket', () => Socket.exported);
+  // `Stream` is Node's old name for `Socket`.
   defineLazily(module, 'Stream', () => Socket.exported);
   defineLazily(module, 'Server', () => Server.exported);
   return module as typeof module & NetModule;

@@ -66,6 +66,7 @@ export class SimulatedServer extends EventEmitter {
       });
       this.emit('connection', socket);
     };
+    // Once the connection opens, its socket replaces this listener.
     return { onOpen, onData: () => true, onEnd: () => {}, onError: () => {} };
   }
 
@@ -98,6 +99,7 @@ export class SimulatedServer extends EventEmitter {
     return this;
   }
 
+  // Without effect: open handles do not decide when a simulated process ends.
   ref(): this {
     return this;
   }

@@ -59,6 +59,7 @@ export function currentNetwork(): Network {
  * `http` module and third-party clients run on top of it.
  */
 export class SimulatedSocket extends Duplex implements ConnectionUser {
+  // The public fields are Node's API.
   connecting = false;
   pending = true;
   bytesRead = 0;
@@ -72,7 +73,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   readonly #network = currentNetwork();
   #connection: Connection | undefined;
   #stopConnecting: (() => void) | undefined;
-  #stopTimeout: (() => void) | undefined;
+  #stopIdleTimer: (() => void) | undefined;
   /** The idle time before keep-alive probes start; undefined if keep-alive is off. */
   #keepAliveMs: number | undefined;
   /** A write or `end` that is deferred until the connection opens. */
@@ -92,6 +93,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
       ...(highWaterMark === undefined ? {} : { highWaterMark }),
     });
     this.#network.sockets.add(this);
+    // Without half-open connections, the end of the peer's data also ends this side.
     if (!allowHalfOpen) this.on('end', () => !this.writableEnded && this.end());
   }
 
@@ -114,20 +116,19 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     this.connecting = true;
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
-    const addresses = resolveName(process, hostname).slice(
-      0,
-      options.autoSelectFamily === false ? 1 : undefined,
-    );
+    const allAddresses = resolveName(process, hostname);
+    const addresses = options.autoSelectFamily === false ? allAddresses.slice(0, 1) : allAddresses;
     const { autoSelectFamilyAttemptTimeout: attemptTimeoutMs = ATTEMPT_TIMEOUT_MS } = options;
     // Node resolves names in its thread pool, so connecting is always asynchronous.
     process.addImmediate(() => {
       if (this.destroyed) return;
       if (addresses.length === 0)
         return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname }));
-      if (addresses[0] !== hostname) this.emit('lookup', null, addresses[0], 4, hostname);
+      // As in Node, there is no lookup for a host that is given as an IP address.
+      if (addresses[0] !== hostname) this.emit('lookup', null, addresses[0], /* family */ 4, hostname);
       this.#stopConnecting = connectToAny(process, stack, { addresses, port, attemptTimeoutMs }, (result) => {
         if (result instanceof Error) return void this.destroy(result);
-        if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remote);
+        if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remoteHost);
         this.#attach(result);
         this.emit('connect');
         this.emit('ready');
@@ -158,10 +159,12 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     write?.();
   }
 
+  // `onData`, `onEnd` and `onError` are called by the connection, and are not part of Node's API.
   onData(bytes: Buffer): boolean {
-    this.#restartTimeout();
+    this.#restartIdleTimer();
     this.bytesRead += bytes.length;
     this.#httpTrace?.recordReceived(bytes);
+    // A destroyed socket drops the data instead of pausing the connection.
     return this.destroyed || this.push(bytes);
   }
 
@@ -184,8 +187,9 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
       this.#deferredWrite = () => this._write(chunk, encoding, done);
       return;
     }
+    // A buffer is copied, since the caller may reuse it.
     const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
-    this.#restartTimeout();
+    this.#restartIdleTimer();
     this.bytesWritten += bytes.length;
     this.#httpTrace?.recordSent(bytes);
     must(this.#connection, 'an open connection').write(bytes, done);
@@ -211,7 +215,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     this.connecting = false;
     this.#network.sockets.delete(this);
     this.#stopConnecting?.();
-    this.#stopTimeout?.();
+    this.#stopIdleTimer?.();
     this.#httpTrace?.recordClosed(error);
     this.#connection?.close();
     done(error);
@@ -234,9 +238,9 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     this.timeout = ms;
     if (callback !== undefined && ms > 0) this.once('timeout', callback);
     else if (callback !== undefined) this.removeListener('timeout', callback);
-    this.#stopTimeout?.();
-    this.#stopTimeout = undefined;
-    this.#restartTimeout();
+    this.#stopIdleTimer?.();
+    this.#stopIdleTimer = undefined;
+    this.#restartIdleTimer();
     return this;
   }
 
@@ -251,25 +255,25 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     return this;
   }
 
-  #restartTimeout(): void {
+  #restartIdleTimer(): void {
     // Activity also resets the underlying socket's timeout. Source: `_unrefTimer` in Node's lib/net.js.
-    if (this.#plainSocket !== undefined) this.#plainSocket.#restartTimeout();
+    if (this.#plainSocket !== undefined) this.#plainSocket.#restartIdleTimer();
     if (this.timeout <= 0) return;
-    this.#stopTimeout?.();
-    this.#stopTimeout = this.#network.process.startTimer(Math.max(1, Math.trunc(this.timeout)), () => {
-      this.#stopTimeout = undefined;
+    this.#stopIdleTimer?.();
+    this.#stopIdleTimer = this.#network.process.startTimer(Math.max(1, Math.trunc(this.timeout)), () => {
+      this.#stopIdleTimer = undefined;
       this.emit('timeout');
     });
   }
 
   #attach(connection: Connection): void {
-    const { remote, remotePort, localPort } = connection;
+    const { remoteHost, remotePort, localPort } = connection;
     this.#connection = connection;
     connection.user = this;
     connection.setKeepAlive(this.#keepAliveMs);
     this.connecting = false;
     this.pending = false;
-    this.remoteAddress = getAddress(remote);
+    this.remoteAddress = getAddress(remoteHost);
     this.remotePort = remotePort;
     this.remoteFamily = 'IPv4';
     this.localAddress = getAddress(this.#network.process.node.id);
@@ -292,7 +296,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
       : { address: this.localAddress, family: 'IPv4', port: this.localPort };
   }
 
-  // These methods are no-ops in the simulator.
+  // Without effect: writes are never coalesced, and open handles do not keep a simulated process alive.
 
   setNoDelay(): this {
     return this;

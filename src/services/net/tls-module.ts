@@ -30,6 +30,7 @@ export function connectSecurely(...args: unknown[]): SimulatedSocket {
   const { socket: plainSocket } = (args.find((argument) => typeof argument === 'object') ?? {}) as {
     readonly socket?: unknown;
   };
+  // The callback is withheld from `connect`, since it belongs to the `secureConnect` event.
   const socket = plainSocket
     ? upgrade(new (currentNetwork().Socket.current)(), plainSocket)
     : connect(...args.filter((argument) => typeof argument !== 'function'));
@@ -47,6 +48,7 @@ function upgrade(secureSocket: SimulatedSocket, plainSocket: unknown): Simulated
     secureSocket.takeOver(plainSocket);
     currentNetwork().process.addImmediate(() => secureSocket.emit('secure'));
   };
+  // Defers writes until the connection has been taken over.
   secureSocket.connecting = true;
   plainSocket.on('error', (error) => secureSocket.destroy(error)).on('close', () => secureSocket.destroy());
   secureSocket.on('close', () => plainSocket.destroy());
@@ -63,6 +65,7 @@ class TlsServer extends SimulatedServer {
     this.on('connection', (socket) => this.emit('secureConnection', Object.assign(socket, SECURE_MEMBERS)));
   }
 
+  /** Without effect, since certificates are not simulated. */
   setSecureContext(): void {}
 }
 

@@ -5,9 +5,9 @@ import type { ServiceProcess } from './service-process.ts';
  * Creates the `console` of a simulated process. Its output goes to the simulation's trace, not to the
  * terminal.
  */
-export function createConsole(service: ServiceProcess): object {
+export function createConsole(process: ServiceProcess): object {
   const counts = new Map<string, number>();
-  const print = (...args: unknown[]): void => service.note(format(...args));
+  const print = (...args: unknown[]): void => process.note(format(...args));
   const count = (label = 'default'): void => {
     counts.set(label, (counts.get(label) ?? 0) + 1);
     print(`${label}: ${counts.get(label)}`);
@@ -36,6 +36,7 @@ export function createConsole(service: ServiceProcess): object {
       if (!condition) print('Assertion failed', ...args);
     },
   };
+  // Ignores the streams that are passed to it: every console writes to the trace.
   class Console {
     constructor() {
       Object.assign(this, methods);

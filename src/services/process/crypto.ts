@@ -38,6 +38,7 @@ export function createCrypto(process: ServiceProcess): object {
   };
   const randomInt = (first: unknown, second?: unknown): number => {
     const [from, to] = second === undefined ? [0, Number(first)] : [Number(first), Number(second)];
+    // Six bytes give 48 bits, which is also the widest range that Node's `randomInt` accepts.
     const fraction = randomBytes(6).readUIntBE(0, 6) / 2 ** 48;
     return from + Math.floor(fraction * (to - from));
   };

@@ -21,6 +21,7 @@ export function createFunctionConstructor(
   const createFunction = (args: readonly unknown[]): object => {
     const body = `${args.at(-1) ?? ''}`;
     if (RETURNS_GLOBAL.test(body)) return () => globals;
+    // The same text as V8 builds for `new Function`. The line breaks end any trailing comment.
     const source = `return function anonymous(${args.slice(0, -1).join(',')}\n) {\n${body}\n}`;
     const names = findGlobals(source);
     return compile(names, source)(...names.map((name) => globals[name]));
@@ -31,6 +32,7 @@ export function createFunctionConstructor(
   });
 }
 
+/** Compiles `source` with the globals in `names` as parameters, which shadow the real ones. */
 function compile(names: readonly string[], source: string): Wrapper {
   const cached = wrapperCache.get(source);
   if (cached !== undefined) return cached;

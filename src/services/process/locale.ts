@@ -74,6 +74,7 @@ export function createIntl(now: () => number): object {
       return super.formatToParts(date);
     }
   }
+  // `format` is a getter that returns a bound function, so it cannot be overridden as a method.
   Object.defineProperty(DateTimeFormat.prototype, 'format', {
     configurable: true,
     get(): Intl.DateTimeFormat['format'] {
@@ -93,6 +94,7 @@ export function createIntl(now: () => number): object {
   return Object.create(Intl, Object.fromEntries(properties)) as object;
 }
 
+/** Returns the classes of `Intl` that take a locale, by name. */
 function listFormatters(intl: object): Readonly<Record<string, Formatter>> {
   const properties = Object.getOwnPropertyNames(intl).map((name) => [name, Reflect.get(intl, name)] as const);
   return Object.fromEntries(

@@ -5,6 +5,9 @@ import type { ServiceProcess } from './service-process.ts';
 
 /** The uptime when a service's code starts. It is not 0 in a real process either. */
 const INITIAL_UPTIME_MS = 25;
+const FIRST_PID = 100;
+/** The user and group id of every process. */
+const USER_ID = 1000;
 /** The constant memory usage that every process reports, in bytes. */
 export const MEMORY_USAGE = { rss: 1e8, heapTotal: 6e7, heapUsed: 5e7, external: 1e6, arrayBuffers: 1e5 };
 
@@ -13,8 +16,9 @@ export function createProcessObject(process: ServiceProcess): object {
   const { plan, name, node, emitter } = process;
   const realProcess = globalThis.process;
   const getUptimeMs = () => INITIAL_UPTIME_MS + process.now;
-  const hrtime = (since?: readonly [number, number]): readonly [number, number] => {
-    const ms = getUptimeMs() - (since === undefined ? 0 : since[0] * 1e3 + since[1] / 1e6);
+  // Times are `[seconds, nanoseconds]`.
+  const hrtime = (previous?: readonly [number, number]): readonly [number, number] => {
+    const ms = getUptimeMs() - (previous === undefined ? 0 : previous[0] * 1e3 + previous[1] / 1e6);
     return [Math.floor(ms / 1e3), Math.round((ms % 1e3) * 1e6)];
   };
   const pid = FIRST_PID + node.id;
@@ -49,19 +53,16 @@ export function createProcessObject(process: ServiceProcess): object {
     cwd: () => '/srv',
     emitWarning: (warning: unknown) => process.note(`warning: ${String(warning)}`),
     exit,
-    getegid: () => 1000,
-    geteuid: () => 1000,
-    getgid: () => 1000,
-    getuid: () => 1000,
+    getegid: () => USER_ID,
+    geteuid: () => USER_ID,
+    getgid: () => USER_ID,
+    getuid: () => USER_ID,
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(getUptimeMs()) * 1_000_000n }),
-    kill: (target: number, signal: string | number = 'SIGTERM') => {
-      if (target !== pid)
-        throw new Error(`process ${target} is not simulated; a service sends signals to itself only`);
-      if (signal === 0) return true;
-      const signalName = parseSignal(signal);
-      // As in Node, signal listeners run asynchronously.
-      if (emitter.listenerCount(signalName) > 0) process.addImmediate(() => process.signal(signalName));
-      else process.signal(signalName);
+    kill: (targetPid: number, signal: string | number = 'SIGTERM') => {
+      if (targetPid !== pid)
+        throw new Error(`process ${targetPid} is not simulated; a service sends signals to itself only`);
+      // Signal 0 only checks that the process exists.
+      if (signal !== 0) signalSelf(process, parseSignal(signal));
       return true;
     },
     memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),
@@ -71,10 +72,15 @@ export function createProcessObject(process: ServiceProcess): object {
     uptime: () => getUptimeMs() / 1e3,
   });
   defineLazily(processObject, 'stdin', createInput);
+  // As in Node, it converts to the string `[object process]`.
   return Object.defineProperty(processObject, Symbol.toStringTag, { value: 'process' });
 }
 
-const FIRST_PID = 100;
+function signalSelf(process: ServiceProcess, signal: NodeJS.Signals): void {
+  // As in Node, signal listeners run asynchronously.
+  if (process.emitter.listenerCount(signal) > 0) process.addImmediate(() => process.signal(signal));
+  else process.signal(signal);
+}
 
 /** Returns the name of a signal that is given by name or number. */
 function parseSignal(signal: string | number): NodeJS.Signals {

@@ -46,10 +46,12 @@ interface ProcessOptions {
  * and immediates that follow. The simulated built-in modules use it for time, timers, packets and the trace.
  */
 export class ServiceProcess {
+  /** The simulator's interface to the host: its id, network, disk and random numbers. */
   readonly node: NodeContext;
+  /** What the scenario says about this process: service, port, arguments and environment. */
   readonly plan: ProcessPlan;
   /** The names of all hosts, indexed by host number minus 1. */
-  readonly names: readonly string[];
+  readonly hostNames: readonly string[];
   readonly hosts: readonly ServiceHost[];
   readonly serviceFolder: ServiceFolder | undefined;
   /** Gives the shared simulated globals access to the host's clock, timers and random numbers. */
@@ -81,15 +83,16 @@ export class ServiceProcess {
     this.#locateError = locateError;
     this.node = node;
     this.hosts = hosts;
-    this.names = formatHostNames(hosts);
+    this.hostNames = formatHostNames(hosts);
     this.plan = must(hosts[node.id - 1]?.process, 'process of host', node.id);
     this.loop.node = runtime;
   }
 
   get name(): string {
-    return must(this.names[this.node.id - 1], 'name of host', this.node.id);
+    return must(this.hostNames[this.node.id - 1], 'name of host', this.node.id);
   }
 
+  /** The host's clock, in milliseconds since the start of the run. */
   get now(): number {
     return this.loop.node.now;
   }
@@ -180,9 +183,9 @@ export class ServiceProcess {
   /**
    * Notes in the trace where the user's code starts to wait, since other events may interleave at that point.
    */
-  recordWait(activity: string): void {
+  recordWait(): void {
     const position = this.findUserPosition();
-    if (position !== '') this.note(`${activity} (${position})`);
+    if (position !== '') this.note(`waits (${position})`);
   }
 
   exit(code: number): never {
@@ -195,13 +198,14 @@ export class ServiceProcess {
 
   /** Delivers a signal. Without a listener, a fatal signal ends the process and emits no `exit` event. */
   signal(name: NodeJS.Signals): void {
-    const number = constants.signals[name];
-    if (name !== 'SIGKILL' && this.emitter.emit(name, name, number)) return;
+    const signalNumber = constants.signals[name];
+    if (name !== 'SIGKILL' && this.emitter.emit(name, name, signalNumber)) return;
     if (HARMLESS_SIGNALS.includes(name)) return;
     // Shells report death by a signal as 128 plus the signal number.
-    this.#end(128 + number, `is ended by ${name}`);
+    this.#end(128 + signalNumber, `is ended by ${name}`);
   }
 
+  /** Marks the process as exited, and unwinds the service's code by throwing. */
   #end(code: number, text: string): never {
     if (!this.hasExited) {
       this.note(text);
@@ -219,6 +223,8 @@ export class ServiceProcess {
     event: 'uncaughtException' | 'unhandledRejection' = 'uncaughtException',
   ): void {
     if (error === EXIT_SENTINEL || this.hasExited || this.#failure !== undefined) return;
+    // `emit` returns whether there was a listener. As in Node, an unhandled rejection without one becomes an
+    // uncaught exception.
     if (this.emitter.emit(event, error, event)) return;
     if (event === 'unhandledRejection' && this.emitter.emit('uncaughtException', error, event)) return;
     this.#failure = { error };

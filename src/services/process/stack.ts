@@ -37,6 +37,7 @@ export function withServiceStacks<T>(callback: () => T, translate: (stack: strin
   }
 }
 
+/** Returns the first line of a stack trace. A custom `toString` may throw. */
 function formatHeadline(error: unknown): string {
   try {
     return String(error);

@@ -17,6 +17,7 @@ export interface TimersModule extends Timers {
 export function createTimers(process: ServiceProcess): TimersModule {
   const stopFunctions = new Map<number, () => void>();
   let lastTimerId = 0;
+  // Adapts the process to the timer implementation that is shared with custom protocols.
   const loop: TimerLoop = {
     node: {
       startTimer: (name, delayMs, callback) => {
@@ -42,10 +43,11 @@ export function createTimers(process: ServiceProcess): TimersModule {
   const timers: Timers = {
     ...baseTimers,
     setTimeout: (...args) => {
-      process.recordWait('waits');
+      process.recordWait();
       return baseTimers.setTimeout(...args);
     },
   };
+  // That implementation is typed for the promise class of custom protocols. Services use the native one.
   const promises = defineTimerPromises(globalThis, Promise as object as typeof NodePromise, timers);
   Object.assign(timers.setTimeout, { [promisify.custom]: promises.setTimeout });
   Object.assign(timers.setImmediate, { [promisify.custom]: promises.setImmediate });

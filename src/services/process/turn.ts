@@ -9,16 +9,19 @@ const runTicks = (process as object as { readonly _tickCallback: () => void })._
 
 /** Calls `work`, then drains the ticks and promise jobs. Errors go to `onError`, and draining continues. */
 export function runWithJobs(work: () => void, onError: (error: unknown) => void): void {
-  let next = work;
-  for (let asyncId = executionAsyncId(); ; asyncId = executionAsyncId()) {
+  let pendingWork = work;
+  // An error aborts the draining, so repeat until the queues have drained without one.
+  for (;;) {
+    const asyncId = executionAsyncId();
     try {
-      next();
+      pendingWork();
       runTicks();
       return;
     } catch (error) {
+      // A tick that threw has left its async context behind.
       if (executionAsyncId() !== asyncId) clearContexts(error);
       onError(error);
-      next = () => {};
+      pendingWork = () => {};
     }
   }
 }
@@ -39,14 +42,12 @@ export function keepContext(callback: () => void, type: string): () => void {
  * `createOnGlobalUncaughtException` in Node's lib/internal/process/execution.js.
  */
 function clearContexts(error: unknown): void {
-  const { _fatalException: handle } = process as object as {
+  const { _fatalException: handleUncaught } = process as object as {
     readonly _fatalException: (error: unknown, isRejection: boolean) => boolean;
   };
-  withListener(
-    'uncaughtException',
-    () => {},
-    () => handle(error, false),
-  );
+  // Without a listener, the handler would end the real process.
+  const ignoreError = (): void => {};
+  withListener('uncaughtException', ignoreError, () => handleUncaught(error, /* isRejection */ false));
 }
 
 /**
@@ -54,6 +55,7 @@ function clearContexts(error: unknown): void {
  * @throws Error if called from a promise job, where the job queue cannot be drained
  */
 export function withRejectionHandler<T>(callback: () => T, onRejection: (reason: unknown) => void): T {
+  // Test with a job of our own whether `runTicks` drains the queue here.
   let didJobRun = false;
   void Promise.resolve().then(() => {
     didJobRun = true;

@@ -43,6 +43,7 @@ export class Connection implements ClientConnection {
 
   /** Executes buffered requests until none is complete, the client blocks, or the connection closes. */
   processRequests(): void {
+    // A command can lead back here, when it unblocks clients. The outer call handles the requests.
     if (this.#isProcessing) return;
     this.#isProcessing = true;
     try {

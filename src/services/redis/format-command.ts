@@ -35,6 +35,7 @@ function formatTruncated<T>(items: readonly T[], format: (item: T) => string): r
 
 /** Decodes a binary string (one character per byte) as UTF-8, and truncates it. */
 function formatText(text: string): string {
+  // Decode only a prefix, since a value may be hundreds of megabytes long.
   const shownText = Buffer.from(text.slice(0, 2 * MAX_WORD_LENGTH), 'latin1').toString();
   return shownText.length <= MAX_WORD_LENGTH ? shownText : `${shownText.slice(0, MAX_WORD_LENGTH)}…`;
 }

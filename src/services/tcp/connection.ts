@@ -24,7 +24,10 @@ const KEEP_ALIVE = { probes: 10, intervalMs: 1_000 };
 /** The send window, in segments. */
 const MAX_UNACKNOWLEDGED = 32;
 /** The size of the receive buffer, in segments. */
-const MAX_UNREAD = 32;
+const MAX_UNREAD_SEGMENTS = 32;
+
+/** The fields that identify a connection in every segment that one of its ends sends. */
+export type ConnectionIdentity = Pick<Segment, 'id' | 'fromClient' | 'port'>;
 
 interface OutgoingSegment {
   readonly seq: number;
@@ -41,24 +44,26 @@ export class Connection {
   /** Undefined after the process has closed the socket. */
   user: ConnectionUser | undefined;
   /** The number of the remote host. */
-  readonly remote: number;
+  readonly remoteHost: number;
   readonly remotePort: number;
   readonly localPort: number;
   readonly #process: ServiceProcess;
-  readonly #head: Pick<Segment, 'id' | 'fromClient' | 'port'>;
+  readonly #identity: ConnectionIdentity;
   /** The in-flight segments, followed by those that are not sent yet. */
   #outbox: OutgoingSegment[] = [];
   /** How many segments at the start of the outbox are in flight. */
   #inFlightCount = 0;
   #nextSeq = 0;
   #nextExpectedSeq = 0;
+  /** Segments that arrived before their predecessors, by sequence number. */
   readonly #outOfOrder = new Map<number, Segment>();
+  /** Segments that are in order, but that the paused user has not taken yet. */
   #unreadSegments: Segment[] = [];
   #isReading = true;
-  #isPeerPaused = false;
+  #isPeerFull = false;
   #isOpen = false;
   /** Whether the `end` segment has been queued. */
-  #hasEnded = false;
+  #isEndQueued = false;
   #isClosed = false;
   #mustAcknowledge = false;
   #retryCount = 0;
@@ -66,25 +71,20 @@ export class Connection {
   #keepAliveMs: number | undefined;
   #stopKeepAliveTimer: (() => void) | undefined;
   /** Whether a segment has arrived since the keep-alive timer was started. */
-  #hasReceived = false;
+  #hasReceivedSinceTimer = false;
 
   constructor(
     process: ServiceProcess,
-    options: { head: Connection['head']; remote: number; remotePort: number; localPort: number },
+    options: { identity: ConnectionIdentity; remoteHost: number; remotePort: number; localPort: number },
   ) {
     this.#process = process;
-    this.#head = options.head;
-    this.remote = options.remote;
+    this.#identity = options.identity;
+    this.remoteHost = options.remoteHost;
     this.remotePort = options.remotePort;
     this.localPort = options.localPort;
     // The server side is created in response to the client's `open` segment, which has number 0.
-    this.#nextExpectedSeq = options.head.fromClient ? 0 : 1;
+    this.#nextExpectedSeq = options.identity.fromClient ? 0 : 1;
     this.#queue('open');
-  }
-
-  /** The fields that identify this connection in every segment that it sends. */
-  get head(): Pick<Segment, 'id' | 'fromClient' | 'port'> {
-    return this.#head;
   }
 
   /** Queues data. `onSent` is called when it is first transmitted, not when it is acknowledged. */
@@ -103,7 +103,8 @@ export class Connection {
     const unreadSegments = this.#unreadSegments;
     this.#unreadSegments = [];
     for (const segment of unreadSegments) this.#deliver(segment);
-    if (unreadSegments.length >= MAX_UNREAD) this.#send('ack');
+    // The peer paused because the buffer was full, so tell it that there is room again.
+    if (unreadSegments.length >= MAX_UNREAD_SEGMENTS) this.#send('ack');
   }
 
   /** Called when the process closes its socket. As in real TCP, unread data turns the close into a reset. */
@@ -111,7 +112,8 @@ export class Connection {
     this.user = undefined;
     if (this.#isClosed) return;
     this.setKeepAlive(undefined);
-    if (!this.#isOpen && this.#head.fromClient) this.#dispose();
+    // A client that is still connecting just gives up.
+    if (!this.#isOpen && this.#identity.fromClient) this.#dispose();
     else if (this.#unreadSegments.length > 0) this.reset();
     else this.end();
   }
@@ -129,11 +131,12 @@ export class Connection {
       return;
     }
     if (segment.kind === 'reset') return this.#fail(this.#isOpen ? 'ECONNRESET' : 'ECONNREFUSED');
-    this.#hasReceived = true;
+    this.#hasReceivedSinceTimer = true;
     this.#handleAcknowledgement(segment);
     if (segment.seq === undefined) return;
     this.#mustAcknowledge = true;
-    if (segment.seq < this.#nextExpectedSeq || this.#unreadSegments.length >= MAX_UNREAD) return;
+    // Drop duplicates, and what does not fit into the buffer. The peer retransmits the latter.
+    if (segment.seq < this.#nextExpectedSeq || this.#unreadSegments.length >= MAX_UNREAD_SEGMENTS) return;
     this.#outOfOrder.set(segment.seq, segment);
     for (;;) {
       const next = this.#outOfOrder.get(this.#nextExpectedSeq);
@@ -152,17 +155,18 @@ export class Connection {
     if (idleMs !== undefined && !this.#isClosed) this.#startKeepAliveTimer(idleMs, 0);
   }
 
-  #startKeepAliveTimer(idleMs: number, sentProbes: number): void {
-    this.#hasReceived = false;
+  #startKeepAliveTimer(idleMs: number, sentProbeCount: number): void {
+    this.#hasReceivedSinceTimer = false;
     this.#stopKeepAliveTimer = this.#process.startTimer(
-      sentProbes === 0 ? idleMs : KEEP_ALIVE.intervalMs,
+      sentProbeCount === 0 ? idleMs : KEEP_ALIVE.intervalMs,
       () => {
         // In-flight segments are covered by the retransmission timeout instead.
-        if (this.#hasReceived || this.#outbox.length > 0) return this.#startKeepAliveTimer(idleMs, 0);
-        if (sentProbes === KEEP_ALIVE.probes) return this.#fail('ETIMEDOUT');
+        if (this.#hasReceivedSinceTimer || this.#outbox.length > 0)
+          return this.#startKeepAliveTimer(idleMs, 0);
+        if (sentProbeCount === KEEP_ALIVE.probes) return this.#fail('ETIMEDOUT');
         // A probe repeats a sequence number, which the peer must acknowledge. Source: RFC 9293, 3.8.4.
         this.#send('ack', this.#nextSeq - 1);
-        this.#startKeepAliveTimer(idleMs, sentProbes + 1);
+        this.#startKeepAliveTimer(idleMs, sentProbeCount + 1);
       },
     );
   }
@@ -191,8 +195,8 @@ export class Connection {
   }
 
   #queue(kind: OutgoingSegment['kind'], onSent?: () => void, data?: string): void {
-    if (this.#isClosed || this.#hasEnded) return;
-    this.#hasEnded = kind === 'end';
+    if (this.#isClosed || this.#isEndQueued) return;
+    this.#isEndQueued = kind === 'end';
     this.#outbox.push({ seq: this.#nextSeq, kind, data, onSent });
     this.#nextSeq += 1;
     this.#sendQueued();
@@ -203,8 +207,8 @@ export class Connection {
    * completes.
    */
   #sendQueued(): void {
-    const windowSize = this.#isOpen || !this.#head.fromClient ? MAX_UNACKNOWLEDGED : 1;
-    while (this.#inFlightCount < Math.min(windowSize, this.#outbox.length) && !this.#isPeerPaused) {
+    const windowSize = this.#isOpen || !this.#identity.fromClient ? MAX_UNACKNOWLEDGED : 1;
+    while (this.#inFlightCount < Math.min(windowSize, this.#outbox.length) && !this.#isPeerFull) {
       const next = this.#outbox[this.#inFlightCount];
       this.#inFlightCount += 1;
       if (next === undefined) return;
@@ -224,10 +228,12 @@ export class Connection {
       this.#outbox.shift();
       this.#inFlightCount -= 1;
     }
-    if (!this.#isOpen && !this.#head.fromClient && ack > 0) this.#open();
-    const wasFull = this.#isPeerPaused;
-    this.#isPeerPaused = isFull === true;
-    if (this.#outbox.length === previousLength && wasFull === this.#isPeerPaused) return;
+    // The server side opens once the client has acknowledged its `open` segment.
+    if (!this.#isOpen && !this.#identity.fromClient && ack > 0) this.#open();
+    const wasFull = this.#isPeerFull;
+    this.#isPeerFull = isFull === true;
+    // Restart the backoff only if something has changed, so that duplicates do not delay a retransmission.
+    if (this.#outbox.length === previousLength && wasFull === this.#isPeerFull) return;
     this.#retryCount = 0;
     this.#stopRetryTimer?.();
     this.#stopRetryTimer = undefined;
@@ -247,9 +253,10 @@ export class Connection {
     const [first] = this.#outbox;
     if (this.#isClosed || first === undefined) return;
     // A peer with a full buffer is still alive, so these retries do not count toward the limit.
-    if (!this.#isPeerPaused) this.#retryCount += 1;
+    if (!this.#isPeerFull) this.#retryCount += 1;
     if (this.#retryCount >= (this.#isOpen ? DATA_RETRIES : OPENING_RETRIES).attempts)
       return this.#fail('ETIMEDOUT');
+    // Nothing is in flight if the peer is full. Send one segment anyway, to learn when it has room again.
     if (this.#inFlightCount === 0) {
       this.#inFlightCount = 1;
       this.#reportSent(first);
@@ -260,10 +267,11 @@ export class Connection {
 
   #send(kind: Segment['kind'], seq?: number, data?: string): void {
     this.#mustAcknowledge = false;
-    const { id, fromClient, port } = this.#head;
-    const isFull = this.#unreadSegments.length >= MAX_UNREAD ? true : undefined;
+    const { id, fromClient, port } = this.#identity;
+    // Undefined instead of false keeps the flag out of the serialized segment.
+    const isFull = this.#unreadSegments.length >= MAX_UNREAD_SEGMENTS ? true : undefined;
     const segment: Segment = { id, fromClient, port, kind, seq, ack: this.#nextExpectedSeq, data, isFull };
-    this.#process.send(this.remote, segment);
+    this.#process.send(this.remoteHost, segment);
   }
 
   #fail(code: Parameters<ConnectionUser['onError']>[0]): void {

@@ -1,5 +1,5 @@
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { ConnectionUser } from './connection.ts';
+import type { ConnectionIdentity, ConnectionUser } from './connection.ts';
 import { Connection } from './connection.ts';
 import type { Segment } from './segment.ts';
 
@@ -9,6 +9,7 @@ export type Accept = (connection: Connection) => ConnectionUser;
 /** The range of ephemeral ports. Source: Linux, ip_local_port_range. */
 const FIRST_CLIENT_PORT = 32_768;
 const CLIENT_PORT_COUNT = 28_232;
+/** The bound of the random part of a connection id; see `Segment.id`. */
 const MAX_NONCE = 0x20_0000;
 
 /**
@@ -65,21 +66,22 @@ export class TcpStack {
     this.#listeners.delete(port);
   }
 
-  connect(remote: number, port: number, user: ConnectionUser): Connection {
+  connect(remoteHost: number, port: number, user: ConnectionUser): Connection {
     const localPort = this.#nextPort();
-    const head = { id: `${localPort}.${this.#process.node.random(MAX_NONCE)}`, fromClient: true, port };
-    const connection = new Connection(this.#process, { head, remote, remotePort: port, localPort });
+    const identity = { id: `${localPort}.${this.#process.node.random(MAX_NONCE)}`, fromClient: true, port };
+    const connection = new Connection(this.#process, { identity, remoteHost, remotePort: port, localPort });
     connection.user = user;
-    this.#connections.set(connectionKey(remote, head), connection);
+    this.#connections.set(connectionKey(remoteHost, identity), connection);
     return connection;
   }
 
   receive(from: number, segment: Segment): void {
-    const head = { id: segment.id, fromClient: !segment.fromClient, port: segment.port };
-    const connection = this.#connections.get(connectionKey(from, head));
+    // This end's identity has the opposite role of the sender's.
+    const identity = { id: segment.id, fromClient: !segment.fromClient, port: segment.port };
+    const connection = this.#connections.get(connectionKey(from, identity));
     if (connection === undefined) {
-      if (segment.kind !== 'reset' && !this.#accept(from, segment, head))
-        this.#process.send(from, { ...head, kind: 'reset', ack: 0 });
+      if (segment.kind !== 'reset' && !this.#accept(from, segment, identity))
+        this.#process.send(from, { ...identity, kind: 'reset', ack: 0 });
       return;
     }
     this.#receivedInStep.add(connection);
@@ -89,18 +91,19 @@ export class TcpStack {
   /**
    * Accepts a connection. Returns false if the segment is not an `open` from a client, or nothing listens.
    */
-  #accept(from: number, { kind, id }: Segment, head: Connection['head']): boolean {
-    const accept = this.#listeners.get(head.port);
-    if (kind !== 'open' || head.fromClient || accept === undefined) return false;
+  #accept(from: number, { kind, id }: Segment, identity: ConnectionIdentity): boolean {
+    const accept = this.#listeners.get(identity.port);
+    if (kind !== 'open' || identity.fromClient || accept === undefined) return false;
+    // The id starts with the client's port.
     const remotePort = Number.parseInt(id, 10);
     const connection = new Connection(this.#process, {
-      head,
-      remote: from,
+      identity,
+      remoteHost: from,
       remotePort,
-      localPort: head.port,
+      localPort: identity.port,
     });
     connection.user = accept(connection);
-    this.#connections.set(connectionKey(from, head), connection);
+    this.#connections.set(connectionKey(from, identity), connection);
     return true;
   }
 
@@ -120,6 +123,6 @@ export class TcpStack {
   }
 }
 
-function connectionKey(remote: number, { id, fromClient }: Connection['head']): string {
-  return `${remote} ${id} ${fromClient}`;
+function connectionKey(remoteHost: number, { id, fromClient }: ConnectionIdentity): string {
+  return `${remoteHost} ${id} ${fromClient}`;
 }

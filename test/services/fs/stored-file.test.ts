@@ -4,9 +4,9 @@ import { StoredFile } from '../../../src/services/fs/stored-file.ts';
 
 const place = fc.nat(40);
 const step = fc.oneof(
-  fc.record({ kind: fc.constant('write'), at: place, size: place }),
-  fc.record({ kind: fc.constant('resize'), at: fc.constant(0), size: place }),
-  fc.record({ kind: fc.constant('save'), at: fc.constant(0), size: place }),
+  fc.record({ kind: fc.constant('write'), offset: place, size: place }),
+  fc.record({ kind: fc.constant('resize'), offset: fc.constant(0), size: place }),
+  fc.record({ kind: fc.constant('save'), offset: fc.constant(0), size: place }),
 );
 
 test('a disk that gets lengths first, and contents in parts, ends with the bytes of the file', (t) => {
@@ -19,14 +19,14 @@ test('a disk that gets lengths first, and contents in parts, ends with the bytes
       for (const length of lengths) disk.resize(length, 0);
       lengths = [];
       const dirty = file.takeUnsaved(most);
-      if (dirty !== undefined) disk.write(dirty.at, dirty.bytes, 0);
+      if (dirty !== undefined) disk.write(dirty.offset, dirty.bytes, 0);
     };
-    for (const [index, { kind, at, size }] of steps.entries()) {
+    for (const [index, { kind, offset, size }] of steps.entries()) {
       if (kind === 'save') save(size);
       else if (kind === 'write') {
-        file.write(at, Buffer.alloc(size, index + 1), 0);
-        while (size > 0 && expected.length < at + size) expected.push(0);
-        expected.fill(index + 1, at, at + size);
+        file.write(offset, Buffer.alloc(size, index + 1), 0);
+        while (size > 0 && expected.length < offset + size) expected.push(0);
+        expected.fill(index + 1, offset, offset + size);
       } else {
         file.resize(size, 0);
         lengths.push(size);

@@ -85,6 +85,7 @@ export class WaitingClients {
   #serveKey(db: Database, key: string): void {
     for (const waiter of [...this.#waitersByKey.get(db, key)]) {
       const value = db.get(key);
+      // Earlier waiters have emptied the key.
       if (value === undefined) return;
       if (getType(value) !== waiter.blocked.type) continue;
       const reply = this.#run(waiter.client, waiter.request);

@@ -21,6 +21,7 @@ export const BIT_COMMANDS: CommandTable = {
     const byteIndex = Math.floor(index / 8);
     const text = oldValue.padEnd(byteIndex + 1, '\0');
     const previousBit = bitAt(oldValue, index);
+    // If nothing changes, do not notify the clients that watch the key.
     if (text === oldValue && `${previousBit}` === bit) return previousBit;
     const mask = 0x80 >> (index % 8);
     const oldByte = text.charCodeAt(byteIndex);
@@ -55,8 +56,7 @@ function bitAt(text: string, index: number): number {
 }
 
 /**
- * Parses `[start end [BYTE
- * BIT]]`. Returns a function that resolves it to inclusive bit indexes in a string.
+ * Parses `[start end [BYTE | BIT]]`. Returns a function that resolves it to inclusive bit indexes in a string.
  */
 function readBitRange([first = '0', last = '-1', unit = 'BYTE', ...more]: readonly string[]) {
   const resolveRange = readByteRange(first, last);
@@ -68,10 +68,7 @@ function readBitRange([first = '0', last = '-1', unit = 'BYTE', ...more]: readon
   };
 }
 
-/**
- * BITPOS key bit [start [end [BYTE
- * BIT]]]
- */
+/** BITPOS key bit [start [end [BYTE | BIT]]] */
 function findBit(
   { db }: CommandContext,
   [key, bit, ...args]: readonly [string, string, ...string[]],
@@ -80,6 +77,7 @@ function findBit(
   if (wantedBit !== 0 && wantedBit !== 1) throw new CommandError('ERR The bit argument must be 1 or 0.');
   const resolveRange = readBitRange(args);
   const text = db.getString(key);
+  // A missing key counts as all zeros.
   if (text === undefined) return wantedBit === 1 ? -1 : 0;
   const { from, to } = resolveRange(text);
   for (let index = from; index <= to; index += 1) if (bitAt(text, index) === wantedBit) return index;
@@ -93,12 +91,7 @@ const OPERATIONS: Readonly<Record<string, (a: number, b: number) => number>> = {
   XOR: (a, b) => a ^ b,
 };
 
-/**
- * BITOP <AND
- * OR
- * XOR
- * NOT> destination key [key ...]
- */
+/** BITOP <AND | OR | XOR | NOT> destination key [key ...] */
 function combineBits(
   { db }: CommandContext,
   [operationName, key, ...keys]: readonly [string, string, string, ...string[]],
@@ -112,9 +105,9 @@ function combineBits(
   const length = Math.max(...texts.map((text) => text.length));
   let result = '';
   for (let byteIndex = 0; byteIndex < length; byteIndex += 1) {
-    const codes = texts.map((text) => (byteIndex < text.length ? text.charCodeAt(byteIndex) : 0));
-    const code = operation === undefined ? ~(codes[0] ?? 0) & 255 : codes.reduce(operation);
-    result += String.fromCharCode(code);
+    const sourceBytes = texts.map((text) => (byteIndex < text.length ? text.charCodeAt(byteIndex) : 0));
+    const resultByte = operation === undefined ? ~(sourceBytes[0] ?? 0) & 255 : sourceBytes.reduce(operation);
+    result += String.fromCharCode(resultByte);
   }
   if (result === '') db.delete(key);
   else db.replace(key, result);

@@ -49,5 +49,6 @@ function describeCommand([name, { arity, flags }]: readonly [string, Command]): 
 function getKeyPositions(name: string, flags: Command['flags']): readonly [number, number, number] {
   const positions = KEY_POSITIONS[name];
   if (positions !== undefined) return positions;
+  // By default, a command that accesses keys has exactly one, as its first argument.
   return flags.includes('readonly') || flags.includes('write') ? [1, 1, 1] : [0, 0, 0];
 }

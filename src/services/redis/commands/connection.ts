@@ -13,6 +13,7 @@ import { endTransaction } from './transactions.ts';
 export const CONNECTION_COMMANDS: CommandTable = {
   ping: atLeast(0, ['pubsub'], ({ client, name }, [text, ...more]) => {
     if (more.length > 0) throw new CommandError(`ERR wrong number of arguments for '${name}' command`);
+    // In RESP2, a subscribed client expects every reply to look like a message.
     if (client.subscriptionCount > 0 && client.version === 2) return ['pong', text ?? ''];
     return text ?? new Status('PONG');
   }),

@@ -24,10 +24,7 @@ export const EXPIRY_COMMANDS: CommandTable = {
 };
 
 /**
- * EXPIRE key time [NX
- * XX
- * GT
- * LT], and its variants. Returns 1 if the expiry was applied, and 0 otherwise.
+ * EXPIRE key time [NX | XX | GT | LT], and its variants. Returns 1 if the expiry was applied, and 0 otherwise.
  */
 function expire(
   context: CommandContext,
@@ -38,6 +35,7 @@ function expire(
   const conditions = readConditions(options);
   const expiry = readExpiry(context, time, unit);
   if (db.get(key) === undefined) return 0;
+  // For GT and LT, a key without a TTL counts as expiring infinitely late.
   const currentExpiry = db.expiryOf(key) ?? Number.POSITIVE_INFINITY;
   const hasExpiry = currentExpiry !== Number.POSITIVE_INFINITY;
   if (conditions.has('NX') && hasExpiry) return 0;

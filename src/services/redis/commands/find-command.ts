@@ -23,6 +23,7 @@ export function findCommand(
   if (subcommand !== undefined)
     return checkArity(`${name}|${subcommandName}`, subcommand, args.slice(1), args.length);
   const command = commands.get(name);
+  // A parent command runs by itself only without arguments, as COMMAND does.
   if (command !== undefined && (args.length === 0 || !PARENT_COMMANDS.has(name)))
     return checkArity(name, command, args, words.length);
   if (isUnsupported(name, subcommandName))

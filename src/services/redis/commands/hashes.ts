@@ -34,9 +34,9 @@ export const HASH_COMMANDS: CommandTable = {
   hstrlen: exactly(2, READ, ({ db }, [key, field]) => db.getHash(key)?.get(field)?.length ?? 0),
   hdel: atLeast(2, WRITE, ({ db }, [key, ...fields]) => {
     const hash = db.getHash(key);
-    const deleted = fields.filter((field) => hash?.delete(field)).length;
-    if (hash !== undefined && deleted > 0) db.update(key, hash);
-    return deleted;
+    const deletedCount = fields.filter((field) => hash?.delete(field)).length;
+    if (hash !== undefined && deletedCount > 0) db.update(key, hash);
+    return deletedCount;
   }),
   hincrby: exactly(3, WRITE, ({ db }, [key, field, amount]) => {
     const increment = readBigInteger(amount);
@@ -84,5 +84,6 @@ function pickFields(
   if (more.length > 0 || (option !== undefined && option.toUpperCase() !== 'WITHVALUES')) throw syntaxError();
   const fields = pickSeveral(db.getHash(key) ?? [], sampleSize);
   if (option === undefined) return fields.map(([field]) => field);
+  // RESP3 has pairs of field and value, and RESP2 a flat list.
   return client.version === 3 ? fields : fields.flat();
 }

@@ -47,6 +47,7 @@ export const KEY_COMMANDS: CommandTable = {
 };
 
 function deleteKeys({ db }: CommandContext, keys: readonly string[]): number {
+  // Reading a key first drops it if it has expired, so that it is not counted.
   return keys.filter((key) => db.get(key) !== undefined && db.delete(key)).length;
 }
 

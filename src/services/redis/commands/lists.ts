@@ -64,11 +64,12 @@ export const LIST_COMMANDS: CommandTable = {
     const limit = readInteger(count);
     const items = db.getList(key)?.toArray() ?? [];
     const matchIndexes = items.flatMap((other, index) => (other === item ? [index] : []));
-    const removed = new Set(
+    const removedIndexes = new Set(
       limit < 0 ? matchIndexes.slice(limit) : matchIndexes.slice(0, limit || matchIndexes.length),
     );
-    if (removed.size > 0) db.update(key, new List(items.filter((_item, index) => !removed.has(index))));
-    return removed.size;
+    if (removedIndexes.size > 0)
+      db.update(key, new List(items.filter((_item, index) => !removedIndexes.has(index))));
+    return removedIndexes.size;
   }),
   lpos: atLeast(2, READ, findPositions),
 };
@@ -124,6 +125,7 @@ function findPositions(
         "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list",
       );
   }
+  // A negative rank searches from the tail, and a rank of ±n skips the first n - 1 matches.
   const items = db.getList(key)?.toArray() ?? [];
   const searchOrder = rank < 0 ? items.toReversed() : items;
   const matchIndexes = searchOrder

@@ -10,6 +10,6 @@ export function createScoresReply({ version }: Client, members: readonly Member[
 }
 
 /** Builds a reply of sorted set members, for a command that has a WITHSCORES option. */
-export function replyMembers(client: Client, members: readonly Member[], withScores: boolean): Reply {
+export function createMembersReply(client: Client, members: readonly Member[], withScores: boolean): Reply {
   return withScores ? createScoresReply(client, members) : members.map(({ member }) => member);
 }

@@ -39,6 +39,7 @@ function defineValueScan(
   getEntries: (db: Database, key: string) => Iterable<readonly [string, ...string[]]> | undefined,
 ) {
   return atLeast(2, READ, ({ db }, [key, cursor, ...args]) => {
+    // The cursor is only validated. The reply has the cursor 0, which ends the scan.
     readCursor(cursor);
     const items = getEntries(db, key);
     if (items === undefined) return ['0', []];

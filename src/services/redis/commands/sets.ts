@@ -19,9 +19,9 @@ export const SET_COMMANDS: CommandTable = {
   }),
   srem: atLeast(2, WRITE, ({ db }, [key, ...members]) => {
     const set = db.getSet(key);
-    const removed = members.filter((member) => set?.delete(member)).length;
-    if (set !== undefined && removed > 0) db.update(key, set);
-    return removed;
+    const removedCount = members.filter((member) => set?.delete(member)).length;
+    if (set !== undefined && removedCount > 0) db.update(key, set);
+    return removedCount;
   }),
   scard: exactly(1, READ, ({ db }, [key]) => db.getSet(key)?.size ?? 0),
   sismember: exactly(2, READ, ({ db }, [key, member]) => (db.getSet(key)?.has(member) ? 1 : 0)),
@@ -31,6 +31,7 @@ export const SET_COMMANDS: CommandTable = {
   }),
   smembers: exactly(1, READ, ({ db }, [key]) => new Collection('set', [...(db.getSet(key) ?? [])])),
   smove: exactly(3, WRITE, ({ db }, [from, to, member]) => {
+    // As in Redis, a missing source gives 0 before the type of the target is checked.
     if (db.get(from) === undefined) return 0;
     const [source, target] = [db.getSet(from), db.getSet(to) ?? new Set<string>()];
     if (source === target) return source.has(member) ? 1 : 0;
@@ -53,12 +54,12 @@ export const SET_COMMANDS: CommandTable = {
   sunionstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, union(db, keys))),
   sdiffstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, subtract(db, keys))),
   sintercard: atLeast(2, READ, ({ db }, [numkeys, ...args]) => {
-    const count = parseInteger(numkeys) ?? 0;
-    if (count <= 0) throw new CommandError('ERR numkeys should be greater than 0');
-    if (count > args.length)
+    const keyCount = parseInteger(numkeys) ?? 0;
+    if (keyCount <= 0) throw new CommandError('ERR numkeys should be greater than 0');
+    if (keyCount > args.length)
       throw new CommandError("ERR Number of keys can't be greater than number of args");
-    const limit = readLimit(args.slice(count));
-    return Math.min(intersect(db, args.slice(0, count)).size, limit);
+    const limit = readLimit(args.slice(keyCount));
+    return Math.min(intersect(db, args.slice(0, keyCount)).size, limit);
   }),
 };
 
@@ -67,11 +68,15 @@ function pop({ db }: CommandContext, [key, count, ...more]: readonly [string, ..
   if (more.length > 0) throw syntaxError();
   const sampleSize = count === undefined ? undefined : readCount(count);
   const set = db.getSet(key) ?? new Set<string>();
-  const pickedMember = sampleSize === undefined ? pickOne(set, set.size) : undefined;
-  const picked = pickedMember === undefined ? pickSeveral(set, sampleSize ?? 0) : [pickedMember];
+  const picked = sampleSize === undefined ? pickAtMostOne(set) : pickSeveral(set, sampleSize);
   for (const member of picked) set.delete(member);
   if (picked.length > 0) db.update(key, set);
-  return sampleSize === undefined ? (pickedMember ?? null) : new Collection('set', picked);
+  return sampleSize === undefined ? (picked[0] ?? null) : new Collection('set', picked);
+}
+
+function pickAtMostOne(set: ReadonlySet<string>): readonly string[] {
+  const member = pickOne(set, set.size);
+  return member === undefined ? [] : [member];
 }
 
 function intersect(db: Database, keys: readonly string[]): Set<string> {

@@ -5,7 +5,7 @@ import type { Reply } from '../protocol/reply.ts';
 import { OptionReader, readDouble, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, READ, WRITE } from './define-command.ts';
-import { replyMembers } from './members-reply.ts';
+import { createMembersReply } from './members-reply.ts';
 import { readLimit } from './sets.ts';
 
 type Scores = ReadonlyMap<string, number>;
@@ -30,9 +30,10 @@ export const SORTED_SET_COMBINATION_COMMANDS: CommandTable = {
   zinterstore: atLeast(3, WRITE, (context, args) => combineAndStore(context, args, 'intersection')),
   zdiffstore: atLeast(3, WRITE, (context, args) => combineAndStore(context, args, 'difference')),
   zintercard: atLeast(2, READ, ({ db, name }, [numkeys, ...args]) => {
-    const count = readKeyCount(numkeys, args, name);
-    const scoresByKey = args.slice(0, count).map((key) => getScores(db, key));
-    const limit = readLimit(args.slice(count));
+    const keyCount = readKeyCount(numkeys, args, name);
+    const scoresByKey = args.slice(0, keyCount).map((key) => getScores(db, key));
+    const limit = readLimit(args.slice(keyCount));
+    // Only the size matters, so any aggregate will do.
     return Math.min(intersect(scoresByKey, (a) => a).size, limit);
   }),
 };
@@ -43,7 +44,7 @@ function combineAndReply(
   operation: SetOperation,
 ): Reply {
   const { set, withScores } = combine(context, args, operation);
-  return replyMembers(context.client, set.members, withScores);
+  return createMembersReply(context.client, set.members, withScores);
 }
 
 function combineAndStore(
@@ -65,16 +66,16 @@ function combine(
   [numkeys, ...args]: readonly [string, ...string[]],
   operation: SetOperation,
 ): { readonly set: SortedSet; readonly withScores: boolean } {
-  const count = readKeyCount(numkeys, args, name);
-  const sources = args.slice(0, count).map((key) => getScores(db, key));
-  const options = new OptionReader(args.slice(count));
+  const keyCount = readKeyCount(numkeys, args, name);
+  const sources = args.slice(0, keyCount).map((key) => getScores(db, key));
+  const options = new OptionReader(args.slice(keyCount));
   let weights: readonly number[] = [];
   let aggregate = sum;
   let withScores = false;
   while (options.remaining > 0) {
     const option = options.nextKeyword();
     if (option === 'WITHSCORES') withScores = true;
-    else if (option === 'WEIGHTS' && operation !== 'difference' && options.remaining >= count)
+    else if (option === 'WEIGHTS' && operation !== 'difference' && options.remaining >= keyCount)
       weights = sources.map(() => readDouble(options.nextValue(), 'ERR weight value is not a float'));
     else if (option === 'AGGREGATE' && operation !== 'difference')
       aggregate = readAggregate(options.nextKeyword());
@@ -99,10 +100,10 @@ function readAggregate(word: string): Aggregate {
 }
 
 function readKeyCount(numkeys: string, args: readonly string[], name: string): number {
-  const count = readInteger(numkeys);
-  if (count < 1) throw new CommandError(`ERR at least 1 input key is needed for '${name}' command`);
-  if (count > args.length) throw syntaxError();
-  return count;
+  const keyCount = readInteger(numkeys);
+  if (keyCount < 1) throw new CommandError(`ERR at least 1 input key is needed for '${name}' command`);
+  if (keyCount > args.length) throw syntaxError();
+  return keyCount;
 }
 
 const COMBINATIONS: Readonly<

@@ -37,6 +37,7 @@ function pop(
   const popCount = count === undefined ? 1 : readCount(count);
   const set = db.getSortedSet(key);
   const members = set === undefined ? [] : takeMembers(db, key, set, side, popCount);
+  // Without a count, the reply is flat even in RESP3.
   if (count !== undefined) return createScoresReply(client, members);
   return members.flatMap(({ member, score }) => [member, new Double(score)]);
 }

@@ -8,7 +8,7 @@ import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 import type { RangeKind, Ranks } from './member-range.ts';
 import { readMemberRange } from './member-range.ts';
-import { replyMembers } from './members-reply.ts';
+import { createMembersReply } from './members-reply.ts';
 
 /** Options that a command's name implies, as ZREVRANGE implies REV. The command rejects them as arguments. */
 type PresetOptions = {
@@ -54,13 +54,10 @@ function replyWithRange(
   preset: PresetOptions,
 ): Reply {
   const { members, withScores } = selectRange(db, args, preset);
-  return replyMembers(client, members, withScores);
+  return createMembersReply(client, members, withScores);
 }
 
-/**
- * Parses `key start stop [BYSCORE
- * BYLEX] [REV] [LIMIT offset count] [WITHSCORES]`, and returns the members.
- */
+/** Parses `key start stop [BYSCORE | BYLEX] [REV] [LIMIT offset count] [WITHSCORES]`, and selects members. */
 function selectRange(
   db: Database,
   [key, first, last, ...args]: readonly [string, string, string, ...string[]],
@@ -108,7 +105,7 @@ function countRange(
   [key, first, last]: readonly [string, string, string],
   kind: RangeKind,
 ): number {
-  const findRanks = readMemberRange(kind, first, last, false);
+  const findRanks = readMemberRange(kind, first, last, /* isReversed */ false);
   const set = db.getSortedSet(key);
   return set === undefined ? 0 : countRanks(findRanks(set));
 }
@@ -118,13 +115,13 @@ function removeRange(
   [key, first, last]: readonly [string, string, string],
   kind: RangeKind,
 ): number {
-  const findRanks = readMemberRange(kind, first, last, false);
+  const findRanks = readMemberRange(kind, first, last, /* isReversed */ false);
   const set = db.getSortedSet(key);
   if (set === undefined) return 0;
   const { from, to } = findRanks(set);
-  const removed = set.deleteRanks(from, to);
-  if (removed > 0) db.update(key, set);
-  return removed;
+  const removedCount = set.deleteRanks(from, to);
+  if (removedCount > 0) db.update(key, set);
+  return removedCount;
 }
 
 function countRanks({ from, to }: Ranks): number {

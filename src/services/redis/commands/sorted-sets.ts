@@ -6,7 +6,7 @@ import { Double, NULL_ARRAY } from '../protocol/reply.ts';
 import { readDouble, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
-import { replyMembers } from './members-reply.ts';
+import { createMembersReply } from './members-reply.ts';
 import { readZaddOptions } from './zadd-options.ts';
 
 /**
@@ -27,15 +27,15 @@ export const SORTED_SET_COMMANDS: CommandTable = {
   }),
   zrem: atLeast(2, WRITE, ({ db }, [key, ...members]) => {
     const set = db.getSortedSet(key);
-    const removed = members.filter((member) => set?.delete(member)).length;
-    if (set !== undefined && removed > 0) db.update(key, set);
-    return removed;
+    const removedCount = members.filter((member) => set?.delete(member)).length;
+    if (set !== undefined && removedCount > 0) db.update(key, set);
+    return removedCount;
   }),
   zcard: exactly(1, READ, ({ db }, [key]) => db.getSortedSet(key)?.size ?? 0),
-  zscore: exactly(2, READ, ({ db }, [key, member]) => replyScore(db.getSortedSet(key)?.scoreOf(member))),
+  zscore: exactly(2, READ, ({ db }, [key, member]) => toScoreReply(db.getSortedSet(key)?.scoreOf(member))),
   zmscore: atLeast(2, READ, ({ db }, [key, ...members]) => {
     const set = db.getSortedSet(key);
-    return members.map((member) => replyScore(set?.scoreOf(member)));
+    return members.map((member) => toScoreReply(set?.scoreOf(member)));
   }),
   zrank: atLeast(2, READ, (context, args) => rank(context, args, 'ascending')),
   zrevrank: atLeast(2, READ, (context, args) => rank(context, args, 'descending')),
@@ -46,7 +46,7 @@ export const SORTED_SET_COMMANDS: CommandTable = {
       throw syntaxError();
     const members = db.getSortedSet(key)?.members ?? [];
     if (sampleSize === undefined) return pickOne(members, members.length)?.member ?? null;
-    return replyMembers(client, pickSeveral(members, sampleSize), option !== undefined);
+    return createMembersReply(client, pickSeveral(members, sampleSize), option !== undefined);
   }),
 };
 
@@ -59,28 +59,28 @@ function add({ db }: CommandContext, [key, ...args]: readonly [string, ...string
   const set = db.getSortedSet(key) ?? new SortedSet();
   let addedCount = 0;
   let changedCount = 0;
+  // The result of INCR, which takes a single member. Undefined if a condition skipped it.
   let lastScore: number | undefined;
   for (const { member, score: givenScore } of elements) {
     const oldScore = set.scoreOf(member);
     lastScore = undefined;
     if (oldScore === undefined ? options.has('XX') : options.has('NX')) continue;
     const score = options.has('INCR') ? addScores(oldScore, givenScore) : givenScore;
-    if (
+    const isRejected =
       oldScore !== undefined &&
-      ((options.has('GT') && score <= oldScore) || (options.has('LT') && score >= oldScore))
-    )
-      continue;
+      ((options.has('GT') && score <= oldScore) || (options.has('LT') && score >= oldScore));
+    if (isRejected) continue;
     lastScore = score;
     if (oldScore === undefined) addedCount += 1;
     else if (oldScore !== score) changedCount += 1;
     set.set(member, score);
   }
   if (addedCount + changedCount > 0) db.update(key, set);
-  if (options.has('INCR')) return replyScore(lastScore);
+  if (options.has('INCR')) return toScoreReply(lastScore);
   return options.has('CH') ? addedCount + changedCount : addedCount;
 }
 
-function replyScore(score: number | undefined): Reply {
+function toScoreReply(score: number | undefined): Reply {
   return score === undefined ? null : new Double(score);
 }
 
@@ -102,5 +102,5 @@ function rank(
   const ascendingRank = set?.rankOf(member);
   if (set === undefined || ascendingRank === undefined) return withScore ? NULL_ARRAY : null;
   const index = order === 'ascending' ? ascendingRank : set.size - 1 - ascendingRank;
-  return withScore ? [index, replyScore(set.scoreOf(member))] : index;
+  return withScore ? [index, toScoreReply(set.scoreOf(member))] : index;
 }

@@ -73,14 +73,7 @@ export const STRING_COMMANDS: CommandTable = {
   }),
 };
 
-/**
- * SET key value [NX
- * XX] [GET] [EX
- * PX
- * EXAT
- * PXAT time
- * KEEPTTL]
- */
+/** SET key value [NX | XX] [GET] [EX time | PX time | EXAT time | PXAT time | KEEPTTL] */
 function set(context: CommandContext, [key, value, ...args]: readonly [string, string, ...string[]]) {
   const { db } = context;
   const options = new OptionReader(args);
@@ -91,6 +84,7 @@ function set(context: CommandContext, [key, value, ...args]: readonly [string, s
   let returnsOld = false;
   while (options.remaining > 0) {
     const option = options.nextKeyword();
+    // NX and XX exclude each other, but either may be repeated.
     if ((option === 'NX' || option === 'XX') && (condition ?? option) === option) condition = option;
     else if (option === 'GET') returnsOld = true;
     else if (option === 'KEEPTTL' && parseExpiry === undefined) keepsExpiry = true;
@@ -108,13 +102,7 @@ function set(context: CommandContext, [key, value, ...args]: readonly [string, s
   return returnsOld ? oldValue : OK;
 }
 
-/**
- * GETEX key [EX
- * PX
- * EXAT
- * PXAT time
- * PERSIST]
- */
+/** GETEX key [EX time | PX time | EXAT time | PXAT time | PERSIST] */
 function getAndExpire(context: CommandContext, [key, ...args]: readonly [string, ...string[]]) {
   const { db, now } = context;
   const option = args[0]?.toUpperCase();

@@ -5,9 +5,8 @@ import { readDouble, readPairs } from './arguments.ts';
 export type ZaddOption = 'NX' | 'XX' | 'GT' | 'LT' | 'CH' | 'INCR';
 
 /**
- * Parses the arguments of ZADD after the key: `[NX
- * XX] [GT
- * LT] [CH] [INCR] score member [score member ...]`.
+ * Parses the arguments of ZADD after the key:
+ * `[NX | XX] [GT | LT] [CH] [INCR] score member [score member ...]`.
  */
 export function readZaddOptions(args: readonly string[]): {
   readonly options: ReadonlySet<ZaddOption>;

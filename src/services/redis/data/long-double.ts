@@ -51,6 +51,7 @@ function round({ numerator, denominator }: Fraction): Fraction {
 function format({ numerator, denominator }: Fraction): string {
   const scaled = divideRounded(numerator * 10n ** BigInt(DECIMALS), denominator);
   const digits = `${scaled < 0n ? -scaled : scaled}`.padStart(DECIMALS + 1, '0');
+  // Strip trailing zeros, and the point if no decimals remain.
   const text = `${digits.slice(0, -DECIMALS)}.${digits.slice(-DECIMALS)}`.replace(/\.?0*$/, '');
   return numerator < 0n && text !== '0' ? `-${text}` : text;
 }
@@ -59,8 +60,8 @@ function format({ numerator, denominator }: Fraction): string {
 function divideRounded(numerator: bigint, denominator: bigint): bigint {
   const magnitude = numerator < 0n ? -numerator : numerator;
   const quotient = magnitude / denominator;
-  const doubled = 2n * (magnitude % denominator);
-  const roundsUp = doubled > denominator || (doubled === denominator && quotient % 2n === 1n);
+  const twiceRemainder = 2n * (magnitude % denominator);
+  const roundsUp = twiceRemainder > denominator || (twiceRemainder === denominator && quotient % 2n === 1n);
   const rounded = roundsUp ? quotient + 1n : quotient;
   return numerator < 0n ? -rounded : rounded;
 }

@@ -36,7 +36,7 @@ export class RequestParser {
    */
   #neededBytes = 1;
   #arguments: string[] = [];
-  #missingArguments = 0;
+  #missingArgumentCount = 0;
   /** The length of the bulk string whose header has been parsed and whose data is still to come. */
   #bulkLength: number | undefined;
 
@@ -52,7 +52,8 @@ export class RequestParser {
   next(): readonly string[] | undefined {
     if (this.#unparsedBytes < this.#neededBytes) return undefined;
     this.#mergeChunks();
-    while (this.#missingArguments === 0) {
+    // Between requests: read the header of an array, or a whole inline command. Empty ones are skipped.
+    while (this.#missingArgumentCount === 0) {
       const line = this.#readLine('inline request');
       if (line === undefined) return undefined;
       if (line.startsWith('*')) this.#beginRequest(line);
@@ -62,11 +63,11 @@ export class RequestParser {
         if (args.length > 0) return args;
       }
     }
-    while (this.#missingArguments > 0) {
+    while (this.#missingArgumentCount > 0) {
       const argument = this.#readBulk();
       if (argument === undefined) return undefined;
       this.#arguments.push(argument);
-      this.#missingArguments -= 1;
+      this.#missingArgumentCount -= 1;
     }
     return this.#arguments;
   }
@@ -75,7 +76,8 @@ export class RequestParser {
     const count = parseInteger(line.slice(1));
     if (count === undefined || count > MAX_ARGUMENTS) throw new ProtocolError('invalid multibulk length');
     this.#arguments = [];
-    this.#missingArguments = Math.max(0, count);
+    // As in Redis, an array of negative length is an empty request.
+    this.#missingArgumentCount = Math.max(0, count);
   }
 
   #readBulk(): string | undefined {
