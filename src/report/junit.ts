@@ -56,19 +56,20 @@ function formatSuite(
   report: SweptTestcaseReport,
   sweep: { readonly version: string; readonly time: string },
 ): Suite {
-  const { testcase, digest, groups, held, runs, unjudged } = report;
+  const { testcase, digest, groups, held: passedCount, runs: runCount, unjudged } = report;
   const countGroups = (kind: FailureGroup['kind']): number =>
     groups.filter((group) => group.kind === kind).length;
-  const hasPassedTest = held > 0 || groups.length === 0;
+  // A testcase that never ran gets this test too, marked as skipped.
+  const hasPassedTest = passedCount > 0 || groups.length === 0;
   const counts: TestCounts = {
     tests: groups.length + unjudged.length + (hasPassedTest ? 1 : 0),
     failures: countGroups('broken'),
     errors: countGroups('crashed'),
-    skipped: countGroups('undecided') + unjudged.length + (runs === 0 ? 1 : 0),
+    skipped: countGroups('undecided') + unjudged.length + (runCount === 0 ? 1 : 0),
   };
   const className = `classname="${escapeXml(testcase)}"`;
-  const properties = Object.entries({ ...sweep, digest, runs, held });
-  const passedTestEnd = runs === 0 ? '><skipped message="not run"/></testcase>' : '/>';
+  const properties = Object.entries({ ...sweep, digest, runs: runCount, held: passedCount });
+  const passedTestEnd = runCount === 0 ? '><skipped message="not run"/></testcase>' : '/>';
   return {
     ...counts,
     lines: [
@@ -85,7 +86,7 @@ function formatSuite(
         '    </testcase>',
       ]),
       ...unjudged.map((claim) => {
-        const skipped = `<skipped message="nothing to judge in any of ${count(runs, 'seed')}"/>`;
+        const skipped = `<skipped message="nothing to judge in any of ${count(runCount, 'seed')}"/>`;
         return `    <testcase ${className} name="${escapeXml(claim)}">${skipped}</testcase>`;
       }),
       '  </testsuite>',
@@ -102,12 +103,11 @@ function formatGroup(
   const element = ELEMENT_BY_FAILURE_KIND[kind];
   const commands = escapeXml(seeds.map(report.again).join('\n'));
   if (kind === 'undecided')
-    return [`      <${element} message="${escapeXml(message)}"/>`, formatSystemOut(commands)];
+    return [
+      `      <${element} message="${escapeXml(message)}"/>`,
+      `      <system-out>${commands}</system-out>`,
+    ];
   return [`      <${element} message="${escapeXml(message)}" type="${kind}">${commands}</${element}>`];
-}
-
-function formatSystemOut(text: string): string {
-  return `      <system-out>${text}</system-out>`;
 }
 
 function formatCounts({ tests, failures, errors, skipped }: TestCounts): string {

@@ -118,6 +118,7 @@ export function formatScenarioJson(
   });
 }
 
+/** Returns the fields that both kinds of result have after their description. */
 function outcomeFields({ seed, version, verdict, digest }: CommonResult): object {
   return { seed, version, verdict, digest: digest.toString() };
 }
@@ -126,6 +127,7 @@ function pointsFields({ earned, total, rows }: PointsTable): object {
   return { earned, total, rows };
 }
 
+/** Returns the fields that end both kinds of result. */
 function finalFields({ skipped, remarks, digest }: CommonResult): object {
   return {
     skipped: skipped.map(({ tick, act, reason }) => ({ tick, act, reason })),

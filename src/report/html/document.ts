@@ -48,6 +48,7 @@ export function formatDocument(
     '<html lang="en">',
     '<head>',
     '<meta charset="utf-8">',
+    // Single quotes need no escaping in a double-quoted attribute.
     `<meta http-equiv="Content-Security-Policy" content="${escapeText(policy).replaceAll('&#39;', "'")}">`,
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     '<meta name="color-scheme" content="light dark">',

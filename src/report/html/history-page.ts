@@ -5,18 +5,26 @@ import { formatDocument } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
 import { drawOperations } from './operation-bars.ts';
 
+/** CSS for the timeline and its legend, in addition to the shared style sheet. */
 const STYLE = `
-.request.ok{fill:var(--blue);background:var(--blue)}
-.request.failed{fill:var(--gold);background:var(--gold)}
-.request.unknown{fill:none;stroke:var(--red);border:2px solid var(--red)}
-.legend{display:flex;flex-wrap:wrap;gap:.4rem;align-items:center;color:var(--faint);font-size:.9rem}
-.key{display:inline-block;width:1.4rem;height:.7rem;margin-left:.8rem}
-:focus-visible{outline:3px solid var(--blue);outline-offset:2px}
-.bars{overflow-x:auto;border:1px solid var(--line);border-radius:6px;background:var(--card)}
-.summary .bars svg{width:auto;max-width:none}
-.bars rect.proof{stroke:var(--red);stroke-width:3}
-.summary .bars .label{fill:var(--ink)}
-.bars a{outline-offset:4px}
+.request.ok { fill: var(--blue); background: var(--blue); }
+.request.failed { fill: var(--gold); background: var(--gold); }
+.request.unknown { fill: none; stroke: var(--red); border: 2px solid var(--red); }
+.legend {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0.4rem;
+  align-items: center;
+  color: var(--faint);
+  font-size: 0.9rem;
+}
+.key { display: inline-block; width: 1.4rem; height: 0.7rem; margin-left: 0.8rem; }
+:focus-visible { outline: 3px solid var(--blue); outline-offset: 2px; }
+.bars { overflow-x: auto; border: 1px solid var(--line); border-radius: 6px; background: var(--card); }
+.summary .bars svg { width: auto; max-width: none; }
+.bars rect.proof { stroke: var(--red); stroke-width: 3; }
+.summary .bars .label { fill: var(--ink); }
+.bars a { outline-offset: 4px; }
 `;
 
 /**
@@ -24,7 +32,8 @@ const STYLE = `
  * with a timeline, and the data for the interactive view.
  */
 export function formatHistoryPage(report: HistoryReport, version: string, parts: PageParts): string {
-  const { name, verdict, notes, model, operations, keys } = report;
+  const { name, verdict, notes, model, operations: operationCount, keys: keyCount } = report;
+  const size = `${count(operationCount, 'operation')} on ${count(keyCount, 'key')}`;
   const proofBars = report.bars
     .filter((bar) => bar.proof !== undefined)
     .sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0));
@@ -32,7 +41,7 @@ export function formatHistoryPage(report: HistoryReport, version: string, parts:
     '<header>',
     `<p class="badge ${verdict}">${verdict}</p>`,
     `<h1>${escapeText(report.why)}</h1>`,
-    `<p><code>${escapeText(name)}</code>: ${count(operations, 'operation')} on ${count(keys, 'key')}, model ${model}</p>`,
+    `<p><code>${escapeText(name)}</code>: ${size}, model ${model}</p>`,
     ...notes.map((note) => `<p class="faint">note: ${escapeText(note)}</p>`),
     '</header>',
     ...formatProof(proofBars),
@@ -49,26 +58,31 @@ function formatProof(proofBars: readonly HistoryBar[]): readonly string[] {
   return [
     '<section aria-labelledby="proof"><h2 id="proof">Operations that contradict each other</h2>',
     '<div class="wide"><table><thead><tr><th>line</th><th>process</th><th>operation</th><th>outcome</th></tr></thead><tbody>',
-    ...proofBars.map(
-      ({ from, place, process, text, outcome }) =>
-        `<tr><td><a href="#operation-${from}">${escapeText(place)}</a></td><td>${escapeText(process)}</td><td><code>${escapeText(text)}</code></td><td>${outcome}</td></tr>`,
-    ),
+    ...proofBars.map(({ from, place, process, text, outcome }) => {
+      const link = `<a href="#operation-${from}">${escapeText(place)}</a>`;
+      const cells = [link, escapeText(process), `<code>${escapeText(text)}</code>`, outcome];
+      return `<tr>${cells.map((cell) => `<td>${cell}</td>`).join('')}</tr>`;
+    }),
     '</tbody></table></div></section>',
   ];
 }
 
 function formatTimeline(
-  { bars, operations }: HistoryReport,
+  { bars, operations: operationCount }: HistoryReport,
   proofBars: readonly HistoryBar[],
 ): readonly string[] {
   // The last operation of the proof is the one that contradicts the others.
   const lastBar = proofBars.at(-1);
   const jumpLink =
     lastBar === undefined ? '' : ` <a href="#operation-${lastBar.from}">Jump to the error</a>.`;
+  const legend = ['ok', 'failed', 'unknown'].map(
+    (outcome) => `<span class="key request ${outcome}"></span>${outcome}`,
+  );
+  const drawnShare = `${bars.length} of ${count(operationCount, 'operation')}`;
   return [
     '<section aria-labelledby="picture"><h2 id="picture">Operations over time</h2>',
-    '<p class="legend"><span class="key request ok"></span>ok <span class="key request failed"></span>failed <span class="key request unknown"></span>unknown</p>',
-    `<p>${bars.length} of ${count(operations, 'operation')}, each from its call to its end; events are in order, and not to scale.${jumpLink}</p>`,
+    `<p class="legend">${legend.join(' ')}</p>`,
+    `<p>${drawnShare}, each from its call to its end; events are in order, and not to scale.${jumpLink}</p>`,
     `<div class="bars" tabindex="0">${drawOperations(bars)}</div>`,
     '</section>',
   ];

@@ -104,14 +104,23 @@ function formatVerdicts({ rows }: ReportContent): readonly string[] {
   return [
     '<section aria-labelledby="verdicts"><h2 id="verdicts">Verdicts</h2>',
     '<div class="wide"><table><thead><tr><th></th><th>claim</th><th>wanted</th><th>found</th><th>seen</th></tr></thead><tbody>',
-    ...rows.map(({ claim, wanted, found, verdict, met, seen, why }) => {
-      const unmet = verdict === 'undecided' ? { mark: '–', style: 'doubt' } : { mark: '✗', style: 'bad' };
-      const { mark, style } = met ? { mark: '✓', style: 'good' } : unmet;
-      const reason = why === '' ? '' : `<br><span class="why">${escapeText(why)}</span>`;
-      return `<tr><td class="mark ${style}">${mark}</td><td>${escapeText(claim)}</td><td>${escapeText(wanted)}</td><td class="${style}">${found}</td><td>${escapeText(seen)}${reason}</td></tr>`;
-    }),
+    ...rows.map(formatVerdictRow),
     '</tbody></table></div></section>',
   ];
+}
+
+function formatVerdictRow({ claim, wanted, found, verdict, met, seen, why }: ReportRow): string {
+  const unmet = verdict === 'undecided' ? { mark: '–', style: 'doubt' } : { mark: '✗', style: 'bad' };
+  const { mark, style } = met ? { mark: '✓', style: 'good' } : unmet;
+  const reason = why === '' ? '' : `<br><span class="why">${escapeText(why)}</span>`;
+  const cells = [
+    `<td class="mark ${style}">${mark}</td>`,
+    `<td>${escapeText(claim)}</td>`,
+    `<td>${escapeText(wanted)}</td>`,
+    `<td class="${style}">${found}</td>`,
+    `<td>${escapeText(seen)}${reason}</td>`,
+  ];
+  return `<tr>${cells.join('')}</tr>`;
 }
 
 function formatStorySection({ story, rows }: ReportContent): readonly string[] {
@@ -134,25 +143,27 @@ function formatStorySection({ story, rows }: ReportContent): readonly string[] {
   ];
 }
 
-function formatOddsSection({ odds, story }: ReportContent): readonly string[] {
-  if (odds === undefined) return [];
-  const futures = odds.odds[0]?.futures ?? 0;
+function formatOddsSection({ odds: measurement, story }: ReportContent): readonly string[] {
+  if (measurement === undefined) return [];
+  const { odds, rise, remark } = measurement;
+  const futureCount = odds[0]?.futures ?? 0;
   return [
     '<section aria-labelledby="odds"><h2 id="odds">From when on was it inevitable?</h2>',
-    `<p>The run was replayed up to a tick and continued with ${futures} other random futures. The chart shows the share of them that fail in the same way.</p>`,
-    drawOddsChart(odds.odds, odds.rise),
-    `<p>${escapeText(formatRise(odds.odds, odds.rise, story?.lines ?? []))}</p>`,
-    ...(odds.remark === undefined ? [] : [`<p class="faint">${escapeText(odds.remark)}</p>`]),
+    `<p>The run was replayed up to a tick and continued with ${futureCount} other random futures. The chart shows the share of them that fail in the same way.</p>`,
+    drawOddsChart(odds, rise),
+    `<p>${escapeText(formatRise(odds, rise, story?.lines ?? []))}</p>`,
+    ...(remark === undefined ? [] : [`<p class="faint">${escapeText(remark)}</p>`]),
     '</section>',
   ];
 }
 
 function formatFooter({ command, digest, version, play, run }: ReportContent): readonly string[] {
+  const offersPlayCommand = run === '' && play !== '';
   return [
     '<footer>',
-    ...(run !== '' || play === ''
-      ? []
-      : [`<p>too long to be shown step by step here: <code>${escapeText(play)}</code></p>`]),
+    ...(offersPlayCommand
+      ? [`<p>too long to be shown step by step here: <code>${escapeText(play)}</code></p>`]
+      : []),
     `<p>again: <code>${escapeText(command)}</code></p>`,
     `<p class="faint">digest <code>${escapeText(digest)}</code>, Orrery ${escapeText(version)}</p>`,
     '</footer>',

@@ -86,12 +86,8 @@ export class ActFormatter {
       case 'watch-closed':
       case 'surveyed':
         return;
-      case 'noted': {
-        if (event.note.kind === 'said' && /^gets SIG[A-Z\d]+$/.test(event.note.text))
-          return this.#addRemark(tick, `node ${event.node} ${event.note.text}`);
-        const change = event.note.kind === 'epoch-adopted' ? this.#ringChanges.add(event.note) : undefined;
-        return change === undefined ? undefined : this.#addRemark(tick, change);
-      }
+      case 'noted':
+        return this.#addNote(event);
       case 'requested':
         return this.#addRequest(event);
       case 'replied': {
@@ -117,6 +113,14 @@ export class ActFormatter {
     }
   }
 
+  /** Reports the signals that a process gets and the changes of the ring. Other notes are not printed. */
+  #addNote({ tick, node, note }: Extract<RareEvent, { kind: 'noted' }>): void {
+    if (note.kind === 'said' && /^gets SIG[A-Z\d]+$/.test(note.text))
+      return this.#addRemark(tick, `node ${node} ${note.text}`);
+    const ringChange = note.kind === 'epoch-adopted' ? this.#ringChanges.add(note) : undefined;
+    if (ringChange !== undefined) this.#addRemark(tick, ringChange);
+  }
+
   #addNodeEvent(
     event: Extract<RareEvent, { kind: `host-${string}` | `clock-${string}` | `disk-${string}` }>,
   ): void {
@@ -135,6 +139,7 @@ export class ActFormatter {
     const action = describeNodeEvent(event, host, this.#details.detailOf(event));
     // Healing resets every clock and disk, even those without a fault, so do not report each reset.
     if (action === undefined || (action.endsFault && this.#healedAt === tick)) return;
+    // A restart is listed under its host; the action's detail names the node ID if that has changed.
     const target = event.kind === 'host-started' ? host : node;
     const isSameTick = previousLine?.kind === 'action' && previousLine.firstTick === tick;
     if (
@@ -148,6 +153,7 @@ export class ActFormatter {
   }
 
   #addRequest({ tick, request, node, operation, client }: Extract<RareEvent, { kind: 'requested' }>): void {
+    // Only requests of workload clients have a `client`.
     if (client !== undefined) return;
     const scenarioRequest: ScenarioRequest = {
       request,
@@ -180,6 +186,7 @@ export class ActFormatter {
     if (line === undefined) return false;
     switch (line.kind) {
       case 'starts':
+        // Starts in consecutive ticks share a line, so wait one more tick.
         return this.#pendingLines.length > 1 || currentTick > line.lastTick + 1;
       case 'action':
         return this.#pendingLines.length > 1 || currentTick > line.lastTick;

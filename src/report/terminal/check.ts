@@ -27,9 +27,9 @@ const MAX_ORDER_OPERATIONS = 12;
  * operations and the longest valid order found.
  */
 export function formatCheck({ name, judged, placeOf }: CheckedHistory, paint: Paint): readonly string[] {
-  const { model, operations, keys, verdict, notes } = judged;
+  const { model, operations: operationCount, keys: keyCount, verdict, notes } = judged;
   return [
-    `${paint.strong(name)}  ${count(operations, 'operation')} on ${count(keys, 'key')}, model ${model}`,
+    `${paint.strong(name)}  ${count(operationCount, 'operation')} on ${count(keyCount, 'key')}, model ${model}`,
     `  ${formatVerdict(judged, paint)}`,
     ...(verdict.kind === 'broken' ? formatWitness(judged.model, verdict, placeOf, paint) : []),
     ...notes.map((note) => `  note: ${note}`),
@@ -57,7 +57,7 @@ const TRANSACTION_MODELS: readonly JudgedEvents['model'][] = ['list-append', 'rw
 /** Formats the evidence for a violation. */
 function formatWitness(
   model: JudgedEvents['model'],
-  { operations, longest }: BrokenVerdict,
+  { operations, longest: longestOrder }: BrokenVerdict,
   placeOf: CheckedHistory['placeOf'],
   paint: Paint,
 ): readonly string[] {
@@ -65,11 +65,11 @@ function formatWitness(
     ? operations.map((_, index) => `T${index + 1}`)
     : undefined;
   const table = formatOperations(operations, placeOf, paint, transactionNames);
-  if (longest === undefined) return table;
-  const omittedCount = longest.length - MAX_ORDER_OPERATIONS;
+  if (longestOrder === undefined) return table;
+  const omittedCount = longestOrder.length - MAX_ORDER_OPERATIONS;
   const suffix = omittedCount > 0 ? `; its last ${MAX_ORDER_OPERATIONS}` : '';
-  const title = `  the longest order found has ${count(longest.length, 'operation')}${suffix}:`;
-  return [...table, title, ...formatOperations(longest.slice(-MAX_ORDER_OPERATIONS), placeOf, paint)];
+  const title = `  the longest order found has ${count(longestOrder.length, 'operation')}${suffix}:`;
+  return [...table, title, ...formatOperations(longestOrder.slice(-MAX_ORDER_OPERATIONS), placeOf, paint)];
 }
 
 /** Formats operations as a table. Call and return times are 0-based event indexes. */
@@ -81,7 +81,7 @@ function formatOperations(
 ): readonly string[] {
   return formatTable(
     operations.map((operation, index): readonly Cell[] => [
-      { text: '  ' },
+      { text: '  ' }, // Indents the table below the verdict.
       ...(transactionNames === undefined ? [] : [{ text: transactionNames[index] ?? '' }]),
       { text: placeOf(operation.line) },
       { text: `process ${operation.process}`, paint: paint.faint },
@@ -107,30 +107,38 @@ export interface CheckedFiles {
 }
 
 /** Formats the output of `orrery check` for several files: one line per history, then the totals. */
-export function formatChecks({ checked, unread, others }: CheckedFiles, paint: Paint): readonly string[] {
+export function formatChecks(
+  { checked, unread, others: emptyFiles }: CheckedFiles,
+  paint: Paint,
+): readonly string[] {
   const paintByVerdict = { holds: paint.good, broken: paint.bad, undecided: paint.strong } as const;
-  const counts = (['holds', 'broken', 'undecided'] as const).map(
+  const verdictTotals = (['holds', 'broken', 'undecided'] as const).map(
     (kind) => `${checked.filter(({ judged }) => judged.verdict.kind === kind).length} ${kind}`,
   );
-  const otherFiles = [
+  const skippedTotals = [
     ...(unread.length === 0 ? [] : [`${count(unread.length, 'file')} not read`]),
-    ...(others.length === 0 ? [] : [`${count(others.length, 'other file')} without any event`]),
+    ...(emptyFiles.length === 0 ? [] : [`${count(emptyFiles.length, 'other file')} without any event`]),
   ];
   return [
     ...formatTable(
-      checked.map(({ name, judged: { model, operations, verdict }, placeOf }): readonly Cell[] => [
-        { text: verdict.kind, paint: paintByVerdict[verdict.kind] },
-        { text: name },
-        { text: count(operations, 'operation'), right: true },
-        { text: model, paint: paint.faint },
-        { text: verdict.kind === 'holds' ? '' : `${printable(verdict.why)}${formatPlace(verdict, placeOf)}` },
-      ]),
+      checked.map(
+        ({ name, judged: { model, operations: operationCount, verdict }, placeOf }): readonly Cell[] => [
+          { text: verdict.kind, paint: paintByVerdict[verdict.kind] },
+          { text: name },
+          { text: count(operationCount, 'operation'), right: true },
+          { text: model, paint: paint.faint },
+          {
+            text: verdict.kind === 'holds' ? '' : `${printable(verdict.why)}${formatPlace(verdict, placeOf)}`,
+          },
+        ],
+      ),
     ),
     ...unread.map(({ file, problem }) => `${paint.strong('not read')}  ${file}: ${problem}`),
-    `${count(checked.length, 'history', 'histories')}: ${[...counts, ...otherFiles].join(', ')}`,
+    `${count(checked.length, 'history', 'histories')}: ${[...verdictTotals, ...skippedTotals].join(', ')}`,
   ];
 }
 
+/** Formats the location of the first conflicting operation as a suffix; '' if there is none. */
 function formatPlace(verdict: JudgedVerdict, placeOf: CheckedHistory['placeOf']): string {
   const [first] = verdict.kind === 'broken' ? verdict.operations : [];
   return first === undefined ? '' : ` (${placeOf(first.line)})`;

@@ -3,18 +3,22 @@ import type { Json } from '../../lib/json.ts';
 import { canonicalJson, isList } from '../../lib/json.ts';
 import { printable } from '../../trace/format/name.ts';
 
-/**
- * Formats an operation of a history, such as `write x 1`, `cas x 1 2`, `read x → 1` or `get x → nothing`. `f`
- * is the function name, as in Jepsen histories.
- */
-export function formatClientOperation({ f, key, input, output, outcome }: ClientOperation): string {
+/** Formats an operation of a history, such as `write x 1`, `cas x 1 2`, `read x → 1` or `get x → nothing`. */
+export function formatClientOperation({
+  f: functionName,
+  key,
+  input,
+  output,
+  outcome,
+}: ClientOperation): string {
   const hasNoInput = input === undefined || input === null;
-  const parts = [f, ...(key === undefined ? [] : [key])];
+  const parts = [functionName, ...(key === undefined ? [] : [key])];
   if (!hasNoInput) {
-    const args = f === 'cas' && isList(input) ? input : [input];
+    // The input of a compare-and-set is a pair of the expected and the new value.
+    const args = functionName === 'cas' && isList(input) ? input : [input];
     parts.push(...args.map((value) => JSON.stringify(value)));
   }
-  if (f === 'get' && outcome === 'ok' && output === undefined) parts.push('→ nothing');
+  if (functionName === 'get' && outcome === 'ok' && output === undefined) parts.push('→ nothing');
   else if (output !== undefined && (hasNoInput || !isEcho(output, input)))
     parts.push(`→ ${JSON.stringify(output)}`);
   return printable(parts.join(' '));

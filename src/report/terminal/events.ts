@@ -80,6 +80,7 @@ function describeSurvey(
   { records, members }: Extract<RareEvent, { kind: 'surveyed' }>,
   context: string,
 ): string {
+  // Split into words, keeping the hyphens that keys may contain.
   const contextWords = new Set(context.split(/[^\w-]+/));
   const matches = records
     .filter(({ key }) => contextWords.has(key))
@@ -117,6 +118,19 @@ function describeIdentityClaim(
     : `has an older disk than node ${note.by} remembers, and learns anew what it should hold`;
 }
 
+/** Describes how a replica judged an operation, or how its coordinator decided it. */
+function describeOperationNote(
+  note: Extract<Note, { kind: 'operation-judged' | 'operation-decided' }>,
+): string {
+  const { request, verb, key, value, success, version, replicas } = note;
+  const action = note.kind === 'operation-judged' ? 'judges' : 'decides';
+  const operation = `${verb} ${key}${value === null ? '' : ` = ${value}`}`;
+  const versionSuffix = version === undefined ? '' : ` as ${formatVersion(version)}`;
+  const result = success ? 'success' : 'failure';
+  const replicasSuffix = replicas === undefined ? '' : `, replicas ${list(replicas.map(String))}`;
+  return `${action} request ${request}, ${operation}${versionSuffix}: ${result}${replicasSuffix}`;
+}
+
 /** Describes a note, which is an event that a node reports about its own state. */
 function describeNote(note: Note): string {
   switch (note.kind) {
@@ -136,14 +150,8 @@ function describeNote(note: Note): string {
     case 'member-removed':
       return `${note.kind.slice('member-'.length)} node ${note.member}`;
     case 'operation-judged':
-    case 'operation-decided': {
-      const { verb, key, value, success, version, replicas } = note;
-      const operation = `${verb} ${key}${value === null ? '' : ` = ${value}`}`;
-      const versionSuffix = version === undefined ? '' : ` as ${formatVersion(version)}`;
-      const replicasSuffix = replicas === undefined ? '' : `, replicas ${list(replicas.map(String))}`;
-      const action = note.kind === 'operation-judged' ? 'judges' : 'decides';
-      return `${action} request ${note.request}, ${operation}${versionSuffix}: ${success ? 'success' : 'failure'}${replicasSuffix}`;
-    }
+    case 'operation-decided':
+      return describeOperationNote(note);
     case 'records-sent':
       return `sends ${count(note.records, 'record')} to node ${note.target}`;
     case 'record-dropped':

@@ -1,7 +1,7 @@
 import type { Exploration } from '../../explore/schedules/explore-schedules.ts';
 import { count } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
-import { formatTable } from './table.ts';
+import { formatTable, INDENT_CELL } from './table.ts';
 
 /**
  * Formats the result of `orrery explore`: how many schedules were tried for each number of deviations from
@@ -9,16 +9,17 @@ import { formatTable } from './table.ts';
  */
 export function formatExploration(exploration: Exploration, paint: Paint): readonly string[] {
   const { counts } = exploration;
-  const rows = counts.map((schedules, deviations) => [
-    { text: '' },
-    { text: count(deviations, 'deviation') },
-    { text: count(schedules, 'schedule'), right: true },
+  const rows = counts.map((scheduleCount, deviationCount) => [
+    INDENT_CELL,
+    { text: count(deviationCount, 'deviation') },
+    { text: count(scheduleCount, 'schedule'), right: true },
   ]);
   return [...formatTable(rows), '', `  ${formatConclusion(exploration, paint)}`];
 }
 
 function formatConclusion(exploration: Exploration, paint: Paint): string {
-  const total = exploration.counts.reduce((sum, schedules) => sum + schedules, 0);
+  const total = exploration.counts.reduce((sum, scheduleCount) => sum + scheduleCount, 0);
+  // The exploration stops at the first failure, so the failing schedule is the last one tried.
   if (exploration.kind === 'failed') return paint.bad(`schedule ${total} fails`);
   if (exploration.kind === 'explored' && exploration.met === 'yes')
     return paint.good(total === 1 ? 'the only schedule holds' : `all ${total} schedules hold`);

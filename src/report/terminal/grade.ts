@@ -3,7 +3,7 @@ import { count } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatShare } from './points.ts';
 import type { Cell } from './table.ts';
-import { formatTable } from './table.ts';
+import { formatTable, INDENT_CELL } from './table.ts';
 
 /** The graded results of one testcase across many seeds. */
 export interface Grade {
@@ -23,7 +23,7 @@ export interface Grade {
  */
 export function formatGrades(grades: readonly Grade[], paint: Paint): readonly string[] {
   const rows = grades.map((grade): readonly Cell[] => [
-    { text: '' },
+    INDENT_CELL,
     createMark(grade, paint),
     { text: grade.testcase },
     { text: formatShare(grade.worst.points), right: true },
@@ -44,9 +44,10 @@ export function formatGrades(grades: readonly Grade[], paint: Paint): readonly s
   ];
 }
 
-function createMark({ held, runs, worst }: Grade, paint: Paint): Cell {
+function createMark({ held: passedCount, runs: runCount, worst }: Grade, paint: Paint): Cell {
+  // No mark applies if the cluster is too small for any claim to be graded.
   if (worst.points.gradable === 0) return { text: '–', paint: paint.faint };
-  return held < runs ? { text: '✗', paint: paint.bad } : { text: '✓', paint: paint.good };
+  return passedCount < runCount ? { text: '✗', paint: paint.bad } : { text: '✓', paint: paint.good };
 }
 
 function formatTotal(grades: readonly Grade[], paint: Paint): string {

@@ -29,6 +29,7 @@ export interface HistoryReport {
   /** The reason for the verdict, in one sentence. */
   readonly why: string;
   readonly model: string;
+  /** The number of operations and of keys in the whole history. */
   readonly operations: number;
   readonly keys: number;
   readonly notes: readonly string[];
@@ -53,7 +54,7 @@ export function describeHistory({ name, judged, placeOf }: CheckedHistory, table
   const eventTimes = drawnOperations.flatMap(({ call, return: end }) =>
     end === undefined ? [call] : [call, end],
   );
-  const positionByTime = new Map(eventTimes.sort((a, b) => a - b).map((event, index) => [event, index]));
+  const rankByTime = new Map(eventTimes.sort((a, b) => a - b).map((time, rank) => [time, rank]));
   return {
     name,
     verdict: verdict.kind,
@@ -63,11 +64,11 @@ export function describeHistory({ name, judged, placeOf }: CheckedHistory, table
     keys,
     notes,
     bars: drawnOperations.map((operation) => {
-      const to = operation.return === undefined ? undefined : positionByTime.get(operation.return);
+      const to = operation.return === undefined ? undefined : rankByTime.get(operation.return);
       const proofIndex = proof.findIndex(({ call }) => call === operation.call);
       return {
         process: `${operation.process}`,
-        from: positionByTime.get(operation.call) ?? 0,
+        from: rankByTime.get(operation.call) ?? 0,
         ...(to === undefined ? {} : { to }),
         text: formatClientOperation(operation),
         outcome: operation.outcome,

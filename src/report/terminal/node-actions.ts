@@ -27,11 +27,10 @@ export function describeNodeEvent(
 ): NodeAction | undefined {
   switch (event.kind) {
     case 'host-started': {
+      // After a disk loss, the host restarts under a new node ID.
       const newIdNote = event.node === host ? [] : [`it is node ${event.node} now`];
-      return createAction(
-        'restart',
-        [...(detail === undefined ? [] : [detail]), ...newIdNote].join(', ') || undefined,
-      );
+      const details = [...(detail === undefined ? [] : [detail]), ...newIdNote];
+      return createAction('restart', details.join(', ') || undefined);
     }
     case 'host-crashed':
       return createAction('crash', detail);
@@ -44,6 +43,7 @@ export function describeNodeEvent(
         ? createRecovery('slow no more:', undefined)
         : createAction('slow', detail ?? `every input waits ${count(event.byTicks, 'tick')}`);
     case 'clock-changed':
+      // `sound` means that the clock or disk works normally again.
       return event.fault === 'sound'
         ? createRecovery('clock of', 'right again')
         : createAction('clock of', detail ?? event.fault);
@@ -76,10 +76,10 @@ function createRecovery(verb: string, detail: string | undefined): NodeAction {
   return { verb, detail, endsFault: true };
 }
 
-function formatDamage(torn: number, rotten: number): string {
+function formatDamage(tornCount: number, rottenCount: number): string {
   const parts = [
-    ...(torn > 0 ? [`${count(torn, 'entry', 'entries')} half written`] : []),
-    ...(rotten > 0 ? [`${count(rotten, 'entry', 'entries')} unreadable`] : []),
+    ...(tornCount > 0 ? [`${count(tornCount, 'entry', 'entries')} half written`] : []),
+    ...(rottenCount > 0 ? [`${count(rottenCount, 'entry', 'entries')} unreadable`] : []),
   ];
   return `${list(parts)}, found at the start`;
 }

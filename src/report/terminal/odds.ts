@@ -6,6 +6,7 @@ import { wrapText } from './story.ts';
 /** Block characters that fill 0 to 7 eighths of a cell. */
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'] as const;
 const BAR_WIDTH = 40;
+const INDENT = '  ';
 /** The maximum number of explanation steps to cite. */
 const MAX_STEPS = 3;
 
@@ -21,13 +22,13 @@ export function formatOdds(
   storyLines: readonly StoryLine[],
   paint: Paint,
 ): readonly string[] {
-  const futures = odds[0]?.futures ?? 0;
+  const futureCount = odds[0]?.futures ?? 0;
   const tickWidth = odds.reduce((max, { tick }) => Math.max(max, `${tick}`.length), 0);
   return [
     ...wrapText(
-      `How likely was it? The run was replayed up to a tick and continued with ${futures} other random futures:`,
-      '  ',
-      '  ',
+      `How likely was it? The run was replayed up to a tick and continued with ${futureCount} other random futures:`,
+      INDENT,
+      INDENT,
     ),
     '',
     ...odds.map((sample) => {
@@ -36,7 +37,7 @@ export function formatOdds(
       return `  ${tick}  ${formatBar(sample)}  ${formatPercent(sample).padStart(4)}${mark}`;
     }),
     '',
-    ...wrapText(formatRise(odds, rise, storyLines), '  ', '  '),
+    ...wrapText(formatRise(odds, rise, storyLines), INDENT, INDENT),
   ];
 }
 
@@ -53,11 +54,11 @@ export function formatRise(
   rise: Rise | undefined,
   storyLines: readonly StoryLine[],
 ): string {
-  const [first] = odds;
-  if (first === undefined || rise === undefined) {
+  if (odds.length === 0 || rise === undefined) {
     return 'It never rises: the failure is caused by the settings and faults of the scenario, not by randomness.';
   }
   const { from, to, before, after } = rise;
+  // `to` is exclusive.
   const cause =
     to - from === 1
       ? `With what is drawn in tick ${from}`

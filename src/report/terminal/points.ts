@@ -3,7 +3,7 @@ import { isMissed } from '../../check/points/points-table.ts';
 import { printable } from '../../trace/format/name.ts';
 import type { Paint } from './paint.ts';
 import type { Cell } from './table.ts';
-import { formatTable } from './table.ts';
+import { formatTable, INDENT_CELL } from './table.ts';
 
 type Row = PointsTable['rows'][number];
 
@@ -14,7 +14,7 @@ type Row = PointsTable['rows'][number];
 export function formatPoints({ rows }: Pick<PointsTable, 'rows'>, paint: Paint): readonly string[] {
   return formatTable(
     rows.map((row) => [
-      { text: '' },
+      INDENT_CELL,
       createMark(row, paint),
       { text: row.gradable ? `${row.earned}/${row.points}` : `–/${row.points}`, right: true },
       { text: row.claim },

@@ -6,6 +6,10 @@ import { keyName, nodeName, valueName, versionName } from '../../trace/format/na
 import type { TimerNames } from '../../trace/ndjson.ts';
 import type { Paint } from './paint.ts';
 
+const TICK_WIDTH = 7;
+/** The width of the longest section labels, `members` and `records`. */
+const LABEL_WIDTH = 7;
+
 /**
  * Formats a trace event as one line for `orrery replay`, with drops and crashes highlighted.
  * @param text overrides the event's default description
@@ -16,7 +20,7 @@ export function formatEventLine(
   paint: Paint,
   text = formatEvent(event, timers),
 ): string {
-  const tick = paint.faint(`${event.tick}`.padStart(7));
+  const tick = paint.faint(`${event.tick}`.padStart(TICK_WIDTH));
   const isFault = event.kind === 'dropped' || event.kind === 'host-crashed';
   return `${tick}  ${isFault ? paint.bad(text) : text}`;
 }
@@ -26,13 +30,13 @@ export function formatEventLine(
  * protocol.
  */
 export function formatNodeState(state: HostState, tick: number, paint: Paint): readonly string[] {
-  const { host, identity, members, records, timers, clock } = state;
-  const name = host === identity ? nodeName(identity) : `${nodeName(identity)}, on host ${host}`;
+  const { host, identity: nodeId, members, records, timers, clock } = state;
+  const name = host === nodeId ? nodeName(nodeId) : `${nodeName(nodeId)}, on host ${host}`;
   const headline = `${paint.strong(name)} at the end of tick ${tick}: ${state.state}, its clock shows ${clock}`;
   return [
     headline,
     `  members  ${members.length === 0 ? 'none' : list(members.map(nodeName))}`,
-    ...(state.own === undefined ? [] : formatSection('state  ', formatFields(state.own))),
+    ...(state.own === undefined ? [] : formatSection('state', formatFields(state.own))),
     ...formatSection(
       'records',
       records.map(
@@ -41,7 +45,7 @@ export function formatNodeState(state: HostState, tick: number, paint: Paint): r
       ),
     ),
     ...formatSection(
-      'timers ',
+      'timers',
       timers.map(
         ({ purpose, instance, due }) => `${purpose}${instance === 0 ? '' : ` ${instance}`} at ${due}`,
       ),
@@ -56,11 +60,8 @@ function formatFields(json: string): readonly string[] {
   return Object.entries(state).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
 }
 
-/**
- * Formats a labeled list. The label, padded by the caller to seven characters, appears only on the first
- * line.
- */
+/** Formats a labeled list. The label appears only on the first line. */
 function formatSection(label: string, texts: readonly string[]): readonly string[] {
-  if (texts.length === 0) return [`  ${label}  none`];
-  return texts.map((text, index) => `  ${index === 0 ? label : '       '}  ${text}`);
+  const lines = texts.length === 0 ? ['none'] : texts;
+  return lines.map((text, index) => `  ${(index === 0 ? label : '').padEnd(LABEL_WIDTH)}  ${text}`);
 }

@@ -19,6 +19,7 @@ export class RingChanges {
     this.#newestEpoch = epoch;
     const text =
       target === undefined ? `the ring belongs to ${formatNodes(owners)}` : formatChange(owners, target);
+    // Consecutive epochs can have the same description.
     if (text === this.#previousText) return undefined;
     this.#previousText = text;
     return text;

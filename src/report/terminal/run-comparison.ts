@@ -18,19 +18,20 @@ const NOTABLE_FACTOR = 3;
 const MIN_NOTABLE = 5;
 
 /**
- * Formats the metrics of a simulated and a real run side by side, flagging large differences. Used by `orrery
- * torture`.
+ * Formats the metrics of a simulated and a real run side by side for `orrery torture`, flagging large
+ * differences.
  */
 export function formatComparison(runs: readonly [MeasuredRun, MeasuredRun], paint: Paint): readonly string[] {
   const [first, second] = runs;
   const header = ['', first.name, second.name, ''].map((text) => ({ text, paint: paint.strong }));
   const rows = ROWS.map(({ name, measure, unit }) => {
-    const [left, right] = [measure(first), measure(second)];
-    const isNotable = left !== undefined && right !== undefined && differNotably(left, right);
+    const [firstValue, secondValue] = [measure(first), measure(second)];
+    const isNotable =
+      firstValue !== undefined && secondValue !== undefined && differNotably(firstValue, secondValue);
     return [
       { text: `  ${name}` },
-      { text: formatFigure(left, unit), right: true },
-      { text: formatFigure(right, unit), right: true },
+      { text: formatFigure(firstValue, unit), right: true },
+      { text: formatFigure(secondValue, unit), right: true },
       { text: isNotable ? 'far apart' : '', paint: paint.bad },
     ];
   });
@@ -44,6 +45,7 @@ interface Row {
   readonly measure: (run: MeasuredRun) => number | undefined;
 }
 
+/** Creates a row for a percentile of delays. `getDelays` returns them in ascending order. */
 const delayRow = (
   name: string,
   getDelays: (measured: RunMeasurements) => readonly number[],
@@ -54,6 +56,7 @@ const delayRow = (
   measure: ({ measured }) => percentile(getDelays(measured), percent),
 });
 
+/** Creates a row for the share of all requests that `getCount` counts. */
 const percentageRow = (name: string, getCount: (measured: RunMeasurements) => number): Row => ({
   name,
   unit: '%',
@@ -70,6 +73,7 @@ const ROWS: readonly Row[] = [
   delayRow('reads', ({ reads }) => reads, 99),
   delayRow('writes', ({ writes }) => writes, 50),
   delayRow('writes', ({ writes }) => writes, 99),
+  // A tick counts as one millisecond.
   { name: 'messages a second', unit: '', measure: ({ messages, ticks }) => (1_000 * messages) / ticks },
   {
     name: 'messages an operation',
@@ -87,8 +91,8 @@ function percentile(sortedValues: readonly number[], percent: number): number | 
   return sortedValues[Math.max(0, Math.ceil((sortedValues.length * percent) / 100) - 1)];
 }
 
-function differNotably(left: number, right: number): boolean {
-  const [smaller, larger] = left < right ? [left, right] : [right, left];
+function differNotably(a: number, b: number): boolean {
+  const [smaller, larger] = a < b ? [a, b] : [b, a];
   return larger > MIN_NOTABLE && larger > NOTABLE_FACTOR * smaller;
 }
 

@@ -4,8 +4,8 @@ import { printable } from '../../trace/format/name.ts';
 import type { ClassicResult, CommonResult } from '../result.ts';
 import type { Paint } from './paint.ts';
 import { formatPoints, formatTotal } from './points.ts';
-import type { Cell } from './table.ts';
-import { formatTable } from './table.ts';
+import type { Cell, LabeledRow } from './table.ts';
+import { formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
 
 /** Where a run's output was written, and how to reproduce it. */
 export interface RunFiles {
@@ -55,14 +55,12 @@ export function formatRunEnd(
   command: string,
   paint: Paint,
 ): readonly string[] {
-  const rows = [
+  const rows: readonly LabeledRow[] = [
     ['digest', `${digest} over ${count(digest.events, 'event')}, ${count(messages.sent, 'message')} sent`],
     ['files', files],
     ['again', command],
   ];
-  return formatTable(
-    rows.map(([name = '', text = '']) => [{ text: '' }, { text: name, paint: paint.faint }, { text }]),
-  );
+  return formatLabeledRows(rows, paint);
 }
 
 /** One line in the summary of several runs. */
@@ -72,7 +70,7 @@ export type RunSummary = Pick<CommonResult, 'testcase' | 'verdict' | 'digest'> &
 export function formatSummary(results: readonly RunSummary[], paint: Paint): readonly string[] {
   return formatTable(
     results.map((result): readonly Cell[] => [
-      { text: '' },
+      INDENT_CELL,
       { text: result.verdict, paint: paintFor(result.verdict, paint) },
       { text: result.score, right: true },
       { text: result.testcase },

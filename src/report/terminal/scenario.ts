@@ -9,7 +9,7 @@ import { wrapText } from './story.ts';
 import { formatVerdicts, formatWitnesses } from './verdicts.ts';
 
 /** The width of the label column for `why` and `source`, including its margins. */
-const INDENT = 10;
+const LABEL_WIDTH = 10;
 
 /** Formats the header printed before a scenario runs: its title, purpose, source and notes. */
 export function formatScenarioHead(
@@ -65,14 +65,15 @@ export function formatScore({ rows, points }: Pick<ScenarioResult, 'rows' | 'poi
 }
 
 function formatRequestCounts(
-  { asked, ok, failed, unknown }: RequestCounts,
-  { clients, planned }: ScenarioClients,
+  { asked: requestCount, ok, failed, unknown }: RequestCounts,
+  { clients: clientCount, planned }: ScenarioClients,
 ): string {
-  const sender = clients === 0 ? 'the scenario' : count(clients, 'client');
+  const sender = clientCount === 0 ? 'the scenario' : count(clientCount, 'client');
+  // If the run ended before all planned requests were made, show both numbers.
   const times =
-    planned === undefined || asked >= planned.operations
-      ? count(asked, 'time')
-      : `${asked} of ${count(planned.operations, 'time')}, up to tick ${planned.lastTick}`;
+    planned === undefined || requestCount >= planned.operations
+      ? count(requestCount, 'time')
+      : `${requestCount} of ${count(planned.operations, 'time')}, up to tick ${planned.lastTick}`;
   return `${sender} asked ${times}: ${ok} ok, ${failed} failed, ${unknown} unknown`;
 }
 
@@ -80,7 +81,7 @@ function formatRequestCounts(
 function formatParagraph(label: string, text: string): readonly string[] {
   return wrapText(
     printable(text.trim().replaceAll(/\s+/g, ' ')),
-    `  ${label}`.padEnd(INDENT),
-    ' '.repeat(INDENT),
+    `  ${label}`.padEnd(LABEL_WIDTH),
+    ' '.repeat(LABEL_WIDTH),
   );
 }

@@ -3,6 +3,9 @@ import type { Paint } from './paint.ts';
 
 /** The wrap width in characters. */
 const MAX_LINE_LENGTH = 100;
+const INDENT = '  ';
+/** The indent of the continuation lines of a list entry. */
+const HANGING_INDENT = '    ';
 
 /**
  * Formats the explanation (story) of a failure for `orrery explain`: the violated claim, the settings in
@@ -10,13 +13,15 @@ const MAX_LINE_LENGTH = 100;
  */
 export function formatStory(story: Story, paint: Paint): readonly string[] {
   const { checker, meaning, why, conditions, lines, isExpected } = story;
+  const failure = `broken${isExpected ? ', as the testcase claims' : ''}: ${why}`;
+  const conditionLines = conditions.flatMap((condition) =>
+    wrapText(`– ${condition}`, INDENT, HANGING_INDENT),
+  );
   return [
-    ...wrapText(`${checker} demands: ${meaning}.`, '  ', '  '),
-    ...wrapText(`broken${isExpected ? ', as the testcase claims' : ''}: ${why}`, '  ', '    ').map((line) =>
-      paint.bad(line),
-    ),
+    ...wrapText(`${checker} demands: ${meaning}.`, INDENT, INDENT),
+    ...wrapText(failure, INDENT, HANGING_INDENT).map((line) => paint.bad(line)),
     '',
-    ...conditions.flatMap((line) => wrapText(`– ${line}`, '  ', '    ')).map((line) => paint.faint(line)),
+    ...conditionLines.map((line) => paint.faint(line)),
     '',
     ...formatSteps(lines, paint),
   ];
@@ -26,16 +31,16 @@ export function formatStory(story: Story, paint: Paint): readonly string[] {
 export function formatSteps(steps: Story['lines'], paint: Paint): readonly string[] {
   const numberWidth = `${steps.length}`.length;
   const tickWidth = steps.reduce((max, { tick }) => Math.max(max, `${tick}`.length), 0);
-  const indent = ' '.repeat(4 + numberWidth + 2 + 'tick '.length + tickWidth + 2);
   return steps.flatMap(({ tick, text, weight }, index) => {
-    const number = `${index + 1}`.padStart(numberWidth);
-    const prefix = `  ${number}. ${paint.faint(`tick ${`${tick}`.padStart(tickWidth)}`)}  `;
-    // Measure the prefix without color codes, which take no space on the screen.
-    const plainPrefix = `  ${number}. tick ${`${tick}`.padStart(tickWidth)}  `;
-    const wrapped = wrapText(text, ' '.repeat(plainPrefix.length), indent);
+    const stepNumber = `${index + 1}`.padStart(numberWidth);
+    const tickLabel = `tick ${`${tick}`.padStart(tickWidth)}`;
+    const prefix = `${INDENT}${stepNumber}. ${paint.faint(tickLabel)}  `;
+    // Color codes take no space on the screen, so wrap with blanks in place of the prefix.
+    const blankPrefix = ' '.repeat(`${INDENT}${stepNumber}. ${tickLabel}  `.length);
+    const wrapped = wrapText(text, blankPrefix, blankPrefix + INDENT);
     const highlight = weight === 'strong' ? paint.strong : (line: string) => line;
     return wrapped.map((line, lineIndex) =>
-      lineIndex === 0 ? prefix + highlight(line.slice(plainPrefix.length)) : highlight(line),
+      lineIndex === 0 ? prefix + highlight(line.slice(blankPrefix.length)) : highlight(line),
     );
   });
 }

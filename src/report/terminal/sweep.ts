@@ -4,8 +4,8 @@ import type { FailureGroup } from '../../sweep/summary.ts';
 import type { SweepProgress } from '../../sweep/sweep.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
 import type { Paint } from './paint.ts';
-import type { Cell } from './table.ts';
-import { formatTable } from './table.ts';
+import type { Cell, LabeledRow } from './table.ts';
+import { formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
 
 /** The throughput of a sweep: the runs completed and the time elapsed since this process started. */
 export interface SweepPace {
@@ -33,14 +33,15 @@ export interface SweepLimits {
 }
 
 /**
- * Formats the progress line of a sweep, such as `120 of 1000 runs, 3 not held, 45 seeds/s, 20 s left, 4
- * workers`. An open-ended sweep shows no total.
+ * Formats the progress line of a sweep. An open-ended sweep shows no total.
+ * @example 120 of 1000 runs, 3 not held, 45 seeds/s, 20 s left, 4 workers
  */
 export function formatProgress(
   { done, planned, failed }: SweepProgress,
   pace: SweepPace,
   { timeMs = Number.POSITIVE_INFINITY, workers }: SweepLimits = {},
 ): string {
+  // An open-ended sweep plans to run every possible seed.
   const isEndless = planned >= MAX_SEED;
   const untilDoneMs =
     isEndless || pace.runs === 0 ? Number.POSITIVE_INFINITY : ((planned - done) * pace.millis) / pace.runs;
@@ -65,35 +66,33 @@ export function formatSweep(
     testcase.groups.flatMap((group) => formatGroup(group, testcase, paint)),
   );
   const vacuousLines = sweep.testcases.flatMap((testcase) => formatVacuous(testcase, paint));
-  const runs = sweep.testcases.reduce((sum, testcase) => sum + testcase.runs, 0);
-  const rows = [
-    ['digest', `${sweep.digest} over ${count(runs, 'run')}`],
+  const runCount = sweep.testcases.reduce((sum, testcase) => sum + testcase.runs, 0);
+  const rows: readonly LabeledRow[] = [
+    ['digest', `${sweep.digest} over ${count(runCount, 'run')}`],
     ['pace', `${count(pace.runs, 'run')} in ${formatDuration(pace.millis)}, ${formatPace(pace)}`],
     ['files', `journal.ndjson and summary.json in ${files.folder}`],
-    ...files.shrunk.map((path) => ['shrunk', path]),
-    ...(sweep.left === 0 ? [] : [['go on', files.resume]]),
+    ...files.shrunk.map((path) => ['shrunk', path] as const),
+    ...(sweep.left === 0 ? [] : [['go on', files.resume] as const]),
   ];
   return [
     ...formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint))),
     ...(failureLines.length + vacuousLines.length === 0 ? [] : ['', ...failureLines, ...vacuousLines]),
     '',
-    `  ${formatVerdict(sweep, runs, paint)}`,
-    ...formatTable(
-      rows.map(([name = '', text = '']) => [{ text: '' }, { text: name, paint: paint.faint }, { text }]),
-    ),
+    `  ${formatVerdict(sweep, runCount, paint)}`,
+    ...formatLabeledRows(rows, paint),
   ];
 }
 
 function createRow(
-  { testcase, runs, held, digest, groups, unjudged }: SweptTestcaseReport,
+  { testcase, runs: runCount, held: passedCount, digest, groups, unjudged }: SweptTestcaseReport,
   paint: Paint,
 ): readonly Cell[] {
-  const verdict = runs === 0 || unjudged.length > 0 ? 'undecided' : 'held';
+  const verdict = runCount === 0 || unjudged.length > 0 ? 'undecided' : 'held';
   return [
-    { text: '' },
+    INDENT_CELL,
     createMark(groups[0]?.kind ?? verdict, paint),
     { text: testcase },
-    { text: `${held} of ${count(runs, 'seed')} passed`, right: true },
+    { text: `${passedCount} of ${count(runCount, 'seed')} passed`, right: true },
     { text: digest, paint: paint.faint },
   ];
 }
@@ -123,21 +122,28 @@ function formatGroup(
  * it was vacuous under every seed.
  */
 function formatVacuous(report: SweptTestcaseReport, paint: Paint): readonly string[] {
-  const { testcase, runs, vacuous, unjudged } = report;
-  return vacuous.map(({ claim, count: seeds }) => {
+  const { testcase, runs: runCount, vacuous, unjudged } = report;
+  return vacuous.map(({ claim, count: seedCount }) => {
     const isNeverJudged = unjudged.includes(claim);
     const mark = isNeverJudged ? '?' : '–';
-    const seedShare = isNeverJudged ? `any of ${count(runs, 'seed')}` : `${seeds} of ${count(runs, 'seed')}`;
+    const seedShare = isNeverJudged
+      ? `any of ${count(runCount, 'seed')}`
+      : `${seedCount} of ${count(runCount, 'seed')}`;
     // A `sometimes` claim marks a place in a custom protocol that at least one run should reach.
     const reason = claim.startsWith('sometimes: ') ? 'not reached' : 'nothing to judge';
     return `  ${paint.faint(mark)}  ${testcase}: ${claim}: ${reason} in ${seedShare}`;
   });
 }
 
-function formatVerdict({ verdict, ended, left }: SweepReport, runs: number, paint: Paint): string {
+function formatVerdict(
+  { verdict, ended, left: remainingCount }: SweepReport,
+  runCount: number,
+  paint: Paint,
+): string {
   const ending = { finished: '', time: ': time limit reached', stopped: ': stopped' }[ended];
-  const remaining = left === undefined || left === 0 ? '' : `, ${count(left, 'run')} left`;
-  const text = `${verdict}: ${count(runs, 'run')}${remaining}${ending}`;
+  const remaining =
+    remainingCount === undefined || remainingCount === 0 ? '' : `, ${count(remainingCount, 'run')} left`;
+  const text = `${verdict}: ${count(runCount, 'run')}${remaining}${ending}`;
   if (verdict === 'holds') return paint.good(text);
   if (verdict === 'crashed') return paint.bad(`${text}; a crash is a bug in Orrery, please report it`);
   return verdict === 'undecided' ? text : paint.bad(text);
@@ -149,9 +155,9 @@ function formatPace({ runs, millis }: SweepPace): string {
 }
 
 /** Formats a duration, such as `0.4 s`, `12 s`, `3 min 12 s` or `2 h 5 min`. */
-export function formatDuration(millis: number): string {
-  if (millis < 10_000) return `${(millis / 1_000).toFixed(1)} s`;
-  const seconds = Math.round(millis / 1_000);
+export function formatDuration(durationMs: number): string {
+  if (durationMs < 10_000) return `${(durationMs / 1_000).toFixed(1)} s`;
+  const seconds = Math.round(durationMs / 1_000);
   if (seconds < 60) return `${seconds} s`;
   const minutes = Math.floor(seconds / 60);
   if (minutes < 60) return `${minutes} min ${seconds % 60} s`;

@@ -1,3 +1,5 @@
+import type { Paint } from './paint.ts';
+
 /** A cell of a terminal table. */
 export interface Cell {
   readonly text: string;
@@ -7,11 +9,15 @@ export interface Cell {
   readonly right?: boolean;
 }
 
+export type LabeledRow = readonly [label: string, text: string];
+
+/** As the first cell of a row, indents it by one column gap. */
+export const INDENT_CELL: Cell = { text: '' };
 const COLUMN_GAP = '  ';
 
 /**
  * Formats rows as aligned columns, each as wide as its widest cell, with no trailing spaces. Width is
- * measured in code points, so the output is the same on every machine. An empty first cell indents a row.
+ * measured in code points, so the output is the same on every machine.
  */
 export function formatTable(rows: readonly (readonly Cell[])[]): readonly string[] {
   const columnCount = rows.reduce((max, row) => Math.max(max, row.length), 0);
@@ -19,6 +25,13 @@ export function formatTable(rows: readonly (readonly Cell[])[]): readonly string
     rows.reduce((max, row) => Math.max(max, measureWidth(row[column]?.text ?? '')), 0),
   );
   return rows.map((row) => formatRow(row, widths));
+}
+
+/** Formats an indented table of two columns, with faint labels. */
+export function formatLabeledRows(rows: readonly LabeledRow[], paint: Paint): readonly string[] {
+  return formatTable(
+    rows.map(([label, text]) => [INDENT_CELL, { text: label, paint: paint.faint }, { text }]),
+  );
 }
 
 function formatRow(row: readonly Cell[], widths: readonly number[]): string {

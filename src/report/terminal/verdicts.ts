@@ -2,7 +2,7 @@ import type { JudgedRow } from '../../explore/judge.ts';
 import { formatEvent } from './events.ts';
 import type { Paint } from './paint.ts';
 import type { Cell } from './table.ts';
-import { formatTable } from './table.ts';
+import { formatTable, INDENT_CELL } from './table.ts';
 
 /** The maximum number of events printed as evidence for a failure. `result.json` has all of them. */
 const MAX_EVENTS = 8;
@@ -11,7 +11,7 @@ const MAX_EVENTS = 8;
 export function formatVerdicts(rows: readonly JudgedRow[], paint: Paint): readonly string[] {
   return formatTable(
     rows.map((row) => [
-      { text: '' },
+      INDENT_CELL,
       createMark(row, paint),
       { text: row.checker },
       { text: row.wanted },
@@ -53,6 +53,7 @@ function formatWitness(row: JudgedRow, paint: Paint): readonly string[] {
   ];
 }
 
+/** Formats what a checker observed, prefixed with the verdict unless that is the expected one. */
 function formatSeen({ seen, verdict, wanted }: JudgedRow): string {
   if (verdict === 'undecided') return `undecided: ${seen}`;
   const isExpected = verdict === (wanted === 'broken' ? 'broken' : 'holds');

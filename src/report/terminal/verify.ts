@@ -61,6 +61,8 @@ function formatDifference(
   window: EventRange,
   paint: Paint,
 ): readonly string[] {
+  // `first` and `visible` are found by a second attempt, which reruns both sides and compares `window` event
+  // by event.
   const prefix = `  ${paint.bad('different')}: first`;
   if (first === undefined) {
     return [
