@@ -35,7 +35,7 @@ const player = new Player(simulator);
 provide(PLAYER, player);
 useClock(player);
 const theme = useTheme();
-const { copied, copy } = useCopy();
+const { copyStatus, copy } = useCopy();
 
 /** The testcase to open if the URL does not specify one. */
 const DEFAULT_TESTCASE = 'read.conf';
@@ -48,6 +48,7 @@ const findings = useFindings(player, () => urlSync.linkHasTime);
 useKeys(player, findings);
 const isDraggingFile = useDroppedFiles(player);
 
+/** Opens the testcase that the user picked, and clears the error of a previous link. */
 async function selectTestcase(file: string, seed: number | undefined) {
   linkProblem.value = '';
   await openTestcase(file, seed);
@@ -55,6 +56,7 @@ async function selectTestcase(file: string, seed: number | undefined) {
 
 /** Runs a bundled testcase, or reruns the current one with a different seed. */
 async function openTestcase(file: string, seed: number | undefined) {
+  // The text of the open testcase wins, since it may come from a link or a dropped file.
   const shownText = player.request.value?.file === file ? player.request.value.text : undefined;
   const text = shownText ?? (await import('./testcases/bundled-testcases.ts')).testcases.get(file);
   if (text !== undefined) await player.open({ file, text, seed, changes: [] });
@@ -67,23 +69,57 @@ async function copyLink() {
 </script>
 
 <template>
-  <PageHeader :theme="theme" @run="selectTestcase" @theme="theme = $event" @lessons="showLessons = !showLessons" />
+  <PageHeader
+    :theme="theme"
+    @run="selectTestcase" @theme="theme = $event" @lessons="showLessons = !showLessons"
+  />
   <main class="run-page" :aria-busy="player.isBusy.value">
     <p v-if="linkProblem" role="alert" class="alert panel">{{ linkProblem }}</p>
-    <p v-else-if="player.errorMessage.value" role="alert" class="alert panel" data-mistake>{{ player.errorMessage.value }}</p>
-    <p v-if="player.progress.value > 0" class="progress" role="status" data-progress><progress :value="player.progress.value" aria-label="Progress of the simulation"></progress> <span class="small muted">{{ Math.round(player.progress.value * 100) }} % simulated</span> <button type="button" class="small" data-cancel @click="simulator.cancel()">Cancel</button></p>
+    <p v-else-if="player.errorMessage.value" role="alert" class="alert panel" data-mistake>
+      {{ player.errorMessage.value }}
+    </p>
+    <p v-if="player.progress.value > 0" class="progress" role="status" data-progress>
+      <progress :value="player.progress.value" aria-label="Progress of the simulation"></progress> <span
+        class="small muted">{{ Math.round(player.progress.value * 100) }} % simulated</span> <button
+        type="button" class="small" data-cancel @click="simulator.cancel()">Cancel</button>
+    </p>
     <LessonGuide v-if="showLessons" @close="showLessons = false" @run="openTestcase" @tab="tab = $event" />
-    <HistoryView v-if="player.history.value" :history="player.history.value" can-close @close="player.history.value = undefined" />
-    <RunView v-else-if="player.currentBranch.value" v-model="tab" :findings="findings" :panels="PANELS" :copied="copied" @share="copyLink" />
+    <HistoryView
+      v-if="player.history.value"
+      :history="player.history.value" can-close
+      @close="player.history.value = undefined"
+    />
+    <RunView
+      v-else-if="player.currentBranch.value" v-model="tab"
+      :findings="findings" :panels="PANELS" :copy-status="copyStatus"
+      @share="copyLink"
+    />
     <p v-else class="muted loading" role="status">{{ player.isBusy.value ? 'simulating …' : '' }}</p>
   </main>
   <p v-if="isDraggingFile" class="drop">Drop a testcase or a history</p>
 </template>
 
 <style scoped>
-.alert { padding: 0.7rem 1rem; border-color: var(--bad); white-space: pre-wrap; overflow-wrap: anywhere; }
+.alert {
+  padding: 0.7rem 1rem;
+  border-color: var(--bad);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
 .progress { display: flex; align-items: center; gap: 0.8rem; }
 progress { flex: 1; height: 6px; accent-color: var(--brass); }
 .loading { min-height: 50vh; display: grid; place-items: center; }
-.drop { position: fixed; inset: 0.8rem; z-index: 30; display: grid; place-items: center; margin: 0; border: 2px dashed var(--brass); border-radius: 16px; background: color-mix(in srgb, var(--ground) 82%, transparent); font: 400 1.6rem var(--serif); pointer-events: none; }
+.drop {
+  position: fixed;
+  inset: 0.8rem;
+  z-index: 30;
+  display: grid;
+  place-items: center;
+  margin: 0;
+  border: 2px dashed var(--brass);
+  border-radius: 16px;
+  background: color-mix(in srgb, var(--ground) 82%, transparent);
+  font: 400 1.6rem var(--serif);
+  pointer-events: none;
+}
 </style>

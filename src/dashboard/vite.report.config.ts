@@ -47,11 +47,13 @@ function inlineAssets(): Plugin {
           for (const { fileName } of files) delete bundle[fileName];
           return files.map(({ source }) => `${source}`).join('');
         };
-        const style = JSON.stringify(extractAssets('.css'));
+        // The braces keep `sheet` out of the global scope.
+        const css = JSON.stringify(extractAssets('.css'));
+        const adoptStyle = `{const sheet=new CSSStyleSheet();sheet.replaceSync(${css});document.adoptedStyleSheets=[sheet]}`;
+        // The licenses go into a block comment, which they must not close.
         const licenses = extractAssets(LICENSES_FILE).replaceAll('*/', '* /');
         for (const file of Object.values(bundle))
-          if (file.type === 'chunk')
-            file.code = `/*!\n${licenses}*/\n{const sheet=new CSSStyleSheet();sheet.replaceSync(${style});document.adoptedStyleSheets=[sheet]}${file.code}`;
+          if (file.type === 'chunk') file.code = `/*!\n${licenses}*/\n${adoptStyle}${file.code}`;
       },
     },
   };

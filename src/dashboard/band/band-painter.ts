@@ -13,6 +13,11 @@ const BAR_HEIGHT_PX = 13;
 const EDGE_LABEL_PX = 12;
 const HIT_TOLERANCE_PX = 3;
 const FONT = '11px Inter, sans-serif';
+const LABEL_GAP_PX = 4;
+const PLAYHEAD_KNOB_RADIUS_PX = 4.5;
+/** Faults of zero length, such as signals, are shaded this wide. */
+const MIN_FAULT_WIDTH_PX = 2;
+const OPACITY = { textOutline: 0.7, faultShade: 0.12, faultStart: 0.7, bar: 0.38, failedBar: 0.5 };
 
 /** Everything needed to draw one frame of the timeline. */
 export interface BandFrame {
@@ -38,11 +43,10 @@ export function getBandHeight(lanes: number): number {
  * lanes with a bar for each client operation, and the time axis. Faults shade the full height.
  */
 export function paintBand(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
-  const { height } = frame;
   ctx.font = FONT;
   ctx.textBaseline = 'middle';
-  paintAxis(ctx, frame, palette, height);
-  paintFaults(ctx, frame, palette, height);
+  paintAxis(ctx, frame, palette);
+  paintFaults(ctx, frame, palette);
   for (const placed of frame.bars)
     paintBar(ctx, placed, frame.changedRequests.has(placed.bar.request), palette);
   paintPlayhead(ctx, frame, palette);
@@ -63,7 +67,7 @@ function paintOutlinedText(
   ctx.strokeStyle = palette.of('ground');
   ctx.lineWidth = 3;
   ctx.lineJoin = 'round';
-  ctx.globalAlpha = 0.7;
+  ctx.globalAlpha = OPACITY.textOutline;
   ctx.strokeText(makeLegible(text), x, y);
   ctx.globalAlpha = 1;
   ctx.fillStyle = palette.of(color);
@@ -82,10 +86,11 @@ export function placeFaultLabels(
   const faults = joinSimultaneous(frame.faults.filter(({ from, to }) => to >= view.from && from <= view.to));
   const latestFault = faults.findLast(({ from }) => from <= time);
   const labels: { readonly text: string; readonly x: number; readonly end: number }[] = [];
+  // The `Set` drops the second occurrence of `latestFault`.
   for (const { from, text } of new Set(latestFault === undefined ? faults : [latestFault, ...faults])) {
-    const textWidth = measureText(text) + 4;
+    const textWidth = measureText(text) + LABEL_GAP_PX;
     // Near the right edge, shift the label left so that it fits.
-    const x = Math.max(4, Math.min(xOf(from, frame) + 4, width - textWidth));
+    const x = Math.max(LABEL_GAP_PX, Math.min(xOf(from, frame) + LABEL_GAP_PX, width - textWidth));
     if (labels.every((other) => x >= other.end || x + textWidth <= other.x))
       labels.push({ text, x, end: x + textWidth });
   }
@@ -111,7 +116,7 @@ function paintPlayhead(ctx: CanvasRenderingContext2D, frame: BandFrame, palette:
   ctx.fillStyle = palette.of('brass');
   ctx.fillRect(x - 1, 0, 2, height - AXIS_HEIGHT_PX);
   ctx.beginPath();
-  ctx.arc(x, height - AXIS_HEIGHT_PX, 4.5, 0, 2 * Math.PI);
+  ctx.arc(x, height - AXIS_HEIGHT_PX, PLAYHEAD_KNOB_RADIUS_PX, 0, 2 * Math.PI);
   ctx.fill();
 }
 
@@ -119,7 +124,8 @@ function xOf(tick: number, { view, width }: Pick<BandFrame, 'view' | 'width'>): 
   return ((tick - view.from) / (view.to - view.from)) * width;
 }
 
-function paintAxis(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette, height: number): void {
+function paintAxis(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
+  const { height } = frame;
   ctx.fillStyle = palette.of('line');
   ctx.fillRect(0, height - AXIS_HEIGHT_PX, frame.width, 1);
   ctx.fillStyle = palette.of('muted');
@@ -133,39 +139,39 @@ function paintAxis(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Pal
   ctx.textAlign = 'left';
 }
 
-function paintFaults(
-  ctx: CanvasRenderingContext2D,
-  frame: BandFrame,
-  palette: Palette,
-  height: number,
-): void {
+function paintFaults(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
+  const shadeHeight = frame.height - AXIS_HEIGHT_PX;
   ctx.fillStyle = palette.of('bad');
   let shadedUntilX = 0;
   for (const { from, to } of frame.faults) {
     if (to < frame.view.from || from > frame.view.to) continue;
-    const [begin, end] = [Math.max(0, xOf(from, frame)), Math.min(frame.width, xOf(to, frame))];
+    const [startX, endX] = [Math.max(0, xOf(from, frame)), Math.min(frame.width, xOf(to, frame))];
     // Overlapping faults are shaded only once.
-    const unshadedX = Math.max(begin, shadedUntilX);
-    shadedUntilX = Math.max(shadedUntilX, begin + 2, end);
-    ctx.globalAlpha = 0.12;
-    ctx.fillRect(unshadedX, 0, shadedUntilX - unshadedX, height - AXIS_HEIGHT_PX);
-    ctx.globalAlpha = 0.7;
-    if (from >= frame.view.from) ctx.fillRect(begin, 0, 1, height - AXIS_HEIGHT_PX);
+    const unshadedX = Math.max(startX, shadedUntilX);
+    shadedUntilX = Math.max(shadedUntilX, startX + MIN_FAULT_WIDTH_PX, endX);
+    ctx.globalAlpha = OPACITY.faultShade;
+    ctx.fillRect(unshadedX, 0, shadedUntilX - unshadedX, shadeHeight);
+    ctx.globalAlpha = OPACITY.faultStart;
+    if (from >= frame.view.from) ctx.fillRect(startX, 0, 1, shadeHeight);
     ctx.globalAlpha = 1;
   }
 }
 
 const COLOR_BY_OUTCOME = { ok: 'family-operations', refused: 'muted', failed: 'bad', open: 'muted' } as const;
 
+/**
+ * Draws a translucent bar with a solid left edge, and an outline if its result differs in the compared run.
+ */
 function paintBar(
   ctx: CanvasRenderingContext2D,
   { bar, lane, x, width }: PlacedBar,
   isChanged: boolean,
   palette: Palette,
 ): void {
+  const { end: outcome } = bar;
   const y = LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + 2;
-  ctx.fillStyle = palette.of(COLOR_BY_OUTCOME[bar.end]);
-  ctx.globalAlpha = bar.end === 'failed' ? 0.5 : 0.38;
+  ctx.fillStyle = palette.of(COLOR_BY_OUTCOME[outcome]);
+  ctx.globalAlpha = outcome === 'failed' ? OPACITY.failedBar : OPACITY.bar;
   ctx.fillRect(x, y, width, BAR_HEIGHT_PX);
   ctx.globalAlpha = 1;
   ctx.fillRect(x, y, 2, BAR_HEIGHT_PX);
@@ -188,6 +194,7 @@ function paintBarText(
   // Start the label after the bar if it does not fit inside and there is more space there.
   const startsAfterBar = textWidth + 8 > width && labelSpace - width > width;
   const offset = startsAfterBar ? width + 3 : 5;
+  // Assume characters of equal width, and drop two more to make room for the ellipsis.
   const visibleFraction = (labelSpace - offset - 2) / textWidth;
   const text =
     visibleFraction >= 1 ? label : `${label.slice(0, Math.floor(label.length * visibleFraction) - 2)}…`;

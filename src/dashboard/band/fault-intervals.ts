@@ -48,6 +48,7 @@ export function listFaultIntervals(playback: Playback): readonly FaultInterval[]
  */
 export function findRemovedFaults(origin: Playback, fork: Playback): readonly FaultInterval[] {
   const [before, after] = [listFaults(origin), listFaults(fork)];
+  // A fault was removed if fewer hosts have it in the fork, and its own host is not one of them.
   const removed = before.filter(({ from, host, label }) => {
     const isSimilar = (other: OpenFault): boolean => other.from === from && other.label === label;
     const remaining = after.filter(isSimilar);
@@ -111,6 +112,7 @@ function toFaultChange(event: RareEvent, playback: Playback): FaultChange | unde
   const idOf = (faultKind: string) => `${faultKind} ${host}`;
   switch (event.kind) {
     case 'host-crashed':
+      // A crash also ends a pause.
       return { ends: [idOf('pause')], begins: { id: idOf('crash'), host, label: 'down' } };
     case 'host-started':
       return { ends: [idOf('crash')] };
@@ -121,6 +123,7 @@ function toFaultChange(event: RareEvent, playback: Playback): FaultChange | unde
     case 'host-slowed':
       return replaceFault(idOf('slow'), host, event.byTicks > 0 ? 'slow' : '');
     case 'clock-changed':
+      // `sound` means that the clock or disk works normally again.
       return replaceFault(idOf('clock'), host, event.fault === 'sound' ? '' : 'clock wrong');
     case 'disk-changed':
       return replaceFault(idOf('disk'), host, event.fault === 'sound' ? '' : `disk: ${event.fault}`);
@@ -153,6 +156,7 @@ function formatHosts(hosts: readonly number[], playback: Playback): string {
 function mergeAcrossHosts(faults: readonly EndedFault[], playback: Playback): readonly FaultInterval[] {
   const groups = new Map<string, { readonly first: EndedFault; readonly hosts: number[] }>();
   for (const fault of faults) {
+    // Network faults are never merged, so each gets a key of its own.
     const groupKey =
       fault.host === undefined ? `${fault.startEvent}` : `${fault.from} ${fault.to} ${fault.label}`;
     const group = groups.get(groupKey) ?? { first: fault, hosts: [] };

@@ -36,6 +36,7 @@ export function placeBars(
     ...bar,
     labelSpace: Math.min(measureLabelSpace(bar, pixelsOf(bar)), bar.width + FAILED_LABEL_PX),
   }));
+  // Reserve the space of these labels before the other bars are placed.
   for (const bar of failedBars) pixelsOf(bar).fill(1, bar.x, Math.ceil(bar.x + bar.labelSpace));
   const otherBars = assignLanes(bars, 'other', view, width, occupancy);
   return [
@@ -63,14 +64,14 @@ function assignLanes(
     if (bar.to < view.from || (bar.end === 'failed') !== (group === 'failed')) continue;
     const x = Math.max(0, Math.floor((bar.from - view.from) * pixelsPerTick));
     if (x === fullColumn) continue;
-    const end = Math.min(
+    const endX = Math.min(
       width,
       Math.max(x + MIN_WIDTH_PX, (Math.min(bar.to, view.to) - view.from) * pixelsPerTick),
     );
-    const lane = occupancy.findIndex((pixels) => isFree(pixels, x, end + GAP_PX));
+    const lane = occupancy.findIndex((pixels) => isFree(pixels, x, endX + GAP_PX));
     if (lane >= 0) {
-      occupancy[lane]?.fill(1, x, Math.ceil(end) + GAP_PX);
-      placed.push({ bar, lane, x, width: end - x });
+      occupancy[lane]?.fill(1, x, Math.ceil(endX) + GAP_PX);
+      placed.push({ bar, lane, x, width: endX - x });
     } else if (occupancy.every((pixels) => pixels[x] === 1)) fullColumn = x;
   }
   return placed;
@@ -86,9 +87,9 @@ function isFree(pixels: Uint8Array, from: number, to: number): boolean {
  * narrow.
  */
 function measureLabelSpace({ x, width }: UnlabeledBar, pixels: Uint8Array): number {
-  const rightEnd = Math.ceil(x + width) + GAP_PX;
-  const nextBar = pixels.indexOf(1, rightEnd);
-  const labelSpace = (nextBar < 0 ? pixels.length : nextBar) - x - GAP_PX;
+  const firstFreeX = Math.ceil(x + width) + GAP_PX;
+  const nextBarX = pixels.indexOf(1, firstFreeX);
+  const labelSpace = (nextBarX < 0 ? pixels.length : nextBarX) - x - GAP_PX;
   return labelSpace < MIN_LABEL_PX ? 0 : labelSpace;
 }
 
@@ -100,9 +101,9 @@ export function markViolations(
   bars: readonly OperationBar[],
   findings: RunFindings['findings'],
 ): readonly OperationBar[] {
-  // Only findings of a checker have a `row`. Their last event is the offending reply.
+  // Only findings of a checker have a `row` in the verdict table. Their last event is the offending reply.
   const violatingEvents = new Set(
-    findings.flatMap(({ row, moment }) => (row === undefined ? [] : [moment - 1])),
+    findings.flatMap(({ row, moment: eventCount }) => (row === undefined ? [] : [eventCount - 1])),
   );
   if (violatingEvents.size === 0) return bars;
   return bars.map((bar) => (violatingEvents.has(bar.endEvent) ? { ...bar, end: 'failed' } : bar));

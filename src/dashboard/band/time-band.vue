@@ -29,10 +29,11 @@ const palette = new Palette();
 const canvas = ref<HTMLCanvasElement>();
 const { size, repaint } = useCanvas(canvas, paint);
 const width = computed(() => Math.max(1, size.value.width));
-const lanes = computed(() => (props.isCompact ? 1 : LANE_COUNT));
-const height = computed(() => getBandHeight(lanes.value));
+const laneCount = computed(() => (props.isCompact ? 1 : LANE_COUNT));
+const height = computed(() => getBandHeight(laneCount.value));
 const faults = computed(() => listFaultIntervals(props.branch.playback));
 const operations = shallowRef<readonly OperationBar[]>([]);
+// Load the operations of each new branch.
 watch(
   () => props.branch,
   async (branch) => {
@@ -44,13 +45,17 @@ watch(
   { immediate: true },
 );
 const bars = computed(() =>
-  placeBars(operations.value, player.view.value, { width: width.value, lanes: lanes.value }),
+  placeBars(operations.value, player.view.value, { width: width.value, lanes: laneCount.value }),
 );
 const tooltip = ref<{ readonly x: number; readonly text: string }>();
 
+const AXIS_LABEL_SPACING_PX = 80;
+/** The room that a tooltip needs; near the right edge it is shifted left. */
+const TOOLTIP_WIDTH_PX = 240;
+
 function paint(ctx: CanvasRenderingContext2D) {
   const [view, time] = [player.view.value, player.time.value];
-  const axisLabels = listAxisTicks(view, Math.max(2, width.value / 80)).map((tick) => ({
+  const axisLabels = listAxisTicks(view, Math.max(2, width.value / AXIS_LABEL_SPACING_PX)).map((tick) => ({
     tick,
     text: `${tick}`,
   }));
@@ -69,8 +74,10 @@ function paint(ctx: CanvasRenderingContext2D) {
     palette,
   );
 }
+// A change of the view or the size also recomputes `bars`, so it needs no entry here.
 watch([bars, faults, player.time, () => props.changedRequests], repaint);
 
+/** The height of the strip along the axis in which dragging always seeks. */
 const SCRUB_HEIGHT_PX = 20;
 /**
  * Returns whether dragging at this height seeks instead of panning: on the axis, or anywhere when fully
@@ -84,12 +91,14 @@ const tickAt = (x: number) => {
   return from + (x / width.value) * (to - from);
 };
 
+/** The pointer press in progress. It becomes a drag once it has moved, and otherwise ends as a click. */
 let activePress: { readonly x: number; hasMoved: boolean; readonly isScrub: boolean } | undefined;
 /** Pointer movement below this distance counts as a click, not a drag. */
 const MAX_CLICK_MOVE_PX = 4;
+const PRIMARY_BUTTON = 0;
 
 function handlePointerDown(event: PointerEvent) {
-  if (event.button !== 0) return;
+  if (event.button !== PRIMARY_BUTTON) return;
   activePress = { x: event.offsetX, hasMoved: false, isScrub: isScrubArea(event.offsetY) };
   if (activePress.isScrub) canvas.value?.setPointerCapture(event.pointerId);
 }
@@ -99,18 +108,19 @@ function handlePointerMove(event: PointerEvent) {
     activePress.hasMoved ||= Math.abs(event.offsetX - activePress.x) > MAX_CLICK_MOVE_PX;
     if (activePress.hasMoved && activePress.isScrub) player.pauseAt(tickAt(event.offsetX));
   }
-  const bar = findBarAt(bars.value, event.offsetX, event.offsetY)?.bar;
+  const text = activePress?.hasMoved ? undefined : describePoint(event.offsetX, event.offsetY);
+  tooltip.value = text === undefined ? undefined : { x: event.offsetX, text };
+}
+
+/** Returns the tooltip for the operation at a point, or else for the latest fault there. */
+function describePoint(x: number, y: number): string | undefined {
+  const bar = findBarAt(bars.value, x, y)?.bar;
+  if (bar !== undefined) return `tick ${bar.from}: ${bar.text}: ${bar.result}`;
   // Signals are faults of zero length, so match faults within a few pixels of the pointer.
-  const [left, right] = [
-    tickAt(event.offsetX - MAX_CLICK_MOVE_PX),
-    tickAt(event.offsetX + MAX_CLICK_MOVE_PX),
-  ];
-  const fault = joinSimultaneous(faults.value.filter(({ from, to }) => right >= from && left <= to)).at(-1);
-  const text =
-    bar === undefined
-      ? fault && `tick ${fault.from}: ${fault.text}`
-      : `tick ${bar.from}: ${bar.text}: ${bar.result}`;
-  tooltip.value = text === undefined || activePress?.hasMoved ? undefined : { x: event.offsetX, text };
+  const [minTick, maxTick] = [tickAt(x - MAX_CLICK_MOVE_PX), tickAt(x + MAX_CLICK_MOVE_PX)];
+  const nearbyFaults = faults.value.filter(({ from, to }) => maxTick >= from && minTick <= to);
+  const fault = joinSimultaneous(nearbyFaults).at(-1);
+  return fault && `tick ${fault.from}: ${fault.text}`;
 }
 
 function handlePointerUp(event: PointerEvent) {
@@ -127,14 +137,41 @@ function handlePointerUp(event: PointerEvent) {
   <div class="band" :style="{ height: `${height}px` }">
     <canvas
       ref="canvas" aria-hidden="true" data-band
-      @pointerdown="handlePointerDown" @pointermove="handlePointerMove" @pointerup="handlePointerUp" @pointercancel="activePress = undefined" @pointerleave="tooltip = undefined"
+      @pointerdown="handlePointerDown" @pointermove="handlePointerMove" @pointerup="handlePointerUp"
+      @pointercancel="activePress = undefined" @pointerleave="tooltip = undefined"
     ></canvas>
-    <p v-if="tooltip" class="tip small" aria-hidden="true" :style="{ left: `${Math.min(tooltip.x, width - 240)}px` }"><LegibleText :text="tooltip.text" /></p>
+    <p
+      v-if="tooltip"
+      class="tip small" aria-hidden="true"
+      :style="{ left: `${Math.min(tooltip.x, width - TOOLTIP_WIDTH_PX)}px` }"
+    >
+      <LegibleText :text="tooltip.text" />
+    </p>
   </div>
 </template>
 
 <style scoped>
 .band { position: relative; min-width: 0; }
-canvas { position: absolute; inset: 0; width: 100%; height: 100%; cursor: pointer; touch-action: pan-y; }
-.tip { position: absolute; top: 100%; z-index: 8; max-width: 30rem; padding: 0.2rem 0.6rem; border-radius: 7px; background: var(--ink); color: var(--ground); pointer-events: none; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+canvas {
+  position: absolute;
+  inset: 0;
+  width: 100%;
+  height: 100%;
+  cursor: pointer;
+  touch-action: pan-y;
+}
+.tip {
+  position: absolute;
+  top: 100%;
+  z-index: 8;
+  max-width: 30rem;
+  padding: 0.2rem 0.6rem;
+  border-radius: 7px;
+  background: var(--ink);
+  color: var(--ground);
+  pointer-events: none;
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
 </style>

@@ -74,6 +74,7 @@ export function clampView({ from, to }: TimeRange, fullRange: TimeRange): TimeRa
  */
 export function listAxisTicks({ from, to }: TimeRange, maxCount: number): readonly number[] {
   let step = 1;
+  // The factors cycle through 2, 2.5 and 2, so three of them make a power of ten.
   for (let index = 0; (to - from) / step > maxCount; index += 1) step *= index % 3 === 1 ? 2.5 : 2;
   const first = Math.max(0, Math.ceil(from / step) * step);
   const count = Math.max(0, Math.floor((to - first) / step) + 1);

@@ -11,6 +11,14 @@ import TimeBand from './time-band.vue';
 
 const emit = defineEmits<{ operation: [bar: OperationBar] }>();
 
+/** SVG paths of the button icons, in a 16 by 16 box. */
+const ICONS = {
+  back: 'M11 3L5 8l6 5z',
+  forward: 'M5 3l6 5-6 5z',
+  play: 'M4 2.5l9 5.5-9 5.5z',
+  pause: 'M4 3h3v10H4zM9 3h3v10H9z',
+};
+
 const player = usePlayer();
 const endTick = computed(() => (player.currentBranch.value?.times.lastTick ?? 0) + 1);
 /** The request numbers of the operations whose result differs between the two compared runs. */
@@ -33,12 +41,28 @@ function handleSliderInput(event: Event) {
   <section class="time" aria-label="Time">
     <div class="controls">
       <div class="buttons" role="group" aria-label="Step and play">
-        <button type="button" class="quiet" aria-label="An event back" title="An event back (←), a tick back (shift ←)" @click="player.stepEvent(-1)"><svg viewBox="0 0 16 16"><path d="M11 3L5 8l6 5z" /></svg></button>
-        <button type="button" class="play" :aria-label="player.isPlaying.value ? 'Pause' : 'Play'" title="Play or pause (space)" data-play @click="player.togglePlay()">
-          <svg v-if="player.isPlaying.value" viewBox="0 0 16 16"><path d="M4 3h3v10H4zM9 3h3v10H9z" /></svg>
-          <svg v-else viewBox="0 0 16 16"><path d="M4 2.5l9 5.5-9 5.5z" /></svg>
+        <button
+          type="button" class="quiet" aria-label="An event back"
+          title="An event back (←), a tick back (shift ←)"
+          @click="player.stepEvent(-1)"
+        >
+          <svg viewBox="0 0 16 16"><path :d="ICONS.back" /></svg>
         </button>
-        <button type="button" class="quiet" aria-label="An event on" title="An event on (→), a tick on (shift →)" @click="player.stepEvent(1)"><svg viewBox="0 0 16 16"><path d="M5 3l6 5-6 5z" /></svg></button>
+        <button
+          type="button" class="play" :aria-label="player.isPlaying.value ? 'Pause' : 'Play'"
+          title="Play or pause (space)" data-play
+          @click="player.togglePlay()"
+        >
+          <svg v-if="player.isPlaying.value" viewBox="0 0 16 16"><path :d="ICONS.pause" /></svg>
+          <svg v-else viewBox="0 0 16 16"><path :d="ICONS.play" /></svg>
+        </button>
+        <button
+          type="button" class="quiet" aria-label="An event on"
+          title="An event on (→), a tick on (shift →)"
+          @click="player.stepEvent(1)"
+        >
+          <svg viewBox="0 0 16 16"><path :d="ICONS.forward" /></svg>
+        </button>
       </div>
       <select v-model.number="player.speed.value" aria-label="Speed" class="small quiet">
         <option v-for="speed in SPEEDS" :key="speed" :value="speed">{{ speed }} ticks/s</option>
@@ -47,31 +71,72 @@ function handleSliderInput(event: Event) {
     <div class="bands">
       <input
         type="range" class="unseen" min="0" :max="endTick" step="any" :value="player.time.value"
-        aria-label="Tick" :aria-valuetext="`tick ${player.tick.value} of ${endTick - 1}`" data-time :data-at="player.eventCount.value"
+        aria-label="Tick" :aria-valuetext="`tick ${player.tick.value} of ${endTick - 1}`" data-time
+        :data-at="player.eventCount.value"
         @input="handleSliderInput"
       />
-      <TimeBand v-if="player.currentBranch.value" :branch="player.currentBranch.value" :changed-requests="changedRequests" @operation="emit('operation', $event)" />
+      <TimeBand
+        v-if="player.currentBranch.value"
+        :branch="player.currentBranch.value" :changed-requests="changedRequests"
+        @operation="emit('operation', $event)"
+      />
       <template v-if="player.comparedBranch.value">
         <span class="small muted name">{{ player.comparedBranch.value.name }}</span>
-        <TimeBand :branch="player.comparedBranch.value" :changed-requests="changedRequests" is-compact @operation="emit('operation', $event)" />
+        <TimeBand
+          :branch="player.comparedBranch.value" :changed-requests="changedRequests" is-compact
+          @operation="emit('operation', $event)"
+        />
       </template>
-      <button v-if="player.isZoomed" type="button" class="small whole" @click="player.setView(player.fullRange)">whole run</button>
+      <button
+        v-if="player.isZoomed"
+        type="button" class="small whole"
+        @click="player.setView(player.fullRange)"
+      >whole run</button>
     </div>
   </section>
 </template>
 
 <style scoped>
-.time { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 0.9rem; align-items: center; }
+.time {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: 0.9rem;
+  align-items: center;
+}
 .controls { display: grid; justify-items: center; gap: 0.15rem; }
 .buttons { display: flex; align-items: center; }
-button svg { width: 15px; height: 15px; fill: currentcolor; stroke: currentcolor; stroke-width: 1.4; stroke-linejoin: round; }
+button svg {
+  width: 15px;
+  height: 15px;
+  fill: currentcolor;
+  stroke: currentcolor;
+  stroke-width: 1.4;
+  stroke-linejoin: round;
+}
 .buttons button { width: 30px; padding: 0; display: grid; place-items: center; }
-.buttons .play { width: 42px; height: 42px; border-radius: 50%; border-color: var(--brass); color: var(--brass); }
+.buttons .play {
+  width: 42px;
+  height: 42px;
+  border-radius: 50%;
+  border-color: var(--brass);
+  color: var(--brass);
+}
 select { min-height: 26px; border-color: transparent; background: none; color: var(--muted); }
 .bands { position: relative; min-width: 0; }
-.bands:has(input:focus-visible) { outline: 2px solid var(--brass); outline-offset: 3px; border-radius: 4px; }
+.bands:has(input:focus-visible) {
+  outline: 2px solid var(--brass);
+  outline-offset: 3px;
+  border-radius: 4px;
+}
 .name { display: block; border-top: 1px solid var(--line); padding-top: 0.15rem; }
-.whole { position: absolute; right: 0; top: 0; min-height: 24px; background: var(--raised); }
+.whole {
+  position: absolute;
+  right: 0;
+  top: 0;
+  min-height: 24px;
+  background: var(--raised);
+}
+
 @media (max-width: 700px) {
   .time { grid-template-columns: minmax(0, 1fr); gap: 0.3rem; }
   .controls { grid-row: 2; display: flex; justify-content: center; }

@@ -31,6 +31,7 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
     if (canvas.value === undefined) return;
     const [left, right] = measureAxis();
     const { fullRange, view } = player;
+    // Zoom only along x, and only between the whole run and `MIN_VIEW_TICKS`.
     zoomBehavior
       .extent([
         [left, 0],
@@ -47,11 +48,13 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
 
   zoomBehavior
     .filter((event: MouseEvent | TouchEvent) => {
+      // One finger scrolls the page unless there is something to pan. Two fingers always pinch.
       if ('touches' in event) return event.touches.length > 1 || player.isZoomed;
       if (event.type === 'wheel') return event.ctrlKey || event.metaKey;
       return event.button === 0 && player.isZoomed && area.canStartDrag(event);
     })
     .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
+      // Only user input has a source event.
       if (sourceEvent !== null) player.setView(transformToView(transform, player.fullRange, measureAxis()));
     });
 
@@ -61,11 +64,14 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
   });
   onMounted(() => {
     if (canvas.value === undefined) return;
+    // Disable d3's zoom on double click.
     select(canvas.value).call(zoomBehavior).on('dblclick.zoom', null);
+    // The listener must not be passive, since it prevents the page from scrolling.
     canvas.value.addEventListener('wheel', (event) => scrollSideways(player, event), { passive: false });
     resizeObserver.observe(canvas.value);
     updateTransform();
   });
+  // The view also changes by keys, playback and links, which d3 does not see.
   watch([player.view, player.currentBranch], updateTransform);
   onBeforeUnmount(() => resizeObserver.disconnect());
 }
@@ -84,14 +90,20 @@ function viewToTransform(
   return new ZoomTransform(scale, left - scale * fromPx, 0);
 }
 
-function transformToView({ x, k }: ZoomTransform, fullRange: TimeRange, [left, right]: AxisEnds): TimeRange {
+function transformToView(
+  { x: shiftPx, k: scale }: ZoomTransform,
+  fullRange: TimeRange,
+  [left, right]: AxisEnds,
+): TimeRange {
   const ticks = fullRange.to - fullRange.from;
-  const from = fullRange.from + (((left - x) / k - left) / (right - left)) * ticks;
-  return { from, to: from + ticks / k };
+  const fromPx = (left - shiftPx) / scale;
+  const from = fullRange.from + ((fromPx - left) / (right - left)) * ticks;
+  return { from, to: from + ticks / scale };
 }
 
 /** Pans the time range on a horizontal scroll or Shift+wheel. */
 function scrollSideways(player: Player, event: WheelEvent): void {
+  // With Shift held, some browsers report the wheel as horizontal and others as vertical.
   const distancePx = event.shiftKey ? event.deltaX || event.deltaY : event.deltaX;
   const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
   if (event.ctrlKey || event.metaKey || !isSideways) return;

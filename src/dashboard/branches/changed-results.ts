@@ -22,9 +22,9 @@ export function findChangedResults(
   const beforeByRequest = new Map(before.map((bar) => [bar.request, bar]));
   return after.flatMap((bar) => {
     const original = beforeByRequest.get(bar.request);
-    const isUnchanged =
-      original === undefined || original.text !== bar.text || original.result === bar.result;
-    return isUnchanged ? [] : [{ request: bar.request, before: original, after: bar }];
+    // If the text differs, the request number belongs to another operation in the fork.
+    const isSkipped = original === undefined || original.text !== bar.text || original.result === bar.result;
+    return isSkipped ? [] : [{ request: bar.request, before: original, after: bar }];
   });
 }
 

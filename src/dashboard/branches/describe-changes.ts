@@ -19,6 +19,7 @@ export function describeChanges(changes: readonly Change[], origin: Playback, fo
   const removedActs = changes.filter(isRemoval).flatMap(({ without }) => without);
   const texts = [
     ...removedFaults.map(({ text, from }) => `without “${text}” at ${from}`),
+    // Removed scenario entries (acts) that match no fault on the timeline are only counted.
     ...(removedFaults.length === 0 && removedActs.length > 0
       ? [`without ${count(removedActs.length, 'fault')}`]
       : []),
@@ -40,12 +41,14 @@ export function describeChanges(changes: readonly Change[], origin: Playback, fo
 function describeFault(change: Change): string {
   const { at, ...fields } = change;
   const host = Object.values(fields).find((value) => typeof value === 'string') ?? '';
-  const button = HOST_BUTTONS.find(
+  // Recognize a menu entry by checking whether it would create this very change.
+  const menuEntry = HOST_BUTTONS.find(
     ({ createChange }) => JSON.stringify(createChange(at, host)) === JSON.stringify(change),
   );
-  if (button !== undefined) return `${host} ${button.effect} at ${at}`;
+  if (menuEntry !== undefined) return `${host} ${menuEntry.effect} at ${at}`;
   const { packet, partition, oneWay, until } = fields;
   if (packet !== undefined) {
+    // The scenario builder has validated the change, so `packet` is an object.
     const { from, to, sent, lost, late } = packet as Readonly<Record<string, unknown>>;
     const message = `a message ${from} → ${to} of tick ${sent}`;
     if (lost === true) return `${message} is lost`;
@@ -55,8 +58,8 @@ function describeFault(change: Change): string {
   if ('slow' in fields)
     return `${formatValue(fields['slow'])} is slow by ${fields['by']} ticks at ${at}${untilSuffix}`;
   if (Array.isArray(partition) && partition.length === 2) {
-    const [first, second] = partition.map(formatValue);
-    return `${first} ${oneWay === true ? `cannot reach ${second}` : 'cut off'} at ${at}${untilSuffix}`;
+    const [firstSide, secondSide] = partition.map(formatValue);
+    return `${firstSide} ${oneWay === true ? `cannot reach ${secondSide}` : 'cut off'} at ${at}${untilSuffix}`;
   }
   return `${formatValue({ ...fields, until: undefined })} at ${at}${untilSuffix}`;
 }

@@ -33,22 +33,17 @@ export function delayPacket(
 export function deliverFirst(log: EventLog, hostCount: number, sendEvent: number): readonly Change[] {
   const arrivalEvent = log.partner[sendEvent] as number;
   if (arrivalEvent === NONE) return [];
-  const [sentTick, arrivalTick] = [log.tick[sendEvent] as number, log.tick[arrivalEvent] as number];
+  const arrivalTick = log.tick[arrivalEvent] as number;
   const changes: Change[] = [];
-  for (
-    let eventIndex = arrivalEvent - 1;
-    eventIndex >= 0 && (log.tick[eventIndex] as number) >= sentTick;
-    eventIndex -= 1
-  ) {
+  // Walk back over the events between the packet's arrival and its send.
+  for (let eventIndex = arrivalEvent - 1; eventIndex >= sendEvent; eventIndex -= 1) {
+    // `partner` links the send and the arrival (or drop) of a packet to each other.
     const otherSend = log.partner[eventIndex] as number;
-    if (otherSend === NONE || log.kind[otherSend] !== SENT || log.node[eventIndex] !== log.peer[sendEvent])
-      continue;
-    if (eventIndex < sendEvent || log.partner[otherSend] !== eventIndex) continue;
-    changes.push(
-      ...changePacket(log, hostCount, otherSend, {
-        late: arrivalTick - (log.tick[eventIndex] as number) + 1,
-      }),
-    );
+    const endsPacket =
+      otherSend !== NONE && log.kind[otherSend] === SENT && log.partner[otherSend] === eventIndex;
+    if (!endsPacket || log.node[eventIndex] !== log.peer[sendEvent]) continue;
+    const delayTicks = arrivalTick - (log.tick[eventIndex] as number) + 1;
+    changes.push(...delayPacket(log, hostCount, otherSend, delayTicks));
   }
   return changes.length > MAX_OVERTAKEN ? [] : changes;
 }

@@ -2,6 +2,7 @@ import { getKindCode, NONE, OUTCOMES } from '../../explore/recorded/event-log.ts
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
+import { nodeColor } from '../style/palette.ts';
 import { OPINION } from '../world/world-state.ts';
 
 /** The data of a line chart, rendered by `line-chart.vue`. */
@@ -9,7 +10,7 @@ export interface Chart {
   readonly title: string;
   readonly unit: string;
   /** The x values (times), ascending. Each line has one value per entry; null is a gap. */
-  readonly at: readonly number[];
+  readonly times: readonly number[];
   readonly lines: readonly {
     readonly name: string;
     readonly color: string;
@@ -52,7 +53,7 @@ export function buildOperationCharts({ playback, times }: Branch): readonly Char
     {
       title: 'Answers',
       unit: `in ${bucketTicks} ticks`,
-      at: ticks,
+      times: ticks,
       lines: OUTCOMES.map((name, outcome) => ({
         name,
         color: OUTCOME_COLORS[outcome] ?? 'ink',
@@ -62,7 +63,7 @@ export function buildOperationCharts({ playback, times }: Branch): readonly Char
     {
       title: 'How long answers took',
       unit: 'ticks',
-      at: ticks,
+      times: ticks,
       lines: [
         { name: 'median', color: 'node-0', values: percentile(0.5) },
         { name: 'p95', color: 'node-1', values: percentile(0.95) },
@@ -98,7 +99,7 @@ export function buildAgreementChart({ playback, timeline, times }: Branch): Char
   return {
     title: 'Agreement',
     unit: 'suspicions, and nodes that see another ring than most',
-    at: ticks,
+    times: ticks,
     lines: [
       { name: 'suspicions', color: 'doubt', values: suspicions },
       { name: 'other rings', color: 'bad', values: staleCounts },
@@ -110,16 +111,16 @@ export function buildAgreementChart({ playback, timeline, times }: Branch): Char
 const MAX_LINES = 16;
 
 /** Builds a chart of the number of records stored on each of the first `MAX_LINES` hosts. */
-export function buildBalanceChart({ ticks, records, hosts }: RecordCounts): Chart {
-  const lineCount = Math.min(hosts, MAX_LINES);
+export function buildBalanceChart({ ticks, records, hosts: hostCount }: RecordCounts): Chart {
+  const lineCount = Math.min(hostCount, MAX_LINES);
   return {
     title: 'Balance',
     unit: 'records of each node',
-    at: [...ticks],
-    lines: Array.from({ length: lineCount }, (_, host) => ({
-      name: `n${host + 1}`,
-      color: `node-${host % 8}`,
-      values: [...ticks].map((_, sample) => records[sample * hosts + host] ?? null),
+    times: [...ticks],
+    lines: Array.from({ length: lineCount }, (_, hostIndex) => ({
+      name: `n${hostIndex + 1}`,
+      color: nodeColor(hostIndex + 1),
+      values: [...ticks].map((_, sampleIndex) => records[sampleIndex * hostCount + hostIndex] ?? null),
     })),
   };
 }

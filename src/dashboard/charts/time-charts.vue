@@ -11,6 +11,7 @@ import { buildAgreementChart, buildBalanceChart, buildOperationCharts } from './
 const player = usePlayer();
 const charts = shallowRef<readonly Chart[]>([]);
 
+// Rebuild the charts for each new branch, unless the user has switched again while its data was loading.
 watch(
   player.currentBranch,
   async (branch) => {
@@ -27,7 +28,11 @@ watch(
 
 <template>
   <div class="charts">
-    <LineChart v-for="chart in charts" :key="chart.title" :chart="chart" :now="player.time.value" :span="[player.view.value.from, player.view.value.to]" @pick="player.pauseAt($event)" />
+    <LineChart
+      v-for="chart in charts" :key="chart.title"
+      :chart="chart" :now="player.time.value" :span="[player.view.value.from, player.view.value.to]"
+      @pick="player.pauseAt($event)"
+    />
   </div>
 </template>
 

@@ -33,12 +33,13 @@ const runContent = computed(() => {
   const branch = player.currentBranch.value;
   if (branch === undefined) return undefined;
   const { log, worldEvents } = branch.playback;
+  // An operation without a reply has a negative `endEvent`.
   const requestsAndReplies = branch.playback.operations.flatMap((bar) =>
     bar.endEvent < 0 ? [bar.requestEvent] : [bar.requestEvent, bar.endEvent],
   );
-  const faults = worldEvents
+  const faultEvents = worldEvents
     .filter(({ event }) => 'node' in event && event.kind !== 'noted')
-    .map(({ at }) => at);
+    .map(({ at: eventIndex }) => eventIndex);
   const { hiddenFamilies, onlyNode } = filter;
   const isUnfiltered = hiddenFamilies.value.size === 0 && onlyNode.value === undefined;
   const passesFilter = (eventIndex: number): boolean => {
@@ -49,10 +50,11 @@ const runContent = computed(() => {
   return {
     branch,
     packetIndex: isUnfiltered ? branch.packetIndex : new PacketIndex(log, passesFilter),
-    marks: Int32Array.from([...requestsAndReplies, ...faults]).sort(),
+    marks: Int32Array.from([...requestsAndReplies, ...faultEvents]).sort(),
     lifelines: listLifelines(branch.playback, branch.timeline.rows),
   };
 });
+/** The indexes of the events that led to the selected failure. */
 const storyEvents = computed(() => new Set(props.story?.slice ?? []));
 
 /** Debounce delay for redrawing in full detail after a pan or zoom. */
@@ -87,6 +89,7 @@ function paint(ctx: CanvasRenderingContext2D) {
 }
 
 watch([runContent, player.time, storyEvents, selectedPacket], repaint);
+// Draw with less detail while the view keeps changing, and in full once it has settled.
 watch(player.view, () => {
   isMoving = true;
   clearTimeout(settleTimer);
@@ -128,27 +131,45 @@ async function handleClick(event: MouseEvent) {
   await menu.value?.open({ x: event.clientX + 6, y: event.clientY }, title, actions);
 }
 
+/** The caption below the diagram, which also serves as its text alternative. */
 const summary = computed(() => {
   const { from, to } = settledView.value;
   const packetIndex = runContent.value?.packetIndex;
-  const [first = 0, end = 0] = packetIndex?.findSentRange(Math.floor(from), Math.ceil(to)) ?? [];
-  const lostCount = packetIndex?.countLost(first, end) ?? 0;
+  const [firstPacket = 0, endPacket = 0] = packetIndex?.findSentRange(Math.floor(from), Math.ceil(to)) ?? [];
+  const lostCount = packetIndex?.countLost(firstPacket, endPacket) ?? 0;
   const lostSuffix = lostCount === 0 ? '' : `, ${lostCount.toLocaleString('en')} lost`;
   const range = `from tick ${Math.max(0, Math.floor(from))} to ${Math.floor(to)}`;
-  return `${(end - first).toLocaleString('en')} messages ${range}${lostSuffix}`;
+  return `${(endPacket - firstPacket).toLocaleString('en')} messages ${range}${lostSuffix}`;
 });
 </script>
 
 <template>
   <div class="diagram">
     <MessageFilter />
-    <canvas ref="canvas" role="img" data-diagram :aria-label="`Space–time diagram: a line for each node, and messages between them. ${summary}. The list of events says the same in words.`" @click="handleClick"></canvas>
+    <canvas
+      ref="canvas" role="img" data-diagram
+      :aria-label="`Space–time diagram: a line for each node, and messages between them. ${summary}. The list of events says the same in words.`"
+      @click="handleClick"
+    ></canvas>
     <p class="small muted">{{ summary }}. Pinch, or turn the wheel with Ctrl, to come closer.</p>
     <ActionMenu ref="menu" />
   </div>
 </template>
 
 <style scoped>
-.diagram { height: 100%; min-height: 320px; display: grid; grid-template-rows: auto minmax(0, 1fr) auto; gap: 0.5rem; }
-canvas { display: block; width: 100%; height: 100%; min-height: 220px; touch-action: pan-y; cursor: pointer; }
+.diagram {
+  height: 100%;
+  min-height: 320px;
+  display: grid;
+  grid-template-rows: auto minmax(0, 1fr) auto;
+  gap: 0.5rem;
+}
+canvas {
+  display: block;
+  width: 100%;
+  height: 100%;
+  min-height: 220px;
+  touch-action: pan-y;
+  cursor: pointer;
+}
 </style>

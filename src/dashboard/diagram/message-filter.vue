@@ -31,7 +31,14 @@ function toggleFamily(family: Family) {
 
 <template>
   <div class="bar" role="group" aria-label="What is shown">
-    <button v-for="family in TOGGLED_FAMILIES" :key="family" type="button" class="small" :aria-pressed="!filter.hiddenFamilies.value.has(family)" :data-family="family" @click="toggleFamily(family)"><i :class="family"></i>{{ FAMILY_LABELS[family] }}</button>
+    <button
+      v-for="family in TOGGLED_FAMILIES" :key="family"
+      type="button" class="small" :aria-pressed="!filter.hiddenFamilies.value.has(family)"
+      :data-family="family"
+      @click="toggleFamily(family)"
+    >
+      <i :class="family"></i>{{ FAMILY_LABELS[family] }}
+    </button>
     <select v-model="filter.onlyNode.value" class="small" aria-label="Node">
       <option :value="undefined">all nodes</option>
       <option v-for="id in nodeIds" :key="id" :value="id">only {{ nameOf(id) }}</option>

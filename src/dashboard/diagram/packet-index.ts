@@ -39,10 +39,10 @@ export class PacketIndex {
     this.#lostBefore = new Int32Array(count + 1);
     for (let packet = 0; packet < count; packet += 1) {
       const eventIndex = this.sendEvents[packet] as number;
-      const partner = log.partner[eventIndex] as number;
-      const endTick = log.tick[partner === NONE ? eventIndex : partner] as number;
+      const endEvent = log.partner[eventIndex] as number;
+      const endTick = log.tick[endEvent === NONE ? eventIndex : endEvent] as number;
       this.endTicks[packet] = endTick;
-      const isLost = partner !== NONE && log.kind[partner] === DROPPED;
+      const isLost = endEvent !== NONE && log.kind[endEvent] === DROPPED;
       this.#lostBefore[packet + 1] = (this.#lostBefore[packet] as number) + (isLost ? 1 : 0);
       const block = Math.floor(packet / BLOCK_PACKETS);
       if (endTick > (this.#latestEndByBlock[block] as number)) this.#latestEndByBlock[block] = endTick;

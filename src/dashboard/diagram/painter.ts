@@ -2,6 +2,7 @@ import type { EventLog } from '../../explore/recorded/event-log.ts';
 import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { TimeRange } from '../band/time-range.ts';
 import { listAxisTicks } from '../band/time-range.ts';
 import type { Branch } from '../branches/branch.ts';
@@ -36,6 +37,7 @@ const MAX_SAMPLE = 16_384;
 const MIN_SAMPLE = 512;
 /** Time budget for the raster during a pan or zoom. */
 const MAX_RASTER_MS = 4;
+/** With more visible marks than this, only a sample of them is drawn. */
 const MAX_MARKS = 1500;
 
 const SENT = getKindCode('sent');
@@ -91,6 +93,7 @@ export class Painter {
         readonly theme: string;
       })
     | undefined;
+  /** The sample size during a pan or zoom. It starts as a guess, and adapts to the measured speed. */
   #sampleLimit = 4096;
 
   constructor(palette: Palette) {
@@ -99,15 +102,16 @@ export class Painter {
 
   paint(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
     this.#paintAxis(ctx, content);
+    this.#paintNodeNames(ctx, content);
     this.#paintLifelines(ctx, content);
     this.#paintPackets(ctx, content);
     this.#paintMarks(ctx, content);
     this.#paintStory(ctx, content);
-    this.#paintTime(ctx, content);
+    this.#paintPlayhead(ctx, content);
   }
 
   #paintAxis(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
-    const { view, height, branch } = content;
+    const { view, height } = content;
     ctx.font = '11px Inter, sans-serif';
     ctx.textAlign = 'center';
     ctx.fillStyle = this.#palette.of('muted');
@@ -123,6 +127,10 @@ export class Painter {
       ctx.fillText(`${tick}`, x, height - 6);
     }
     ctx.stroke();
+  }
+
+  #paintNodeNames(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    const { height, branch } = content;
     ctx.textAlign = 'right';
     const { ids } = branch.timeline.rows;
     const rowsPerName = Math.ceil(
@@ -130,13 +138,9 @@ export class Painter {
     );
     ids.forEach((id, row) => {
       if (row % rowsPerName !== 0) return;
-      ctx.fillStyle = this.#palette.of(nodeColor(((id - 1) % branch.playback.outcome.hosts) + 1));
-      ctx.fillText(
-        getNodeName(branch.playback, id),
-        LEFT_MARGIN - 10,
-        yOf(row, content) + 4,
-        LEFT_MARGIN - 12,
-      );
+      ctx.fillStyle = this.#palette.of(nodeColor(hostNumber(id, branch.playback.outcome.hosts)));
+      const [rightX, baselineY, maxWidth] = [LEFT_MARGIN - 10, yOf(row, content) + 4, LEFT_MARGIN - 12];
+      ctx.fillText(getNodeName(branch.playback, id), rightX, baselineY, maxWidth);
     });
   }
 
@@ -177,8 +181,8 @@ export class Painter {
   #paintLines(ctx: CanvasRenderingContext2D, content: DiagramContent, hasArrows: boolean): void {
     const { log } = content.branch.playback;
     const sendEventsByFamily: number[][] = FAMILIES.map(() => []);
-    content.packetIndex.visit(Math.floor(content.view.from), Math.ceil(content.view.to), (position) => {
-      const sendEvent = content.packetIndex.sendEvents[position] as number;
+    content.packetIndex.visit(Math.floor(content.view.from), Math.ceil(content.view.to), (packet) => {
+      const sendEvent = content.packetIndex.sendEvents[packet] as number;
       sendEventsByFamily[drawnFamilyOf(log, sendEvent)]?.push(sendEvent);
     });
     sendEventsByFamily.forEach((sendEvents, family) => {
@@ -217,6 +221,7 @@ export class Painter {
       cached.view === view &&
       cached.width === width &&
       cached.height === height;
+    // A cached layer with a smaller stride has more detail than needed, so it is kept.
     if (!isCurrent || cached.theme !== theme || cached.stride > stride) {
       const startMs = performance.now();
       this.#rasterize(content, Math.ceil(first / stride) * stride, end, stride);
@@ -236,8 +241,8 @@ export class Painter {
     const { log } = content.branch.playback;
     const { packetIndex, width, height } = content;
     this.#raster.clear(Math.ceil(width), Math.ceil(height));
-    for (let position = first; position < end; position += stride) {
-      const sendEvent = packetIndex.sendEvents[position] as number;
+    for (let packet = first; packet < end; packet += stride) {
+      const sendEvent = packetIndex.sendEvents[packet] as number;
       const [x1, y1, x2, y2] = lineOf(sendEvent, content);
       this.#raster.line(x1, y1, x2, y2, drawnFamilyOf(log, sendEvent));
     }
@@ -263,8 +268,8 @@ export class Painter {
       lowerBound(marks, branch.times.countBefore(view.to + 1)),
     ];
     const stride = Math.max(1, Math.ceil((end - first) / MAX_MARKS));
-    for (let position = first; position < end; position += stride) {
-      const eventIndex = marks[position] as number;
+    for (let markIndex = first; markIndex < end; markIndex += stride) {
+      const eventIndex = marks[markIndex] as number;
       const x = xOf(branch.times.timeOf(eventIndex + 1), content);
       const row = branch.timeline.rows.rowOf(log.node[eventIndex] as number);
       if (row >= 0 && x >= LEFT_MARGIN)
@@ -278,9 +283,8 @@ export class Painter {
     ctx.strokeStyle = this.#palette.of('ink');
     ctx.lineWidth = 2.4;
     ctx.beginPath();
-    for (const eventIndex of content.selectedPacket === undefined
-      ? content.storyEvents
-      : [...content.storyEvents, content.selectedPacket]) {
+    const { storyEvents, selectedPacket } = content;
+    for (const eventIndex of selectedPacket === undefined ? storyEvents : [...storyEvents, selectedPacket]) {
       const tick = log.tick[eventIndex] as number;
       const isVisible = tick <= content.view.to && tick >= content.view.from - HIGHLIGHT_LOOKBACK_TICKS;
       if (log.kind[eventIndex] !== SENT || !isVisible) continue;
@@ -291,7 +295,7 @@ export class Painter {
     ctx.stroke();
   }
 
-  #paintTime(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+  #paintPlayhead(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
     const x = xOf(content.time, content);
     if (x < LEFT_MARGIN || x > content.width) return;
     ctx.fillStyle = this.#palette.of('brass');
@@ -317,10 +321,10 @@ export function lineOf(
 ): Line {
   const { playback, times, timeline } = content.branch;
   const { log } = playback;
-  const end = log.partner[sendEvent] as number;
+  const endEvent = log.partner[sendEvent] as number;
   const startTime = times.timeOf(sendEvent + 1);
   // A packet with no delivery or drop event was still in flight when the run ended.
-  const endTime = end === NONE ? startTime + 1 : times.timeOf(end + 1);
+  const endTime = endEvent === NONE ? startTime + 1 : times.timeOf(endEvent + 1);
   return [
     xOf(startTime, content),
     yOf(timeline.rows.rowOf(log.node[sendEvent] as number), content),

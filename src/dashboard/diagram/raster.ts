@@ -36,6 +36,7 @@ export class Raster {
       this.#image = new ImageData(Math.max(1, width), Math.max(1, height));
       return;
     }
+    // `#groups` needs no reset: `line` overwrites it for each pixel whose count is 0.
     this.#counts.fill(0);
   }
 
@@ -53,6 +54,7 @@ export class Raster {
     let y = y1;
     for (let step = 0; step <= steps; step += 1) {
       if (x >= 0 && x < width && y >= 0 && y < this.#height) {
+        // `| 0` truncates to an integer.
         const pixel = (y | 0) * width + (x | 0);
         const count = counts[pixel] as number;
         if (count === 0 || group > (groups[pixel] as number)) groups[pixel] = group;

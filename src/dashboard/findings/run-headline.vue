@@ -16,7 +16,7 @@ import type { Findings } from './use-findings.ts';
 const props = defineProps<{
   findings: Findings;
   /** The status of the button that copies the link. */
-  copied: CopyStatus;
+  copyStatus: CopyStatus;
 }>();
 const emit = defineEmits<{ share: [] }>();
 
@@ -41,14 +41,16 @@ function describeFork(changedResults: readonly ChangedResult[]): string {
 /** A note that the selected failure is expected, since some testcases demonstrate a failure on purpose. */
 const remark = computed(() => {
   const { verdict, rows = [] } = outcome.value ?? {};
-  const row = selectedFinding.value?.row;
   if (selectedFinding.value === undefined || player.currentBranch.value?.forkedAt !== undefined) return '';
-  if (row !== undefined && rows[row]?.met === true) return 'The testcase is there to show this.';
-  return row === undefined && verdict === 'holds' ? 'The testcase expects or allows this.' : '';
+  // A checker's finding has a row in the verdict table; a failed operation has none.
+  const { row: rowIndex } = selectedFinding.value;
+  if (rowIndex === undefined) return verdict === 'holds' ? 'The testcase expects or allows this.' : '';
+  return rows[rowIndex]?.met === true ? 'The testcase is there to show this.' : '';
 });
 const unmetExpectations = computed(() =>
   outcome.value === undefined ? undefined : describeUnmetExpectations(outcome.value),
 );
+/** The 1-based position of the selected failure among all failures; 0 if none is selected. */
 const failurePosition = computed(() => {
   const findingsInOrder = props.findings.inOrder.value;
   return {
@@ -57,9 +59,9 @@ const failurePosition = computed(() => {
   };
 });
 const SHARE_LABELS = {
-  '': 'Copy link to this moment',
-  yes: 'Link copied',
-  no: 'Copy it from the address line',
+  idle: 'Copy link to this moment',
+  copied: 'Link copied',
+  failed: 'Copy it from the address line',
 };
 
 /** The lead-in and lead-out when replaying a failure. */
@@ -75,6 +77,10 @@ function playFailure() {
   player.playThrough(from, to);
 }
 
+/**
+ * The label of the button that reruns without the suspected cause: network faults, all faults, or faults of
+ * `nodes`.
+ */
 const whatIfLabel = computed(() => {
   const { blame = 'all', nodes = [] } = selectedFinding.value ?? {};
   if (blame === 'links') return 'What if the network had been whole?';
@@ -96,20 +102,40 @@ async function forkWithoutCause() {
       <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.summary" />
     </h1>
     <h1 v-else-if="selectedFinding" class="bad">
-      <LegibleText class="what" :text="selectedFinding.what" /><template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
+      <LegibleText class="what" :text="selectedFinding.what" />
+      <template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
     </h1>
-    <h1 v-else-if="findings.all.value && unmetExpectations" class="bad" data-missed><LegibleText :text="unmetExpectations" /></h1>
+    <h1 v-else-if="findings.all.value && unmetExpectations" class="bad" data-missed>
+      <LegibleText :text="unmetExpectations" />
+    </h1>
     <h1 v-else-if="findings.all.value">{{ findings.all.value.survival }}</h1>
     <h1 v-else class="muted">…</h1>
     <div class="acts">
-      <button v-if="selectedFinding && !fork" type="button" class="primary" data-show @click="playFailure">Show me</button>
-      <button v-if="selectedFinding && selectedFinding.acts.length > 0 && !fork" type="button" data-undo @click="forkWithoutCause">{{ whatIfLabel }}</button>
+      <button
+        v-if="selectedFinding && !fork"
+        type="button" class="primary" data-show
+        @click="playFailure"
+      >Show me</button>
+      <button
+        v-if="selectedFinding && selectedFinding.acts.length > 0 && !fork"
+        type="button" data-undo
+        @click="forkWithoutCause"
+      >
+        {{ whatIfLabel }}
+      </button>
       <button v-if="fork" type="button" @click="player.showOriginal()">Back to the run as written</button>
-      <button type="button" data-share @click="emit('share')">{{ SHARE_LABELS[copied] }}</button>
+      <button type="button" data-share @click="emit('share')">{{ SHARE_LABELS[copyStatus] }}</button>
       <span v-if="failurePosition.total > 1" class="steps small">
-        <button type="button" class="quiet" aria-label="The failure before" title="The failure before (p)" @click="findings.step(-1)">‹</button>
+        <button
+          type="button" class="quiet" aria-label="The failure before" title="The failure before (p)"
+          @click="findings.step(-1)"
+        >‹</button>
         <span class="numbers">{{ failurePosition.ordinal || '–' }} of {{ failurePosition.total }} failures</span>
-        <button type="button" class="quiet" aria-label="The next failure" title="The next failure (n)" data-next-failure @click="findings.step(1)">›</button>
+        <button
+          type="button" class="quiet" aria-label="The next failure" title="The next failure (n)"
+          data-next-failure
+          @click="findings.step(1)"
+        >›</button>
       </span>
       <span v-if="player.isBusy.value" class="small muted" data-busy>simulating …</span>
       <span v-else-if="remark" class="small muted">{{ remark }}</span>
@@ -119,13 +145,23 @@ async function forkWithoutCause() {
 
 <style scoped>
 .headline { display: grid; gap: 0.55rem; }
-h1 { font: 400 clamp(1.15rem, 0.95rem + 0.75vw, 1.6rem) / 1.28 var(--serif); text-wrap: pretty; overflow-wrap: anywhere; max-width: 84ch; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; overflow: hidden; }
+h1 {
+  font: 400 clamp(1.15rem, 0.95rem + 0.75vw, 1.6rem) / 1.28 var(--serif);
+  text-wrap: pretty;
+  overflow-wrap: anywhere;
+  max-width: 84ch;
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 3;
+  overflow: hidden;
+}
 .what { font-weight: 560; }
 .why, .name { color: var(--soft); }
 .acts { display: flex; flex-wrap: wrap; align-items: center; gap: 0.4rem 0.5rem; }
 .acts button { min-height: 32px; }
 .steps { display: inline-flex; align-items: center; margin-left: 0.3rem; }
 .steps button { padding: 0 0.5rem; font-size: 1.15rem; }
+
 @media (max-width: 899px) {
   h1 { display: block; }
   .acts button { padding-inline: 0.6rem; }

@@ -31,6 +31,7 @@ export function useFindings(player: Player, linkHasTime: () => boolean): Finding
   const all = shallowRef<RunFindings>();
   const selected = shallowRef<ShownFinding>();
   const story = shallowRef<Story>();
+  // A finding's `moment` is the number of events up to and including the failure.
   const inOrder = computed(() => [...(all.value?.findings ?? [])].sort((a, b) => a.moment - b.moment));
 
   watch(player.currentBranch, async (branch) => {
@@ -41,15 +42,15 @@ export function useFindings(player: Player, linkHasTime: () => boolean): Finding
     const findings = await player.runSource.call('findings', branch.run);
     if (player.currentBranch.value !== branch) return;
     all.value = findings;
-    const [first] = findings.findings;
+    const [firstFinding] = findings.findings;
     // The user may have moved the playhead while the failures were loading.
     const hasMovedTime = player.time.value > 0 || player.isPlaying.value;
     const keepsTime = linkHasTime() || hasMovedTime;
-    if (first === undefined) {
+    if (firstFinding === undefined) {
       const [fault] = listFaultIntervals(branch.playback);
       if (!keepsTime && fault !== undefined) player.goTo(fault.from + 1);
-    } else if (keepsTime) loadStory(first);
-    else select(first);
+    } else if (keepsTime) loadStory(firstFinding);
+    else select(firstFinding);
   });
 
   /** Selects a failure and loads its explanation, without seeking. */
@@ -71,11 +72,11 @@ export function useFindings(player: Player, linkHasTime: () => boolean): Finding
   }
 
   function step(direction: 1 | -1): void {
-    const currentEvent = player.eventCount.value;
+    const eventCount = player.eventCount.value;
     const next =
       direction === 1
-        ? inOrder.value.find(({ moment }) => moment > currentEvent)
-        : inOrder.value.findLast(({ moment }) => moment < currentEvent);
+        ? inOrder.value.find(({ moment }) => moment > eventCount)
+        : inOrder.value.findLast(({ moment }) => moment < eventCount);
     // Wrap around at either end.
     const target = next ?? (direction === 1 ? inOrder.value[0] : inOrder.value.at(-1));
     if (target !== undefined) select(target);

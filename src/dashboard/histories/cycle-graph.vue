@@ -13,7 +13,10 @@ const RING_RADIUS_PX = 74;
 const NODE_RADIUS_PX = 21;
 /** How far an arrow's control point is offset from the straight line. */
 const BEND_PX = 26;
+/** Arrows start and end this far from the center of a node, just outside its circle. */
+const ARROW_INSET_PX = NODE_RADIUS_PX + 4;
 
+/** The transactions, spaced evenly around a circle, clockwise from the top. */
 const nodes = computed(() => {
   const transactions = [...new Set(props.steps.flatMap(({ from, to }) => [from, to]))];
   return transactions.map((transaction, index) => {
@@ -38,21 +41,17 @@ const arrows = computed(() =>
     if (source === undefined || target === undefined) return [];
     const length = Math.hypot(target.x - source.x, target.y - source.y) || 1;
     const [dx, dy] = [(target.x - source.x) / length, (target.y - source.y) / length];
+    // Offset the midpoint at a right angle to the line.
     const [controlX, controlY] = [
       (source.x + target.x) / 2 + dy * BEND_PX,
       (source.y + target.y) / 2 - dx * BEND_PX,
     ];
-    // Start and end just outside the node's circle, in the direction of the control point.
-    const formatEndpoint = (x: number, y: number) => {
-      const distance = Math.hypot(controlX - x, controlY - y) || 1;
-      return `${x + ((controlX - x) / distance) * (NODE_RADIUS_PX + 4)} ${y + ((controlY - y) / distance) * (NODE_RADIUS_PX + 4)}`;
-    };
-    return [
-      {
-        why,
-        path: `M${formatEndpoint(source.x, source.y)}Q${controlX} ${controlY} ${formatEndpoint(target.x, target.y)}`,
-      },
-    ];
+    // Each end of the arrow is inset toward the control point.
+    const [start, end] = [source, target].map(({ x, y }) => {
+      const fraction = ARROW_INSET_PX / (Math.hypot(controlX - x, controlY - y) || 1);
+      return `${x + (controlX - x) * fraction} ${y + (controlY - y) * fraction}`;
+    });
+    return [{ why, path: `M${start}Q${controlX} ${controlY} ${end}` }];
   }),
 );
 </script>
@@ -62,9 +61,22 @@ const arrows = computed(() =>
     <h2>Each came before the next, and so before itself</h2>
     <div class="both">
       <svg :viewBox="`0 0 ${SIDE_PX} ${SIDE_PX}`" aria-hidden="true">
-        <defs><marker id="head" viewBox="0 0 8 8" refX="6" refY="4" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0L8 4L0 8z" /></marker></defs>
-        <path v-for="arrow in arrows" :key="arrow.why" class="arrow" :d="arrow.path" marker-end="url(#head)" />
-        <g v-for="node in nodes" :key="node.transaction" :transform="`translate(${node.x} ${node.y})`"><circle :r="NODE_RADIUS_PX" /><text dy="0.36em">T{{ node.transaction + 1 }}</text></g>
+        <defs>
+          <marker
+            id="head" viewBox="0 0 8 8" refX="6" refY="4" markerWidth="7" markerHeight="7"
+            orient="auto"
+          >
+            <path d="M0 0L8 4L0 8z" />
+          </marker>
+        </defs>
+        <path
+          v-for="arrow in arrows" :key="arrow.why"
+          class="arrow" :d="arrow.path" marker-end="url(#head)"
+        />
+        <g v-for="node in nodes" :key="node.transaction" :transform="`translate(${node.x} ${node.y})`">
+          <circle :r="NODE_RADIUS_PX" />
+          <text dy="0.36em">T{{ node.transaction + 1 }}</text>
+        </g>
       </svg>
       <ol class="small"><li v-for="step in steps" :key="step.why"><LegibleText :text="step.why" /></li></ol>
     </div>
@@ -78,5 +90,12 @@ svg { width: 200px; }
 marker path { fill: var(--bad); }
 circle { fill: var(--raised); stroke: var(--line-strong); }
 text { text-anchor: middle; fill: var(--ink); font: 600 14px var(--sans); }
-ol { flex: 1 1 12rem; margin: 0; padding-left: 1.1rem; display: grid; gap: 0.4rem; overflow-wrap: anywhere; }
+ol {
+  flex: 1 1 12rem;
+  margin: 0;
+  padding-left: 1.1rem;
+  display: grid;
+  gap: 0.4rem;
+  overflow-wrap: anywhere;
+}
 </style>

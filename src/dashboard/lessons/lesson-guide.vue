@@ -25,6 +25,7 @@ function startLesson(selectedLesson: Lesson) {
   emit('run', selectedLesson.testcase, selectedLesson.seed);
 }
 
+// Show the first step once the lesson's run has opened.
 watch(player.currentBranch, () => {
   if (isLoadingRun && step.value !== undefined) showStep(step.value);
   isLoadingRun = false;
@@ -50,29 +51,64 @@ function showStep({ tick, tab, node, key }: Step) {
     <div class="head">
       <h2>{{ lesson?.title ?? 'Ten lessons' }}</h2>
       <button v-if="lesson" type="button" class="small quiet" @click="lesson = undefined">all lessons</button>
-      <button type="button" class="small quiet" aria-label="Close the lessons" @click="emit('close')">✕</button>
+      <button
+        type="button" class="small quiet" aria-label="Close the lessons"
+        @click="emit('close')"
+      >✕</button>
     </div>
     <ol v-if="!lesson" class="all">
-      <li v-for="entry in LESSONS" :key="entry.title"><button type="button" @click="startLesson(entry)"><b>{{ entry.title }}</b><span class="small muted">{{ entry.summary }}</span></button></li>
+      <li v-for="entry in LESSONS" :key="entry.title">
+        <button type="button" @click="startLesson(entry)">
+          <b>{{ entry.title }}</b>
+          <span class="small muted">{{ entry.summary }}</span>
+        </button>
+      </li>
     </ol>
     <template v-else>
       <p class="gist muted">{{ lesson.summary }}</p>
-      <p class="say" aria-live="polite"><b class="numbers">{{ stepIndex + 1 }}/{{ lesson.steps.length }}</b> {{ step?.text }}</p>
+      <p class="say" aria-live="polite">
+        <b class="numbers">{{ stepIndex + 1 }}/{{ lesson.steps.length }}</b> {{ step?.text }}
+      </p>
       <div class="head">
         <button type="button" :disabled="stepIndex === 0" @click="goToStep(stepIndex - 1)">Back</button>
         <button type="button" @click="step && showStep(step)">Show tick {{ step?.tick }}</button>
-        <button type="button" class="primary" :disabled="stepIndex >= lesson.steps.length - 1" data-next @click="goToStep(stepIndex + 1)">Next</button>
+        <button
+          type="button" class="primary" :disabled="stepIndex >= lesson.steps.length - 1" data-next
+          @click="goToStep(stepIndex + 1)"
+        >Next</button>
       </div>
     </template>
   </section>
 </template>
 
 <style scoped>
-.lessons { padding: 0.9rem 1.1rem 1.1rem; display: grid; gap: 0.6rem; border-color: var(--brass-dim); }
+.lessons {
+  padding: 0.9rem 1.1rem 1.1rem;
+  display: grid;
+  gap: 0.6rem;
+  border-color: var(--brass-dim);
+}
 .head { display: flex; gap: 0.5rem; align-items: center; }
 .head h2 { flex: 1; font-size: 1.25rem; }
-.all { list-style: none; margin: 0; padding: 0; display: grid; grid-template-columns: repeat(auto-fill, minmax(230px, 1fr)); gap: 0.5rem; counter-reset: lesson; }
-.all button { width: 100%; height: 100%; text-align: left; padding: 0.7rem 0.9rem; display: grid; gap: 0.2rem; align-content: start; background: var(--raised); }
+.all {
+  list-style: none;
+  margin: 0;
+  padding: 0;
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(230px, 1fr));
+  gap: 0.5rem;
+  counter-reset: lesson;
+}
+.all button {
+  width: 100%;
+  height: 100%;
+  text-align: left;
+  padding: 0.7rem 0.9rem;
+  display: grid;
+  gap: 0.2rem;
+  align-content: start;
+  background: var(--raised);
+}
 .say { font: 400 1.125rem/1.5 var(--serif); max-width: 62ch; }
 .say b { color: var(--brass); font-weight: 500; margin-right: 0.4rem; }
 </style>

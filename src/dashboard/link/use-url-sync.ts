@@ -48,6 +48,7 @@ export class UrlSync {
       tab: this.#tab.value,
       view: isZoomed ? view.value : undefined,
     });
+    // Without a run in front of it, the view state's leading `&` becomes the `#`.
     const link = runFragment === '' ? `#${viewState.slice(1)}` : runFragment + viewState;
     // If the hash differs, the user has navigated and the `hashchange` event is still pending.
     if (link === this.#currentFragment || location.hash !== this.#currentFragment) return;
@@ -66,6 +67,7 @@ export class UrlSync {
     this.#isFollowing = true;
     this.linkProblem.value = '';
     await this.#open(fragment, navigationId, openDefault);
+    // Let the watchers of the player fire while `#isFollowing` still keeps them out of the history.
     await nextTick();
     if (navigationId !== this.#navigationId) return;
     this.#isFollowing = false;
@@ -73,30 +75,28 @@ export class UrlSync {
   }
 
   async #open(fragment: string, navigationId: number, openDefault: () => Promise<void>): Promise<void> {
+    const isLatest = (): boolean => navigationId === this.#navigationId;
     try {
       const linkedRun = await parseFragment(fragment);
+      const linkHasTime = parseViewState(fragment).time !== undefined;
+      this.linkHasTime = linkHasTime;
       if (linkedRun === undefined) {
-        const linkHasTime = parseViewState(fragment).time !== undefined;
-        this.linkHasTime = linkHasTime;
         await openDefault();
-        if (linkHasTime && navigationId === this.#navigationId) this.#applyViewState(fragment);
+        if (linkHasTime && isLatest()) this.#applyViewState(fragment);
         return;
       }
       const { file, text, seed, changes, digest } = linkedRun;
-      this.linkHasTime = parseViewState(fragment).time !== undefined;
-      const { errorMessage } = this.#player;
       const request = { file, text, seed, changes: parseChanges(changes) };
       if ((await this.#showOpenBranch(fragment)) || (await this.#player.open(request, digest))) {
-        if (navigationId === this.#navigationId) this.#applyViewState(fragment);
+        if (isLatest()) this.#applyViewState(fragment);
         return;
       }
-      if (navigationId === this.#navigationId) this.linkProblem.value = errorMessage.value;
+      if (isLatest()) this.linkProblem.value = this.#player.errorMessage.value;
     } catch (error) {
-      if (navigationId === this.#navigationId)
-        this.linkProblem.value = error instanceof Error ? error.message : String(error);
+      if (isLatest()) this.linkProblem.value = error instanceof Error ? error.message : String(error);
     }
-    if (navigationId === this.#navigationId && this.#player.currentBranch.value === undefined)
-      await openDefault();
+    // The link did not open. Show the default run rather than an empty page.
+    if (isLatest() && this.#player.currentBranch.value === undefined) await openDefault();
   }
 
   /**
@@ -147,9 +147,12 @@ export class UrlSync {
 export function useUrlSync(player: Player, tab: Ref<Tab>, openDefault: () => Promise<void>): UrlSync {
   const urlSync = new UrlSync(player, tab);
   let writeTimer = 0;
+  // Another run, tab or node adds a history entry, so that the back button undoes it. The first run adds
+  // none.
   watch([player.currentBranch, tab, player.selectedNode], ([branch], [previousBranch]) => {
     if (previousBranch !== undefined && branch !== undefined) void urlSync.write('pushState');
   });
+  // Frequent changes only replace the current entry, and only once playback has stopped.
   watch([player.time, player.view, player.selectedKey, player.isPlaying], () => {
     clearTimeout(writeTimer);
     if (!player.isPlaying.value) writeTimer = window.setTimeout(() => void urlSync.write(), WRITE_DELAY_MS);

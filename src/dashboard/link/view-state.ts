@@ -25,6 +25,7 @@ export function formatViewState({ time, node, key, tab, view }: ViewState): stri
   return fields.size === 0 ? '' : `&${fields}`;
 }
 
+/** Rounds to three decimals, which keeps links short. */
 function formatTime(time: number): string {
   return `${Math.round(time * 1000) / 1000}`;
 }

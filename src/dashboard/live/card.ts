@@ -7,7 +7,7 @@ export interface NodeCard {
   readonly address: string;
   readonly pid: number | undefined;
   /** How many times the node's process has been started. */
-  readonly starts: number;
+  readonly startCount: number;
   /**
    * `gone` means that the process has exited. It is shown briefly even if the process was restarted at once.
    */
@@ -39,10 +39,11 @@ export function createCards(
   const onlineStatuses = nodes.flatMap(({ address, status }) =>
     status === 'online' ? (statuses.get(address) ?? []) : [],
   );
-  return nodes.map((process) => {
-    const { node_id: id, address, starts, pid } = process;
+  return nodes.map((processInfo) => {
+    const { node_id: id, address, starts: startCount, pid } = processInfo;
     const reportedStatus = statuses.get(address);
     const member = ring?.members.find((candidate) => candidate.node_id === id);
+    // A node that is missing from another's member list has been removed by it.
     const suspectingNodes = onlineStatuses.filter(
       ({ members }) =>
         member?.state === 'owner' &&
@@ -50,11 +51,11 @@ export function createCards(
     );
     return {
       address,
-      starts,
+      startCount,
       reportedStatus,
       node: id ?? undefined,
       pid: pid ?? undefined,
-      nodeState: getNodeState(process, recentlyEnded),
+      nodeState: getNodeState(processInfo, recentlyEnded),
       ringRole: member?.state,
       share: member?.share,
       suspectedBy: suspectingNodes.map(({ node_id }) => node_id),

@@ -25,7 +25,7 @@ export class ClusterDetails {
   /** The selected node, or undefined to show the whole cluster. */
   readonly node = ref<number>();
   /** The ring's arcs, as the selected node sees them. */
-  readonly arcs = shallowRef<Arcs>({ high: [], owners: [] });
+  readonly arcs = shallowRef<Arcs>({ endPositions: [], owners: [] });
   /** The first `MAX_KEYS` keys of the cluster or of the selected node; undefined until loaded. */
   readonly keys = shallowRef<readonly string[]>();
   /**
@@ -79,6 +79,7 @@ export class ClusterDetails {
     this.#respondingNodes = new Set(
       nodes.filter(({ status }) => status !== null).map(({ node_id: id }) => id),
     );
+    // Clear the selection if the selected node has left the cluster.
     if (nodes.every(({ node_id: id }) => id !== this.node.value)) this.node.value = undefined;
     void this.refreshKey();
     const writeCounts = nodes.map(({ status }) => `${status?.keys} ${status?.requests.writes}`).join();
@@ -105,12 +106,15 @@ export class ClusterDetails {
     });
   }
 
+  /** Refetches the replicas and records of the selected key. */
   async refreshKey(): Promise<void> {
     const key = this.key.value;
     const path = `/cluster/records/${encodeKey(key)}`;
     const body = isAddressable(key) ? await this.#controller.getJson<RecordsResponse>(path) : undefined;
+    // The user may have selected another key during the request.
     if (this.key.value !== key) return;
     const replicas = body?.replica_node_ids ?? [];
+    // Keep the known replicas if the request failed.
     if (replicas.length > 0) this.replicas.value = replicas;
     const nodes = [...this.#nodeIdByAddress.values()].filter((id) => id !== null);
     this.records.value = isAddressable(key)
@@ -137,14 +141,16 @@ export class ClusterDetails {
 
   async #refreshRing(): Promise<void> {
     const node = this.node.value;
+    // An unresponsive node cannot be asked for its view, so the previous arcs stay.
     if (node !== undefined && !this.#respondingNodes.has(node)) return;
     const path = node === undefined ? '/ring/arcs' : `/cluster/nodes/${node}/arcs`;
     const body = await this.#controller.getJson<ArcsResponse>(path);
     if (body === undefined || this.node.value !== node) return;
+    // An address that belongs to no known node gets the ID 0, which no node has.
     const owners = body.owners.map(
       (addressIndex) => this.#nodeIdByAddress.get(body.addresses[addressIndex] ?? '') ?? 0,
     );
-    this.arcs.value = { high: body.tokens, owners };
+    this.arcs.value = { endPositions: body.tokens, owners };
   }
 
   async #refreshKeys(): Promise<void> {
@@ -184,6 +190,7 @@ export class ClusterDetails {
         this.#controller.getJson<DumpResponse>(`/cluster/nodes/${node}/dump?limit=${MAX_KEYS}`),
       ),
     );
+    // Discard the result if a node was selected, or a listing has succeeded, in the meantime.
     if (this.node.value !== undefined || this.listError.value === '') return;
     const storedKeys = dumps.flatMap((body) => (body === undefined ? [] : listKeys(body)));
     this.keys.value = [...new Set([...(this.keys.value ?? []), ...storedKeys])].sort().slice(0, MAX_KEYS);

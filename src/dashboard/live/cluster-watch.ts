@@ -98,6 +98,7 @@ export class ClusterWatch {
     const previous = this.update.value;
     const endedAddresses = findEndedProcesses(previous, update);
     this.update.value = update;
+    // The status of a process that has exited says nothing about its successor.
     this.statuses.value = new Map(
       [...this.statuses.value].filter(([address]) => !endedAddresses.includes(address)),
     );
@@ -107,6 +108,7 @@ export class ClusterWatch {
 
   #applyNodeUpdate(update: NodeUpdate): void {
     const entries = update.nodes.flatMap(({ address, status }) => {
+      // A node that did not reply, such as a paused one, keeps its last status.
       const latestStatus = status ?? this.statuses.value.get(address);
       return latestStatus === undefined ? [] : [[address, latestStatus] as const];
     });
@@ -115,6 +117,7 @@ export class ClusterWatch {
     this.#details.update(update);
   }
 
+  /** Shows a node as gone for `GONE_DISPLAY_MS`. */
   #showGone(address: string): void {
     if (this.#recentlyEnded.value.has(address)) return;
     this.#recentlyEnded.value = new Set([...this.#recentlyEnded.value, address]);

@@ -40,21 +40,26 @@ export function describeSafety(cluster: ClusterKeys): Safety {
   if (cards.length === 0) return { text: 'Looking for the cluster …', state: 'unknown' };
   if (unresponsive.length === cards.length)
     return { text: 'Nothing can be read: no node replies', state: 'unreadable' };
+  // A cluster with fewer nodes than the replication factor has one replica per node.
   const spareReplicas = countSpareReplicas(Math.min(replicaCount, cards.length + lostNodes.length));
   const reason = describeOutage(lostNodes, unresponsive);
   if (keys === undefined)
     return { text: unavailable.length === 0 ? 'Every node replies' : reason, state: 'unknown' };
-  const placedKeys = keys.filter((key) => replicasByKey.has(key));
-  const unreadableKeys = placedKeys.filter(
+  // Only keys whose replicas are known can be judged.
+  const locatedKeys = keys.filter((key) => replicasByKey.has(key));
+  const unreadableKeys = locatedKeys.filter(
     (key) => countUnavailable(replicasByKey.get(key), unavailable) > spareReplicas,
   );
   const [firstUnreadable] = unreadableKeys;
   if (firstUnreadable !== undefined) {
     const subject =
-      unreadableKeys.length === 1 ? firstUnreadable : `${unreadableKeys.length} of ${placedKeys.length} keys`;
+      unreadableKeys.length === 1
+        ? firstUnreadable
+        : `${unreadableKeys.length} of ${locatedKeys.length} keys`;
     return { text: `${subject} cannot be read: ${reason}`, state: 'unreadable' };
   }
-  if (unavailable.length > spareReplicas && (isPartial || placedKeys.length < keys.length))
+  // With this many nodes out, any key that was not judged may have lost its majority.
+  if (unavailable.length > spareReplicas && (isPartial || locatedKeys.length < keys.length))
     return { text: `Some keys may not be readable: ${reason}`, state: 'degraded' };
   if (keys.length === 0)
     return unavailable.length === 0
@@ -75,7 +80,10 @@ function describeOutage(lostNodes: readonly number[], unresponsive: readonly num
   return clauses.join(', and ');
 }
 
-/** Builds the line below the headline: whether data may be lost, and when it will be readable again. Returns '' if all is well. */
+/**
+ * Builds the line below the headline: whether data may be lost, and when it will be readable again. Returns
+ * '' if all is well.
+ */
 export function describeOutlook(cluster: ClusterKeys): string {
   const { cards, lostNodes, replicaCount } = cluster;
   if (lostNodes.length > 0) return `Writes that only ${formatNodeList(lostNodes)} had may be lost.`;
@@ -83,7 +91,8 @@ export function describeOutlook(cluster: ClusterKeys): string {
   if (unresponsive.length === 0) return '';
   if (unresponsive.length <= countSpareReplicas(Math.min(replicaCount, cards.length)))
     return 'Nothing is known to be lost.';
-  return `Nothing is known to be lost. What cannot be read now is readable again when ${formatNodeList(unresponsive)} ${unresponsive.length === 1 ? 'replies' : 'reply'}.`;
+  const verb = unresponsive.length === 1 ? 'replies' : 'reply';
+  return `Nothing is known to be lost. What cannot be read now is readable again when ${formatNodeList(unresponsive)} ${verb}.`;
 }
 
 /**

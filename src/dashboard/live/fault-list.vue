@@ -26,11 +26,12 @@ function explainMissingDetection({ isWatched, backAt }: Fault): string {
 
 const isRecovering = ({ isWatched, backAt }: Fault) => isWatched && backAt !== undefined;
 
+/** The most recent faults, with bars that are scaled to the longest duration among them. */
 const rows = computed(() => {
   const recentFaults = props.faults.slice(0, MAX_ROWS).map((fault) => ({
     ...fault,
-    timeOfDay: new Date(fault.at * 1_000).toTimeString().slice(0, 8),
-    detectionSeconds: secondsBetween(fault.at, fault.noticedAt),
+    timeOfDay: new Date(fault.beganAt * 1_000).toTimeString().slice(0, 'hh:mm:ss'.length),
+    detectionSeconds: secondsBetween(fault.beganAt, fault.noticedAt),
     recoverySeconds: secondsBetween(fault.backAt, fault.settledAt),
   }));
   const maxSeconds = Math.max(
@@ -56,14 +57,30 @@ const rows = computed(() => {
     <table v-else class="small numbers">
       <thead><tr><th>fault</th><th>others noticed</th><th>all agreed again</th></tr></thead>
       <tbody>
-        <tr v-for="row in rows" :key="`${row.node} ${row.at}`" :data-fault="row.node">
-          <td>n{{ row.node }} {{ row.kind }} <span class="muted">{{ row.timeOfDay }}</span><button v-if="isRecorded" type="button" class="small" :aria-label="`Replay this fault of n${row.node} in the simulator`" title="Replays what the nodes recorded around this fault" data-replay @click="emit('replay', row)">Replay</button></td>
-          <td><i class="detection" :style="{ width: row.detectionBarWidth }"></i>{{ row.detectionSeconds ?? explainMissingDetection(row) }}</td>
-          <td><i class="recovery" :style="{ width: row.recoveryBarWidth }"></i>{{ row.recoverySeconds ?? (isRecovering(row) ? '…' : '–') }}</td>
+        <tr v-for="row in rows" :key="`${row.node} ${row.beganAt}`" :data-fault="row.node">
+          <td>n{{ row.node }} {{ row.kind }}
+            <span class="muted">{{ row.timeOfDay }}</span>
+            <button
+              v-if="isRecorded"
+              type="button" class="small" :aria-label="`Replay this fault of n${row.node} in the simulator`"
+              title="Replays what the nodes recorded around this fault" data-replay
+              @click="emit('replay', row)"
+            >Replay</button>
+          </td>
+          <td>
+            <i class="detection" :style="{ width: row.detectionBarWidth }"></i>{{ row.detectionSeconds ?? explainMissingDetection(row) }}
+          </td>
+          <td>
+            <i class="recovery" :style="{ width: row.recoveryBarWidth }"></i>{{ row.recoverySeconds ?? (isRecovering(row) ? '…' : '–') }}
+          </td>
         </tr>
       </tbody>
     </table>
-    <p v-if="rows.length > 0 && !isRecorded" class="small muted" data-unrecorded>To replay a fault in the simulator, start the cluster with <code>--flight FILE</code>: the nodes then record what leads to it.</p>
+    <p
+      v-if="rows.length > 0 && !isRecorded"
+      class="small muted" data-unrecorded
+    >To replay a fault in the simulator, start the cluster with <code>--flight FILE</code>:
+      the nodes then record what leads to it.</p>
   </figure>
 </template>
 

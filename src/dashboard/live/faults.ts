@@ -8,7 +8,7 @@ import type { ClusterUpdate, NodeStatus } from './updates.ts';
 export interface Fault {
   readonly node: number;
   readonly kind: 'paused' | 'ended';
-  readonly at: number;
+  readonly beganAt: number;
   /** Whether the page was open when the fault began. If not, `noticedAt` and `settledAt` stay unknown. */
   readonly isWatched: boolean;
   /** When all other nodes had suspected or removed the node; undefined if that has not happened. */
@@ -44,17 +44,17 @@ export function trackFaults(
 ): readonly Fault[] {
   const { update, statuses } = state;
   const isClusterSettled = isSettled(update, statuses);
-  return update.faults.map(({ node_id: node, kind, since, until }): Fault => {
-    const beganAt = since / 1_000;
-    const previous = previousFaults.find((fault) => fault.node === node && fault.at === beganAt);
+  return update.faults.map(({ node_id: node, kind, since: beganAtMs, until: backAtMs }): Fault => {
+    const beganAt = beganAtMs / 1_000;
+    const previous = previousFaults.find((fault) => fault.node === node && fault.beganAt === beganAt);
     const isWatched = previous?.isWatched ?? now - beganAt < MAX_UNWATCHED_SECONDS;
-    const backAt = until === null ? undefined : until / 1_000;
+    const backAt = backAtMs === null ? undefined : backAtMs / 1_000;
     const isNoticedNow = isWatched && backAt === undefined && isNoticed(node, state);
     const isSettledNow = isWatched && backAt !== undefined && isClusterSettled;
     return {
       node,
       kind,
-      at: beganAt,
+      beganAt,
       isWatched,
       backAt,
       noticedAt: previous?.noticedAt ?? (isNoticedNow ? now : undefined),
@@ -75,7 +75,7 @@ const SCALES = [
 
 /** Returns the shortest scale that includes the start of every fault, up to one hour. */
 export function chooseScale(faults: readonly Fault[], now: number): typeof HOUR_SCALE {
-  return SCALES.find(({ span }) => faults.every(({ at }) => now - at < span)) ?? HOUR_SCALE;
+  return SCALES.find(({ span }) => faults.every(({ beganAt }) => now - beganAt < span)) ?? HOUR_SCALE;
 }
 
 /**
@@ -102,14 +102,14 @@ export function listIntervals(
     to: number;
     readonly nodes: Set<number>;
   }[] = [];
-  for (const { node, kind, at, backAt = now } of faults.toReversed()) {
+  for (const { node, kind, beganAt, backAt = now } of faults.toReversed()) {
     const group = groups.find(
       (candidate) =>
         candidate.kind === kind &&
-        at - candidate.from < maxDistance &&
+        beganAt - candidate.from < maxDistance &&
         Math.abs(backAt - candidate.to) < maxDistance,
     );
-    if (group === undefined) groups.push({ kind, from: at, to: backAt, nodes: new Set([node]) });
+    if (group === undefined) groups.push({ kind, from: beganAt, to: backAt, nodes: new Set([node]) });
     else {
       group.to = Math.max(group.to, backAt);
       group.nodes.add(node);
@@ -132,6 +132,7 @@ function isNoticed(node: number, { update, statuses }: ClusterState): boolean {
   );
 }
 
+/** Returns whether all nodes are online in the same epoch, consider each other alive, and hold no hints. */
 function isSettled({ nodes }: ClusterUpdate, statuses: ClusterState['statuses']): boolean {
   const epochs = new Set([...statuses.values()].map(({ epoch }) => epoch?.number));
   return nodes.every(({ address, status }) => {

@@ -31,7 +31,7 @@ const summary = computed(() =>
 
 /** Formats Unix time in seconds as a local time of day, such as `14:05`. */
 function formatMinute(time: number): string {
-  return new Date(time * 1_000).toTimeString().slice(0, 5);
+  return new Date(time * 1_000).toTimeString().slice(0, 'hh:mm'.length);
 }
 
 function paint(ctx: CanvasRenderingContext2D, { width, height }: Size) {
@@ -58,11 +58,15 @@ function paint(ctx: CanvasRenderingContext2D, { width, height }: Size) {
   );
 }
 
-watch([() => props.now, intervals], useCanvas(canvas, paint).repaint);
+const { repaint } = useCanvas(canvas, paint);
+watch([() => props.now, intervals], repaint);
 </script>
 
 <template>
-  <canvas ref="canvas" role="img" :aria-label="summary" :style="{ height: `${getBandHeight(1)}px` }" data-hour></canvas>
+  <canvas
+    ref="canvas" role="img" :aria-label="summary" :style="{ height: `${getBandHeight(1)}px` }"
+    data-hour
+  ></canvas>
 </template>
 
 <style scoped>

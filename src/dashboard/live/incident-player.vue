@@ -13,9 +13,9 @@ import { formatIncidentQuery } from './use-incident.ts';
 const props = defineProps<{ controller: ControllerClient; incident: IncidentId }>();
 const emit = defineEmits<{ close: [] }>();
 
-const { node, since } = props.incident;
+const { node, since: beganAtMs } = props.incident;
 const about = {
-  name: `What happened around ${new Date(since).toLocaleTimeString('en-GB')}, when n${node} failed`,
+  name: `What happened around ${new Date(beganAtMs).toLocaleTimeString('en-GB')}, when n${node} failed`,
   isReal: true,
 };
 

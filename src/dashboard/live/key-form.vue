@@ -26,6 +26,7 @@ const value = ref('hello');
 const message = ref('');
 const isBusy = ref(false);
 
+// Fill in a key that was selected elsewhere on the page.
 watch(
   () => props.selectedKey,
   (selectedKey) => {
@@ -45,12 +46,14 @@ async function runWithStatus(label: string, operation: () => Promise<string>) {
   emit('written');
 }
 
-function describeWrite(response: ControllerResponse, verb: 'have' | 'have deleted'): string {
-  const { replicas, note } = JSON.parse(response.text) as {
+function describeWrite(response: ControllerResponse, method: 'PUT' | 'DELETE'): string {
+  // The response has a `note` if some replicas have not acknowledged the write yet.
+  const { replicas: ackCount, note } = JSON.parse(response.text) as {
     readonly replicas: number;
     readonly note?: string;
   };
-  return `${replicas} replicas ${verb} it${note === undefined ? '' : ', the others will soon'}`;
+  const verb = method === 'PUT' ? 'have' : 'have deleted';
+  return `${ackCount} replicas ${verb} it${note === undefined ? '' : ', the others will soon'}`;
 }
 
 function describeRead(response: ControllerResponse): string {
@@ -69,39 +72,49 @@ async function submit(method: 'PUT' | 'GET' | 'DELETE') {
   }
   emit('chosen', keyName);
   const body = method === 'PUT' ? formatValueBody(value.value) : undefined;
-  const verb = { PUT: 'put', GET: 'get', DELETE: 'delete' }[method];
-  await runWithStatus(`${verb} ${keyName}`, async () => {
+  await runWithStatus(`${method.toLowerCase()} ${keyName}`, async () => {
     const response = await requestKey(method, keyName, body);
     if (response.status === 404) return 'there is no such key';
     if (response.status !== 200)
       return describeKeyFailure(response, props.selectedKey === keyName ? props.replicas : [], props.cards);
-    return method === 'GET'
-      ? describeRead(response)
-      : describeWrite(response, method === 'PUT' ? 'have' : 'have deleted');
+    return method === 'GET' ? describeRead(response) : describeWrite(response, method);
   });
 }
 
 async function putRandomKeys() {
   await runWithStatus(`put ${RANDOM_KEY_COUNT} random keys`, async () => {
     const numbers = [...crypto.getRandomValues(new Uint16Array(RANDOM_KEY_COUNT))];
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       numbers.map((number) =>
         requestKey('PUT', `random-${number.toString(36)}`, formatValueBody(`${number}`)),
       ),
     );
-    return `${answers.filter(({ status }) => status === 200).length} were written`;
+    return `${responses.filter(({ status }) => status === 200).length} were written`;
   });
 }
 </script>
 
 <template>
   <form class="form" aria-label="Keys" @submit.prevent="submit('PUT')">
-    <label><span class="small muted">Key</span><input v-model="key" type="text" class="mono" autocomplete="off" data-key @change="emit('chosen', key)" /></label>
-    <label><span class="small muted">Value, JSON or text</span><input v-model="value" type="text" class="mono" autocomplete="off" data-value /></label>
+    <label>
+      <span class="small muted">Key</span>
+      <input
+        v-model="key"
+        type="text" class="mono" autocomplete="off" data-key
+        @change="emit('chosen', key)"
+      />
+    </label>
+    <label>
+      <span class="small muted">Value, JSON or text</span>
+      <input v-model="value" type="text" class="mono" autocomplete="off" data-value />
+    </label>
     <span class="buttons">
       <button type="submit" class="primary" :disabled="isBusy || key === ''" data-do="put">Put</button>
       <button type="button" :disabled="isBusy || key === ''" data-do="get" @click="submit('GET')">Get</button>
-      <button type="button" :disabled="isBusy || key === ''" data-do="delete" @click="submit('DELETE')">Delete</button>
+      <button
+        type="button" :disabled="isBusy || key === ''" data-do="delete"
+        @click="submit('DELETE')"
+      >Delete</button>
       <button type="button" :disabled="isBusy" data-do="random" @click="putRandomKeys">Random data</button>
     </span>
     <p class="small message" role="status" data-told><LegibleText :text="message" /></p>
@@ -113,5 +126,12 @@ async function putRandomKeys() {
 label { display: grid; gap: 0.15rem; min-width: 0; }
 input { width: 100%; }
 .buttons { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 0.5rem; }
-.message { grid-column: 1 / -1; min-height: 1.5em; max-height: 8rem; overflow: auto; overflow-wrap: anywhere; color: var(--soft); }
+.message {
+  grid-column: 1 / -1;
+  min-height: 1.5em;
+  max-height: 8rem;
+  overflow: auto;
+  overflow-wrap: anywhere;
+  color: var(--soft);
+}
 </style>

@@ -2,15 +2,14 @@
 // A table of the value and version that each node of the live cluster stores for the selected key.
 
 import { computed } from 'vue';
-import { REPLICA_ROLES } from '../ring/placement.ts';
+import { formatReplicaRole } from '../ring/placement.ts';
 import LegibleText from '../style/legible-text.vue';
 import type { KeyRecord } from './controller-responses.ts';
 import type { KnownRecord } from './known-records.ts';
 import { describeHolders, findNewestVersion } from './known-records.ts';
 
 const props = defineProps<{
-  /** The key. */
-  name: string;
+  selectedKey: string;
   replicas: readonly number[];
   records: ReadonlyMap<number, KnownRecord>;
   /** The current Unix time in milliseconds. */
@@ -27,10 +26,10 @@ const rows = computed(() => {
     ([node, { record }]) => record !== undefined && !props.replicas.includes(node),
   );
   return [...props.replicas, ...nonReplicas.map(([node]) => node)].map((node, index) => {
-    const { record, at, isUnresponsive = true } = props.records.get(node) ?? {};
-    const role =
-      index < props.replicas.length ? (REPLICA_ROLES[index] ?? `replica ${index + 1}`) : 'no replica';
-    const ageSeconds = at === undefined ? undefined : Math.max(0, Math.round((props.now - at) / 1_000));
+    const { record, repliedAt, isUnresponsive = true } = props.records.get(node) ?? {};
+    const role = index < props.replicas.length ? formatReplicaRole(index) : 'no replica';
+    const ageSeconds =
+      repliedAt === undefined ? undefined : Math.max(0, Math.round((props.now - repliedAt) / 1_000));
     return {
       node,
       role,
@@ -52,15 +51,28 @@ function formatValue(record: KeyRecord | undefined, isUnresponsive: boolean): st
 
 <template>
   <section data-records>
-    <h2><LegibleText class="mono name" :text="name" /> <span class="small muted" data-held>{{ describeHolders(records) }}</span></h2>
+    <h2>
+      <LegibleText class="mono name" :text="selectedKey" /> <span
+        class="small muted" data-held>{{ describeHolders(records) }}</span>
+    </h2>
     <table class="small">
       <thead><tr><th>node</th><th>place</th><th>stored there</th><th>version</th></tr></thead>
       <tbody>
-        <tr v-for="{ node, role, record, isOlder, isUnresponsive, ageSeconds } in rows" :key="node" :class="{ silent: isUnresponsive }" :data-record="node">
+        <tr
+          v-for="{ node, role, record, isOlder, isUnresponsive, ageSeconds } in rows" :key="node"
+          :class="{ silent: isUnresponsive }" :data-record="node"
+        >
           <td>n{{ node }}</td>
           <td class="place">{{ role }}</td>
-          <td class="mono value"><LegibleText :text="formatValue(record, isUnresponsive)" /><span v-if="isUnresponsive" class="late"> did not reply{{ record === undefined || ageSeconds === undefined ? '' : `; last seen ${ageSeconds} s ago` }}</span></td>
-          <td class="mono numbers">{{ record?.version ?? '–' }}<span v-if="isOlder" class="older"> older</span></td>
+          <td class="mono value">
+            <LegibleText :text="formatValue(record, isUnresponsive)" />
+            <span v-if="isUnresponsive" class="late">
+              did not reply{{ record === undefined || ageSeconds === undefined ? '' : `; last seen ${ageSeconds} s ago` }}
+            </span>
+          </td>
+          <td class="mono numbers">
+            {{ record?.version ?? '–' }}<span v-if="isOlder" class="older"> older</span>
+          </td>
         </tr>
       </tbody>
     </table>

@@ -6,7 +6,7 @@ export interface KnownRecord {
   /** Undefined if the node did not have the key. */
   readonly record: KeyRecord | undefined;
   /** When the node last replied, as Unix time in milliseconds; undefined if it never has. */
-  readonly at: number | undefined;
+  readonly repliedAt: number | undefined;
   /** Whether the node failed to reply to the most recent request. */
   readonly isUnresponsive: boolean;
 }
@@ -25,10 +25,10 @@ export function mergeRecords(
   const unresponsive = new Set(body?.unanswered_node_ids ?? nodes);
   return new Map(
     nodes.map((node): readonly [number, KnownRecord] => {
-      const { record, at } = previous.get(node) ?? { record: undefined, at: undefined };
-      if (unresponsive.has(node)) return [node, { record, at, isUnresponsive: true }];
+      const { record, repliedAt } = previous.get(node) ?? { record: undefined, repliedAt: undefined };
+      if (unresponsive.has(node)) return [node, { record, repliedAt, isUnresponsive: true }];
       const currentRecord = body?.records.find(({ node_id: id }) => id === node);
-      return [node, { record: currentRecord, at: now, isUnresponsive: false }];
+      return [node, { record: currentRecord, repliedAt: now, isUnresponsive: false }];
     }),
   );
 }
@@ -44,7 +44,7 @@ export function describeHolders(records: ReadonlyMap<number, KnownRecord>): stri
   const formerHolders = findNodes(
     ({ record, isUnresponsive }) => isUnresponsive && record?.value !== undefined,
   );
-  const neverSeen = findNodes(({ at, isUnresponsive }) => isUnresponsive && at === undefined);
+  const neverSeen = findNodes(({ repliedAt, isUnresponsive }) => isUnresponsive && repliedAt === undefined);
   if (formerHolders.length + neverSeen.length === 0)
     return `${holders.length} of ${records.size} nodes have it`;
   return [
@@ -57,8 +57,9 @@ export function describeHolders(records: ReadonlyMap<number, KnownRecord>): stri
 /** Returns the newest version among the records, or undefined if there are none. */
 export function findNewestVersion(records: readonly KeyRecord[]): string | undefined {
   const versions = records.map(({ version }) => ({ version, parts: parseVersion(version) }));
+  // Sort by the first part that differs, descending.
   const [newest] = versions.sort(({ parts: a }, { parts: b }) => {
-    const firstDifference = a.findIndex((ringRole, index) => ringRole !== b[index]);
+    const firstDifference = a.findIndex((part, index) => part !== b[index]);
     return firstDifference < 0 ? 0 : (b[firstDifference] ?? 0) - (a[firstDifference] ?? 0);
   });
   return newest?.version;

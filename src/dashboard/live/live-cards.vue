@@ -27,6 +27,7 @@ const emit = defineEmits<{
 const maxKeys = computed(() =>
   Math.max(1, ...props.cards.map(({ reportedStatus }) => reportedStatus?.keys ?? 0)),
 );
+/** The nodes that store a value, not a tombstone, for the selected key. */
 const holders = computed(
   () => new Set([...props.records].flatMap(([id, { record }]) => (record?.value === undefined ? [] : [id]))),
 );
@@ -60,42 +61,106 @@ const formatRate = (value: number | undefined) =>
   value === undefined ? '–' : value.toFixed(value < 10 ? 1 : 0);
 
 /** Lists anything unusual about a node, or returns '' if there is nothing. */
-function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, starts }: NodeCard): string {
+function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, startCount }: NodeCard): string {
   return [
     ...(ringRole === undefined || ringRole === 'owner' ? [] : [ringRole]),
     ...(suspectedBy.length === 0 ? [] : [`suspected by ${suspectedBy.map((id) => `n${id}`).join(', ')}`]),
     ...(isBehind ? ['sees an older ring'] : []),
-    ...(nodeState === 'up' && starts > 1 ? [`started ${starts} times`] : []),
+    ...(nodeState === 'up' && startCount > 1 ? [`started ${startCount} times`] : []),
   ].join('; ');
 }
 </script>
 
 <template>
   <ul class="cards" aria-label="Nodes">
-    <li v-for="card in displayedCards" :key="card.address" :class="card.nodeState" :data-card="card.node" :data-life="card.nodeState" :data-holds="card.hasKey">
-      <button type="button" class="face" :disabled="card.node === undefined" :aria-pressed="selectedNode === card.node && card.node !== undefined" :title="card.node === undefined ? undefined : `Show the ring and the keys of n${card.node}`" @click="card.node !== undefined && emit('choose', card.node)">
-        <span class="top"><i :style="{ background: card.color }"></i><b>{{ card.node === undefined ? 'new node' : `n${card.node}` }}</b><span v-if="card.role" class="place">{{ card.role }}</span><span class="life small">{{ card.nodeState }}</span></span>
-        <span class="bar" aria-hidden="true"><i :style="{ width: card.barWidth, background: card.color }"></i></span>
-        <span class="figures small numbers"><span v-for="[value, label] in card.stats" :key="label"><b>{{ value }}</b> {{ label }}</span></span>
-        <span class="small numbers muted">{{ card.address }}<span v-if="card.pid !== undefined" class="pid"> · pid {{ card.pid }}</span></span>
+    <li
+      v-for="card in displayedCards" :key="card.address"
+      :class="card.nodeState" :data-card="card.node" :data-life="card.nodeState"
+      :data-holds="card.hasKey"
+    >
+      <button
+        type="button" class="face" :disabled="card.node === undefined"
+        :aria-pressed="selectedNode === card.node && card.node !== undefined"
+        :title="card.node === undefined ? undefined : `Show the ring and the keys of n${card.node}`"
+        @click="card.node !== undefined && emit('choose', card.node)"
+      >
+        <span class="top">
+          <i :style="{ background: card.color }"></i>
+          <b>{{ card.node === undefined ? 'new node' : `n${card.node}` }}</b>
+          <span v-if="card.role" class="place">{{ card.role }}</span>
+          <span class="life small">{{ card.nodeState }}</span>
+        </span>
+        <span class="bar" aria-hidden="true">
+          <i :style="{ width: card.barWidth, background: card.color }"></i>
+        </span>
+        <span class="figures small numbers">
+          <span v-for="[value, label] in card.stats" :key="label"><b>{{ value }}</b> {{ label }}</span>
+        </span>
+        <span class="small numbers muted">
+          {{ card.address }}<span v-if="card.pid !== undefined" class="pid"> · pid {{ card.pid }}</span>
+        </span>
         <span v-if="card.problems" class="small doubt">{{ card.problems }}</span>
       </button>
       <span v-if="card.node !== undefined" class="buttons small">
-        <button v-if="card.nodeState === 'paused'" type="button" class="quiet" :aria-label="`Continue n${card.node}`" title="Resumes its process" @click="emit('signal', 'continue', card.node)">Continue</button>
-        <button v-else type="button" class="quiet" :disabled="card.nodeState !== 'up'" :aria-label="`Pause n${card.node}`" title="Pauses its process; the others get no reply" @click="emit('signal', 'pause', card.node)">Pause</button>
-        <button type="button" class="quiet" :disabled="card.pid === undefined || card.nodeState === 'gone'" :aria-label="`Kill n${card.node}`" title="Ends its process as a power cut would; it is started again" @click="emit('signal', 'kill', card.node)">Kill</button>
-        <button type="button" class="quiet" :disabled="card.ringRole === 'leaving'" :aria-label="`Remove n${card.node}`" title="It hands over what it has, and leaves for good" @click="emit('remove', card.node)">Remove</button>
+        <button
+          v-if="card.nodeState === 'paused'"
+          type="button" class="quiet" :aria-label="`Continue n${card.node}`"
+          title="Resumes its process"
+          @click="emit('signal', 'continue', card.node)"
+        >Continue</button>
+        <button
+          v-else
+          type="button" class="quiet" :disabled="card.nodeState !== 'up'"
+          :aria-label="`Pause n${card.node}`" title="Pauses its process; the others get no reply"
+          @click="emit('signal', 'pause', card.node)"
+        >Pause</button>
+        <button
+          type="button" class="quiet"
+          :disabled="card.pid === undefined || card.nodeState === 'gone'"
+          :aria-label="`Kill n${card.node}`"
+          title="Ends its process as a power cut would; it is started again"
+          @click="emit('signal', 'kill', card.node)"
+        >Kill</button>
+        <button
+          type="button" class="quiet" :disabled="card.ringRole === 'leaving'"
+          :aria-label="`Remove n${card.node}`"
+          title="It hands over what it has, and leaves for good"
+          @click="emit('remove', card.node)"
+        >Remove</button>
       </span>
     </li>
   </ul>
 </template>
 
 <style scoped>
-.cards { list-style: none; margin: 0; padding: 0; display: grid; grid-template-columns: repeat(auto-fit, minmax(210px, 1fr)); gap: 0.6rem; }
-li { display: grid; grid-template-rows: 1fr auto; border: 1px solid var(--line); border-radius: 10px; background: var(--surface); overflow: hidden; }
+.cards {
+  list-style: none;
+  margin: 0;
+  padding: 0;
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(210px, 1fr));
+  gap: 0.6rem;
+}
+li {
+  display: grid;
+  grid-template-rows: 1fr auto;
+  border: 1px solid var(--line);
+  border-radius: 10px;
+  background: var(--surface);
+  overflow: hidden;
+}
 li.gone { border-color: var(--bad); border-style: dashed; }
 li.paused { border-color: var(--doubt); border-style: dashed; }
-.face { text-align: left; border: 0; border-radius: 0; background: none; display: grid; align-content: start; gap: 0.35rem; padding: 0.7rem 0.8rem 0.4rem; }
+.face {
+  text-align: left;
+  border: 0;
+  border-radius: 0;
+  background: none;
+  display: grid;
+  align-content: start;
+  gap: 0.35rem;
+  padding: 0.7rem 0.8rem 0.4rem;
+}
 .face:hover:not(:disabled) { background: var(--raised); }
 .face:disabled { opacity: 1; }
 .face[aria-pressed="true"] { background: color-mix(in srgb, var(--brass) 13%, var(--surface)); }
@@ -114,6 +179,7 @@ li.paused { border-color: var(--doubt); border-style: dashed; }
 .buttons { display: flex; padding: 0.1rem 0.3rem 0.3rem; }
 .buttons button { min-height: 30px; padding: 0 0.5rem; color: var(--soft); }
 .buttons button:hover:not(:disabled) { color: var(--ink); }
+
 @media (max-width: 480px) {
   .cards { grid-template-columns: 1fr 1fr; }
   .face { padding: 0.6rem 0.6rem 0.3rem; }

@@ -19,17 +19,17 @@ const emit = defineEmits<{ replay: [fault: Fault] }>();
 const MIN_SPAN_SECONDS = 120;
 
 const span = computed<readonly [number, number]>(() => {
-  const lastTime = props.samples.at(-1)?.at ?? 0;
-  return [Math.min(props.samples[0]?.at ?? 0, lastTime - MIN_SPAN_SECONDS), lastTime];
+  const lastTime = props.samples.at(-1)?.time ?? 0;
+  return [Math.min(props.samples[0]?.time ?? 0, lastTime - MIN_SPAN_SECONDS), lastTime];
 });
 const charts = computed(() => {
   const column = (name: keyof LoadSample) => props.samples.map((sample) => sample[name]);
-  const at = props.samples.map((sample) => sample.at);
+  const times = props.samples.map((sample) => sample.time);
   return [
     {
       title: 'Requests',
       unit: 'per second, of all nodes',
-      at,
+      times,
       lines: [
         { name: 'reads', color: 'node-0', values: column('reads') },
         { name: 'writes', color: 'node-1', values: column('writes') },
@@ -38,7 +38,7 @@ const charts = computed(() => {
     {
       title: 'Latency',
       unit: 'ms at most, at the slowest node',
-      at,
+      times,
       lines: [
         { name: 'median', color: 'node-0', values: column('median') },
         { name: 'p99', color: 'node-3', values: column('p99') },
@@ -50,11 +50,16 @@ const charts = computed(() => {
 
 <template>
   <div class="charts">
-    <LineChart v-for="chart in charts" :key="chart.title" :chart="chart" :span="span" is-clock />
+    <LineChart v-for="chart in charts" :key="chart.title" :chart="chart" :span="span" has-unix-times />
     <FaultList :faults="faults" :is-recorded="isRecorded" @replay="emit('replay', $event)" />
   </div>
 </template>
 
 <style scoped>
-.charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(280px, 1fr)); gap: 1rem 1.6rem; min-width: 0; }
+.charts {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(280px, 1fr));
+  gap: 1rem 1.6rem;
+  min-width: 0;
+}
 </style>

@@ -10,18 +10,19 @@ import type { Arcs } from '../ring/arc-painter.ts';
 import { paintArcs } from '../ring/arc-painter.ts';
 import {
   CENTER,
-  CORNER_OFFSET,
-  drawBentLine,
   KEY_MARKER_RADIUS,
   ORBIT_RADIUS,
   placeBadge,
+  placeLeftBadge,
   placeNodes,
   pointAt,
   positionToAngle,
   SIDE,
 } from '../ring/layout.ts';
+import NodeBadge from '../ring/node-badge.vue';
 import NodeShape from '../ring/node-shape.vue';
-import { REPLICA_ROLES } from '../ring/placement.ts';
+import { formatReplicaRole } from '../ring/placement.ts';
+import ReplicaLinks from '../ring/replica-links.vue';
 import { useRingCanvas } from '../ring/use-ring-canvas.ts';
 import ActionMenu from '../shell/action-menu.vue';
 import { makeLegible } from '../style/legible.ts';
@@ -55,6 +56,7 @@ const arcLayer = ref<HTMLCanvasElement>();
 const selectedCard = computed(() =>
   props.cards.find(({ node }) => node === props.selectedNode && node !== undefined),
 );
+/** The selected node's epoch, or else the newest one that any node reports; 0 if there is none. */
 const epoch = computed(() => {
   const epochs = props.cards.flatMap(({ reportedStatus }) => reportedStatus?.epoch?.number ?? []);
   return selectedCard.value === undefined
@@ -73,32 +75,32 @@ function opinionOf({ node, suspectedBy }: NodeCard): 'alive' | 'suspected' | 'do
   return members.find((member) => member.node_id === node)?.status ?? 'unknown';
 }
 
+/** Builds a node's tooltip and text alternative. */
+function describeNode(card: NodeCard, replicaIndex: number): string {
+  const { node, nodeState, ringRole = 'owner', isBehind } = card;
+  const parts = [`n${node}`, nodeState];
+  if (ringRole !== 'owner') parts.push(ringRole);
+  const opinion = opinionOf(card);
+  if (opinion !== 'alive') parts.push(opinion);
+  if (isBehind) parts.push('sees an older ring');
+  if (replicaIndex >= 0) parts.push(`${formatReplicaRole(replicaIndex)} of ${props.selectedKey}`);
+  return makeLegible(parts.join(', '));
+}
+
 const nodes = computed(() => {
   const ids = props.cards.flatMap(({ node }) => node ?? []).sort((a, b) => a - b);
   return placeNodes(ids, MANY_TOKENS).flatMap((placedNode) => {
     const card = props.cards.find(({ node }) => node === placedNode.id);
     if (card === undefined) return [];
-    const { ringRole = 'owner', isBehind } = card;
-    const nodeState = SIMULATED_STATES[card.nodeState];
     const replicaIndex = props.replicas.indexOf(placedNode.id);
-    const opinion = opinionOf(card);
-    const labelParts = [`n${placedNode.id}`, card.nodeState, ...(ringRole === 'owner' ? [] : [ringRole])];
-    if (opinion !== 'alive') labelParts.push(opinion);
-    if (isBehind) labelParts.push('sees an older ring');
-    if (replicaIndex >= 0)
-      labelParts.push(
-        `${REPLICA_ROLES[replicaIndex] ?? `replica ${replicaIndex + 1}`} of ${props.selectedKey}`,
-      );
-    const color = `var(--${nodeColor(placedNode.id)})`;
     return {
       ...placedNode,
       card,
       replicaIndex,
-      nodeState,
-      opinion,
-      isBehind,
-      color,
-      label: makeLegible(labelParts.join(', ')),
+      nodeState: SIMULATED_STATES[card.nodeState],
+      opinion: opinionOf(card),
+      color: `var(--${nodeColor(placedNode.id)})`,
+      label: describeNode(card, replicaIndex),
     };
   });
 });
@@ -106,13 +108,6 @@ const keyMarker = computed(() =>
   props.selectedKey === ''
     ? undefined
     : pointAt(positionToAngle(keyPosition(props.selectedKey as Key)), KEY_MARKER_RADIUS),
-);
-const replicaLinks = computed(() =>
-  nodes.value.flatMap(({ id, replicaIndex, x, y }) =>
-    keyMarker.value === undefined || replicaIndex < 0
-      ? []
-      : [{ id, replicaIndex, path: drawBentLine(keyMarker.value, [x, y]) }],
-  ),
 );
 
 const { pixel, repaint } = useRingCanvas(arcLayer, (ctx) => {
@@ -152,20 +147,45 @@ function openMenu({ id, card }: { readonly id: number; readonly card: NodeCard }
     <canvas ref="arcLayer" aria-hidden="true"></canvas>
     <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" aria-label="The ring">
       <circle class="groove" :cx="CENTER" :cy="CENTER" :r="ORBIT_RADIUS" />
-      <path v-for="link in replicaLinks" :key="link.id" :d="link.path" class="link" :class="`place-${link.replicaIndex}`" />
-      <g v-if="keyMarker" :transform="`translate(${keyMarker[0]} ${keyMarker[1]})`" class="star"><path d="M0-8L2.2-2.2 8 0 2.2 2.2 0 8-2.2 2.2-8 0-2.2-2.2Z" /></g>
-      <g v-for="node in nodes" :key="node.id"><title>{{ node.label }}</title><g class="node" :class="[node.nodeState, node.opinion, { chosen: selectedNode === node.id }]" :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0" aria-haspopup="menu" :aria-label="node.label" :data-node="node.id" @click="openMenu(node, $event)" @keydown.enter.prevent="openMenu(node, $event)" @keydown.space.prevent="openMenu(node, $event)">
-        <NodeShape :id="node.id" :angle="node.angle" :radius="node.radius" :node-state="node.nodeState" :color="node.color" />
-      </g></g>
-      <g v-for="node in nodes" :key="`signs ${node.id}`" class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`">
-        <g v-if="node.replicaIndex >= 0" class="badge" :transform="`translate(${placeBadge(node, 'top', node.replicaIndex)})`"><circle /><text dy="0.36em">{{ node.replicaIndex + 1 }}</text></g>
-        <g v-if="node.opinion === 'suspected'" class="badge doubt" :transform="`translate(${-node.radius * CORNER_OFFSET} ${-node.radius * CORNER_OFFSET})`"><circle /><text dy="0.36em">?</text></g>
-        <g v-if="node.isBehind" class="badge doubt" :transform="`translate(${-node.radius * CORNER_OFFSET} ${node.radius * CORNER_OFFSET})`"><circle /><text dy="0.36em">≠</text></g>
+      <ReplicaLinks v-if="keyMarker" :key-marker="keyMarker" :nodes="nodes" />
+      <g v-for="node in nodes" :key="node.id">
+        <title>{{ node.label }}</title>
+        <g
+          class="node" :class="[node.nodeState, node.opinion, { chosen: selectedNode === node.id }]"
+          :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0"
+          aria-haspopup="menu" :aria-label="node.label" :data-node="node.id"
+          @click="openMenu(node, $event)" @keydown.enter.prevent="openMenu(node, $event)"
+          @keydown.space.prevent="openMenu(node, $event)"
+        >
+          <NodeShape
+            :id="node.id" :angle="node.angle" :radius="node.radius" :node-state="node.nodeState"
+            :color="node.color"
+          />
+        </g>
+      </g>
+      <g
+        v-for="node in nodes" :key="`signs ${node.id}`"
+        class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`"
+      >
+        <NodeBadge
+          v-if="node.replicaIndex >= 0"
+          :offset="placeBadge(node, 'top', node.replicaIndex)" :text="`${node.replicaIndex + 1}`"
+        />
+        <NodeBadge
+          v-if="node.opinion === 'suspected'"
+          class="doubt" :offset="placeLeftBadge(node, 'top')" text="?"
+        />
+        <NodeBadge
+          v-if="node.card.isBehind"
+          class="doubt" :offset="placeLeftBadge(node, 'bottom')" text="≠"
+        />
       </g>
     </svg>
     <div class="centre numbers" aria-hidden="true">
       <span class="label">{{ selectedNode === undefined ? 'nodes up' : 'as seen by' }}</span>
-      <span class="figure">{{ selectedNode === undefined ? `${upCount}/${cards.length}` : `n${selectedNode}` }}</span>
+      <span class="figure">
+        {{ selectedNode === undefined ? `${upCount}/${cards.length}` : `n${selectedNode}` }}
+      </span>
       <span class="sub">ring epoch {{ epoch || '–' }}</span>
       <span v-if="isChanging" class="sub doubt">the ring is changing</span>
     </div>

@@ -3,7 +3,7 @@ import type { Rates } from './request-rates.ts';
 /** The load of the whole cluster at one point in time, as plotted on the live cluster page. */
 export interface LoadSample {
   /** Unix time in seconds. */
-  readonly at: number;
+  readonly time: number;
   /** Reads and writes per second. */
   readonly reads: number;
   readonly writes: number;
@@ -21,7 +21,7 @@ const MAX_SAMPLES = 240;
  */
 export function appendSample(
   samples: readonly LoadSample[],
-  at: number,
+  time: number,
   rates: readonly Rates[],
 ): readonly LoadSample[] {
   if (rates.length === 0) return samples;
@@ -31,7 +31,7 @@ export function appendSample(
     return latencies.length === 0 ? null : Math.max(...latencies);
   };
   const sample = {
-    at,
+    time,
     reads: sum('reads'),
     writes: sum('writes'),
     median: maxLatency('median'),

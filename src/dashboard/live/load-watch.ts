@@ -20,7 +20,7 @@ export class LoadWatch {
   readonly samples = shallowRef<readonly LoadSample[]>([]);
   readonly #getStatuses: () => ReadonlyMap<string, NodeStatus>;
   /** The counters at the last few sampling times, oldest first. */
-  #snapshots: readonly { readonly at: number; readonly counters: ReadonlyMap<string, RequestCounters> }[] =
+  #snapshots: readonly { readonly time: number; readonly counters: ReadonlyMap<string, RequestCounters> }[] =
     [];
   #timer = 0;
 
@@ -37,17 +37,17 @@ export class LoadWatch {
   }
 
   #sample(): void {
-    const at = Date.now() / 1_000;
+    const time = Date.now() / 1_000;
     const counters = new Map([...this.#getStatuses()].map(([address, { requests }]) => [address, requests]));
     const [oldest] = this.#snapshots;
-    this.#snapshots = [...this.#snapshots, { at, counters }].slice(-INTERVALS_PER_RATE);
+    this.#snapshots = [...this.#snapshots, { time, counters }].slice(-INTERVALS_PER_RATE);
     if (oldest === undefined) return;
     const rates = [...counters].flatMap(([address, current]) => {
       const earlier = oldest.counters.get(address);
-      const nodeRates = earlier && computeRates(earlier, current, at - oldest.at);
+      const nodeRates = earlier && computeRates(earlier, current, time - oldest.time);
       return nodeRates === undefined ? [] : [[address, nodeRates] as const];
     });
     this.rates.value = new Map(rates);
-    this.samples.value = appendSample(this.samples.value, at, [...this.rates.value.values()]);
+    this.samples.value = appendSample(this.samples.value, time, [...this.rates.value.values()]);
   }
 }

@@ -37,6 +37,7 @@ export function computeRates(
  * largest finite bound.
  */
 function findPercentile(histogram: RequestCounters['within'], fraction: number): number | null {
+  // The counts are cumulative, so the last bucket has the total.
   const total = histogram.at(-1)?.[1] ?? 0;
   if (total === 0) return null;
   const [upperBoundMs] = histogram.find(([, count]) => count >= total * fraction) ?? [];

@@ -35,6 +35,7 @@ export function useIncident(): {
   const incident = ref(parseIncidentQuery(location.search));
   const syncFromUrl = (): void => {
     const urlIncident = parseIncidentQuery(location.search);
+    // Assigning an equal but new object would needlessly rerender the page.
     const isSame = urlIncident?.node === incident.value?.node && urlIncident?.since === incident.value?.since;
     if (!isSame) incident.value = urlIncident;
   };

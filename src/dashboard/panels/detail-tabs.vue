@@ -39,7 +39,16 @@ function handleArrowKey(event: KeyboardEvent) {
 <template>
   <aside class="panel" aria-label="Details">
     <div role="tablist" aria-label="Details" @keydown="handleArrowKey">
-      <button v-for="name in tabs" :id="`tab-${name}`" :key="name" type="button" role="tab" :aria-selected="activeTab === name" aria-controls="detail" :data-tab="name" :tabindex="activeTab === name ? 0 : -1" @click="tab = name">{{ name }}</button>
+      <button
+        v-for="name in tabs"
+        :id="`tab-${name}`"
+        :key="name"
+        type="button" role="tab" :aria-selected="activeTab === name" aria-controls="detail"
+        :data-tab="name" :tabindex="activeTab === name ? 0 : -1"
+        @click="tab = name"
+      >
+        {{ name }}
+      </button>
     </div>
     <div id="detail" role="tabpanel" :aria-labelledby="`tab-${activeTab}`" tabindex="0">
       <StoryPanel v-if="activeTab === 'story'" :findings="findings" />
@@ -51,12 +60,39 @@ function handleArrowKey(event: KeyboardEvent) {
 </template>
 
 <style scoped>
-aside { display: grid; grid-template-rows: auto minmax(0, 1fr); min-height: 0; min-width: 0; overflow: hidden; }
-[role="tablist"] { display: flex; border-bottom: 1px solid var(--line); padding: 0 0.3rem; flex-wrap: wrap; }
-[role="tab"] { border: 0; background: none; border-radius: 0; flex: 1 0 auto; max-width: 5.4rem; min-height: 38px; padding: 0 0.2rem; color: var(--muted); border-bottom: 2px solid transparent; transition: none; text-transform: capitalize; font-size: var(--small); }
+aside {
+  display: grid;
+  grid-template-rows: auto minmax(0, 1fr);
+  min-height: 0;
+  min-width: 0;
+  overflow: hidden;
+}
+[role="tablist"] {
+  display: flex;
+  border-bottom: 1px solid var(--line);
+  padding: 0 0.3rem;
+  flex-wrap: wrap;
+}
+[role="tab"] {
+  border: 0;
+  background: none;
+  border-radius: 0;
+  flex: 1 0 auto;
+  max-width: 5.4rem;
+  min-height: 38px;
+  padding: 0 0.2rem;
+  color: var(--muted);
+  border-bottom: 2px solid transparent;
+  transition: none;
+  text-transform: capitalize;
+  font-size: var(--small);
+}
 [role="tab"][aria-selected="true"] { color: var(--ink); border-bottom-color: var(--brass); }
 [role="tab"]:hover:not([aria-selected="true"]) { color: var(--ink); border-color: transparent; }
 [role="tab"]:focus-visible { outline-offset: -3px; }
 [role="tabpanel"] { overflow: auto; padding: 0.8rem 0.8rem 1.2rem; overscroll-behavior: contain; }
-@media (max-width: 899px) { aside { max-height: 80vh; } }
+
+@media (max-width: 899px) {
+  aside { max-height: 80vh; }
+}
 </style>

@@ -17,6 +17,7 @@ import { filterEvents } from './filter-events.ts';
 
 const player = usePlayer();
 const filter = useFilter();
+const log = computed(() => player.currentBranch.value?.playback.log);
 const scrollContainer = ref<HTMLElement>();
 const query = ref('');
 /** The indexes of the events that match the query; undefined if the query is empty. */
@@ -26,6 +27,7 @@ const LINE_HEIGHT_PX = 26;
 const SEARCH_DELAY_MS = 200;
 
 let searchTimer = 0;
+// Search again, debounced, when the query or the run changes.
 watch([query, player.currentBranch], () => {
   clearTimeout(searchTimer);
   isSearching.value = query.value !== '';
@@ -44,9 +46,8 @@ async function search(text: string) {
 
 /** The event shown in each row of the list. */
 const eventIndexes = computed(() => {
-  const log = player.currentBranch.value?.playback.log;
-  if (log === undefined) return new Int32Array();
-  return filterEvents(log, {
+  if (log.value === undefined) return new Int32Array();
+  return filterEvents(log.value, {
     hiddenFamilies: filter.hiddenFamilies.value,
     node: filter.onlyNode.value,
     candidates: searchMatches.value,
@@ -67,6 +68,7 @@ function scrollToCurrentRow() {
   if (!player.isPlaying.value && currentRow.value >= 0)
     virtualizer.value.scrollToIndex(currentRow.value, { align: 'center' });
 }
+// Follow the playback time. `post` waits until the rows have been rendered.
 watch([currentRow, player.isPlaying, eventIndexes], scrollToCurrentRow, { flush: 'post' });
 onMounted(() => requestAnimationFrame(scrollToCurrentRow));
 
@@ -75,13 +77,22 @@ const descriptions = shallowRef<ReadonlyMap<number, string>>(new Map());
 watch(player.currentBranch, () => {
   descriptions.value = new Map();
 });
-const visibleEvents = computed(() =>
-  virtualizer.value.getVirtualItems().map(({ index }) => eventIndexes.value[index] ?? 0),
+/** The rows that are rendered, with their index in the list and their offset in pixels. */
+const visibleRows = computed(() =>
+  virtualizer.value.getVirtualItems().map(({ key, index, start }) => ({
+    key: String(key),
+    index,
+    offsetPx: start,
+    eventIndex: eventIndexes.value[index] ?? 0,
+  })),
 );
+// Fetch the descriptions of the rows that have scrolled into view.
 watch(
-  [visibleEvents, player.currentBranch],
-  async ([visible, branch]) => {
-    const missing = visible.filter((eventIndex) => !descriptions.value.has(eventIndex));
+  [visibleRows, player.currentBranch],
+  async ([rows, branch]) => {
+    const missing = rows
+      .map(({ eventIndex }) => eventIndex)
+      .filter((eventIndex) => !descriptions.value.has(eventIndex));
     if (branch === undefined || missing.length === 0) return;
     const texts = await player.runSource.call('wordsOf', branch.run, missing);
     if (player.currentBranch.value === branch)
@@ -93,9 +104,14 @@ watch(
   { immediate: true },
 );
 
+const statusText = computed(() => {
+  if (isSearching.value) return 'looking …';
+  const totalCount = log.value?.length ?? 0;
+  return `${eventIndexes.value.length.toLocaleString('en')} of ${totalCount.toLocaleString('en')} events`;
+});
+
 const menu = ref<InstanceType<typeof ActionMenu>>();
-const isSendEvent = (eventIndex: number | undefined) =>
-  player.currentBranch.value?.playback.log.kind[eventIndex ?? -1] === getKindCode('sent');
+const isSendEvent = (eventIndex: number) => log.value?.kind[eventIndex] === getKindCode('sent');
 
 /**
  * Opens a packet's context menu. It is offered here because packets on the ring are not keyboard-accessible.
@@ -114,14 +130,33 @@ function openMenu(sendEvent: number, event: Event) {
 
 <template>
   <div class="events">
-    <input v-model="query" type="text" class="small" placeholder="Search events" aria-label="Search events" spellcheck="false" data-event-search />
+    <input
+      v-model="query"
+      type="text" class="small" placeholder="Search events" aria-label="Search events"
+      spellcheck="false" data-event-search
+    />
     <MessageFilter />
-    <p class="small muted numbers" role="status">{{ isSearching ? 'looking …' : `${eventIndexes.length.toLocaleString('en')} of ${(player.currentBranch.value?.playback.log.length ?? 0).toLocaleString('en')} events` }}</p>
+    <p class="small muted numbers" role="status">{{ statusText }}</p>
     <div ref="scrollContainer" class="box" tabindex="0" role="region" aria-label="Events in order">
       <ol :style="{ height: `${virtualizer.getTotalSize()}px` }" class="numbers" data-events>
-        <li v-for="{ index, start, key } in virtualizer.getVirtualItems()" :key="String(key)" :style="{ transform: `translateY(${start}px)` }" :class="{ past: index <= currentRow, now: index === currentRow }" :aria-current="index === currentRow ? 'step' : undefined">
-          <button type="button" class="quiet" :title="makeLegible(descriptions.get(eventIndexes[index] ?? 0) ?? '')" @click="player.goToEvent((eventIndexes[index] ?? 0) + 1)"><span class="tick">{{ player.currentBranch.value?.playback.log.tick[eventIndexes[index] ?? 0] }}</span><LegibleText :text="descriptions.get(eventIndexes[index] ?? 0) ?? '…'" /></button>
-          <button v-if="index === currentRow && isSendEvent(eventIndexes[index])" type="button" class="change" aria-haspopup="menu" aria-label="Change this message" @click="openMenu(eventIndexes[index] ?? 0, $event)">Change</button>
+        <li
+          v-for="{ key, index, offsetPx, eventIndex } in visibleRows" :key="key"
+          :style="{ transform: `translateY(${offsetPx}px)` }"
+          :class="{ past: index <= currentRow, now: index === currentRow }"
+          :aria-current="index === currentRow ? 'step' : undefined"
+        >
+          <button
+            type="button" class="quiet" :title="makeLegible(descriptions.get(eventIndex) ?? '')"
+            @click="player.goToEvent(eventIndex + 1)"
+          >
+            <span class="tick">{{ log?.tick[eventIndex] }}</span>
+            <LegibleText :text="descriptions.get(eventIndex) ?? '…'" />
+          </button>
+          <button
+            v-if="index === currentRow && isSendEvent(eventIndex)"
+            type="button" class="change" aria-haspopup="menu" aria-label="Change this message"
+            @click="openMenu(eventIndex, $event)"
+          >Change</button>
         </li>
       </ol>
     </div>
@@ -130,15 +165,40 @@ function openMenu(sendEvent: number, event: Event) {
 </template>
 
 <style scoped>
-.events { height: 100%; display: grid; grid-template-rows: auto auto auto minmax(0, 1fr); gap: 0.45rem; }
+.events {
+  height: 100%;
+  display: grid;
+  grid-template-rows: auto auto auto minmax(0, 1fr);
+  gap: 0.45rem;
+}
 .box { overflow: auto; min-height: 260px; }
-ol { position: relative; list-style: none; margin: 0; padding: 0; font-size: var(--small); }
+ol {
+  position: relative;
+  list-style: none;
+  margin: 0;
+  padding: 0;
+  font-size: var(--small);
+}
 li { position: absolute; inset: 0 0 auto; display: flex; gap: 0.3rem; }
 .change { min-height: 26px; padding: 0 0.5rem; }
-.quiet { min-width: 0; width: 100%; min-height: 26px; padding: 0 0.4rem; display: grid; grid-template-columns: 3rem minmax(0, 1fr); align-items: center; text-align: left; border-radius: 6px; color: var(--muted); }
+.quiet {
+  min-width: 0;
+  width: 100%;
+  min-height: 26px;
+  padding: 0 0.4rem;
+  display: grid;
+  grid-template-columns: 3rem minmax(0, 1fr);
+  align-items: center;
+  text-align: left;
+  border-radius: 6px;
+  color: var(--muted);
+}
 bdi { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .past .quiet { color: var(--ink); }
 .tick { color: var(--muted); }
 .now .quiet { background: color-mix(in srgb, var(--brass) 16%, transparent); }
-@media (max-width: 899px) { .box { height: 50vh; } }
+
+@media (max-width: 899px) {
+  .box { height: 50vh; }
+}
 </style>

@@ -7,7 +7,7 @@ import { getNodeName } from '../../explore/recorded/playback.ts';
 import type { Holding } from '../../explore/recorded/stored-records.ts';
 import { valueName } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
-import { KeyPlacements, REPLICA_ROLES } from '../ring/placement.ts';
+import { formatReplicaRole, KeyPlacements } from '../ring/placement.ts';
 import { compareRingViews, getRingView } from '../ring/views.ts';
 import LegibleText from '../style/legible-text.vue';
 
@@ -20,6 +20,7 @@ const nameOf = (node: number): string =>
 const holdings = shallowRef<readonly Holding[]>();
 const isLoading = ref(false);
 
+// Load the key's changes when the run or the key changes, and discard them if either has changed again.
 watch(
   [player.currentBranch, player.selectedKey],
   async ([branch, key]) => {
@@ -39,11 +40,13 @@ const storedRecords = computed(() => {
   const byNode = new Map<number, Holding>();
   const lastTick = player.currentBranch.value?.times.lastTick ?? 0;
   for (const holding of holdings.value ?? []) {
+    // Past the last tick, every change applies.
     if (holding.tick >= player.time.value && player.time.value <= lastTick) break;
     byNode.set(holding.node, holding);
   }
   return [...byNode.values()].filter(({ version }) => version !== '').sort((a, b) => a.node - b.node);
 });
+/** The version with the highest counter. `parseInt` reads the counter from a version such as `7@n2.1`. */
 const newestVersion = computed(
   () =>
     storedRecords.value
@@ -52,7 +55,7 @@ const newestVersion = computed(
 );
 
 /** The key's replicas according to the selected node, or according to most nodes if none is selected. */
-const replicas = computed(() => {
+const replicas = computed<readonly number[]>(() => {
   const [branch, world, key] = [player.currentBranch.value, player.world.value, player.selectedKey.value];
   if (branch === undefined || world === undefined || key === undefined) return [];
   const { rows } = branch.timeline;
@@ -62,6 +65,10 @@ const replicas = computed(() => {
       ? compareRingViews(world, rows, branch.playback.ring).mostCommon
       : getRingView(world, rows, branch.playback.ring, row);
   return ringView === undefined ? [] : new KeyPlacements(branch.playback.ring).find(key, ringView).replicas;
+});
+const viewpointLabel = computed(() => {
+  const node = player.selectedNode.value;
+  return node === undefined ? 'by the ring that most nodes see' : `as ${nameOf(node)} sees the ring`;
 });
 const keys = computed(() => player.currentBranch.value?.playback.keys ?? []);
 /** The message to show if no node has a record. */
@@ -81,20 +88,36 @@ function handleKeyInput(event: Event) {
 
 <template>
   <div class="key">
-    <label class="small">key <input type="text" list="keys" class="mono" :value="player.selectedKey.value ?? ''" spellcheck="false" autocomplete="off" data-key @change="handleKeyInput" /></label>
-    <datalist id="keys"><option v-for="key in keys.slice(0, MAX_SUGGESTIONS)" :key="key" :value="key"></option></datalist>
-    <p v-if="replicas.length > 0" class="small">{{ player.selectedNode.value === undefined ? 'by the ring that most nodes see' : `as ${nameOf(player.selectedNode.value)} sees the ring` }}:
-      <span v-for="(id, index) in replicas" :key="id" class="place"><b>{{ (REPLICA_ROLES[index] ?? `replica ${index + 1}`).toLowerCase() }}</b> {{ nameOf(id) }}</span>
+    <label class="small">key
+      <input
+        type="text" list="keys" class="mono" :value="player.selectedKey.value ?? ''" spellcheck="false"
+        autocomplete="off" data-key
+        @change="handleKeyInput"
+      />
+    </label>
+    <datalist id="keys">
+      <option v-for="key in keys.slice(0, MAX_SUGGESTIONS)" :key="key" :value="key"></option>
+    </datalist>
+    <p v-if="replicas.length > 0" class="small">
+      {{ viewpointLabel }}:
+      <span v-for="(id, index) in replicas" :key="id" class="place">
+        <b>{{ formatReplicaRole(index).toLowerCase() }}</b> {{ nameOf(id) }}
+      </span>
     </p>
     <table class="small">
       <thead><tr><th>node</th><th>holds</th><th>version</th></tr></thead>
       <tbody>
-        <tr v-for="{ node, value, version } in storedRecords" :key="node" :class="{ stale: version !== newestVersion }">
-          <td>{{ nameOf(node) }}<span v-if="!replicas.includes(node as never)" class="muted"> no replica</span></td>
+        <tr
+          v-for="{ node, value, version } in storedRecords" :key="node"
+          :class="{ stale: version !== newestVersion }"
+        >
+          <td>{{ nameOf(node) }}<span v-if="!replicas.includes(node)" class="muted"> no replica</span></td>
           <td class="mono value"><LegibleText :text="value === null ? 'deleted' : valueName(value)" /></td>
           <td class="mono">{{ version }}</td>
         </tr>
-        <tr v-if="storedRecords.length === 0"><td colspan="3" class="muted" role="status">{{ emptyReason }}</td></tr>
+        <tr v-if="storedRecords.length === 0">
+          <td colspan="3" class="muted" role="status">{{ emptyReason }}</td>
+        </tr>
       </tbody>
     </table>
   </div>

@@ -10,11 +10,17 @@ const player = usePlayer();
 /** The current run as a testcase file; '' while loading. */
 const text = ref('');
 const isEdited = ref(false);
-const { copied, copy } = useCopy();
+const { copyStatus, copy } = useCopy();
 const { canRunTestcases } = player.runSource;
-const COPY_LABELS = { '': 'Copy', yes: 'Copied', no: 'Select the text to copy it' };
+const COPY_LABELS = { idle: 'Copy', copied: 'Copied', failed: 'Select the text to copy it' };
 const FILE_NAME = 'scenario.yaml';
+/** The browser reads a download's URL after the click has returned, so it is revoked with a delay. */
+const REVOKE_DELAY_MS = 1_000;
+const hint = canRunTestcases
+  ? 'Change it and run it here; or drop another file anywhere on this page.'
+  : 'Download it to change it, and run it with orrery.';
 
+// Load the file of each new branch, without overwriting what the user has typed in the meantime.
 watch(
   player.currentBranch,
   async (branch) => {
@@ -38,17 +44,27 @@ function download() {
   link.href = url;
   link.download = FILE_NAME;
   link.click();
-  setTimeout(() => URL.revokeObjectURL(url), 1000);
+  setTimeout(() => URL.revokeObjectURL(url), REVOKE_DELAY_MS);
 }
 </script>
 
 <template>
   <form class="editor" aria-label="Scenario" @submit.prevent="run">
-    <p class="small muted">The shown run as a testcase file. {{ canRunTestcases ? 'Change it and run it here; or drop another file anywhere on this page.' : 'Download it to change it, and run it with orrery.' }}</p>
-    <textarea v-model="text" class="mono" spellcheck="false" :readonly="!canRunTestcases" aria-label="Testcase file" data-scenario @input="isEdited = true" @keydown.ctrl.enter="run" @keydown.meta.enter="run"></textarea>
+    <p class="small muted">The shown run as a testcase file. {{ hint }}</p>
+    <textarea
+      v-model="text"
+      class="mono" spellcheck="false" :readonly="!canRunTestcases" aria-label="Testcase file"
+      data-scenario
+      @input="isEdited = true" @keydown.ctrl.enter="run" @keydown.meta.enter="run"
+    ></textarea>
     <div class="row">
-      <button v-if="canRunTestcases" type="submit" class="primary" :disabled="text === '' || player.isBusy.value" data-run>Run it</button>
-      <button type="button" :disabled="text === ''" data-copy @click="copy(text)">{{ COPY_LABELS[copied] }}</button>
+      <button
+        v-if="canRunTestcases"
+        type="submit" class="primary" :disabled="text === '' || player.isBusy.value" data-run
+      >Run it</button>
+      <button type="button" :disabled="text === ''" data-copy @click="copy(text)">
+        {{ COPY_LABELS[copyStatus] }}
+      </button>
       <button type="button" :disabled="text === ''" @click="download">Download</button>
     </div>
   </form>
@@ -56,6 +72,17 @@ function download() {
 
 <style scoped>
 .editor { height: 100%; display: grid; grid-template-rows: auto minmax(0, 1fr) auto; gap: 0.6rem; }
-textarea { width: 100%; min-height: 260px; resize: none; padding: 0.6rem 0.7rem; border: 1px solid var(--line); border-radius: 9px; background: var(--stage); color: var(--ink); font-size: var(--small); line-height: 1.5; }
+textarea {
+  width: 100%;
+  min-height: 260px;
+  resize: none;
+  padding: 0.6rem 0.7rem;
+  border: 1px solid var(--line);
+  border-radius: 9px;
+  background: var(--stage);
+  color: var(--ink);
+  font-size: var(--small);
+  line-height: 1.5;
+}
 .row { display: flex; flex-wrap: wrap; gap: 0.5rem; }
 </style>

@@ -16,10 +16,10 @@ import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
 
 /**
- * Limits for auto-playing a new fork, in ticks: the lead-in before a late effect, and the minimum and maximum
- * length.
+ * Limits for auto-playing a new fork, in ticks: the lead-in before a late effect, the lead-out after it, and
+ * the minimum and maximum length.
  */
-const FORK_TICKS = { before: 10, min: 30, max: 120 };
+const FORK_TICKS = { before: 10, after: 5, min: 30, max: 120 };
 
 /**
  * The reactive state of the run player: which run is displayed, at what time, and what is selected.
@@ -119,6 +119,7 @@ export class Player {
       forkedAt: undefined,
       expectedDigest: hasChanges ? undefined : expectedDigest,
     });
+    // Pin the seed that the original run used, so that forks differ from it only by their changes.
     const baseRequest = { ...request, seed: base.playback.outcome.seed, changes: [] };
     // Update the UI only after the fork is ready, or the user would mistake the original run for it.
     const fork = await this.#runFork(baseRequest, base, request.changes, expectedDigest);
@@ -154,17 +155,19 @@ export class Player {
     const fork = await this.#runFork(request, parent, addedChanges);
     if (fork === undefined) return false;
     this.#showFork(fork, parent);
+    this.#playFirstEffect(fork, parent);
+    return true;
+  }
+
+  /** Plays from where a fork departs from its parent until the first operation whose result has changed. */
+  #playFirstEffect(fork: Branch, parent: Branch): void {
     const [firstChange] = findChangedResults(parent.playback.operations, fork.playback.operations);
     const forkedAt = fork.forkedAt ?? 0;
     // The first effect on clients may come long after the change.
     const isLate = firstChange !== undefined && firstChange.after.from > forkedAt + FORK_TICKS.max;
-    const begin = isLate ? firstChange.after.from - FORK_TICKS.before : forkedAt;
-    const end = begin + FORK_TICKS.max;
-    this.playThrough(
-      begin,
-      Math.min(end, Math.max(begin + FORK_TICKS.min, (firstChange?.after.to ?? 0) + 5)),
-    );
-    return true;
+    const from = isLate ? firstChange.after.from - FORK_TICKS.before : forkedAt;
+    const effectEnd = (firstChange?.after.to ?? 0) + FORK_TICKS.after;
+    this.playThrough(from, Math.min(from + FORK_TICKS.max, Math.max(from + FORK_TICKS.min, effectEnd)));
   }
 
   /** Checks an operation history and displays it instead of the run. */
@@ -254,16 +257,19 @@ export class Player {
     if (times !== undefined) this.goTo(times.timeOf(eventCount));
   }
 
+  /** Pauses and moves by `count` events; backward if negative. */
   stepEvent(count: number): void {
     this.isPlaying.value = false;
     this.goToEvent(this.eventCount.value + count);
   }
 
+  /** Pauses and moves by `count` tick boundaries; backward if negative. */
   stepTick(count: number): void {
     this.isPlaying.value = false;
     this.goTo(count > 0 ? Math.floor(this.time.value) + count : Math.ceil(this.time.value) + count);
   }
 
+  /** Plays or pauses. At the end of the run, playing starts over. */
   togglePlay(): void {
     this.#stopTime = Number.POSITIVE_INFINITY;
     const endTime = this.fullRange.to;

@@ -21,7 +21,7 @@ const props = defineProps<{
   /** Components for the optional tabs. A tab without a component is hidden. */
   panels: Readonly<Partial<Record<Tab, Component>>>;
   /** The status of the button that copies the link. */
-  copied: CopyStatus;
+  copyStatus: CopyStatus;
 }>();
 const emit = defineEmits<{ share: [] }>();
 
@@ -31,7 +31,7 @@ const player = usePlayer();
 function handleOperationClick(bar: OperationBar) {
   // A failed operation is located at its request, and a checker's finding (with a `row`) at the reply.
   const finding = props.findings.all.value?.findings.find(
-    ({ moment, row }) => moment - 1 === (row === undefined ? bar.requestEvent : bar.endEvent),
+    ({ moment: eventCount, row }) => eventCount - 1 === (row === undefined ? bar.requestEvent : bar.endEvent),
   );
   if (finding !== undefined) {
     props.findings.select(finding);
@@ -45,12 +45,14 @@ function handleOperationClick(bar: OperationBar) {
 
 <template>
   <template v-if="player.currentBranch.value">
-    <RunHeadline :findings="findings" :copied="copied" @share="emit('share')" />
+    <RunHeadline :findings="findings" :copy-status="copyStatus" @share="emit('share')" />
     <TimeSection @operation="handleOperationClick" />
     <div class="stage" :class="[tab, { two: player.comparedBranch.value }]">
       <div class="sky" :class="{ two: player.comparedBranch.value }">
         <figure>
-          <figcaption v-if="player.comparedBranch.value" class="small">{{ player.currentBranch.value.name }}</figcaption>
+          <figcaption v-if="player.comparedBranch.value" class="small">
+            {{ player.currentBranch.value.name }}
+          </figcaption>
           <RingView :branch="player.currentBranch.value" :compared-branch="player.comparedBranch.value" />
         </figure>
         <figure v-if="player.comparedBranch.value">
@@ -65,15 +67,27 @@ function handleOperationClick(bar: OperationBar) {
 </template>
 
 <style scoped>
-.stage { display: grid; grid-template-columns: minmax(0, 1fr) minmax(360px, 1fr); gap: 1rem; min-height: 0; }
+.stage {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) minmax(360px, 1fr);
+  gap: 1rem;
+  min-height: 0;
+}
 .stage.two { grid-template-columns: minmax(0, 1.5fr) minmax(330px, 1fr); }
 .stage.messages, .stage.charts { grid-template-columns: minmax(260px, 0.6fr) minmax(0, 1fr); }
 .sky { display: grid; min-height: 0; min-width: 0; }
 .sky.two { grid-template-columns: 1fr 1fr; gap: 0.6rem; }
 .messages .sky.two, .charts .sky.two { grid-template-columns: 1fr; }
-figure { margin: 0; min-height: 0; min-width: 0; display: flex; flex-direction: column; }
+figure {
+  margin: 0;
+  min-height: 0;
+  min-width: 0;
+  display: flex;
+  flex-direction: column;
+}
 figure > :last-child { flex: 1; min-height: 0; }
 figcaption { text-align: center; }
+
 @media (min-width: 900px) and (min-height: 600px) {
   /* Fixed row heights. Otherwise a change in one panel triggers a relayout of the other, including all ring labels. */
   .stage, .sky { flex: 1; grid-auto-rows: minmax(0, 1fr); }
@@ -81,9 +95,11 @@ figcaption { text-align: center; }
   .stage { min-height: 15rem; }
   .stage > * { contain: size layout; }
 }
+
 @media (max-width: 899px) {
   .stage, .stage.two, .stage.messages, .stage.charts { grid-template-columns: minmax(0, 1fr); }
 }
+
 @media (max-width: 599px) {
   .sky.two { grid-template-columns: minmax(0, 1fr); }
 }

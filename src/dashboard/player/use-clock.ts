@@ -14,6 +14,7 @@ export function useClock(player: Player): void {
     player.advance((player.speed.value * elapsedMs) / 1000);
     if (player.isPlaying.value) frameId = requestAnimationFrame(step);
   };
+  // Start or stop the frame loop.
   watch(player.isPlaying, (isPlaying) => {
     cancelAnimationFrame(frameId);
     if (!isPlaying) return;

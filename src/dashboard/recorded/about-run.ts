@@ -15,7 +15,8 @@ export interface AboutRun {
 /** Appends a `--change` flag to the play command. Returns '' if there is no such command. */
 export function formatCommand(playCommand: string, changes: readonly Change[]): string {
   if (playCommand === '') return '';
-  return `${playCommand} --change '${escapeQuotes(JSON.stringify(changes.length === 1 ? changes[0] : changes))}'`;
+  const json = JSON.stringify(changes.length === 1 ? changes[0] : changes);
+  return `${playCommand} --change '${escapeQuotes(json)}'`;
 }
 
 /** Escapes text for a single-quoted shell string, in which only the single quote is special. */

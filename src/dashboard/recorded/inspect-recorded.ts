@@ -39,6 +39,7 @@ function listRecords(
   if (stored === undefined || stored.holdings.size < playback.keys.length) return undefined;
   return [...stored.holdings].flatMap(([key, holdings]) => {
     const latest = holdings.findLast((holding) => holding.node === node && holding.tick <= tick);
+    // An empty version means that the node has dropped its record.
     return latest === undefined || latest.version === ''
       ? []
       : [{ key, value: latest.value, version: latest.version }];

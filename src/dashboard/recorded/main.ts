@@ -28,6 +28,7 @@ function showHistory(history: HistoryReport): void {
 
 async function showRun(): Promise<void> {
   const about: AboutRun = JSON.parse(readElementText('about') ?? '{}');
+  // The size limit is meant for links; the run in a report may be much larger.
   const recorded = parseRecordedRun(
     await decompressText(readElementText('run') ?? '', Number.POSITIVE_INFINITY),
   );

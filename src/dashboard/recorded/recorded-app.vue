@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// Root component of the player for runs produced outside the browser: HTML reports, runs served by `orrery
-// play`, and replayed incidents of a live cluster.
+// Root component of the player for runs produced outside the browser: HTML reports, replayed incidents of a
+// live cluster, and runs served by `orrery play`.
 
 import { computed, provide, ref, watch } from 'vue';
 import NodeCards from '../cards/node-cards.vue';
@@ -32,7 +32,7 @@ if (props.about.isReal) player.speed.value = REAL_SPEED;
 provide(PLAYER, player);
 useClock(player);
 const theme = useTheme();
-const { copied, copy } = useCopy();
+const { copyStatus, copy } = useCopy();
 const tab = ref<Tab>('story');
 const urlSync = useUrlSync(player, tab, async () => {
   // This page has a single run, so keep it open when the user navigates back.
@@ -43,6 +43,7 @@ const urlSync = useUrlSync(player, tab, async () => {
 const { linkProblem } = urlSync;
 const findings = useFindings(player, () => urlSync.linkHasTime);
 useKeys(player, findings);
+const outcome = computed(() => player.currentBranch.value?.playback.outcome);
 
 /** Whether the run has a testcase file to show. An incident of a live cluster does not. */
 const hasScenario = ref(false);
@@ -69,17 +70,28 @@ async function copyLink() {
   <header class="recorded">
     <LegibleText class="name" :text="about.name" />
     <template v-if="!about.isReal">
-      <span class="muted small">seed <span class="numbers">{{ player.currentBranch.value?.playback.outcome.seed }}</span></span>
+      <span class="muted small">seed <span class="numbers">{{ outcome?.seed }}</span></span>
       <RunVerdict />
     </template>
     <slot></slot>
     <ThemeButton :theme="theme" @theme="theme = $event" />
   </header>
   <main class="run-page" :aria-busy="player.isBusy.value">
-    <p v-if="linkProblem || player.errorMessage.value" role="alert" class="mistake" data-mistake>{{ linkProblem || player.errorMessage.value }}</p>
-    <p v-if="player.isBusy.value && !player.currentBranch.value" class="muted" role="status">{{ about.isReal ? 'the nodes’ records are replayed …' : 'simulating …' }}</p>
-    <p v-for="remark in player.currentBranch.value?.playback.outcome.remarks" :key="remark" class="small muted">note: {{ remark }}</p>
-    <RunView v-model="tab" :findings="findings" :panels="panels" :copied="copied" @share="copyLink" />
+    <p v-if="linkProblem || player.errorMessage.value" role="alert" class="mistake" data-mistake>
+      {{ linkProblem || player.errorMessage.value }}
+    </p>
+    <p v-if="player.isBusy.value && !player.currentBranch.value" class="muted" role="status">
+      {{ about.isReal ? 'the nodes’ records are replayed …' : 'simulating …' }}
+    </p>
+    <p
+      v-for="remark in outcome?.remarks" :key="remark"
+      class="small muted"
+    >note: {{ remark }}</p>
+    <RunView
+      v-model="tab"
+      :findings="findings" :panels="panels" :copy-status="copyStatus"
+      @share="copyLink"
+    />
   </main>
   <CommandDialog />
 </template>

@@ -80,6 +80,7 @@ export class RecordedSource implements RunSource {
     run: number,
     ...args: ArgsOf<M>
   ): Promise<ReturnType<Simulator[M]>> {
+    // `Reflect.apply` avoids a cast: TypeScript cannot match `args` to the method chosen by `M`.
     return Reflect.apply(METHODS[method], undefined, [must(this.#runs.get(run), `run ${run}`), ...args]);
   }
 

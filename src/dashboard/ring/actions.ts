@@ -33,8 +33,8 @@ export function listNodeActions(
   id: number,
   nodeState: string,
 ): readonly MenuAction[] {
-  const { hosts } = branch.playback.outcome;
-  const host = hostNumber(id, hosts);
+  const { hosts: hostCount } = branch.playback.outcome;
+  const host = hostNumber(id, hostCount);
   const tick = player.tick.value;
   const isSelected = player.selectedNode.value === id;
   const toggleViewpoint: MenuAction = {
@@ -43,10 +43,10 @@ export function listNodeActions(
       player.selectedNode.value = isSelected ? undefined : id;
     },
   };
-  const pattern = FAULT_LABELS_BY_STATE[nodeState];
-  const buttons = HOST_BUTTONS.filter(({ label }) => pattern?.test(label) === true);
+  const labelPattern = FAULT_LABELS_BY_STATE[nodeState];
+  const buttons = HOST_BUTTONS.filter(({ label }) => labelPattern?.test(label) === true);
   const extraFaults: readonly (readonly [string, Change])[] = [
-    ['Cut off from all others', cutOff(tick, host, hosts)],
+    ['Cut off from all others', cutOff(tick, host, hostCount)],
     [`Slow by ${DELAY_TICKS} ticks`, slowDown(tick, host, DELAY_TICKS)],
     [`Clock ${SKEW_TICKS} ticks ahead`, skewClock(tick, host, SKEW_TICKS)],
   ];
@@ -64,16 +64,17 @@ export function listNodeActions(
 /** Returns the context menu of a packet, given the index of its send event. Each entry forks the run. */
 export function listPacketActions(player: Player, branch: Branch, sendEvent: number): readonly MenuAction[] {
   const { log, outcome } = branch.playback;
-  const { hosts } = outcome;
+  const { hosts: hostCount } = outcome;
   const [from = 0, to = 0] = [log.node[sendEvent], log.peer[sendEvent]].map((id) =>
-    hostNumber(id ?? 1, hosts),
+    hostNumber(id ?? 1, hostCount),
   );
   const forks: readonly (readonly [string, readonly Change[]])[] = [
-    ['Drop it', dropPacket(log, hosts, sendEvent)],
-    [`${DELAY_TICKS} ticks late`, delayPacket(log, hosts, sendEvent, DELAY_TICKS)],
-    ['Deliver it first', deliverFirst(log, hosts, sendEvent)],
+    ['Drop it', dropPacket(log, hostCount, sendEvent)],
+    [`${DELAY_TICKS} ticks late`, delayPacket(log, hostCount, sendEvent, DELAY_TICKS)],
+    ['Deliver it first', deliverFirst(log, hostCount, sendEvent)],
     [
       `Cut the link from ${getNodeName(branch.playback, from)} to ${getNodeName(branch.playback, to)}`,
+      // Cut the link one tick before the send, so that it affects this packet.
       [cutOneWay(Math.max(1, (log.tick[sendEvent] ?? 1) - 1), from, to)],
     ],
   ];

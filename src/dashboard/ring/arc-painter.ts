@@ -15,7 +15,7 @@ const QUARTER_TURN = Math.PI / 2;
  */
 export interface Arcs {
   /** The upper 32 bits of each arc's end position, ascending. */
-  readonly high: ArrayLike<number>;
+  readonly endPositions: ArrayLike<number>;
   /** The node that owns each arc. */
   readonly owners: ArrayLike<number>;
 }
@@ -36,30 +36,32 @@ export function paintRing(
     ctx.stroke();
     return;
   }
-  const arcs = placeTokens(createRingMembers(memberIds, plan), plan.tokensPerNode);
+  const { high, owners } = placeTokens(createRingMembers(memberIds, plan), plan.tokensPerNode);
   const colorOf = (owner: number) => palette.of(nodeColor(hostNumber(owner, plan.seats.length)));
-  paintArcs(ctx, arcs, colorOf, highlightedNode);
+  paintArcs(ctx, { endPositions: high, owners }, colorOf, highlightedNode);
 }
 
 /** With more arcs than this, they are too narrow to tell apart and are drawn fainter. */
 const MAX_DISTINCT_ARCS = 200;
+const OPACITY = { distinct: 0.85, narrow: 0.5, highlighted: 1, dimmed: 0.22 };
 
 /** Draws each arc in its owner's color. If `highlightedNode` is set, the arcs of other nodes are dimmed. */
 export function paintArcs(
   ctx: CanvasRenderingContext2D,
-  { high, owners }: Arcs,
+  { endPositions, owners }: Arcs,
   colorOf: (owner: number) => string,
   highlightedNode: number | undefined,
 ): void {
   ctx.lineWidth = LINE_WIDTH_PX;
-  const opacity = owners.length > MAX_DISTINCT_ARCS ? 0.5 : 0.85;
+  const opacity = owners.length > MAX_DISTINCT_ARCS ? OPACITY.narrow : OPACITY.distinct;
+  const endAngleOf = (index: number) => positionToAngle({ high: endPositions[index] ?? 0, low: 0 });
   // The ring wraps around: the first arc starts where the last one ends.
-  let startAngle = positionToAngle({ high: high[owners.length - 1] ?? 0, low: 0 }) - 2 * Math.PI;
+  let startAngle = endAngleOf(owners.length - 1) - 2 * Math.PI;
   Array.from(owners).forEach((owner, index) => {
-    const endAngle = positionToAngle({ high: high[index] ?? 0, low: 0 });
+    const endAngle = endAngleOf(index);
     ctx.strokeStyle = colorOf(owner);
     if (highlightedNode === undefined) ctx.globalAlpha = opacity;
-    else ctx.globalAlpha = owner === highlightedNode ? 1 : 0.22;
+    else ctx.globalAlpha = owner === highlightedNode ? OPACITY.highlighted : OPACITY.dimmed;
     ctx.beginPath();
     ctx.arc(CENTER, CENTER, BAND_RADIUS, startAngle - QUARTER_TURN, endAngle - QUARTER_TURN);
     ctx.stroke();

@@ -16,11 +16,15 @@ export const ORBIT_RADIUS = 262;
 export const KEY_MARKER_RADIUS = BAND_RADIUS - 14;
 const MAX_NODE_RADIUS = 23;
 const MIN_NODE_RADIUS = 5;
+/** The length of orbit that a node needs, as a multiple of its diameter. */
+const ORBIT_PER_DIAMETER = 1.25;
+/** The minimum distance between the centers of neighbors, as a multiple of the node radius. */
+const MIN_SPACING_RADII = 2.35;
 const FULL_TURN = 2 * Math.PI;
 /** The range of `RingPosition.high`, the upper 32 bits of a position. */
 const POSITION_LIMIT = 0x1_0000_0000;
 
-type Point = readonly [x: number, y: number];
+export type Point = readonly [x: number, y: number];
 
 /** The position of a node in the drawing. */
 export interface PlacedNode {
@@ -30,7 +34,7 @@ export interface PlacedNode {
   readonly radius: number;
   readonly angle: number;
   /** The angle of the node's token, if it has exactly one. */
-  readonly token: number | undefined;
+  readonly tokenAngle: number | undefined;
 }
 
 /** Converts a position on the hash ring to an angle in radians. */
@@ -55,6 +59,7 @@ export function drawBentLine([x1, y1]: Point, [x2, y2]: Point): string {
   // The projection of the center onto the straight line, and the signed distance between the two.
   const projection = (CENTER - x1) * unitX + (CENTER - y1) * unitY;
   const distance = (x1 - CENTER) * unitY - (y1 - CENTER) * unitX;
+  // A line that ends before it passes the center cannot cross the text.
   const minDistance = projection > 0 && projection < length ? TEXT_RADIUS : 0;
   const bentDistance = Math.max(minDistance, BEND_FACTOR * Math.abs(distance)) * (distance < 0 ? -1 : 1);
   // The midpoint of a quadratic Bézier curve moves half as far as its control point.
@@ -69,7 +74,7 @@ export function drawBentLine([x1, y1]: Point, [x2, y2]: Point): string {
 export function placeNodes(ids: readonly number[], tokensPerNode: number): readonly PlacedNode[] {
   const radius = Math.max(
     MIN_NODE_RADIUS,
-    Math.min(MAX_NODE_RADIUS, (Math.PI * ORBIT_RADIUS) / Math.max(1, ids.length) / 1.25),
+    Math.min(MAX_NODE_RADIUS, (Math.PI * ORBIT_RADIUS) / Math.max(1, ids.length) / ORBIT_PER_DIAMETER),
   );
   const hasOneToken = tokensPerNode === 1;
   const preferred = ids.map((id, index) => ({
@@ -77,23 +82,20 @@ export function placeNodes(ids: readonly number[], tokensPerNode: number): reado
     angle: hasOneToken ? positionToAngle(tokenPosition(id as NodeId, 0)) : (index / ids.length) * FULL_TURN,
   }));
   const sorted = [...preferred].sort((a, b) => a.angle - b.angle || a.id - b.id);
-  const angles = hasOneToken
-    ? spreadAngles(
-        sorted.map(({ angle }) => angle),
-        Math.min(FULL_TURN / ids.length, (2.35 * radius) / ORBIT_RADIUS),
-      )
-    : sorted.map(({ angle }) => angle);
+  const preferredAngles = sorted.map(({ angle }) => angle);
+  const minGap = Math.min(FULL_TURN / ids.length, (MIN_SPACING_RADII * radius) / ORBIT_RADIUS);
+  const angles = hasOneToken ? spreadAngles(preferredAngles, minGap) : preferredAngles;
   return sorted.map(({ id, angle: preferredAngle }, index) => {
     const angle = angles[index] ?? preferredAngle;
     const [x, y] = pointAt(angle, ORBIT_RADIUS);
-    return { id, x, y, radius, angle, token: hasOneToken ? preferredAngle : undefined };
+    return { id, x, y, radius, angle, tokenAngle: hasOneToken ? preferredAngle : undefined };
   });
 }
 
 /** On nodes smaller than this, a corner badge would cover the node. */
 const MIN_CORNER_BADGE_RADIUS = 16;
 /** The x and y offset of a corner badge from the center of its node, as a fraction of the node radius. */
-export const CORNER_OFFSET = 0.78;
+const CORNER_OFFSET = 0.78;
 /** The largest radius that `ring.css` gives a badge. */
 export const BADGE_RADIUS = 13;
 const BADGE_ROW_DISTANCE = 20;
@@ -110,8 +112,14 @@ export function placeBadge({ radius, angle }: PlacedNode, corner: 'top' | 'botto
   return [-distance * Math.sin(angle), distance * Math.cos(angle)];
 }
 
+/** Returns the offset of a badge at a node's top or bottom left corner. */
+export function placeLeftBadge({ radius }: PlacedNode, corner: 'top' | 'bottom'): Point {
+  return [-radius * CORNER_OFFSET, radius * (corner === 'top' ? -CORNER_OFFSET : CORNER_OFFSET)];
+}
+
 /** Each iteration roughly halves the overlaps, so none is visible after this many. */
 const MAX_ITERATIONS = 80;
+const NEGLIGIBLE_OVERLAP = 1e-4;
 
 /** Pushes ascending angles apart until neighbors are at least `gap` apart, wrapping around the circle. */
 function spreadAngles(preferredAngles: readonly number[], gap: number): readonly number[] {
@@ -121,7 +129,7 @@ function spreadAngles(preferredAngles: readonly number[], gap: number): readonly
       const next = (index + 1) % angles.length;
       const wrap = next === 0 ? FULL_TURN : 0;
       const overlap = gap - ((angles[next] as number) + wrap - (angles[index] as number));
-      if (overlap <= 1e-4 || next === index) continue;
+      if (overlap <= NEGLIGIBLE_OVERLAP || next === index) continue;
       angles[index] = (angles[index] as number) - overlap / 2;
       angles[next] = (angles[next] as number) + overlap / 2;
     }

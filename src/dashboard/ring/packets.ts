@@ -36,11 +36,13 @@ export function findPacketsInFlight(
     if (packets.length >= MAX_PACKETS) return;
     const sendEvent = packetIndex.sendEvents[packetNumber] as number;
     const endEvent = log.partner[sendEvent] as number;
+    // Skip packets that have not been sent yet or have already arrived.
     if (sendEvent >= eventCount || (endEvent !== NONE && endEvent < eventCount)) return;
     const from = placedNodes.get(log.node[sendEvent] as number);
     const to = placedNodes.get(log.peer[sendEvent] as number);
     if (from === undefined || to === undefined || from === to) return;
     const sentAt = times.timeOf(sendEvent + 1);
+    // A packet that was still in flight when the run ended is given one tick.
     const endedAt = endEvent === NONE ? sentAt + 1 : times.timeOf(endEvent + 1);
     const progress = endedAt <= sentAt ? 1 : Math.min(1, (time - sentAt) / (endedAt - sentAt));
     const isLost = endEvent !== NONE && log.kind[endEvent] === DROPPED;
@@ -85,7 +87,13 @@ export function findNearestPacket(
   return nearest;
 }
 
+const DOT_STYLES = { gossip: { radius: 2, opacity: 0.6 }, other: { radius: 3.8, opacity: 1 } };
 const TAIL_DOTS = 4;
+/** How much each dot of a tail lags, fades and shrinks compared with the one before. */
+const TAIL_STEP = { progress: 0.035, opacity: 0.26, radius: 0.5 };
+const MIN_DOT_RADIUS = 0.6;
+/** The opacity that a lost packet loses over its whole path. */
+const LOSS_FADE = 0.6;
 
 /**
  * Draws each packet as a dot with a fading tail. Gossip is smaller and fainter, and lost packets fade along
@@ -99,14 +107,13 @@ export function paintPackets(
   for (const packet of packets) {
     const { progress, isLost, family } = packet;
     ctx.fillStyle = palette.of(`family-${isLost ? 'lost' : FAMILIES[family]}`);
-    const radius = family === GOSSIP ? 2 : 3.8;
-    const lossOpacity = isLost ? 1 - progress * 0.6 : 1;
-    const familyOpacity = family === GOSSIP ? 0.6 : 1;
+    const { radius, opacity } = family === GOSSIP ? DOT_STYLES.gossip : DOT_STYLES.other;
+    const lossOpacity = isLost ? 1 - progress * LOSS_FADE : 1;
     for (let dot = 0; dot < TAIL_DOTS; dot += 1) {
-      const [x, y] = pointOf(packet, Math.max(0, progress - dot * 0.035));
-      ctx.globalAlpha = lossOpacity * (1 - dot * 0.26) * familyOpacity;
+      const [x, y] = pointOf(packet, Math.max(0, progress - dot * TAIL_STEP.progress));
+      ctx.globalAlpha = lossOpacity * (1 - dot * TAIL_STEP.opacity) * opacity;
       ctx.beginPath();
-      ctx.arc(x, y, Math.max(0.6, radius - dot * 0.5), 0, 2 * Math.PI);
+      ctx.arc(x, y, Math.max(MIN_DOT_RADIUS, radius - dot * TAIL_STEP.radius), 0, 2 * Math.PI);
       ctx.fill();
     }
   }

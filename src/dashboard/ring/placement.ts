@@ -9,6 +9,11 @@ import { createRingMembers } from './views.ts';
 /** Display names of a key's first replicas, in clockwise order from the key's position. */
 export const REPLICA_ROLES = ['PRIMARY', 'SECONDARY', 'TERTIARY'] as const;
 
+/** Returns the display name of the replica at a 0-based index, such as `PRIMARY` or `replica 4`. */
+export function formatReplicaRole(index: number): string {
+  return REPLICA_ROLES[index] ?? `replica ${index + 1}`;
+}
+
 /** Where a key lies on the ring drawing, and which nodes store it. */
 export interface KeyPlacement {
   readonly angle: number;

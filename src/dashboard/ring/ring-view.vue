@@ -19,18 +19,19 @@ import { paintRing } from './arc-painter.ts';
 import {
   BAND_RADIUS,
   CENTER,
-  CORNER_OFFSET,
-  drawBentLine,
   KEY_MARKER_RADIUS,
   ORBIT_RADIUS,
   placeBadge,
+  placeLeftBadge,
   placeNodes,
   pointAt,
   SIDE,
 } from './layout.ts';
+import NodeBadge from './node-badge.vue';
 import NodeShape from './node-shape.vue';
 import { findNearestPacket, findPacketsInFlight, paintPackets } from './packets.ts';
-import { KeyPlacements, REPLICA_ROLES } from './placement.ts';
+import { formatReplicaRole, KeyPlacements } from './placement.ts';
+import ReplicaLinks from './replica-links.vue';
 import { useRingCanvas } from './use-ring-canvas.ts';
 import { compareRingViews, getRingView } from './views.ts';
 import './ring.css';
@@ -40,6 +41,14 @@ const props = defineProps<{
   /** The run to compare with. Hosts whose state differs there are highlighted. */
   comparedBranch?: Branch | undefined;
 }>();
+
+/** The radii of the thin circles on both sides of the colored arcs. */
+const BAND_INNER_RADIUS = BAND_RADIUS - 8;
+const BAND_OUTER_RADIUS = BAND_RADIUS + 8;
+/** Smaller nodes get no suspicion or stale-ring badge, which would cover them. */
+const MIN_BADGE_RADIUS = 10;
+/** The style sheet below has this many colors for the sides of a partition. */
+const SIDE_COLOR_COUNT = 3;
 
 const player = usePlayer();
 const nameOf = (id: number): string => getNodeName(props.branch.playback, id);
@@ -51,11 +60,11 @@ const plan = computed(() => props.branch.playback.ring);
 const rows = computed(() => props.branch.timeline.rows);
 const eventCount = computed(() => props.branch.times.eventsAt(player.time.value));
 const state = computed(() => props.branch.timeline.stateAt(eventCount.value));
-const hosts = computed(() => props.branch.playback.outcome.hosts);
+const hostCount = computed(() => props.branch.playback.outcome.hosts);
 
 /** The current node of each host. */
 const nodeIds = computed<readonly number[]>((previousIds) => {
-  const ids = listCurrentNodes(state.value, rows.value, hosts.value);
+  const ids = listCurrentNodes(state.value, rows.value, hostCount.value);
   // Reusing the array avoids recomputing the layout.
   return `${ids}` === `${previousIds}` ? (previousIds ?? ids) : ids;
 });
@@ -97,31 +106,49 @@ const changedHosts = computed(() => {
 /** Serializes the state of each host, so that two runs can be compared by string equality. */
 function describeHosts(world: WorldState, hostRows: NodeRows): ReadonlyMap<number, string> {
   return new Map(
-    listCurrentNodes(world, hostRows, hosts.value).map((id) => {
+    listCurrentNodes(world, hostRows, hostCount.value).map((id) => {
       const row = hostRows.rowOf(id);
       const summary = [world.nodeStates[row], world.clocks[row], world.disks[row], world.slowBy[row]].join();
-      return [hostNumber(id, hosts.value), summary];
+      return [hostNumber(id, hostCount.value), summary];
     }),
   );
 }
 
+const partitions = computed(() => state.value.faults.filter(({ groups }) => groups.length > 1));
+/** The side of the partition that each host is on, which determines the color of its outline. */
+const partitionSideByHost = computed(() => {
+  const sideByHost = new Map<number, number>();
+  for (const { groups } of partitions.value)
+    groups.forEach((hosts, side) => {
+      for (const host of hosts) sideByHost.set(host, side);
+    });
+  return sideByHost;
+});
+
+/** Everything that is drawn for each node. */
 const nodes = computed(() =>
   placedNodes.value.map((placedNode) => {
     const row = rows.value.rowOf(placedNode.id);
-    const { others, knowing, suspecting } = countOpinions(state.value, row);
-    const nodeState = state.value.nodeStates[row] ?? 'waiting';
+    const host = hostNumber(placedNode.id, hostCount.value);
+    const { otherCount, knowingCount, suspectingCount } = countOpinions(state.value, row);
     const isObserved = observerRow.value >= 0 && observerRow.value !== row;
     const opinion = isObserved ? getOpinion(state.value, observerRow.value, row) : OPINION.member;
-    const replicaIndex = keyPlacement.value?.replicas.indexOf(placedNode.id as never) ?? -1;
+    const replicas = keyPlacement.value?.replicas ?? [];
     return {
       ...placedNode,
-      nodeState,
-      opinion,
-      suspecting,
-      replicaIndex,
-      knownFraction: others === 0 ? 0 : knowing / others,
+      nodeState: state.value.nodeStates[row] ?? 'waiting',
+      // Without a selected node, the suspicion of any node counts.
+      isSuspected: observerRow.value < 0 ? suspectingCount > 0 : opinion === OPINION.suspected,
+      isUnknown: opinion === OPINION.unknown,
+      suspectingCount,
+      replicaIndex: replicas.indexOf(placedNode.id),
+      knownFraction: otherCount === 0 ? 0 : knowingCount / otherCount,
       isStale: ringViews.value.staleRows.has(row),
-      color: `var(--${nodeColor(hostNumber(placedNode.id, hosts.value))})`,
+      isChanged: changedHosts.value.has(host),
+      partitionSide: partitionSideByHost.value.get(host),
+      tokenPoint:
+        placedNode.tokenAngle === undefined ? undefined : pointAt(placedNode.tokenAngle, BAND_OUTER_RADIUS),
+      color: `var(--${nodeColor(host)})`,
       faultLabels: [
         ...(state.value.clocks[row] ? [`clock: ${state.value.clocks[row]}`] : []),
         ...(state.value.disks[row] ? [`disk: ${state.value.disks[row]}`] : []),
@@ -131,48 +158,35 @@ const nodes = computed(() =>
   }),
 );
 
-/** Smaller nodes get no suspicion or stale-ring badge, which would cover them. */
-const MIN_BADGE_RADIUS = 10;
-
 type DrawnNode = (typeof nodes.value)[number];
 
+/** Builds a node's tooltip and text alternative. */
 function describeNode(node: DrawnNode): string {
   const parts = [nameOf(node.id), node.nodeState];
   if (node.replicaIndex >= 0)
-    parts.push(
-      `${REPLICA_ROLES[node.replicaIndex] ?? `replica ${node.replicaIndex + 1}`} of ${player.selectedKey.value}`,
-    );
-  if (node.suspecting > 0) parts.push(`suspected by ${node.suspecting}`);
+    parts.push(`${formatReplicaRole(node.replicaIndex)} of ${player.selectedKey.value}`);
+  if (node.suspectingCount > 0) parts.push(`suspected by ${node.suspectingCount}`);
   if (node.isStale) parts.push('sees another ring than most');
-  if (changedHosts.value.has(hostNumber(node.id, hosts.value))) parts.push('not so in the run beside');
+  if (node.isChanged) parts.push('not so in the run beside');
   return makeLegible([...parts, ...node.faultLabels].join(', '));
 }
 
-const partitions = computed(() => state.value.faults.filter(({ groups }) => groups.length > 1));
-/** The side of the partition that each host is on, which determines the color of its outline. */
-const partitionSideByHost = computed(() => {
-  const groupByHost = new Map<number, number>();
-  for (const { groups } of partitions.value)
-    groups.forEach((group, index) => {
-      for (const host of group) groupByHost.set(host, index);
-    });
-  return groupByHost;
-});
+function listNodeClasses({ id, nodeState, isChanged, isSuspected, isUnknown, replicaIndex }: DrawnNode) {
+  const chosen = player.selectedNode.value === id;
+  return [
+    nodeState,
+    { chosen, differs: isChanged, suspected: isSuspected, unknown: isUnknown, replica: replicaIndex >= 0 },
+  ];
+}
 
-const replicaLinks = computed(() => {
-  const placement = keyPlacement.value;
-  if (placement === undefined) return [];
-  return placement.replicas.flatMap((id, replicaIndex) => {
-    const placedNode = placedNodeById.value.get(id);
-    if (placedNode === undefined) return [];
-    return [
-      {
-        id,
-        replicaIndex,
-        path: drawBentLine(pointAt(placement.angle, KEY_MARKER_RADIUS), [placedNode.x, placedNode.y]),
-      },
-    ];
-  });
+function hasSuspicionBadge({ isSuspected, nodeState, radius }: DrawnNode): boolean {
+  return observerRow.value < 0 && isSuspected && nodeState !== 'crashed' && radius >= MIN_BADGE_RADIUS;
+}
+
+/** The text in the center: whose view is displayed, or else how many hosts are up. */
+const caption = computed(() => {
+  if (observerRow.value >= 0) return `as ${nameOf(player.selectedNode.value ?? 0)} sees it`;
+  return `${nodes.value.filter(({ nodeState }) => nodeState === 'up').length} of ${hostCount.value} up`;
 });
 const keyMarker = computed(() =>
   keyPlacement.value === undefined ? undefined : pointAt(keyPlacement.value.angle, KEY_MARKER_RADIUS),
@@ -181,6 +195,7 @@ const keyMarker = computed(() =>
 const bandCanvas = useRingCanvas(arcLayer, (ctx) => {
   paintRing(ctx, displayedRing.value?.members ?? [], plan.value, palette, player.selectedNode.value);
 });
+// Watch the fingerprint, because `displayedRing` is a new object after every event.
 watch([() => displayedRing.value?.fingerprint, player.selectedNode, () => props.branch], bandCanvas.repaint);
 
 const flyingPackets = computed(() =>
@@ -225,71 +240,84 @@ async function handleRingClick(event: MouseEvent) {
 </script>
 
 <template>
-  <div class="ring-box"><div class="ring" :style="{ '--pixel': bandCanvas.pixel.value }">
-    <canvas ref="arcLayer" aria-hidden="true"></canvas>
-    <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" :aria-label="`The ring at tick ${player.tick.value}`" @click="handleRingClick">
-      <circle class="groove" :cx="CENTER" :cy="CENTER" :r="ORBIT_RADIUS" />
-      <circle class="groove" :cx="CENTER" :cy="CENTER" :r="BAND_RADIUS - 8" />
-      <circle class="groove" :cx="CENTER" :cy="CENTER" :r="BAND_RADIUS + 8" />
-      <g v-for="node in nodes" :key="`token ${node.id}`">
-        <line
-          v-if="node.token !== undefined"
-          class="leader"
-          :x1="pointAt(node.token, BAND_RADIUS + 8)[0]" :y1="pointAt(node.token, BAND_RADIUS + 8)[1]"
-          :x2="node.x" :y2="node.y"
-        />
-      </g>
-      <path v-for="link in replicaLinks" :key="link.id" :d="link.path" class="link" :class="`place-${link.replicaIndex}`" />
-      <g v-if="keyMarker" :transform="`translate(${keyMarker[0]} ${keyMarker[1]})`" class="star">
-        <path d="M0-8L2.2-2.2 8 0 2.2 2.2 0 8-2.2 2.2-8 0-2.2-2.2Z" />
-      </g>
-      <g v-for="node in nodes" :key="node.id"><title>{{ describeNode(node) }}</title><g
-        class="node"
-        :class="[node.nodeState, { chosen: player.selectedNode.value === node.id, differs: changedHosts.has(hostNumber(node.id, hosts)), suspected: node.opinion === OPINION.suspected || (observerRow < 0 && node.suspecting > 0), unknown: node.opinion === OPINION.unknown, replica: node.replicaIndex >= 0}]"
-        :transform="`translate(${node.x} ${node.y})`"
-        role="button"
-        tabindex="0"
-        aria-haspopup="menu"
-        :aria-label="describeNode(node)"
-        :data-node="node.id"
-        @click.stop="openMenu(node, $event)"
-        @keydown.enter.prevent="openMenu(node, $event)"
-        @keydown.space.prevent.stop="openMenu(node, $event)"
+  <div class="ring-box">
+    <div class="ring" :style="{ '--pixel': bandCanvas.pixel.value }">
+      <canvas ref="arcLayer" aria-hidden="true"></canvas>
+      <svg
+        :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group"
+        :aria-label="`The ring at tick ${player.tick.value}`"
+        @click="handleRingClick"
       >
-        <circle v-if="partitionSideByHost.has(hostNumber(node.id, hosts))" :r="node.radius + 10" class="island" :class="`group-${(partitionSideByHost.get(hostNumber(node.id, hosts)) ?? 0) % 3}`" />
-        <circle v-if="changedHosts.has(hostNumber(node.id, hosts))" :r="node.radius + 12" class="difference" />
-        <NodeShape :id="node.id" :name="nameOf(node.id)" :angle="node.angle" :radius="node.radius" :node-state="node.nodeState" :color="node.color" :known-fraction="node.knownFraction" />
-      </g></g>
-      <g v-for="node in nodes" :key="`signs ${node.id}`" class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`">
-        <g v-if="node.replicaIndex >= 0" class="badge" :transform="`translate(${placeBadge(node, 'top', node.replicaIndex)})`">
-          <circle /><text dy="0.36em">{{ node.replicaIndex + 1 }}</text>
+        <circle class="groove" :cx="CENTER" :cy="CENTER" :r="ORBIT_RADIUS" />
+        <circle class="groove" :cx="CENTER" :cy="CENTER" :r="BAND_INNER_RADIUS" />
+        <circle class="groove" :cx="CENTER" :cy="CENTER" :r="BAND_OUTER_RADIUS" />
+        <g v-for="{ id, x, y, tokenPoint } in nodes" :key="`token ${id}`">
+          <line
+            v-if="tokenPoint"
+            class="token-line" :x1="tokenPoint[0]" :y1="tokenPoint[1]" :x2="x" :y2="y"
+          />
         </g>
-        <g v-if="observerRow < 0 && node.suspecting > 0 && node.nodeState !== 'crashed' && node.radius >= MIN_BADGE_RADIUS" class="badge doubt" :transform="`translate(${-node.radius * CORNER_OFFSET} ${-node.radius * CORNER_OFFSET})`">
-          <circle /><text dy="0.36em">?</text>
+        <ReplicaLinks v-if="keyMarker" :key-marker="keyMarker" :nodes="nodes" />
+        <g v-for="node in nodes" :key="node.id">
+          <title>{{ describeNode(node) }}</title>
+          <g
+            class="node" :class="listNodeClasses(node)"
+            :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0"
+            aria-haspopup="menu" :aria-label="describeNode(node)" :data-node="node.id"
+            @click.stop="openMenu(node, $event)" @keydown.enter.prevent="openMenu(node, $event)"
+            @keydown.space.prevent.stop="openMenu(node, $event)"
+          >
+            <circle
+              v-if="node.partitionSide !== undefined"
+              :r="node.radius + 10" class="island"
+              :class="`group-${node.partitionSide % SIDE_COLOR_COUNT}`"
+            />
+            <circle v-if="node.isChanged" :r="node.radius + 12" class="difference" />
+            <NodeShape
+              :id="node.id" :name="nameOf(node.id)" :angle="node.angle" :radius="node.radius"
+              :node-state="node.nodeState" :color="node.color" :known-fraction="node.knownFraction"
+            />
+          </g>
         </g>
-        <g v-if="node.isStale && node.radius >= MIN_BADGE_RADIUS" class="badge doubt" :transform="`translate(${-node.radius * CORNER_OFFSET} ${node.radius * CORNER_OFFSET})`">
-          <circle /><text dy="0.36em">≠</text>
+        <g
+          v-for="node in nodes" :key="`signs ${node.id}`"
+          class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`"
+        >
+          <NodeBadge
+            v-if="node.replicaIndex >= 0"
+            :offset="placeBadge(node, 'top', node.replicaIndex)" :text="`${node.replicaIndex + 1}`"
+          />
+          <NodeBadge
+            v-if="hasSuspicionBadge(node)"
+            class="doubt" :offset="placeLeftBadge(node, 'top')" text="?"
+          />
+          <NodeBadge
+            v-if="node.isStale && node.radius >= MIN_BADGE_RADIUS"
+            class="doubt" :offset="placeLeftBadge(node, 'bottom')" text="≠"
+          />
+          <NodeBadge
+            v-if="node.faultLabels.length > 0"
+            class="trouble" :offset="placeBadge(node, 'bottom', node.replicaIndex + 1)" text="!"
+          />
         </g>
-        <g v-if="node.faultLabels.length > 0" class="badge trouble" :transform="`translate(${placeBadge(node, 'bottom', node.replicaIndex + 1)})`">
-          <circle /><text dy="0.36em">!</text>
-        </g>
-      </g>
-    </svg>
-    <canvas ref="packetLayer" aria-hidden="true"></canvas>
-    <div class="centre numbers" aria-hidden="true">
-      <span class="label">tick</span>
-      <span class="figure">{{ player.tick.value }}</span>
-      <span v-if="displayedRing?.epoch !== undefined" class="sub">epoch {{ displayedRing.epoch }}</span>
-      <span class="sub">{{ observerRow >= 0 ? `as ${nameOf(player.selectedNode.value ?? 0)} sees it` : `${nodes.filter((node) => node.nodeState === 'up').length} of ${hosts} up` }}</span>
-      <span v-if="state.loss" class="sub trouble">loses {{ state.loss }}</span>
-      <span v-if="partitions.length > 0" class="sub trouble">partition</span>
+      </svg>
+      <canvas ref="packetLayer" aria-hidden="true"></canvas>
+      <div class="centre numbers" aria-hidden="true">
+        <span class="label">tick</span>
+        <span class="figure">{{ player.tick.value }}</span>
+        <span v-if="displayedRing?.epoch !== undefined" class="sub">epoch {{ displayedRing.epoch }}</span>
+        <span class="sub">{{ caption }}</span>
+        <span v-if="state.loss" class="sub trouble">loses {{ state.loss }}</span>
+        <span v-if="partitions.length > 0" class="sub trouble">partition</span>
+      </div>
     </div>
-  </div><ActionMenu ref="menu" /></div>
+    <ActionMenu ref="menu" />
+  </div>
 </template>
 
 <style scoped>
 .difference { fill: none; stroke: var(--brass); stroke-width: 3; }
-.leader { stroke: var(--line-strong); stroke-width: 1; }
+.token-line { stroke: var(--line-strong); stroke-width: 1; }
 .island { fill: none; stroke-width: 2; stroke-dasharray: 2 5; stroke-linecap: round; }
 .group-0 { stroke: var(--bad); }
 .group-1 { stroke: var(--node-0); }

@@ -32,13 +32,9 @@ export function getRingView(
   if (isAgreed) {
     const epoch = state.epochs[row];
     const members = [...(epoch?.owners ?? [])].sort((a, b) => a - b);
-    const { number, target } = epoch ?? { number: undefined, target: undefined };
-    return {
-      members,
-      target,
-      epoch: number,
-      fingerprint: `${number ?? '-'}${target === undefined ? '' : `>${target}`}`,
-    };
+    const target = epoch?.target;
+    const targetSuffix = target === undefined ? '' : `>${target}`;
+    return { members, target, epoch: epoch?.number, fingerprint: `${epoch?.number ?? '-'}${targetSuffix}` };
   }
   const members = rows.ids.filter((_, subjectRow) => getOpinion(state, row, subjectRow) !== OPINION.unknown);
   return { members, target: undefined, epoch: undefined, fingerprint: `${members}` };

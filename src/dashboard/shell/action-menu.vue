@@ -14,6 +14,9 @@ let previousFocus: Element | null = null;
 /** The estimated size of the menu, used to keep it inside the window. */
 const MENU_WIDTH_PX = 270;
 const ITEM_HEIGHT_PX = 36;
+/** The title and the padding take about as much space as this many items. */
+const EXTRA_ITEMS = 2;
+const WINDOW_MARGIN_PX = 4;
 
 /** Opens the menu at a point in viewport coordinates and focuses its first item. */
 async function open(
@@ -25,14 +28,19 @@ async function open(
   title.value = menuTitle;
   actions.value = items;
   position.value = {
-    x: Math.max(4, Math.min(anchor.x, innerWidth - MENU_WIDTH_PX)),
-    y: Math.max(4, Math.min(anchor.y, innerHeight - (items.length + 2) * ITEM_HEIGHT_PX)),
+    x: Math.max(WINDOW_MARGIN_PX, Math.min(anchor.x, innerWidth - MENU_WIDTH_PX)),
+    y: Math.max(
+      WINDOW_MARGIN_PX,
+      Math.min(anchor.y, innerHeight - (items.length + EXTRA_ITEMS) * ITEM_HEIGHT_PX),
+    ),
   };
   popover.value?.showPopover();
+  // The items exist only after the next render.
   await nextTick();
   popover.value?.querySelector<HTMLElement>('[role="menuitem"]')?.focus();
 }
 
+/** Closes the menu and returns the focus to where it was, which may be a node in the ring's SVG. */
 function close() {
   popover.value?.hidePopover();
   if (previousFocus instanceof HTMLElement || previousFocus instanceof SVGElement) previousFocus.focus();
@@ -65,18 +73,50 @@ defineExpose({ open });
 </script>
 
 <template>
-  <div ref="popover" popover class="menu" :style="{ left: `${position.x}px`, top: `${position.y}px` }" @keydown="handleKey">
+  <div
+    ref="popover" popover class="menu" :style="{ left: `${position.x}px`, top: `${position.y}px` }"
+    @keydown="handleKey"
+  >
     <p class="small muted"><LegibleText :text="title" /></p>
     <div role="menu" :aria-label="title" data-menu>
-      <button v-for="action in actions" :key="action.label" type="button" role="menuitem" tabindex="-1" :class="{ harm: action.isDestructive }" @click="choose(action)">{{ action.label }}</button>
+      <button
+        v-for="action in actions" :key="action.label"
+        type="button" role="menuitem" tabindex="-1" :class="{ harm: action.isDestructive }"
+        @click="choose(action)"
+      >
+        {{ action.label }}
+      </button>
     </div>
   </div>
 </template>
 
 <style scoped>
-.menu { position: fixed; inset: auto; margin: 0; min-width: 14rem; padding: 0.35rem; color: var(--ink); background: var(--raised); border: 1px solid var(--line-strong); border-radius: 11px; box-shadow: var(--shadow); }
+.menu {
+  position: fixed;
+  inset: auto;
+  margin: 0;
+  min-width: 14rem;
+  padding: 0.35rem;
+  color: var(--ink);
+  background: var(--raised);
+  border: 1px solid var(--line-strong);
+  border-radius: 11px;
+  box-shadow: var(--shadow);
+}
 p { padding: 0.15rem 0.6rem 0.3rem; }
-button { display: block; width: 100%; text-align: left; border: 0; background: none; min-height: 32px; padding: 0 0.6rem; border-radius: 7px; }
-button:hover, button:focus-visible { background: color-mix(in srgb, var(--brass) 18%, transparent); outline: none; }
+button {
+  display: block;
+  width: 100%;
+  text-align: left;
+  border: 0;
+  background: none;
+  min-height: 32px;
+  padding: 0 0.6rem;
+  border-radius: 7px;
+}
+button:hover, button:focus-visible {
+  background: color-mix(in srgb, var(--brass) 18%, transparent);
+  outline: none;
+}
 .harm { color: var(--bad); }
 </style>

@@ -9,33 +9,60 @@ import { useCopy } from './use-copy.ts';
 
 const player = usePlayer();
 const dialog = ref<HTMLDialogElement>();
-const { copied, copy } = useCopy();
-const COPY_LABELS = { '': 'Copy', yes: 'Copied', no: 'Select the command to copy it' };
+const { copyStatus, copy } = useCopy();
+const COPY_LABELS = { idle: 'Copy', copied: 'Copied', failed: 'Select the command to copy it' };
 
+// The player opens the dialog by setting `unavailableFork`; closing the dialog clears it.
 watch(player.unavailableFork, (fork) => {
   if (fork !== undefined) dialog.value?.showModal();
 });
 </script>
 
 <template>
-  <dialog ref="dialog" aria-labelledby="wanted" data-command @click.self="dialog?.close()" @close="player.unavailableFork.value = undefined">
+  <dialog
+    ref="dialog" aria-labelledby="wanted" data-command
+    @click.self="dialog?.close()" @close="player.unavailableFork.value = undefined"
+  >
     <h2 id="wanted"><LegibleText :text="player.unavailableFork.value?.name" /></h2>
     <template v-if="player.unavailableFork.value?.command">
-      <p>This page holds the run as it was recorded. The command runs it again with this change, and shows both side by side:</p>
+      <p>This page holds the run as it was recorded. The command runs it again with this change,
+        and shows both side by side:</p>
       <pre tabindex="0"><code>{{ player.unavailableFork.value.command }}</code></pre>
     </template>
     <p v-else>This page holds the run as it was recorded, and no command can run it again.</p>
     <div>
       <button type="button" @click="dialog?.close()">Close</button>
-      <button v-if="player.unavailableFork.value?.command" type="button" class="primary" autofocus @click="copy(player.unavailableFork.value.command)">{{ COPY_LABELS[copied] }}</button>
+      <button
+        v-if="player.unavailableFork.value?.command"
+        type="button" class="primary" autofocus
+        @click="copy(player.unavailableFork.value.command)"
+      >
+        {{ COPY_LABELS[copyStatus] }}
+      </button>
     </div>
   </dialog>
 </template>
 
 <style scoped>
-dialog { width: min(40rem, 94vw); padding: 1.2rem 1.3rem; color: var(--ink); background: var(--surface); border: 1px solid var(--line-strong); border-radius: 14px; box-shadow: var(--shadow); }
+dialog {
+  width: min(40rem, 94vw);
+  padding: 1.2rem 1.3rem;
+  color: var(--ink);
+  background: var(--surface);
+  border: 1px solid var(--line-strong);
+  border-radius: 14px;
+  box-shadow: var(--shadow);
+}
 dialog::backdrop { background: rgb(0 0 0 / 45%); }
 p { margin: 0.5rem 0; color: var(--soft); }
-pre { margin: 0.6rem 0 1.1rem; padding: 0.7rem 0.9rem; white-space: pre-wrap; overflow-wrap: anywhere; background: var(--stage); border: 1px solid var(--line); border-radius: 9px; }
+pre {
+  margin: 0.6rem 0 1.1rem;
+  padding: 0.7rem 0.9rem;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+  background: var(--stage);
+  border: 1px solid var(--line);
+  border-radius: 9px;
+}
 div { display: flex; justify-content: flex-end; gap: 0.6rem; }
 </style>

@@ -32,12 +32,23 @@ defineExpose({ open });
   <dialog ref="dialog" aria-labelledby="question" data-confirm @click.self="dialog?.close()">
     <h2 id="question">{{ content.title }}</h2>
     <p>{{ content.text }}</p>
-    <div><button type="button" autofocus @click="dialog?.close()">Cancel</button><button type="button" class="harm" data-agree @click="confirm">{{ content.action }}</button></div>
+    <div>
+      <button type="button" autofocus @click="dialog?.close()">Cancel</button>
+      <button type="button" class="harm" data-agree @click="confirm">{{ content.action }}</button>
+    </div>
   </dialog>
 </template>
 
 <style scoped>
-dialog { width: min(30rem, 92vw); padding: 1.2rem 1.3rem; color: var(--ink); background: var(--surface); border: 1px solid var(--line-strong); border-radius: 14px; box-shadow: var(--shadow); }
+dialog {
+  width: min(30rem, 92vw);
+  padding: 1.2rem 1.3rem;
+  color: var(--ink);
+  background: var(--surface);
+  border: 1px solid var(--line-strong);
+  border-radius: 14px;
+  box-shadow: var(--shadow);
+}
 dialog::backdrop { background: rgb(0 0 0 / 45%); }
 p { margin: 0.5rem 0 1.1rem; color: var(--soft); }
 div { display: flex; justify-content: flex-end; gap: 0.6rem; }

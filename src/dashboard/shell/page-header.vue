@@ -24,6 +24,7 @@ const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
 const outcome = computed(() => player.currentBranch.value?.playback.outcome);
 const file = computed(() => player.request.value?.file ?? '');
+/** The file name as words, without its folder and extension. */
 const testcaseName = computed(() =>
   file.value
     .replace(/^.*\//, '')
@@ -55,13 +56,26 @@ onBeforeUnmount(() => window.removeEventListener('keydown', handleSearchShortcut
 <template>
   <header>
     <BrandMark page-name="the simulation player" />
-    <button type="button" class="testcase" aria-haspopup="dialog" :aria-label="`Testcase ${testcaseName}: choose another, or search`" data-testcase @click="searchBox?.open()">
-      <LegibleText class="name" :text="testcaseName || 'choose a testcase'" /><kbd aria-hidden="true">/</kbd>
+    <button
+      type="button" class="testcase" aria-haspopup="dialog"
+      :aria-label="`Testcase ${testcaseName}: choose another, or search`" data-testcase
+      @click="searchBox?.open()"
+    >
+      <LegibleText class="name" :text="testcaseName || 'choose a testcase'" />
+      <kbd aria-hidden="true">/</kbd>
     </button>
-    <label class="seed"><span class="small muted">seed</span>
-      <input type="number" min="0" :max="MAX_SEED" step="1" required :value="outcome?.seed ?? 1" class="numbers" data-seed @change="changeSeed" />
+    <label class="seed">
+      <span class="small muted">seed</span>
+      <input
+        type="number" min="0" :max="MAX_SEED" step="1" required :value="outcome?.seed ?? 1"
+        class="numbers" data-seed
+        @change="changeSeed"
+      />
     </label>
-    <button type="button" class="quiet next" aria-label="+1: another seed" title="Run under the next seed" @click="emit('run', file, (outcome?.seed ?? 0) + 1)">+1</button>
+    <button
+      type="button" class="quiet next" aria-label="+1: another seed" title="Run under the next seed"
+      @click="emit('run', file, (outcome?.seed ?? 0) + 1)"
+    >+1</button>
     <RunVerdict v-if="!player.history.value" />
     <div class="tools">
       <button type="button" class="quiet" @click="emit('lessons')">Lessons</button>
@@ -72,17 +86,44 @@ onBeforeUnmount(() => window.removeEventListener('keydown', handleSearchShortcut
 </template>
 
 <style scoped>
-header { min-height: var(--header); display: flex; flex-wrap: wrap; align-items: center; gap: 0.3rem 0.7rem; padding: 0.45rem 1.25rem; border-bottom: 1px solid var(--line); }
-.testcase { display: inline-flex; align-items: center; gap: 0.7rem; max-width: 19rem; margin-left: 0.6rem; }
+header {
+  min-height: var(--header);
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0.3rem 0.7rem;
+  padding: 0.45rem 1.25rem;
+  border-bottom: 1px solid var(--line);
+}
+.testcase {
+  display: inline-flex;
+  align-items: center;
+  gap: 0.7rem;
+  max-width: 19rem;
+  margin-left: 0.6rem;
+}
 .name { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-kbd { font: 500 0.75rem var(--sans); color: var(--muted); border: 1px solid var(--line); border-radius: 5px; padding: 0 0.4rem; }
+kbd {
+  font: 500 0.75rem var(--sans);
+  color: var(--muted);
+  border: 1px solid var(--line);
+  border-radius: 5px;
+  padding: 0 0.4rem;
+}
 .seed { display: flex; align-items: center; gap: 0.4rem; }
 .seed input { width: 5.5rem; }
 .next { padding: 0 0.5rem; }
 .tools { display: flex; margin-left: auto; }
+
 @media (max-width: 899px) {
   header { padding: 0.5rem 0.8rem; }
-  .testcase { margin-left: 0; flex: 1 1 9rem; max-width: none; justify-content: space-between; min-width: 0; }
+  .testcase {
+    margin-left: 0;
+    flex: 1 1 9rem;
+    max-width: none;
+    justify-content: space-between;
+    min-width: 0;
+  }
   .seed input { width: 4.2rem; }
   .next { display: none; }
   header :deep(.brand span) { display: none; }

@@ -14,7 +14,7 @@ const player = usePlayer();
 const dialog = ref<HTMLDialogElement>();
 const query = ref('');
 const examples = shallowRef<readonly Example[]>([]);
-const matchingEvents = shallowRef<readonly { readonly at: number; readonly text: string }[]>([]);
+const matchingEvents = shallowRef<readonly { readonly eventIndex: number; readonly text: string }[]>([]);
 const activeIndex = ref(0);
 
 const MAX_RESULTS = { examples: 60, keys: 8, events: 12 };
@@ -56,17 +56,18 @@ const results = computed<readonly SearchResult[]>(() => {
         player.selectedKey.value = key;
       },
     })),
-    ...matchingEvents.value.map(({ at, text }) => ({
-      id: `event ${at}`,
+    ...matchingEvents.value.map(({ eventIndex, text }) => ({
+      id: `event ${eventIndex}`,
       group: 'Events of this run',
       text,
-      detail: `tick ${player.currentBranch.value?.playback.log.tick[at] ?? 0}`,
-      onSelect: () => player.goToEvent(at + 1),
+      detail: `tick ${player.currentBranch.value?.playback.log.tick[eventIndex] ?? 0}`,
+      onSelect: () => player.goToEvent(eventIndex + 1),
     })),
   ];
 });
 
 let searchTimer = 0;
+// Testcases and keys are filtered at once. Searching the events is slow, so it is debounced.
 watch([query, player.currentBranch], () => {
   activeIndex.value = 0;
   matchingEvents.value = [];
@@ -83,9 +84,15 @@ async function findEvents(text: string) {
   ];
   const descriptions = await player.runSource.call('wordsOf', branch.run, eventIndexes);
   if (query.value === text && player.currentBranch.value === branch)
-    matchingEvents.value = eventIndexes.map((at, index) => ({ at, text: descriptions[index] ?? '' }));
+    matchingEvents.value = eventIndexes.map((eventIndex, index) => ({
+      eventIndex,
+      text: descriptions[index] ?? '',
+    }));
 }
 
+/**
+ * Set when the dialog first opens. The testcases are loaded only then, to keep the initial download small.
+ */
 let examplesLoaded: Promise<void> | undefined;
 
 async function loadExamples() {
@@ -107,6 +114,7 @@ function choose(result: SearchResult | undefined) {
 }
 
 async function handleKey(event: KeyboardEvent) {
+  // Suppress the page's shortcuts while the dialog is open.
   event.stopPropagation();
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (event.key === 'Enter') {
@@ -128,15 +136,26 @@ defineExpose({ open });
 <template>
   <dialog ref="dialog" aria-label="Search" @click.self="dialog?.close()">
     <input
-      v-model="query" type="text" role="combobox" aria-label="Search testcases, keys and events" placeholder="Search testcases, keys and events"
-      aria-expanded="true" aria-controls="choices" :aria-activedescendant="results.length > 0 ? `choice-${activeIndex}` : undefined"
-      autocomplete="off" spellcheck="false" data-search @keydown="handleKey"
+      v-model="query"
+      type="text" role="combobox" aria-label="Search testcases, keys and events"
+      placeholder="Search testcases, keys and events" aria-expanded="true" aria-controls="choices"
+      :aria-activedescendant="results.length > 0 ? `choice-${activeIndex}` : undefined"
+      autocomplete="off" spellcheck="false" data-search
+      @keydown="handleKey"
     />
     <ul id="choices" role="listbox" aria-label="Found">
       <template v-for="(result, index) in results" :key="result.id">
-        <li v-if="result.group !== results[index - 1]?.group" class="group small" role="presentation">{{ result.group }}</li>
-        <li :id="`choice-${index}`" role="option" :aria-selected="index === activeIndex" :data-choice="result.id" @click="choose(result)" @pointermove="activeIndex = index">
-          <LegibleText :text="result.text" /> <span class="small" :class="result.detail === 'shows a failure' ? 'bad' : 'muted'">{{ result.detail }}</span> <span v-if="result.folder" class="small muted" data-folder>{{ result.folder }}</span>
+        <li v-if="result.group !== results[index - 1]?.group" class="group small" role="presentation">
+          {{ result.group }}
+        </li>
+        <li
+          :id="`choice-${index}`" role="option" :aria-selected="index === activeIndex"
+          :data-choice="result.id"
+          @click="choose(result)" @pointermove="activeIndex = index"
+        >
+          <LegibleText :text="result.text" /> <span class="small" :class="result.detail === 'shows a failure' ? 'bad' : 'muted'">
+            {{ result.detail }}
+          </span> <span v-if="result.folder" class="small muted" data-folder>{{ result.folder }}</span>
         </li>
       </template>
     </ul>
@@ -145,13 +164,41 @@ defineExpose({ open });
 </template>
 
 <style scoped>
-dialog { width: min(44rem, 94vw); max-height: 76vh; margin: 9vh auto auto; padding: 0; overflow: hidden; color: var(--ink); background: var(--surface); border: 1px solid var(--line-strong); border-radius: 14px; box-shadow: var(--shadow); }
+dialog {
+  width: min(44rem, 94vw);
+  max-height: 76vh;
+  margin: 9vh auto auto;
+  padding: 0;
+  overflow: hidden;
+  color: var(--ink);
+  background: var(--surface);
+  border: 1px solid var(--line-strong);
+  border-radius: 14px;
+  box-shadow: var(--shadow);
+}
 dialog[open] { display: grid; grid-template-rows: auto minmax(0, 1fr); }
 dialog::backdrop { background: rgb(0 0 0 / 45%); }
-input { width: 100%; min-height: 50px; border: 0; border-bottom: 1px solid var(--line); border-radius: 0; padding: 0 1.1rem; font-size: 1.05rem; background: none; }
+input {
+  width: 100%;
+  min-height: 50px;
+  border: 0;
+  border-bottom: 1px solid var(--line);
+  border-radius: 0;
+  padding: 0 1.1rem;
+  font-size: 1.05rem;
+  background: none;
+}
 input:focus-visible { outline: none; border-bottom-color: var(--brass); }
 ul { list-style: none; margin: 0; padding: 0.3rem 0.4rem 0.6rem; overflow: auto; }
-li[role="option"] { display: flex; gap: 0.8rem; align-items: baseline; padding: 0.38rem 0.7rem; border-radius: 8px; cursor: pointer; overflow-wrap: anywhere; }
+li[role="option"] {
+  display: flex;
+  gap: 0.8rem;
+  align-items: baseline;
+  padding: 0.38rem 0.7rem;
+  border-radius: 8px;
+  cursor: pointer;
+  overflow-wrap: anywhere;
+}
 li > :first-child { margin-right: auto; }
 li span { white-space: nowrap; }
 li[aria-selected="true"] { background: color-mix(in srgb, var(--brass) 18%, transparent); }

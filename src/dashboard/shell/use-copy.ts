@@ -1,29 +1,29 @@
 import type { Ref } from 'vue';
 import { ref } from 'vue';
 
-/** `yes` briefly after a successful copy, `no` after a failed one, and otherwise ''. */
-export type CopyStatus = '' | 'yes' | 'no';
+/** `copied` lasts only briefly; `failed` lasts until the next successful copy. */
+export type CopyStatus = 'idle' | 'copied' | 'failed';
 
 /** How long the confirmation is shown. */
 const CONFIRMATION_MS = 1_600;
 
 /**
- * Provides `copy`, which writes text to the clipboard, and `copied`, the status to show on the button.
- * Browsers deny clipboard access outside secure contexts (HTTPS and localhost).
+ * Provides `copy`, which writes text to the clipboard, and the status to show on its button. Browsers deny
+ * clipboard access outside secure contexts (HTTPS and localhost).
  */
-export function useCopy(): { readonly copied: Ref<CopyStatus>; copy(text: string): Promise<void> } {
-  const copied = ref<CopyStatus>('');
+export function useCopy(): { readonly copyStatus: Ref<CopyStatus>; copy(text: string): Promise<void> } {
+  const copyStatus = ref<CopyStatus>('idle');
   async function copy(text: string): Promise<void> {
     try {
       await navigator.clipboard.writeText(text);
     } catch {
-      copied.value = 'no';
+      copyStatus.value = 'failed';
       return;
     }
-    copied.value = 'yes';
+    copyStatus.value = 'copied';
     setTimeout(() => {
-      copied.value = '';
+      copyStatus.value = 'idle';
     }, CONFIRMATION_MS);
   }
-  return { copied, copy };
+  return { copyStatus, copy };
 }

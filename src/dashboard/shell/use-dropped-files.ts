@@ -23,6 +23,7 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
 
   function handleDragOver(event: DragEvent): void {
     if (event.dataTransfer?.types.includes('Files') !== true) return;
+    // Without this, the browser would not allow the drop.
     event.preventDefault();
     isDraggingFile.value = true;
   }
@@ -70,6 +71,7 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
 function isHistory(name: string, text: string): boolean {
   if (/\.(ya?ml|conf)$/.test(name)) return false;
   if (/\.(edn|ndjson|jsonl|csv|tsv|log|txt)$/.test(name)) return true;
+  // A testcase has one of these top-level fields, in YAML, JSON or classic syntax.
   return !/^(\{? *")?(title|cluster|faults|workload|profile|services|protocol|MAX_NNB)"? *:/m.test(text);
 }
 

@@ -15,6 +15,7 @@ export function useKeys(player: Player, findings: Findings): void {
       target.closest('input:not([type="range"]), select, textarea, dialog, [contenteditable]')
     )
       return;
+    // Space activates a focused button or link.
     if (key === ' ' && target instanceof Element && target.closest('button, [role="button"], a, summary'))
       return;
     const shortcuts: Readonly<Record<string, () => void>> = {

@@ -26,6 +26,7 @@ export async function fetchProtocol({ file, text }: RunRequest): Promise<void> {
   const servedModule = await import(/* @vite-ignore */ `${location.origin}/protocol.js`).catch(
     () => undefined,
   );
+  // The server provides a single protocol, which may belong to another testcase.
   if (servedModule?.file !== protocolName) return;
   const { bundle } = servedModule as ProtocolModule;
   programs.set(protocolName, {

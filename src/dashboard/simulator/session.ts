@@ -88,6 +88,7 @@ export class Session implements Simulator {
 
   findings(run: number): RunFindings {
     const playedRun = this.#getRun(run);
+    // Omit each finding's events, which the page does not need.
     const findings = this.#findFailures(playedRun).map(({ events: _, ...finding }) => finding);
     return { findings, survival: describeSurvival(playedRun.trace, playedRun.playback.worldEvents) };
   }
@@ -145,6 +146,7 @@ export class Session implements Simulator {
 
   readHistory(name: string, text: string): HistoryReport {
     const reader = new EventReader();
+    // Strip a byte order mark.
     reader.push(text.replace(/^\uFEFF/, ''));
     reader.finish();
     const placeOf = (line: number): string => `line ${line}`;

@@ -55,6 +55,7 @@ export class SimulatorThreads implements RunSource {
       thread.end();
       throw error;
     } finally {
+      // A newer run may have replaced this one in the meantime.
       if (this.#runningThread === thread) {
         this.#runningThread = undefined;
         // Refill the spare later: the caller may first close a run, which frees a warmed-up thread.
@@ -75,6 +76,7 @@ export class SimulatorThreads implements RunSource {
     const finishedRun = this.#runs.get(run);
     if (finishedRun === undefined) return;
     this.#runs.delete(run);
+    // A busy thread cannot become the spare, and a busy spare (checking a history) must not be replaced.
     if (!finishedRun.thread.isIdle || this.#spareThread?.isIdle === false) return finishedRun.thread.end();
     // Reuse the thread as the spare: its JIT-optimized code simulates several times faster than a new worker.
     void finishedRun.thread.call('close', finishedRun.localId);
@@ -84,6 +86,7 @@ export class SimulatorThreads implements RunSource {
 
   call<M extends RunMethod>(method: M, run: number, ...args: ArgsOf<M>): Promise<ReturnType<Simulator[M]>> {
     const { thread, localId } = must(this.#runs.get(run), `run ${run}`);
+    // TypeScript cannot tell that the run ID followed by `ArgsOf<M>` makes up the parameters of `M`.
     return thread.call(method, ...([localId, ...args] as unknown as Parameters<Simulator[M]>));
   }
 

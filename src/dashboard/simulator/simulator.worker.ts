@@ -19,6 +19,7 @@ addEventListener(
   'message',
   async ({ data: { id, method, words: parameters } }: MessageEvent<ThreadRequest>) => {
     if (method === 'open') await fetchProtocol(parameters[0] as RunRequest);
+    // Set this only after the `await`, during which other calls may have been handled.
     currentCallId = id;
     const reply = callSession(method, parameters);
     postMessage({ id, ...reply } satisfies ThreadReply, {

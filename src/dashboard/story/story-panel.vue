@@ -4,6 +4,7 @@
 // seeks to its event.
 
 import { computed, ref, watch } from 'vue';
+import type { RunOutcome } from '../../explore/recorded/playback.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
 import type { Findings } from '../findings/use-findings.ts';
 import { usePlayer } from '../player/player.ts';
@@ -43,7 +44,26 @@ function scrollToCurrentLine() {
   const { top, bottom } = panel.getBoundingClientRect();
   if (line.top < top || line.bottom > bottom) panel.scrollTop += (line.top + line.bottom - top - bottom) / 2;
 }
+// `post` waits until the current line has been rendered.
 watch([currentLineEvent, container], scrollToCurrentLine, { flush: 'post' });
+
+const MARKS = { met: '✓', unmet: '✗', open: '–' };
+/** Whether a claim was met, was not met, or could not be judged. It is also the row's CSS class. */
+type RowStatus = keyof typeof MARKS;
+
+function getPointsStatus({
+  earned,
+  points,
+  gradable,
+}: NonNullable<RunOutcome['points']>['rows'][number]): RowStatus {
+  if (earned === points) return 'met';
+  return gradable ? 'unmet' : 'open';
+}
+
+function getVerdictStatus({ met, verdict }: RunOutcome['rows'][number]): RowStatus {
+  if (met) return 'met';
+  return verdict === 'undecided' ? 'open' : 'unmet';
+}
 
 function seekToEvent(eventIndex: number) {
   player.isPlaying.value = false;
@@ -56,14 +76,31 @@ function seekToEvent(eventIndex: number) {
     <section v-if="changedResults.length > 0" aria-label="What the change does" data-changed>
       <ol class="steps">
         <li v-for="{ request, before, after } in changedResults" :key="request" class="past">
-          <button type="button" class="quiet" @click="seekToEvent(after.requestEvent)"><span class="numbers tick">{{ after.from }}</span><span><LegibleText :text="after.text" />: <b><LegibleText :text="after.result" /></b> <span class="small muted">before: <LegibleText :text="before.result" /></span></span></button>
+          <button type="button" class="quiet" @click="seekToEvent(after.requestEvent)">
+            <span class="numbers tick">{{ after.from }}</span>
+            <span>
+              <LegibleText :text="after.text" />:
+              <b><LegibleText :text="after.result" /></b> <span
+                class="small muted">before: <LegibleText :text="before.result" /></span>
+            </span>
+          </button>
         </li>
       </ol>
     </section>
     <section v-if="story" aria-label="Step by step" data-story>
       <ol class="steps">
-        <li v-for="line in story.lines" :key="line.eventIndex" :class="[line.weight, { past: line.eventIndex < player.eventCount.value, now: line.eventIndex === currentLineEvent }]" :aria-current="line.eventIndex === currentLineEvent ? 'step' : undefined">
-          <button type="button" class="quiet" @click="seekToEvent(line.eventIndex)"><span class="numbers tick">{{ line.tick }}</span><LegibleText :text="line.text" /></button>
+        <li
+          v-for="line in story.lines" :key="line.eventIndex"
+          :class="[
+            line.weight,
+            { past: line.eventIndex < player.eventCount.value, now: line.eventIndex === currentLineEvent },
+          ]"
+          :aria-current="line.eventIndex === currentLineEvent ? 'step' : undefined"
+        >
+          <button type="button" class="quiet" @click="seekToEvent(line.eventIndex)">
+            <span class="numbers tick">{{ line.tick }}</span>
+            <LegibleText :text="line.text" />
+          </button>
         </li>
       </ol>
       <details class="small">
@@ -74,19 +111,25 @@ function seekToEvent(eventIndex: number) {
     <p v-else-if="findings.selected.value" class="muted small" role="status">…</p>
     <section class="testcase" aria-label="The testcase">
       <h2><LegibleText :text="outcome.title" /></h2>
-      <p v-if="outcome.why" class="small soft"><LegibleText :text="outcome.why.trim().replace(/\s+/g, ' ')" /></p>
+      <p v-if="outcome.why" class="small soft">
+        <LegibleText :text="outcome.why.trim().replace(/\s+/g, ' ')" />
+      </p>
       <p v-if="outcome.source" class="small muted">{{ outcome.source }}</p>
       <ul v-if="outcome.points" class="rows small" data-points>
-        <li v-for="row in outcome.points.rows" :key="row.claim" :class="row.earned === row.points ? 'met' : row.gradable ? 'unmet' : 'open'">
-          <span class="mark" aria-hidden="true">{{ row.earned === row.points ? '✓' : row.gradable ? '✗' : '–' }}</span>
+        <li v-for="row in outcome.points.rows" :key="row.claim" :class="getPointsStatus(row)">
+          <span class="mark" aria-hidden="true">{{ MARKS[getPointsStatus(row)] }}</span>
           <span>{{ row.claim }} <LegibleText class="muted" :text="row.seen" /></span>
           <span class="numbers muted">{{ row.earned }}/{{ row.points }}</span>
         </li>
       </ul>
       <ul v-if="outcome.rows.length > 0" class="rows small" data-verdicts>
-        <li v-for="row in outcome.rows" :key="row.checker" :class="row.met ? 'met' : row.verdict === 'undecided' ? 'open' : 'unmet'">
-          <span class="mark" aria-hidden="true">{{ row.met ? '✓' : row.verdict === 'undecided' ? '–' : '✗' }}</span>
-          <span>{{ row.checker.replaceAll('-', ' ') }} <b>{{ row.verdict }}</b><template v-if="row.wanted === 'broken'"> as claimed</template> <LegibleText class="muted" :text="row.seen" /></span>
+        <li v-for="row in outcome.rows" :key="row.checker" :class="getVerdictStatus(row)">
+          <span class="mark" aria-hidden="true">{{ MARKS[getVerdictStatus(row)] }}</span>
+          <span>
+            {{ row.checker.replaceAll('-', ' ') }} <b>{{ row.verdict }}</b>
+            <template v-if="row.wanted === 'broken'"> as claimed</template> <LegibleText
+              class="muted" :text="row.seen" />
+          </span>
         </li>
       </ul>
     </section>
@@ -96,7 +139,18 @@ function seekToEvent(eventIndex: number) {
 <style scoped>
 .panel-body { display: grid; gap: 1.1rem; }
 ul, ol { list-style: none; margin: 0; padding: 0; }
-.steps button { width: 100%; min-height: 0; padding: 0.34rem 0.5rem; display: grid; grid-template-columns: 2.9rem minmax(0, 1fr); text-align: left; border-radius: 7px; line-height: 1.42; color: var(--muted); overflow-wrap: anywhere; }
+.steps button {
+  width: 100%;
+  min-height: 0;
+  padding: 0.34rem 0.5rem;
+  display: grid;
+  grid-template-columns: 2.9rem minmax(0, 1fr);
+  text-align: left;
+  border-radius: 7px;
+  line-height: 1.42;
+  color: var(--muted);
+  overflow-wrap: anywhere;
+}
 .past button { color: var(--ink); }
 .tick { color: var(--muted); font-size: var(--small); }
 .strong bdi { font-weight: 600; }

@@ -4,6 +4,8 @@ import { printable } from '../../trace/format/name.ts';
 const RIGHT_TO_LEFT =
   '[\\u0590-\\u08ff\\ufb1d-\\ufdff\\ufe70-\\ufefc\\u{10800}-\\u{10fff}\\u{1e800}-\\u{1efff}]';
 const RIGHT_TO_LEFT_WORDS = new RegExp(`${RIGHT_TO_LEFT}+(?: ${RIGHT_TO_LEFT}+)*`, 'gu');
+const START_ISOLATE = '\u2067';
+const END_ISOLATE = '\u2069';
 
 /**
  * Sanitizes user-supplied text, such as keys and values, so that it cannot reorder the text around it.
@@ -11,5 +13,5 @@ const RIGHT_TO_LEFT_WORDS = new RegExp(`${RIGHT_TO_LEFT}+(?: ${RIGHT_TO_LEFT}+)*
  * section 2.4).
  */
 export function makeLegible(text: string): string {
-  return printable(text).replace(RIGHT_TO_LEFT_WORDS, '\u2067$&\u2069');
+  return printable(text).replace(RIGHT_TO_LEFT_WORDS, (words) => START_ISOLATE + words + END_ISOLATE);
 }

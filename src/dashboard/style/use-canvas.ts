@@ -48,6 +48,7 @@ export function useCanvas(
     const width = Math.round(size.value.width * devicePixelRatio);
     const height = Math.round(size.value.height * devicePixelRatio);
     if (!ctx || width === 0 || height === 0) return;
+    // Setting the size reallocates the canvas, so do it only on a change.
     if (ctx.canvas.width !== width || ctx.canvas.height !== height)
       Object.assign(ctx.canvas, { width, height });
     ctx.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);

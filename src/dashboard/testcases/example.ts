@@ -20,20 +20,27 @@ const CLASSIC_TITLES: Readonly<Record<string, string>> = {
   msgdropsinglefailure: 'One node crashes while messages are lost',
 };
 
+/** The `title` field, with one group each for a double-quoted, a single-quoted and a plain value. */
+const TITLE_FIELD = /^title: *(?:"([^"]*)"|'([^']*)'|(.*))$/m;
+/** A `why` or `source` field, with its indented continuation lines. */
+const BACKGROUND_FIELD = /^(?:why|source):(.*(?:\n .*)*)/gm;
+/** An `expect` field that says `broken`, on its own line or on an indented line below. */
+const EXPECTS_FAILURE = /^expect:(.*broken|(\n[ #].*)*: *broken)/m;
+
 /**
  * Extracts the search metadata from a testcase file. It uses regular expressions instead of parsing the YAML.
  */
 export function createExample(file: string, text: string): Example {
   const name = file.replace(/^.*\//, '').replace(/\.(conf|yaml)$/, '');
-  const titleMatch = /^title: *(?:"([^"]*)"|'([^']*)'|(.*))$/m.exec(text);
+  const titleMatch = TITLE_FIELD.exec(text);
   return {
     file,
     title:
       CLASSIC_TITLES[file.replace(/\.conf$/, '')] ??
       titleMatch?.slice(1).find(Boolean) ??
       name.replaceAll('-', ' '),
-    background: [...text.matchAll(/^(?:why|source):(.*(?:\n .*)*)/gm)].map(([, value]) => value).join(' '),
-    isMeantToFail: /^expect:(.*broken|(\n[ #].*)*: *broken)/m.test(text),
+    background: [...text.matchAll(BACKGROUND_FIELD)].map(([, value]) => value).join(' '),
+    isMeantToFail: EXPECTS_FAILURE.test(text),
   };
 }
 

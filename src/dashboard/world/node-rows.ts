@@ -13,6 +13,7 @@ export class NodeRows {
   readonly #rows: Int32Array;
 
   constructor(ids: Iterable<number>) {
+    // The ID 0 stands for an event without a node.
     this.ids = [...new Set(ids)].filter((id) => id > 0).sort((a, b) => a - b);
     this.#rows = new Int32Array((this.ids.at(-1) ?? 0) + 1).fill(-1);
     this.ids.forEach((id, row) => {
@@ -24,7 +25,8 @@ export class NodeRows {
   static of({ node }: EventLog): NodeRows {
     // Building a `Set` from a million numbers would block the page.
     const hasEvent: boolean[] = [];
-    for (let at = 0; at < node.length; at += 1) hasEvent[node[at] as number] = true;
+    for (let eventIndex = 0; eventIndex < node.length; eventIndex += 1)
+      hasEvent[node[eventIndex] as number] = true;
     return new NodeRows(Object.keys(hasEvent).map(Number));
   }
 

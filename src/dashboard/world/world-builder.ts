@@ -62,12 +62,12 @@ export class WorldBuilder {
   addEvent(event: RareEvent): void {
     switch (event.kind) {
       case 'fault-installed': {
-        const { fault: number, name, tick: since, groups = [] } = event;
-        this.#faults = [...this.#faults, { number, name, since, groups }];
+        const { fault: id, name, tick: startTick, groups = [] } = event;
+        this.#faults = [...this.#faults, { id, name, startTick, groups }];
         return;
       }
       case 'fault-removed':
-        this.#faults = this.#faults.filter(({ number }) => number !== event.fault);
+        this.#faults = this.#faults.filter(({ id }) => id !== event.fault);
         return;
       case 'healed':
         this.#faults = [];
@@ -113,6 +113,7 @@ export class WorldBuilder {
       case 'host-slowed':
         this.#slowBy[row] = event.byTicks;
         return;
+      // `sound` means that the clock or disk works normally again.
       case 'clock-changed':
         this.#clocks[row] = event.fault === 'sound' ? '' : event.fault;
         return;
@@ -142,6 +143,7 @@ export class WorldBuilder {
     this.#opinions.fill(OPINION.unknown, row * count, (row + 1) * count);
     this.#opinions[row * count + row] = OPINION.member;
     const id = must(this.#rows.ids[row], `identity of row ${row}`);
+    // Each disk loss adds the host count to the node ID.
     const previousNodeRow = this.#rows.rowOf(id - this.#hostCount);
     if (previousNodeRow >= 0) this.#nodeStates[previousNodeRow] = 'replaced';
   }
@@ -161,9 +163,9 @@ export function addEventsUpTo(
   eventCount: number,
 ): number {
   let nextIndex = firstIndex;
-  for (let at = builder.eventCount; at < eventCount; at += 1) {
-    builder.addOpinion(kind[at] as number, node[at] as number, peer[at] as number);
-    for (let entry = worldEvents[nextIndex]; entry?.at === at; entry = worldEvents[nextIndex]) {
+  for (let eventIndex = builder.eventCount; eventIndex < eventCount; eventIndex += 1) {
+    builder.addOpinion(kind[eventIndex] as number, node[eventIndex] as number, peer[eventIndex] as number);
+    for (let entry = worldEvents[nextIndex]; entry?.at === eventIndex; entry = worldEvents[nextIndex]) {
       builder.addEvent(entry.event);
       nextIndex += 1;
     }

@@ -9,9 +9,9 @@ export const OPINION = { unknown: 0, member: 1, suspected: 2 } as const;
 
 /** An active network fault. */
 export interface ActiveFault {
-  readonly number: number;
+  readonly id: number;
   readonly name: string;
-  readonly since: number;
+  readonly startTick: number;
   /** For a partition: the groups of hosts that cannot reach each other. */
   readonly groups: readonly (readonly number[])[];
 }
@@ -58,14 +58,14 @@ export function getOpinion(
 export function countOpinions(
   state: WorldState,
   row: number,
-): { readonly others: number; readonly knowing: number; readonly suspecting: number } {
-  const counts = { others: 0, knowing: 0, suspecting: 0 };
+): { readonly otherCount: number; readonly knowingCount: number; readonly suspectingCount: number } {
+  const counts = { otherCount: 0, knowingCount: 0, suspectingCount: 0 };
   for (let observerRow = 0; observerRow < state.nodeStates.length; observerRow += 1) {
     if (observerRow === row || state.nodeStates[observerRow] !== 'up') continue;
     const opinion = getOpinion(state, observerRow, row);
-    counts.others += 1;
-    if (opinion !== OPINION.unknown) counts.knowing += 1;
-    if (opinion === OPINION.suspected) counts.suspecting += 1;
+    counts.otherCount += 1;
+    if (opinion !== OPINION.unknown) counts.knowingCount += 1;
+    if (opinion === OPINION.suspected) counts.suspectingCount += 1;
   }
   return counts;
 }

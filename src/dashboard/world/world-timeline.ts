@@ -6,6 +6,7 @@ import type { WorldState } from './world-state.ts';
 
 /** Memory budget for snapshots. Larger clusters get fewer snapshots, which makes seeking slower. */
 const MAX_SNAPSHOT_BYTES = 48_000_000;
+/** The minimum number of events between two snapshots. */
 const MIN_SNAPSHOT_INTERVAL = 2048;
 
 /**
@@ -42,8 +43,9 @@ export class WorldTimeline {
     if (this.#cachedState?.eventCount === eventCount) return this.#cachedState;
     const { log, worldEvents, outcome } = this.#playback;
     const clampedCount = Math.max(0, Math.min(eventCount, log.length));
-    this.#addSnapshots(Math.floor(clampedCount / this.#snapshotInterval));
-    const snapshot = must(this.#snapshots[Math.floor(clampedCount / this.#snapshotInterval)], 'a snapshot');
+    const snapshotIndex = Math.floor(clampedCount / this.#snapshotInterval);
+    this.#addSnapshots(snapshotIndex);
+    const snapshot = must(this.#snapshots[snapshotIndex], 'a snapshot');
     const builder = new WorldBuilder(this.rows, outcome.hosts, snapshot.state);
     addEventsUpTo(builder, log, worldEvents, snapshot.nextWorldEvent, clampedCount);
     this.#cachedState = builder.state();

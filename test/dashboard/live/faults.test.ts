@@ -43,7 +43,7 @@ test('a pause is noticed when all others suspect or have removed the node, and s
     { update: back, statuses: calm },
   ]);
   t.deepEqual(found, [
-    { node: 3, kind: 'paused', at: 1, isWatched: true, noticedAt: 3, backAt: 4, settledAt: 7 },
+    { node: 3, kind: 'paused', beganAt: 1, isWatched: true, noticedAt: 3, backAt: 4, settledAt: 7 },
   ]);
 });
 
@@ -52,7 +52,7 @@ test('a fault that began before the page was opened has its start time, but no t
   const suspecting = new Map([self(1, [1, 2]), self(2, [1, 2]), self(3, ALL)]);
   const seen = { update: paused, statuses: suspecting };
   t.like(follow([seen, seen], 900), [
-    { at: 1, isWatched: false, noticedAt: undefined, settledAt: undefined },
+    { beganAt: 1, isWatched: false, noticedAt: undefined, settledAt: undefined },
   ]);
 });
 
@@ -61,7 +61,7 @@ test('faults of one kind and one minute are one stretch of the band, which names
     ({
       node,
       kind: 'paused',
-      at,
+      beganAt: at,
       backAt,
       isWatched: false,
       noticedAt: undefined,

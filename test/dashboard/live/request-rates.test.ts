@@ -34,7 +34,7 @@ test('latencies above the largest bound are shown as that bound', (t) => {
 test('a chart has the sum of the rates and the latency of the slowest node, for a limited time', (t) => {
   const rates = (reads: number, median: number | null) => ({ reads, writes: 1, median, p99: median });
   const both = [rates(2, null), rates(3, 5)];
-  t.deepEqual(appendSample([], 1, both), [{ at: 1, reads: 5, writes: 2, median: 5, p99: 5 }]);
+  t.deepEqual(appendSample([], 1, both), [{ time: 1, reads: 5, writes: 2, median: 5, p99: 5 }]);
   t.deepEqual(appendSample([], 1, []), []);
   let samples = appendSample([], 0, both);
   for (let at = 1; at < 1_000; at += 1) samples = appendSample(samples, at, both);

@@ -57,10 +57,10 @@ test('a node that does not reply keeps its last known record', (t) => {
   const record = { node_id: 1, version: '4@1.1', value: '"hello"' };
   const first = { replica_node_ids: [1, 2], records: [record], unanswered_node_ids: [3] };
   const before = mergeRecords(new Map(), first, [1, 2, 3], 1_000);
-  t.deepEqual(before.get(2), { record: undefined, at: 1_000, isUnresponsive: false });
-  t.deepEqual(before.get(3), { record: undefined, at: undefined, isUnresponsive: true });
+  t.deepEqual(before.get(2), { record: undefined, repliedAt: 1_000, isUnresponsive: false });
+  t.deepEqual(before.get(3), { record: undefined, repliedAt: undefined, isUnresponsive: true });
   const none = mergeRecords(before, undefined, [1, 2, 3], 9_000);
-  t.deepEqual(none.get(1), { record, at: 1_000, isUnresponsive: true });
+  t.deepEqual(none.get(1), { record, repliedAt: 1_000, isUnresponsive: true });
 });
 
 test('keys that only the responding nodes listed are not called all keys', (t) => {
