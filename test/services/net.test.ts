@@ -215,3 +215,14 @@ setTimeout(() => socket.resume(), 500);`;
   const { printed } = await runPrograms(t, { server, client });
   t.deepEqual(printed, ['server1: exits with code 0', 'client1: end']);
 });
+
+test('a resolver of dns/promises returns promises, and a callback of lookup that throws is called once', async (t) => {
+  const client = `import dns from 'node:dns';
+process.on('uncaughtException', (error) => console.log(error.message));
+new dns.promises.Resolver().resolve4('server').then((addresses) => {
+  console.log(addresses.join());
+  dns.lookup('server', (error) => { throw new Error('called with ' + error); });
+});`;
+  const { printed } = await runPrograms(t, { server: ECHO, client });
+  t.deepEqual(printed, ['client1: 10.0.0.1', 'client1: called with null']);
+});

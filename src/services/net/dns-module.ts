@@ -34,13 +34,10 @@ export function createDns(process: ServiceProcess): object {
   ): void => {
     const callback = lastArgument ?? (options as Callback);
     process.addImmediate(() => {
-      try {
-        const addresses = lookupAll(name);
-        if (typeof options === 'object' && options?.all === true) callback(null, addresses);
-        else callback(null, addresses[0]?.address, IPV4);
-      } catch (error) {
-        callback(error as Error);
-      }
+      const addresses = resolveName(process, name);
+      if (addresses.length === 0) callback(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname: name }));
+      else if (typeof options === 'object' && options?.all === true) callback(null, lookupAll(name));
+      else callback(null, addresses[0], IPV4);
     });
   };
   const reverse = async (address: string): Promise<readonly string[]> => {
@@ -56,22 +53,17 @@ export function createDns(process: ServiceProcess): object {
     const callback = rest.at(-1) as Callback;
     resolve4(name).then((addresses) => callback(null, addresses), callback);
   };
-  const promises = { lookup, resolve: resolve4, resolve4, reverse };
-  class Resolver {
-    readonly resolve = resolveWithCallback;
-    readonly resolve4 = resolveWithCallback;
-    readonly reverse = reverseWithCallback;
-    // There are no name servers to choose, and no queries in flight to cancel.
-    setServers(): void {}
-    cancel(): void {}
-  }
-  return {
-    lookup: lookupWithCallback,
+  const promises = { resolve: resolve4, resolve4, reverse };
+  const callbacks = {
     resolve: resolveWithCallback,
     resolve4: resolveWithCallback,
     reverse: reverseWithCallback,
-    Resolver,
-    promises: { ...promises, Resolver },
+  };
+  return {
+    lookup: lookupWithCallback,
+    ...callbacks,
+    Resolver: defineResolver(callbacks),
+    promises: { lookup, ...promises, Resolver: defineResolver(promises) },
     getServers: () => [],
     setServers: () => {},
     setDefaultResultOrder: () => {},
@@ -82,5 +74,17 @@ export function createDns(process: ServiceProcess): object {
     ALL: 256,
     NOTFOUND: 'ENOTFOUND',
     NODATA: 'ENODATA',
+  };
+}
+
+/** Returns a `Resolver` class with these query methods, which take callbacks or return promises. */
+function defineResolver(queries: object) {
+  return class Resolver {
+    constructor() {
+      Object.assign(this, queries);
+    }
+    // There are no name servers to choose, and no queries in flight to cancel.
+    setServers(): void {}
+    cancel(): void {}
   };
 }
