@@ -64,8 +64,8 @@ export class InteractiveRun {
 
   /** Returns the host's boot count, or `undefined` while it is down. */
   getIncarnation(host: number): number | undefined {
-    const { state, boots } = this.#simulation.world.host(host);
-    return state === 'up' || state === 'paused' ? boots : undefined;
+    const { state, bootCount } = this.#simulation.world.host(host);
+    return state === 'up' || state === 'paused' ? bootCount : undefined;
   }
 
   /** The run so far, as a scenario that reproduces it without the test function. */

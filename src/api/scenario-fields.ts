@@ -9,87 +9,87 @@ export interface ScenarioFields {
   readonly why?: string;
   /** Where the claim comes from, such as a paper. */
   readonly source?: string;
-  /** Random seed of a run that names none. From 0 to 9007199254740991. Default: 1. */
+  /** Default random seed. From 0 to 9007199254740991. Default: 1. */
   readonly seed?: number;
-  /** Settings to start from. Default: "drill". */
+  /** Named set of default settings. Default: "drill". */
   readonly profile?: 'drill' | 'lan' | 'classic';
-  /** Single settings that differ from the profile. */
+  /** Overrides for settings of the profile. */
   readonly settings?: Settings;
-  /** Ordinary programs of Node by { file }, or a simulated server by { use: redis }, each on hosts of its own. */
+  /** Servers, each on its own hosts: a Node.js { file }, any { command }, or the built-in { use: redis }. */
   readonly services?: {
     readonly [name: string]:
       | {
-          /** File with its code, TypeScript or JavaScript. */
+          /** Source file, TypeScript or JavaScript. */
           readonly file: string;
-          /** Number of hosts, each with a process of its own. From 1 to 1000. Default: 1. */
+          /** Number of hosts, each running one process. From 1 to 1000. Default: 1. */
           readonly hosts?: number;
-          /** Port to listen at, as PORT in its environment. From 1 to 65535. */
+          /** Port to listen on, passed as the environment variable PORT. From 1 to 65535. */
           readonly port?: number;
-          /** Its environment. */
+          /** Environment variables. */
           readonly env?: { readonly [name: string]: string };
-          /** Its arguments. */
+          /** Command-line arguments. */
           readonly args?: readonly string[];
-          /** When its hosts start. From 0 to 100000000. Default: 0. */
+          /** Start tick of the hosts. From 0 to 100000000. Default: 0. */
           readonly start?: number;
         }
       | {
           /** Command of a program in any language, such as redis-server --port 6379; its sockets and its clock are simulated. */
           readonly command: string;
-          /** Command that fills the folder of a host before its first start, such as initdb -D pgdata; it runs once, and each run gets a copy. */
+          /** Command that populates the folder of a host, such as initdb -D pgdata; it runs once, and each run gets a copy of the result. */
           readonly prepare?: string;
-          /** Number of hosts, each with a process of its own. From 1 to 1000. Default: 1. */
+          /** Number of hosts, each running one process. From 1 to 1000. Default: 1. */
           readonly hosts?: number;
-          /** Port to listen at, as PORT in its environment. From 1 to 65535. */
+          /** Port to listen on, passed as the environment variable PORT. From 1 to 65535. */
           readonly port?: number;
-          /** Its environment. */
+          /** Environment variables. */
           readonly env?: { readonly [name: string]: string };
-          /** When its hosts start. From 0 to 100000000. Default: 0. */
+          /** Start tick of the hosts. From 0 to 100000000. Default: 0. */
           readonly start?: number;
         }
       | {
-          /** A server that needs no file: redis, a small simulated one. */
+          /** Built-in simulated server. */
           readonly use: string;
-          /** Number of hosts, each with a server of its own. From 1 to 1000. Default: 1. */
+          /** Number of hosts, each running one server. From 1 to 1000. Default: 1. */
           readonly hosts?: number;
-          /** Port to listen at. From 1 to 65535. Default: 6379. */
+          /** Port to listen on. From 1 to 65535. Default: 6379. */
           readonly port?: number;
-          /** When its hosts start. From 0 to 100000000. Default: 0. */
+          /** Start tick of the hosts. From 0 to 100000000. Default: 0. */
           readonly start?: number;
         };
   };
-  /** Programs that use the services, on hosts of their own. */
+  /** Programs that use the services, each on its own hosts. */
   readonly clients?:
     | string
     | {
         readonly [name: string]: {
-          /** File with its code, TypeScript or JavaScript. */
+          /** Source file, TypeScript or JavaScript. */
           readonly file: string;
-          /** Number of hosts, each with a process of its own. From 1 to 1000. Default: 1. */
+          /** Number of hosts, each running one process. From 1 to 1000. Default: 1. */
           readonly hosts?: number;
-          /** Port to listen at, as PORT in its environment. From 1 to 65535. */
+          /** Port to listen on, passed as the environment variable PORT. From 1 to 65535. */
           readonly port?: number;
-          /** Its environment. */
+          /** Environment variables. */
           readonly env?: { readonly [name: string]: string };
-          /** Its arguments. */
+          /** Command-line arguments. */
           readonly args?: readonly string[];
-          /** When its hosts start. From 0 to 100000000. Default: 100. */
+          /** Start tick of the hosts. From 0 to 100000000. Default: 100. */
           readonly start?: number;
         };
       };
-  /** Let a node crash where code of its protocol throws; else that ends the run. */
+  /** Crash a node whose code throws, instead of ending the run. */
   readonly onError?:
     | 'crash'
     | {
-        /** Ticks after the crash, in which the node starts again. From 1 to 100000000. */
+        /** Delay from the crash to the restart. From 1 to 100000000. */
         readonly restart: number;
       };
-  /** The hosts. */
+  /** Number, start times and replication of the hosts. */
   readonly cluster?: Cluster;
-  /** State of the network until heal. */
+  /** Baseline network conditions; all but latency end at heal. */
   readonly network?: Network;
-  /** What simulated clients do; without it there are none. */
+  /** Simulated clients of the store; none by default. */
   readonly workload?: Workload;
-  /** What clients of Maelstrom ask of programs. */
+  /** Client workload for Maelstrom programs. */
   readonly maelstrom?: {
     /** Workload of Maelstrom. */
     readonly workload:
@@ -105,39 +105,39 @@ export interface ScenarioFields {
       | 'txn-rw-register';
     /** How long clients send requests. From 1 to 100000000. Default: 60000. */
     readonly ticks?: number;
-    /** Mean requests in 1000 ticks, of all clients together. From 0 to 1000000. Default: 5. */
+    /** Mean number of requests per 1000 ticks, across all clients. From 0 to 1000000. Default: 5. */
     readonly rate?: number;
     /** Time of the first request. From 0 to 100000000. Default: 1000. */
     readonly start?: number;
     /** Number of clients; by default one for each node. From 1 to 10000. */
     readonly clients?: number;
-    /** Who are neighbours, for broadcast. Default: "grid". */
+    /** Topology that the broadcast workload suggests to nodes. Default: "grid". */
     readonly topology?: 'grid' | 'line' | 'total' | 'tree' | 'tree2' | 'tree3' | 'tree4';
-    /** Mean ticks from the beginning of a random partition to its end, and to the next one. From 1 to 100000000. */
+    /** Mean duration of random partitions, and of the gaps between them. From 1 to 100000000. */
     readonly partitions?: number;
-    /** Keys that transactions use at a time. From 1 to 1000. Default: 10. */
+    /** Number of keys that transactions use at a time. From 1 to 1000. Default: 10. */
     readonly keyCount?: number;
-    /** Most steps of a transaction. From 1 to 1000. Default: 4. */
+    /** Maximum number of steps in a transaction. From 1 to 1000. Default: 4. */
     readonly maxTxnLength?: number;
     /** Writes to a key before another replaces it. From 1 to 100000. Default: 16. */
     readonly maxWritesPerKey?: number;
   };
-  /** What goes wrong, in any order. */
+  /** Scheduled faults and requests, in any order. */
   readonly faults?: readonly Fault[];
-  /** When all faults end and all hosts are up again. */
+  /** Tick at which all faults end and all hosts are brought up. */
   readonly heal?:
     | number
     | {
-        /** When. From 0 to 100000000. */
+        /** Tick from which the time to converge is counted. From 0 to 100000000. */
         readonly at: number;
-        /** False: faults stay, and only the time to converge is counted from here. Default: true. */
+        /** Whether faults end at this tick; if false, they stay active. Default: true. */
         readonly play?: boolean;
       };
   /** Time to converge after heal; 1000 by default, 20000 in profile lan. From 0 to 100000000. */
   readonly converge?: number;
   /** Length of the run; heal + converge by default. From 1 to 100000000. */
   readonly end?: number;
-  /** Let the seed draw what the file does not state. Default: false. */
+  /** Randomize omitted fields from the seed, and add random faults. Default: false. */
   readonly swarm?:
     | boolean
     | {
@@ -151,11 +151,11 @@ export interface ScenarioFields {
         readonly gossip?: SwarmRange;
         /** Nodes that a node gossips to in one round. From 1 to 100. Default: {"min":2,"max":4}. */
         readonly fanout?: SwarmRange;
-        /** Longest delay of a packet. From 1 to 1000000. Default: {"min":1,"max":20}. */
+        /** Maximum delay of a packet. From 1 to 1000000. Default: {"min":1,"max":20}. */
         readonly latency?: SwarmRange;
-        /** Largest share of packets that are lost. Default: "2%". */
+        /** Maximum share of packets that are lost. Default: "2%". */
         readonly loss?: Share;
-        /** Largest share of packets that arrive twice. Default: "1%". */
+        /** Maximum share of packets that arrive twice. Default: "1%". */
         readonly duplicate?: Share;
         /** Number of clients. From 1 to 1000. Default: {"min":1,"max":5}. */
         readonly clients?: SwarmRange;
@@ -163,7 +163,7 @@ export interface ScenarioFields {
         readonly keys?: SwarmRange;
         /** Number of operations of all clients together. From 1 to 10000000. Default: {"min":100,"max":400}. */
         readonly operations?: SwarmRange;
-        /** Kinds of faults; the seed turns each on or off. Default: ["crash","pause","slow","partition","isolate","oneWay","clog","loss","duplicate","reorder","latency","clock","disk","swizzle","flapping"]. */
+        /** Allowed kinds of faults; each run enables a random subset. Default: ["crash","pause","slow","partition","isolate","oneWay","clog","loss","duplicate","reorder","latency","clock","disk","swizzle","flapping"]. */
         readonly faults?: readonly (
           | 'crash'
           | 'pause'
@@ -191,14 +191,14 @@ export interface ScenarioFields {
           | 'older'
           | 'copied'
         )[];
-        /** Most faults of one kind. From 1 to 50. Default: 3. */
+        /** Maximum number of faults of each kind. From 1 to 50. Default: 3. */
         readonly most?: number;
-        /** Every key always keeps a quorum of replicas that no fault touches. Default: true. */
+        /** Limit faults so that every key keeps a quorum of healthy replicas. Default: true. */
         readonly majority?: boolean;
       };
   /** Checkers, and the verdict that each must reach. */
   readonly expect?: Expectations;
-  /** Classic testcase whose points the run earns. */
+  /** Classic testcase whose grader scores the run. */
   readonly grading?:
     | 'create'
     | 'read'
@@ -219,25 +219,25 @@ export interface Cluster {
   readonly replicas?: number;
   /** Virtual nodes (tokens) of each node on the ring. From 1 to 4096. */
   readonly tokens?: number;
-  /** When the hosts start. Default: {"together":4,"every":1}. */
+  /** Start ticks of the hosts. Default: {"together":4,"every":1}. */
   readonly starts?:
     | number
     | readonly number[]
     | {
         /** Number of hosts that start at once. From 1 to 10000. Default: 4. */
         readonly together?: number;
-        /** Ticks until the next ones start. From 0 to 100000. Default: 1. */
+        /** Interval between two groups of hosts. From 0 to 100000. Default: 1. */
         readonly every?: number;
       };
-  /** Zones of the hosts, in turn; none if left out. */
+  /** Zones, assigned to hosts round-robin; none by default. */
   readonly zones?: readonly string[];
-  /** Weights of the hosts, in turn: a node of weight 2 has twice the tokens. */
+  /** Weights, assigned to hosts round-robin; weight 2 doubles the tokens. */
   readonly weights?: readonly number[];
-  /** Names of the clusters that the hosts belong to, in turn. */
+  /** Cluster names, assigned to hosts round-robin. */
   readonly names?: readonly string[];
   /** Hosts that new nodes ask to join (introducers). Default: ["n1"]. */
   readonly introducers?: readonly Host[];
-  /** Consistency level of operations that name none; quorum by default. */
+  /** Default consistency level; quorum if omitted. */
   readonly consistency?: 'one' | 'quorum' | 'linearizable' | 'cas';
 }
 
@@ -288,21 +288,21 @@ export interface Workload {
   readonly operations?: number;
   /** Share of reads. Default: "1/2". */
   readonly reads?: Share;
-  /** Operations that a client sends at once, on as many keys. From 1 to 1000. */
+  /** Operations per request, each on a different key. From 1 to 1000. */
   readonly batch?: number;
   /** Share of operations that list a page of keys. */
   readonly lists?: Share;
   /** Time of the first operation; 300 by default, 50 in profile classic, 5000 in lan. From 0 to 100000000. */
   readonly start?: number;
-  /** Closed loop: ticks from an answer to the next request of the client; 10 by default. From 0 to 100000000. */
+  /** Closed loop: pause between a reply and the next request; 10 by default. From 0 to 100000000. */
   readonly think?: number;
-  /** Open loop: ticks between two requests of a client, which skips one while it waits for an answer. From 1 to 100000000. */
+  /** Open loop: interval between the requests of a client; one is skipped while a reply is pending. From 1 to 100000000. */
   readonly every?: number;
   /** Timeout of a request; 300 by default, 40 in profile classic. From 1 to 100000000. */
   readonly timeout?: number;
   /** Retries after a definite failure. From 0 to 1000. Default: 0. */
   readonly retries?: number;
-  /** Node that a client asks; any: a random one that is up; one: always the same; owner: one for each key. Default: "any". */
+  /** Node that a client contacts; any: a random live one; one: always the same; owner: a fixed one per key. Default: "any". */
   readonly coordinator?: 'any' | 'one' | 'owner';
   /** Clients that watch changes. */
   readonly watch?: {
@@ -312,14 +312,14 @@ export interface Workload {
     readonly prefix?: string;
     /** Single key to watch. */
     readonly key?: string;
-    /** Events that a watcher accepts at once. From 1 to 1000000. Default: 16. */
+    /** Number of events that a watcher can buffer. From 1 to 1000000. Default: 16. */
     readonly room?: number;
-    /** Ticks that it needs for each. From 0 to 100000000. Default: 1. */
+    /** Time that a watcher takes to process an event. From 0 to 100000000. Default: 1. */
     readonly think?: number;
   };
-  /** Consistency level of their operations; that of the cluster by default. */
+  /** Consistency level of operations; defaults to that of the cluster. */
   readonly level?: 'one' | 'quorum' | 'linearizable' | 'cas';
-  /** Consistency level of conditional writes, always cas over HTTP; level by default. */
+  /** Consistency level of conditional writes (the HTTP API always uses cas); defaults to level. */
   readonly conditions?: 'one' | 'quorum' | 'linearizable' | 'cas';
   /** Time to live of half of all written values. From 1 to 100000000. */
   readonly ttl?: number;
@@ -455,121 +455,121 @@ export type Fault =
   | OperationFault
   | CallFault;
 
-/** Power fails, and what is not durable is lost; the hosts start again at until. */
+/** Power fails, and data that is not durable is lost; the hosts restart at until. */
 export interface CrashFault extends FaultStart, HostFaultEnd {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly crash: Hosts;
-  /** What is on the disk when the host starts again. Default: "kept". */
+  /** State of the disk at restart. Default: "kept". */
   readonly disk?:
     | 'kept'
     | 'lost'
     | {
-        /** Host whose disk it gets. */
+        /** Host to swap disks with. */
         readonly swapped?: Host;
-        /** Age of the copy that is put back, counted from when the host stopped; of a copied disk, from now. From 1 to 100000000. */
+        /** Age of the restored backup, counted from the crash; with copied, counted from the restart. From 1 to 100000000. */
         readonly older?: number;
-        /** Host of whose node it runs a second process, from a copy of the disk. */
+        /** Host whose disk is copied, so that a clone of its node runs. */
         readonly copied?: Host;
       };
 }
 
-/** Hosts start again; one that is up crashes first. */
+/** Hosts restart; a running host crashes first. */
 export interface RestartFault extends FaultStart {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly restart: Hosts;
-  /** What is on the disk when the host starts again. Default: "kept". */
+  /** State of the disk at restart. Default: "kept". */
   readonly disk?:
     | 'kept'
     | 'lost'
     | {
-        /** Host whose disk it gets. */
+        /** Host to swap disks with. */
         readonly swapped?: Host;
-        /** Age of the copy that is put back, counted from when the host stopped; of a copied disk, from now. From 1 to 100000000. */
+        /** Age of the restored backup, counted from the crash; with copied, counted from the restart. From 1 to 100000000. */
         readonly older?: number;
-        /** Host of whose node it runs a second process, from a copy of the disk. */
+        /** Host whose disk is copied, so that a clone of its node runs. */
         readonly copied?: Host;
       };
 }
 
 /** The process is paused: packets and timers wait. */
 export interface PauseFault extends FaultStart, HostFaultEnd {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly pause: Hosts;
 }
 
 /** A paused process continues. */
 export interface ResumeFault extends FaultStart {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly resume: Hosts;
 }
 
-/** Everything that arrives at the host is delayed. */
+/** A host handles all packets and requests late. */
 export interface SlowFault extends FaultStart, HostFaultEnd {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly slow: Hosts;
-  /** Delay; 0 ends it. From 0 to 100000000. */
+  /** Delay; 0 ends the fault. From 0 to 100000000. */
   readonly by: number;
 }
 
-/** The clock of a host is wrong. */
+/** The clock of a host is offset, drifts, jumps or freezes. */
 export interface ClockFault extends FaultStart, HostFaultEnd {
-  /** Which hosts, and what is wrong. */
+  /** Affected hosts, and exactly one kind of fault. */
   readonly clock: {
-    /** Which hosts. */
+    /** Affected hosts. */
     readonly host: Hosts;
     /** Constant offset; negative: behind. From -1000000000 to 1000000000. */
     readonly offset?: number;
-    /** Speed: 11/10 gains a tick in ten. */
+    /** Speed; 11/10 is 10% fast. */
     readonly drift?: number | string;
-    /** Single jump. From -1000000000 to 1000000000. */
+    /** Single jump; negative: backward. From -1000000000 to 1000000000. */
     readonly step?: number;
-    /** True: the clock stops. */
+    /** Stop the clock. */
     readonly freeze?: true;
-    /** True: it is right again. */
+    /** Restore a healthy clock. */
     readonly sound?: true;
   };
 }
 
 /** The disk of a host is slow, full or damaged. */
 export interface DiskFault extends FaultStart, HostFaultEnd {
-  /** Which hosts, and what is wrong. */
+  /** Affected hosts, and exactly one kind of fault. */
   readonly disk: {
-    /** Which hosts. */
+    /** Affected hosts. */
     readonly host: Hosts;
     /** Delay until entries are durable. From 1 to 100000000. */
     readonly slow?: number;
-    /** Nothing becomes durable. */
+    /** No write becomes durable. */
     readonly stall?: true;
-    /** No more entries are accepted. */
+    /** Writes wait until there is space again. */
     readonly full?: true;
-    /** A crash leaves a torn entry. */
+    /** A crash leaves a half-written entry. */
     readonly torn?: true;
-    /** Share of the durable entries that cannot be read at the next start. */
+    /** Share of durable entries that are corrupt at the next boot. */
     readonly rot?: Share;
-    /** True: it is right again. */
+    /** Restore a healthy disk. */
     readonly sound?: true;
   };
 }
 
-/** The process of a service gets a signal, and exits unless it handles that; restart starts it again. */
+/** The process of a service gets a signal, and exits unless it handles it; use restart to start it again. */
 export interface SignalFault extends FaultStart {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly signal: Hosts;
-  /** Which signal. Default: "SIGTERM". */
+  /** Signal to send. Default: "SIGTERM". */
   readonly name?: 'SIGTERM' | 'SIGINT' | 'SIGHUP' | 'SIGUSR2' | 'SIGKILL';
 }
 
 /** Hosts hand over their keys and leave the ring; needs the setting agreedRing. */
 export interface LeaveFault extends FaultStart {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly leave: Hosts;
 }
 
-/** An operator removes hosts from the ring that are lost for good. */
+/** An operator removes hosts, typically dead ones, from the ring. */
 export interface DismissFault extends FaultStart {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly dismiss: Hosts;
-  /** True: nobody waits for what only they held. */
+  /** Do not wait for records that only these hosts stored. */
   readonly lost?: true;
 }
 
@@ -595,19 +595,19 @@ export interface CorruptFault extends FaultStart, LinkFaultEnd, LinkSides {
 export interface ReorderFault extends FaultStart, LinkFaultEnd, LinkSides {
   /** Share of packets. */
   readonly reorder: Share;
-  /** Longest additional delay. From 1 to 100000000. Default: 10. */
+  /** Maximum additional delay. From 1 to 100000000. Default: 10. */
   readonly by?: number;
 }
 
-/** Packets take longer, or shorter. */
+/** The latency of links changes. */
 export interface LatencyFault extends FaultStart, LinkFaultEnd, LinkSides {
-  /** How long. */
+  /** New latency. */
   readonly latency: Latency;
 }
 
-/** Packets wait at the link, and continue in order when it ends. */
+/** Packets on some links are buffered, and delivered in order when the fault ends. */
 export interface ClogFault extends FaultStart, LinkFaultEnd {
-  /** Which links: { from, to }. */
+  /** Affected links: { from, to }. */
   readonly clog: {
     /** Senders; all hosts by default. */
     readonly from?: FixedHosts;
@@ -618,7 +618,7 @@ export interface ClogFault extends FaultStart, LinkFaultEnd {
 
 /** The capacity of a link is limited. */
 export interface BandwidthFault extends FaultStart, LinkFaultEnd, LinkSides {
-  /** Packets a tick; more wait in a queue, and are lost beyond its length. */
+  /** Packets per tick; excess packets are queued, and dropped when the queue is full. */
   readonly bandwidth:
     | number
     | {
@@ -629,28 +629,28 @@ export interface BandwidthFault extends FaultStart, LinkFaultEnd, LinkSides {
       };
 }
 
-/** A single packet is lost, late, or arrives twice. */
+/** A single packet is dropped, delayed or duplicated. */
 export interface PacketFault extends FaultStart, LinkFaultEnd {
-  /** Which packet, and what happens to it. */
+  /** The targeted packet, and exactly one effect. */
   readonly packet: {
     /** The sender. */
     readonly from: Host;
     /** The receiver. */
     readonly to: Host;
-    /** Tick in which it is sent, after that of the fault. From 0 to 100000000. */
+    /** Tick in which the packet is sent; must be after at. From 0 to 100000000. */
     readonly sent: number;
-    /** Which of the packets of this link and tick. From 1 to 1000000. Default: 1. */
+    /** Position among the packets on this link in this tick. From 1 to 1000000. Default: 1. */
     readonly nth?: number;
-    /** It is lost. */
+    /** Drop the packet. */
     readonly lost?: true;
-    /** It arrives twice. */
+    /** Duplicate the packet. */
     readonly twice?: true;
     /** Additional delay. From 1 to 100000000. */
     readonly late?: number;
   };
 }
 
-/** Network partition: hosts of different groups do not reach each other; majority, minority, ring-of-majorities or bridge: the seed chooses the groups. */
+/** Network partition: hosts of different groups do not reach each other; majority, minority, ring-of-majorities or bridge: the groups are chosen at random. */
 export interface PartitionFault extends FaultStart, LinkFaultEnd {
   /** Groups of hosts [[n1], [n2, n3]], majority, minority, ring-of-majorities, bridge, { isolate: hosts } or { isolate-primary: key }. */
   readonly partition:
@@ -664,23 +664,23 @@ export interface PartitionFault extends FaultStart, LinkFaultEnd {
         readonly isolate: Hosts;
       }
     | {
-        /** A key: its PRIMARY replica is cut off. */
+        /** Key whose primary replica is cut off. */
         readonly 'isolate-primary': string;
       };
   /** Cut only links from an earlier group to a later one. Default: false. */
   readonly oneWay?: boolean;
-  /** A partition that comes and goes; needs until. */
+  /** Repeatedly start and heal the partition; needs until. */
   readonly flapping?: {
-    /** Ticks from one partition to the next. From 1 to 100000000. */
+    /** Interval between the starts of two partitions. From 1 to 100000000. */
     readonly every: number;
-    /** Ticks that each lasts. From 1 to 100000000. */
+    /** Duration of each partition. From 1 to 100000000. */
     readonly for: number;
   };
 }
 
 /** Links are cut in one direction. */
 export interface OneWayFault extends FaultStart, LinkFaultEnd {
-  /** Which links. */
+  /** Links to cut. */
   readonly oneWay: {
     /** Senders. */
     readonly from: FixedHosts;
@@ -689,74 +689,74 @@ export interface OneWayFault extends FaultStart, LinkFaultEnd {
   };
 }
 
-/** Packets from and to these hosts wait, and continue in order when it ends. */
+/** Packets from and to these hosts are buffered, and delivered in order when the fault ends. */
 export interface HoldFault extends FaultStart, HostFaultEnd {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly hold: FixedHosts;
 }
 
-/** Links of hosts are clogged one by one in random order, and opened in another. */
+/** Links of hosts are clogged one by one in random order, then released in another order. */
 export interface SwizzleFault extends FaultStart {
-  /** Which hosts. */
+  /** Affected hosts. */
   readonly swizzle: FixedHosts;
-  /** Ticks from one host to the next. From 1 to 100000000. Default: 50. */
+  /** Interval between two hosts. From 1 to 100000000. Default: 50. */
   readonly every?: number;
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
+  /** End tick; by default the fault lasts until heal or the end of the run. From 0 to 100000000. */
   readonly until: number;
 }
 
-/** Hosts restart one after the other. */
+/** Hosts restart one at a time. */
 export interface RollingRestartFault extends FaultStart {
-  /** How. */
+  /** Timing and order of the restarts. */
   readonly 'rolling-restart': {
-    /** Ticks from one host to the next. From 1 to 100000000. */
+    /** Interval between two hosts. From 1 to 100000000. */
     readonly every: number;
-    /** Time for which each is down. From 1 to 100000000. */
+    /** Downtime of each host. From 1 to 100000000. */
     readonly down: number;
-    /** Which hosts, in this order. Default: "all". */
+    /** Hosts to restart, in order. Default: "all". */
     readonly hosts?: FixedHosts;
   };
 }
 
-/** Many hosts crash at once, and start again at until. */
+/** Many hosts crash at once, and restart at until. */
 export interface MassFailureFault extends FaultStart, HostFaultEnd {
-  /** Which hosts, or which share of all. */
+  /** Hosts to crash, as a list or a share. */
   readonly 'mass-failure':
     | {
-        /** Share of all hosts, drawn from the seed. */
+        /** Share of all hosts, chosen at random. */
         readonly share: Share;
       }
     | {
-        /** Which hosts. */
+        /** Affected hosts. */
         readonly hosts: FixedHosts;
       };
 }
 
-/** A host starts only now. */
+/** A host starts late and joins the cluster. */
 export interface JoinFault extends FaultStart {
-  /** Which host; not the only introducer. */
+  /** Host that joins; must not be the only introducer. */
   readonly join: Host;
 }
 
-/** An operator steers a pending change of the ring. */
+/** An operator cancels, pauses or resumes a pending change of the ring. */
 export interface ChangeFault extends FaultStart {
-  /** Undo it, stop it, or continue it. */
+  /** Command; halt pauses the change, and go-on resumes it. */
   readonly change: 'cancel' | 'halt' | 'go-on';
 }
 
-/** Every link loses a share of packets from now on (classic testcases). */
+/** Sets the packet loss of all links, as classic testcases do. */
 export interface SetLossFault extends FaultStart {
-  /** Share of packets; 0 ends it. */
+  /** Share of packets to drop; 0 ends the loss. */
   readonly 'set-loss': Share;
 }
 
-/** Ends a fault of links early. */
+/** Ends a network fault early. */
 export interface RemoveFault extends FaultStart {
-  /** Name of the fault. From 0 to 2000000000. */
+  /** ID of the network fault. From 0 to 2000000000. */
   readonly remove: number;
 }
 
-/** Ends all faults at this moment, besides the heal of the whole file. */
+/** Ends all active faults; independent of the top-level heal. */
 export interface HealFault extends FaultStart {
   /** Always true. */
   readonly heal: true;
@@ -764,7 +764,7 @@ export interface HealFault extends FaultStart {
 
 /** A client sends one request. */
 export interface OperationFault extends FaultStart {
-  /** What it asks for. */
+  /** The request. */
   readonly operation: {
     /** Writes a key that must not exist. */
     readonly create?: string;
@@ -772,64 +772,64 @@ export interface OperationFault extends FaultStart {
     readonly read?: string;
     /** Writes a key that must exist. */
     readonly update?: string;
-    /** Writes a key, whatever is there. */
+    /** Writes a key unconditionally. */
     readonly put?: string;
     /** Deletes a key. */
     readonly delete?: string;
     /** Compare-and-set: writes a key if it holds the value of `from`. */
     readonly cas?: string;
-    /** Value that cas expects; null: none. */
+    /** Value that cas expects; null: the key is absent. */
     readonly from?: string | null;
     /** Value that create, update, put and cas write; null with cas only. */
     readonly value?: string | null;
-    /** Consistency level; that of the cluster by default. */
+    /** Consistency level; defaults to that of the cluster. */
     readonly level?: 'one' | 'quorum' | 'linearizable' | 'cas';
-    /** A write that counts hints for absent replicas; it promises nothing. */
+    /** Count hints for absent replicas in the quorum of a write, giving up its guarantees. */
     readonly sloppy?: true;
     /** Time to live of the written value. From 1 to 100000000. */
     readonly ttl?: number;
-    /** Host that the client asks; any: a random one that is up. Default: "any". */
+    /** Host that receives the request; any: a random live host. Default: "any". */
     readonly by?: 'any' | Host;
-    /** Value that a read must find, for the checker expected-reads; null: none. */
+    /** Value that a read must return, for the checker expected-reads; null: the key is absent. */
     readonly expect?: string | null;
     /** Number of the operation, from 0. From 0 to 2000000000. */
     readonly request?: number;
   };
 }
 
-/** A client sends one request to a program, in the words of Maelstrom. */
+/** A client sends one request to a Maelstrom program. */
 export interface CallFault extends FaultStart {
   /** Body of the message, as JSON. */
   readonly call: string;
-  /** Client that sends it, and waits for the reply. From 1 to 100000. Default: 1. */
+  /** Number of the client that sends the request. From 1 to 100000. Default: 1. */
   readonly client?: number;
-  /** Host that the client asks. */
+  /** Host that receives the request. */
   readonly by: Host;
   /** Timeout of the request. From 1 to 100000000. Default: 5000. */
   readonly timeout?: number;
-  /** It reads what is there in the end, for the checkers. */
+  /** Marks the final read that checkers use. */
   readonly final?: true;
 }
 
 /** The fields of every fault. */
 export interface FaultStart {
-  /** When it begins. From 0 to 100000000. */
+  /** Start tick. From 0 to 100000000. */
   readonly at: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
+  /** Keys the random choices of the fault; by default 1000 × its position in the list. From 0 to 2000000000. */
   readonly number?: number;
 }
 
 /** The end of a fault of hosts. */
 export interface HostFaultEnd {
-  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
+  /** End tick; by default the fault lasts until heal or the end of the run. This also ends any other fault of the same process, clock or disk. From 0 to 100000000. */
   readonly until?: number;
 }
 
 /** The end of a fault of links. */
 export interface LinkFaultEnd {
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
+  /** End tick; by default the fault lasts until heal or the end of the run. From 0 to 100000000. */
   readonly until?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
+  /** ID by which remove ends the fault; defaults to number. From 0 to 2000000000. */
   readonly fault?: number;
 }
 
@@ -854,7 +854,7 @@ export type FixedHosts =
   | 'all'
   | 'random'
   | {
-      /** Number of hosts, drawn from the seed. From 1 to 10000. */
+      /** Number of hosts to choose at random. From 1 to 10000. */
       readonly random: number;
     };
 
@@ -865,13 +865,13 @@ export type Hosts =
   | 'all'
   | 'random'
   | {
-      /** Number of hosts, drawn from the seed. From 1 to 10000. */
+      /** Number of hosts to choose at random. From 1 to 10000. */
       readonly random: number;
     }
   | {
       /** A key. */
       readonly 'replicas-of': string;
-      /** Places on its preference list: primary, secondary, tertiary, 3 …. */
+      /** Ranks among the replicas of the key: primary, secondary, tertiary, 3 …. */
       readonly ranks:
         | 'primary'
         | 'secondary'
@@ -880,11 +880,11 @@ export type Hosts =
         | readonly ('primary' | 'secondary' | 'tertiary' | number)[];
     }
   | {
-      /** A key: the first live host that is no replica of it. */
+      /** Key; selects the first live host that is not its replica. */
       readonly 'bystander-of': string;
     }
   | {
-      /** The number of an earlier act: the hosts that it chose. From 0 to 2000000000. */
+      /** Number of an earlier act; selects the same hosts. From 0 to 2000000000. */
       readonly 'chosen-by': number;
     };
 
@@ -951,7 +951,7 @@ export interface Settings {
   readonly stabilizeStaggerTicks?: number;
   /** Stabilization: retry interval of an unanswered offer. From 1 to 1000000. */
   readonly offerRetryTicks?: number;
-  /** Rounds of gossip between two messages to a removed member; 0: none. From 0 to 1000. */
+  /** Gossip rounds between attempts to contact a removed member; 0: never. From 0 to 1000. */
   readonly knockEveryRounds?: number;
   /** Failure detector; waves assumes that all clocks agree and that no host restarts. */
   readonly detector?: 'heartbeat' | 'swim' | 'waves';
@@ -993,7 +993,7 @@ export interface Settings {
   readonly antiEntropyIntervalTicks?: number;
   /** Maximum lifetime of a hint and minimum of a tombstone; 0: no hints, no purging. From 0 to 1000000. */
   readonly hintLifeTicks?: number;
-  /** Purge a tombstone once all owners have it, not once it is old. */
+  /** Purge a tombstone when all owners have it, instead of by age. */
   readonly purgeCompares?: boolean;
   /** Refuse records that were purged. */
   readonly purgeFloor?: boolean;
@@ -1001,17 +1001,17 @@ export interface Settings {
   readonly readCountsAnswers?: boolean;
   /** Create, update and delete ask a quorum whether the key exists, and then write. */
   readonly judgeByQuorum?: boolean;
-  /** Read repair before the answer: a quorum holds what a read returns. */
+  /** Finish read repair before replying, so that a quorum stores the value returned. */
   readonly readWriteBack?: boolean;
   /** Agree on the owners of the ring by consensus, epoch by epoch. */
   readonly agreedRing?: boolean;
   /** Interval between the messages of a node about the ring epoch. From 1 to 1000000. */
   readonly ringIntervalTicks?: number;
-  /** Absence after which an owner is removed from the agreed ring; 0: never. From 0 to 1000000. */
+  /** How long an owner may be absent before it is removed from the agreed ring; 0: never. From 0 to 1000000. */
   readonly evictAfterTicks?: number;
-  /** Absence of a joining node after which its change of the ring is undone. From 1 to 1000000. */
+  /** How long a joining node may be absent before its join is canceled. From 1 to 1000000. */
   readonly joinPatienceTicks?: number;
-  /** Nodes that a new ring needs, with those that are joining, before it accepts writes. From 1 to 10000. */
+  /** Number of nodes, including joining ones, that a new ring needs before it accepts writes. From 1 to 10000. */
   readonly expectedOwners?: number;
   /** Maximum number of records offered to one node at once. From 1 to 2147483647. */
   readonly offersAtOnce?: number;
@@ -1033,7 +1033,7 @@ export interface Settings {
   readonly ballotPatienceTicks?: number;
   /** Maximum backoff after a lost ballot, doubled up to four times. From 1 to 10000. */
   readonly ballotBackoffTicks?: number;
-  /** Requests that a record of the consensus register remembers. From 0 to 1000. */
+  /** Number of recent compare-and-set writes that a record remembers, to detect retries. From 0 to 1000. */
   readonly lineageLength?: number;
   /** A replica refuses ballots below its promise. */
   readonly keepPromises?: boolean;

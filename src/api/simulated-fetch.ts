@@ -6,7 +6,7 @@ import type { Operation, OperationResult } from '../core/operation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { formatHostNames } from '../scenario/services.ts';
 import { DEFAULT_PORT, encodeHttpRequest } from '../services/http/external-request.ts';
-import { DECOMPRESS } from '../services/http/fetch.ts';
+import { DECOMPRESSORS } from '../services/http/fetch.ts';
 import type { ExternalResponse } from '../services/http/http-operation.ts';
 
 /** Connects `fetch` to the simulated hosts, which are identified by number. */
@@ -123,7 +123,7 @@ function toResponse({ status, headers: rawHeaders, body }: ExternalResponse): Re
     headers.append(rawHeaders[index] ?? '', rawHeaders[index + 1] ?? '');
   // The body is a string with one character per byte.
   const bytes = Buffer.from(body, 'latin1');
-  const decompress = bytes.length === 0 ? undefined : DECOMPRESS[headers.get('content-encoding') ?? ''];
+  const decompress = bytes.length === 0 ? undefined : DECOMPRESSORS[headers.get('content-encoding') ?? ''];
   return new Response(BODILESS_STATUS_CODES.includes(status) ? null : (decompress?.(bytes) ?? bytes), {
     status,
     headers,

@@ -41,7 +41,7 @@ export function findHostState(scenario: Scenario, tick: Tick, node: number): Hos
   if (host === undefined) return undefined;
   const { number, nodeId, state, clock, timers, node: hostedNode } = host;
   const { members = [], records = [] } = hostedNode?.view?.() ?? {};
-  const protocolState = hostedNode?.ownState?.();
+  const protocolState = hostedNode?.getStateJson?.();
   return {
     host: number,
     identity: nodeId,

@@ -101,7 +101,7 @@ function createQueueAndClients(
   if (workload === undefined) return requests;
   const clients = new Clients(workload, requests, {
     random: world.random,
-    hosts: hosts.length,
+    hostCount: hosts.length,
     // The scenario's scripted requests take the first IDs.
     firstRequest: acts.filter((act) => act.kind === 'request').length,
     lastTick: getLastOperationTick(scenario),

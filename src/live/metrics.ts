@@ -77,7 +77,7 @@ export class Metrics {
     this.#addGauge(
       'orrery_hints',
       'Hints: records kept for unresponsive replicas.',
-      () => getSize()?.hints ?? 0,
+      () => getSize()?.hintCount ?? 0,
     );
   }
 

@@ -101,7 +101,7 @@ function formatGroup(
 ): readonly string[] {
   const message = `${seedCount} of ${count(report.runs, 'seed')}, first ${seeds.join(', ')}`;
   const element = ELEMENT_BY_FAILURE_KIND[kind];
-  const commands = escapeXml(seeds.map(report.again).join('\n'));
+  const commands = escapeXml(seeds.map(report.commandFor).join('\n'));
   if (kind === 'undecided')
     return [
       `      <${element} message="${escapeXml(message)}"/>`,

@@ -9,7 +9,7 @@ export interface SweptTestcaseReport extends TestcaseSummary {
   readonly testcase: string;
   readonly file: string;
   /** Returns the command that reproduces the run with a given seed. */
-  readonly again: (seed: number) => string;
+  readonly commandFor: (seed: number) => string;
 }
 
 /**
@@ -32,9 +32,9 @@ export interface SweepReport {
 /** Formats `summary.json`. The output does not depend on the machine, the timing or the number of workers. */
 export function formatSweepJson(sweep: SweepReport): string {
   const { version, seeds, ended, left, verdict, digest } = sweep;
-  const testcases = sweep.testcases.map(({ again, groups, ...summary }) => ({
+  const testcases = sweep.testcases.map(({ commandFor, groups, ...summary }) => ({
     ...summary,
-    groups: groups.map((group) => ({ ...group, commands: group.seeds.map(again) })),
+    groups: groups.map((group) => ({ ...group, commands: group.seeds.map(commandFor) })),
   }));
   const content = {
     schema: SCHEMA_VERSION,

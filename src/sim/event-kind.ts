@@ -24,7 +24,7 @@ export const EVENT_KIND = {
   snapshotWritten: 5,
   /** A request reaches a host. b: as for `arrive`; reference: the request callback. */
   request: 6,
-  /** An event of a client or operator. Target, a and b are passed on to `ExternalRequests.eventDue`. */
+  /** An event of a client or operator. Target, a and b are passed on to `ExternalRequests.onEventDue`. */
   external: 7,
   /** A crashed host restarts. b: the host's boot count at the time of scheduling. */
   start: 8,

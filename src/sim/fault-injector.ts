@@ -113,7 +113,7 @@ export class FaultInjector<Node extends HostedNode> {
       // Only a `bystander` selector needs this list, which takes a pass over all hosts.
       idle:
         selector.kind === 'bystander'
-          ? this.#world.liveHosts().filter((host) => host.openRequests === 0)
+          ? this.#world.liveHosts().filter((host) => host.openRequestCount === 0)
           : [],
       replicas: 'key' in selector ? this.#findReplicas(selector.key, actNumber) : [],
       selected: this.#selectedHosts,

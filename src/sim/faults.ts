@@ -53,7 +53,7 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
 
   /** Delays the host's packets, requests and timers by `byTicks` from now on. 0 ends the delay. */
   slow(host: Host<Node>, byTicks: number): void {
-    host.slowBy = byTicks;
+    host.slowByTicks = byTicks;
     this.#recorder.rare({ kind: 'host-slowed', tick: this.#now, node: host.nodeId, byTicks });
   }
 
@@ -112,7 +112,7 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     for (const host of this.#world.hosts) {
       this.setClock(host, { kind: 'sound' });
       this.setDisk(host, { kind: 'sound' });
-      host.slowBy = 0;
+      host.slowByTicks = 0;
       this.resume(host);
       // A clone must not survive the healing. Its crash brings back the host's own disk.
       if (host.copyOf !== undefined) this.crash(host);

@@ -29,7 +29,7 @@ export interface Host<Node extends HostedNode = HostedNode> {
   /** How many times the current node has booted. Reset when `nodeId` changes. */
   incarnation: number;
   /** How many times the host has booted. Used to ignore events scheduled before the last boot. */
-  boots: number;
+  bootCount: number;
   readonly clock: HostClock;
   readonly disk: HostDisk;
   /** The ID of the node whose log is on the disk. */
@@ -38,9 +38,9 @@ export interface Host<Node extends HostedNode = HostedNode> {
   /** Events that came due while the host was paused, in order. */
   readonly deferredEvents: DeferredEvent[];
   /** Extra delay, in ticks, for the host's packets, requests and timers. 0 unless the host is slow. */
-  slowBy: number;
+  slowByTicks: number;
   /** The number of client requests in flight at this host. */
-  openRequests: number;
+  openRequestCount: number;
 }
 
 /** An event held back at a paused host. See `EVENT_KIND` for the fields. */
@@ -73,13 +73,13 @@ export function createHost<Node extends HostedNode>(
     copyOf: undefined,
     cluster,
     incarnation: 0,
-    boots: 0,
+    bootCount: 0,
     clock: new HostClock(),
     disk: new HostDisk(random, number, diskLatency, maxCopyAge),
     diskLabel: number,
     timers: new Timers(),
     deferredEvents: [],
-    slowBy: 0,
-    openRequests: 0,
+    slowByTicks: 0,
+    openRequestCount: 0,
   };
 }

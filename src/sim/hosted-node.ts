@@ -16,7 +16,7 @@ export interface HostedNode {
   /** Returns the node's members and records for observers and checkers. Must not have side effects. */
   view?(): NodeView;
   /** Returns the node's state as JSON, for display. */
-  ownState?(): string | undefined;
+  getStateJson?(): string | undefined;
 }
 
 /** A local event for a node. `now` is read from the host's clock, which is monotonic. */

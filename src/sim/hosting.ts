@@ -16,7 +16,7 @@ export interface ExternalRequests<Node extends HostedNode> {
   /** Sends a Maelstrom-style call to the program on `host`. */
   call?(call: ProgramCall, host: Host<Node>): void;
   /** Called when an event from `World.scheduleRequestEvent` is due, with the numbers that were passed there. */
-  eventDue(eventKind: number, client: number, request: number): void;
+  onEventDue(eventKind: number, client: number, request: number): void;
 }
 
 /**

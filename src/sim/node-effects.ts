@@ -93,7 +93,7 @@ export class NodeEffects implements HostEffects, PacketReceiver {
   scheduleDiskEvents(host: Host, writes: readonly DueWrite[]): void {
     for (const { kind, index, durableAt } of writes) {
       const event = kind === 'entry' ? EVENT_KIND.append : EVENT_KIND.snapshotWritten;
-      this.#queue.push(durableAt, event, host.number, index, host.boots, undefined);
+      this.#queue.push(durableAt, event, host.number, index, host.bootCount, undefined);
     }
   }
 
@@ -103,7 +103,7 @@ export class NodeEffects implements HostEffects, PacketReceiver {
     host.timers.arm(timer, due, this.#timerGeneration);
     const dueTick = host.clock.toWorldTick(due as Tick, this.#now());
     if (dueTick === undefined) return;
-    const firesAt = dueTick + host.slowBy;
+    const firesAt = dueTick + host.slowByTicks;
     this.#queue.push(firesAt, EVENT_KIND.elapse, host.number, timer, this.#timerGeneration, undefined);
   }
 

@@ -89,9 +89,9 @@ export class World<Node extends HostedNode> {
     const recovered = readDisk(host, diskAtRestart, this.hosts, this.now, this.hosting.salvageEntry);
     this.#recordDamage(host, recovered);
     host.state = 'up';
-    host.boots += 1;
+    host.bootCount += 1;
     host.incarnation += 1;
-    host.openRequests = 0;
+    host.openRequestCount = 0;
     host.node = this.hosting.boot(host, recovered, host.clock.read(this.now));
     this.#recorder.rare({ kind: 'host-started', tick: this.now, node: host.nodeId });
     if (host.copyOf !== undefined)
@@ -111,7 +111,7 @@ export class World<Node extends HostedNode> {
 
   /** Schedules a restart in `after` ticks. It is skipped if the host has restarted by then. */
   startLater(host: Host<Node>, after: number): void {
-    this.#queue.push(this.now + after, EVENT_KIND.start, host.number, UNUSED, host.boots, undefined);
+    this.#queue.push(this.now + after, EVENT_KIND.start, host.number, UNUSED, host.bootCount, undefined);
   }
 
   /** Requeues, in order, the events that were deferred while the host was paused. */
@@ -138,7 +138,7 @@ export class World<Node extends HostedNode> {
   }
 
   /**
-   * Schedules a call of `hosting.requests.eventDue` in `after` ticks. The three numbers are opaque to the
+   * Schedules a call of `hosting.requests.onEventDue` in `after` ticks. The three numbers are opaque to the
    * world; using numbers instead of a closure keeps pending events cheap.
    */
   scheduleRequestEvent(after: number, eventKind: number, client: number, request: number): void {
@@ -154,7 +154,7 @@ export class World<Node extends HostedNode> {
   /** Routes an event to its host. A paused host defers it, and a slow one delays packets and requests. */
   #dispatch(kind: number, target: number, a: number, b: number, reference: unknown): void {
     if (kind === EVENT_KIND.arriveAtAll) return this.#deliverAll(a, reference as Multicast);
-    if (kind === EVENT_KIND.external) return this.hosting.requests.eventDue(target, a, b);
+    if (kind === EVENT_KIND.external) return this.hosting.requests.onEventDue(target, a, b);
     // `target` is a node ID or a host number. The lookup takes both, since a host's number is its first
     // node's ID.
     const host = this.getHostOfNode(target);
@@ -163,8 +163,8 @@ export class World<Node extends HostedNode> {
       return;
     }
     const isFromOutside = kind === EVENT_KIND.arrive || kind === EVENT_KIND.request;
-    if (host.slowBy > 0 && isFromOutside && b !== ALREADY_DELAYED) {
-      this.#queue.push(this.now + host.slowBy, kind, target, a, ALREADY_DELAYED, reference);
+    if (host.slowByTicks > 0 && isFromOutside && b !== ALREADY_DELAYED) {
+      this.#queue.push(this.now + host.slowByTicks, kind, target, a, ALREADY_DELAYED, reference);
       return;
     }
     if (kind === EVENT_KIND.arrive)
@@ -184,13 +184,13 @@ export class World<Node extends HostedNode> {
       case EVENT_KIND.elapse:
         return this.#fireTimer(host, a as Timer, b);
       case EVENT_KIND.append:
-        if (host.state === 'up' && host.boots === b) this.#sync(host, a);
+        if (host.state === 'up' && host.bootCount === b) this.#sync(host, a);
         return;
       case EVENT_KIND.snapshotWritten:
-        if (host.state === 'up' && host.boots === b) this.#syncSnapshot(host, a);
+        if (host.state === 'up' && host.bootCount === b) this.#syncSnapshot(host, a);
         return;
       case EVENT_KIND.start:
-        if (host.state === 'crashed' && host.boots === b) this.start(host);
+        if (host.state === 'crashed' && host.bootCount === b) this.start(host);
         return;
       case EVENT_KIND.request:
         if (host.state === 'up') this.call(host, reference as NodeRequest<Node>);

@@ -146,7 +146,7 @@ async function playScenario(
   if (workload !== undefined) {
     const clients = new Clients(workload, world, {
       random: new RandomStreams(seed),
-      hosts: cluster.hosts.length,
+      hostCount: cluster.hosts.length,
       firstRequest: firstWorkloadRequest,
       lastTick: getLastOperationTick(scenario),
     });

@@ -4,7 +4,7 @@ import { must } from '../../src/lib/assert.ts';
 import type { Json as Value } from '../../src/lib/json.ts';
 import { canonicalJson } from '../../src/lib/json.ts';
 import { CHECKER_MEANINGS } from '../../src/scenario/expectation.ts';
-import { MAX_GROUP_SIZE } from '../../src/scenario/file/cluster-fields.ts';
+import { MAX_HOST_COUNT } from '../../src/scenario/file/cluster-fields.ts';
 import { createFaultForms } from '../../src/scenario/file/fault-field.ts';
 import { scenarioJsonSchema } from '../../src/scenario/file/help.ts';
 import { hostSchemas } from '../../src/scenario/file/hosts.ts';
@@ -27,9 +27,9 @@ interface Field extends Json {
   readonly required?: readonly string[];
 }
 
-const hosts = hostSchemas(MAX_GROUP_SIZE);
+const hosts = hostSchemas(MAX_HOST_COUNT);
 const { properties: parts = {} } = scenarioJsonSchema() as Field;
-const forms = Object.entries(createFaultForms(MAX_GROUP_SIZE)).map(
+const forms = Object.entries(createFaultForms(MAX_HOST_COUNT)).map(
   ([what, { helpText: meaning, schema }]) => ({
     name: `${typeName(what)}Fault`,
     meaning,

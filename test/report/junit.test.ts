@@ -29,7 +29,7 @@ const REPORT: SweepReport = {
       ],
       vacuous: [{ claim: 'convergence', count: 3 }],
       unjudged: [],
-      again: (seed) => `run 'a&b.yaml' --seed ${seed}`,
+      commandFor: (seed) => `run 'a&b.yaml' --seed ${seed}`,
     },
     {
       testcase: 'calm',
@@ -41,7 +41,7 @@ const REPORT: SweepReport = {
       crashed: 0,
       digest: '0'.repeat(16),
       groups: [],
-      again: String,
+      commandFor: String,
       vacuous: [{ claim: 'no-resurrection', count: 9 }],
       unjudged: ['no-resurrection'],
     },
@@ -57,7 +57,7 @@ const REPORT: SweepReport = {
       groups: [],
       vacuous: [],
       unjudged: [],
-      again: String,
+      commandFor: String,
     },
   ],
 };
@@ -95,7 +95,7 @@ test('names of JUnit tests do not contain the number of seeds, which is a proper
 
 test('a claim that was vacuous under some seeds is distinguished from one that was vacuous under all', (t) => {
   const traces = { folder: 'out', resume: 'again', shrunk: [] };
-  const lines = formatSweep(REPORT, { runs: 1, millis: 1 }, traces, PLAIN);
+  const lines = formatSweep(REPORT, { runs: 1, elapsedMs: 1 }, traces, PLAIN);
   t.true(lines.includes('  –  a<b: convergence: nothing to judge in 3 of 9 seeds'), lines.join('\n'));
   t.true(lines.includes('  ?  calm: no-resurrection: nothing to judge in any of 9 seeds'));
   t.regex(

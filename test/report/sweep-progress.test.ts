@@ -2,7 +2,7 @@ import test from 'ava';
 import { MAX_SEED } from '../../src/lib/random.ts';
 import { formatProgress } from '../../src/report/terminal/sweep.ts';
 
-const PACE = { runs: 100, millis: 5_000 };
+const PACE = { runs: 100, elapsedMs: 5_000 };
 
 test('the time left of a sweep without a last seed is that of its time limit', (t) => {
   const progress = { done: 100, planned: 2 * MAX_SEED, failed: 0 };

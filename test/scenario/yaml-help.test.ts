@@ -2,12 +2,12 @@ import test from 'ava';
 import { CLASSIC, DRILL, LAN } from '../../src/core/profiles.ts';
 import { CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../../src/scenario/expectation.ts';
 import { EXAMPLE } from '../../src/scenario/file/guide.ts';
-import { helpScenario, scenarioJsonSchema } from '../../src/scenario/file/help.ts';
+import { formatScenarioHelp, scenarioJsonSchema } from '../../src/scenario/file/help.ts';
 import { parseScenario } from '../../src/scenario/file/parse.ts';
 import { LEVELS } from '../../src/scenario/file/scalars.ts';
 
 test('the help names every field, every fault and every default', (t) => {
-  const help = helpScenario();
+  const help = formatScenarioHelp();
   for (const words of [
     'title: the claim that the scenario tests: a text of 1 to 200 characters, required',
     'gossipIntervalTicks: interval between the gossip rounds of a node: a whole number of ticks from 1 to 1000000',
@@ -23,7 +23,7 @@ test('the help names every field, every fault and every default', (t) => {
 });
 
 test('the help tells what each checker demands, which are always asked, and shows a file that is right', (t) => {
-  const help = helpScenario();
+  const help = formatScenarioHelp();
   for (const checker of CHECKER_NAMES) t.regex(help, new RegExp(`\n  ${checker}: [a-z]`));
   t.true(help.includes(REQUIRED_STORE_CHECKERS.join(', ')));
   t.regex(help, /\n {2}bridge: two groups/);
@@ -32,7 +32,7 @@ test('the help tells what each checker demands, which are always asked, and show
 });
 
 test('the help tells the profiles as they are, the levels, and what checkers may be asked to say', (t) => {
-  const help = helpScenario();
+  const help = formatScenarioHelp();
   for (const [name, settings] of [
     ['drill', DRILL],
     ['lan', LAN],

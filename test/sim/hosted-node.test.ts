@@ -33,7 +33,7 @@ function run(drafts: readonly Draft[]): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
   const recorder = new Recorder({ onEvent: (event) => events.push(event) });
   new Simulation<Greeter>(plainScenario(3, drafts), recorder, (world) => ({
-    requests: { play: () => {}, eventDue: () => {} },
+    requests: { play: () => {}, onEventDue: () => {} },
     boot: ({ number }) => new Greeter(world.effects, world.host((number % 3) + 1).nodeId),
   })).run();
   return events;

@@ -167,5 +167,5 @@ test('every operation gets one reply', (t) => {
     answered.toSorted((a, b) => a - b),
     keys.map((_, n) => n),
   );
-  t.true(world.liveHosts().every(({ openRequests }) => openRequests === 0));
+  t.true(world.liveHosts().every(({ openRequestCount: openRequests }) => openRequests === 0));
 });

@@ -15,7 +15,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       'deviations',
       textFlagWithDefault('maximum number of lost, late or reordered packets per run', '2'),
     )
-    .option('late', textFlagWithDefault('longest additional delay of a packet, in ticks', '100'))
+    .option('late', textFlagWithDefault('maximum additional delay of a packet, in ticks', '100'))
     .option('from', textFlagWithDefault('first tick whose packets may deviate', '0'))
     .option('runs', textFlagWithDefault('maximum number of runs', '100000'))
     .option('seed', textFlag('random seed for all other choices', 'seed of the testcase'))

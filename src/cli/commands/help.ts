@@ -55,8 +55,8 @@ export const schemaCommand = defineCommand({
 });
 
 async function printScenarioFormat({ json }: { readonly json: boolean }): Promise<ExitStatus> {
-  const { helpScenario, scenarioJsonSchema } = await import('../../scenario/file/help.ts');
+  const { formatScenarioHelp, scenarioJsonSchema } = await import('../../scenario/file/help.ts');
   if (json) out.line(JSON.stringify(scenarioJsonSchema(), undefined, 2));
-  else out.write(wrapLines(helpScenario(), HELP_COLUMNS));
+  else out.write(wrapLines(formatScenarioHelp(), HELP_COLUMNS));
   return EXIT.holds;
 }

@@ -38,7 +38,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       'consistency-models',
       textFlagWithDefault('isolation level of transactions', 'strict-serializable'),
     )
-    .option('key-count', textFlagWithDefault('keys that transactions use at a time', '10'))
+    .option('key-count', textFlagWithDefault('number of keys that transactions use at a time', '10'))
     .option('max-txn-length', textFlagWithDefault('maximum number of steps in a transaction', '4'))
     .option('max-writes-per-key', textFlagWithDefault('writes to a key before it is replaced', '16'))
     .option('test-count', textFlagWithDefault('number of runs, each with the next seed', '1'))

@@ -129,7 +129,7 @@ function printExplanation(
     return { story, odds: undefined };
   }
   out.line();
-  const odds = simulateFutures(recording.scenario, row, { futures, until: story.to });
+  const odds = simulateFutures(recording.scenario, row, { futureCount: futures, lastTick: story.to });
   for (const line of formatOdds(odds, findSteepestRise(odds), story.lines, paint))
     out.line(renameHosts(line));
   if (remark !== undefined) out.line(paint.faint(`  ${remark}`));

@@ -39,10 +39,10 @@ export async function formatNodeTable(pool: WorkerPool): Promise<readonly string
   const answer = await pool.requestFromAny('/ring');
   const { members } = answer?.status === 200 ? (JSON.parse(answer.body) as Ring) : { members: [] };
   const header = ['node', 'id', 'address', 'pid', 'state', 'starts', 'ring', 'share'];
-  const rows = pool.workers.map(({ number, node, address, pid, state, starts }) => {
+  const rows = pool.workers.map(({ number, node, address, pid, state, startCount }) => {
     const member = members.find(({ node_id: id }) => id === node);
     const share = member === undefined ? undefined : `${(member.share * 100).toFixed(1)} %`;
-    return [`n${number}`, node, address, pid, state, starts, member?.state, share];
+    return [`n${number}`, node, address, pid, state, startCount, member?.state, share];
   });
   return formatTable([header, ...rows].map((row) => row.map((text) => ({ text: String(text ?? '–') }))));
 }

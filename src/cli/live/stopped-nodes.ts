@@ -19,11 +19,9 @@ import { badInput } from '../user-error.ts';
  * @throws UserError
  */
 export async function snapshotStopped(dataFolder: string, file: string): Promise<ExitStatus> {
-  const {
-    records,
-    nodes: nodeCount,
-    corrupt: corruptCount,
-  } = await withUserErrors(dataFolder, () => readStoppedNodes(dataFolder));
+  const { records, nodeCount, corruptCount } = await withUserErrors(dataFolder, () =>
+    readStoppedNodes(dataFolder),
+  );
   const sortedRecords = records.toSorted((a, b) => (a.key < b.key ? -1 : 1));
   // A generator, so that only one parsed value is in memory at a time.
   function* parseRecords(): Iterable<SavedKey> {

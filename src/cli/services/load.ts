@@ -97,12 +97,15 @@ export function loadServices(bundlesJson: string): ProtocolProgram {
     goals: [...new Set(assertions.flatMap(({ goals }) => goals))],
     hasAlways: assertions.some(({ hasAlways }) => hasAlways),
     locateEndlessLoop: (work) => {
-      const position = ServiceProcess.play(() => findBusyPlace(BUNDLE_SUFFIX, work), translate);
+      const position = ServiceProcess.runWithServiceSettings(
+        () => findBusyPlace(BUNDLE_SUFFIX, work),
+        translate,
+      );
       // `locateError` expects a stack trace, so format the position as a frame.
       return position === undefined ? undefined : locateError({ stack: ` at ${position}` });
     },
     runWithTimeLimit: (work, limitMs) =>
-      ServiceProcess.play(
+      ServiceProcess.runWithServiceSettings(
         () => endsInTime(work, limitMs + (commands.length > 0 ? COMMAND_TIMEOUT_MS : 0)),
         translate,
       ),

@@ -92,7 +92,7 @@ function shrinkWithProgress(
   const progress = new ProgressLine(runs);
   const shrunk = shrinkFailure(opened, failure, outputPath, {
     runs,
-    isOver: () => performance.now() > deadline,
+    shouldStop: () => performance.now() > deadline,
     onProgress: (_, size) => {
       const remainingMs = Math.max(0, deadline - performance.now());
       progress.step(`runs at most, ${formatDuration(remainingMs)} left at most; now ${formatSize(size)}`);

@@ -36,9 +36,9 @@ export class ProgressPrinter {
   }
 
   /** The runs completed and time elapsed in this process, excluding results loaded from a resumed journal. */
-  get throughput(): { readonly runs: number; readonly millis: number } {
+  get throughput(): { readonly runs: number; readonly elapsedMs: number } {
     const runs = (this.#lastProgress?.done ?? 0) - (this.#firstProgress?.done ?? 0);
-    return { runs, millis: performance.now() - this.#startedAt };
+    return { runs, elapsedMs: performance.now() - this.#startedAt };
   }
 
   end(): void {

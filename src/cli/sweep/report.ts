@@ -15,7 +15,7 @@ export function createSweepReport(summary: SweepSummary, loadedTestcases: readon
   const { seeds, ended, left: remainingRuns } = summary;
   const testcases = summary.testcases.map((counts, index) => {
     const { file, name } = must(loadedTestcases[index], `testcase ${index}`);
-    return { testcase: name, file, ...counts, again: (seed: number) => formatRunCommand(file, seed) };
+    return { testcase: name, file, ...counts, commandFor: (seed: number) => formatRunCommand(file, seed) };
   });
   return {
     version,

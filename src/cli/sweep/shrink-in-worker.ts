@@ -69,7 +69,7 @@ export function shrinkSeed(testcase: Testcase, plan: ShrinkPlan): ShrinkResult |
   );
   if (failure === undefined) return undefined;
   const deadline = performance.now() + timeMs;
-  const isOver = (): boolean => performance.now() > deadline;
-  const shrunk = shrinkFailure({ ...testcase, scenario }, failure, path, { runs, isOver });
+  const shouldStop = (): boolean => performance.now() > deadline;
+  const shrunk = shrinkFailure({ ...testcase, scenario }, failure, path, { runs, shouldStop });
   return { text: shrunk.text, runs: shrunk.runs, isMinimal: shrunk.isMinimal };
 }

@@ -71,7 +71,7 @@ export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
   await withIoErrorMessage(folder, () => writeFileSync(summaryPath(folder), formatSweepJson(report)));
   if (junit !== undefined)
     await withIoErrorMessage(junit, () =>
-      writeFileSync(junit, formatJUnit(report, progress.throughput.millis)),
+      writeFileSync(junit, formatJUnit(report, progress.throughput.elapsedMs)),
     );
   const shouldShrink = flags.shrink && summary.ended !== 'stopped';
   const shrunk = shouldShrink

@@ -5,18 +5,18 @@ import type { Settings } from '../settings.ts';
  * The protocol that executes an operation: `SingleReads`, `Coordinator`, `AtomicRegister` or
  * `ConsensusRegister`, respectively.
  */
-type Protocol = 'single' | 'quorum' | 'atomic' | 'register';
+type Protocol = 'single' | 'quorum' | 'atomic' | 'consensus';
 
 /**
  * Selects the protocol for an operation and its consistency level. Compare-and-set always needs consensus. So
  * do create, update and delete at level `linearizable`, because a read/write register cannot decide between
  * competing writers (Herlihy, "Wait-free synchronization", TOPLAS 1991).
  */
-export function choosePath(operation: Operation, settings: Settings): Protocol {
+export function chooseProtocol(operation: Operation, settings: Settings): Protocol {
   const level: Level = operation.level ?? settings.level;
   const { kind } = operation;
-  if (kind === 'cas' || level === 'cas') return 'register';
-  if (level === 'linearizable') return kind === 'read' || kind === 'put' ? 'atomic' : 'register';
+  if (kind === 'cas' || level === 'cas') return 'consensus';
+  if (level === 'linearizable') return kind === 'read' || kind === 'put' ? 'atomic' : 'consensus';
   return level === 'one' && kind === 'read' ? 'single' : 'quorum';
 }
 

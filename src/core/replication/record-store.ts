@@ -15,7 +15,7 @@ export interface StorageSize {
   /** The number of records, including tombstones and records that are not durable yet. */
   readonly keyCount: number;
   /** The number of hints kept for unreachable replicas. */
-  readonly hints: number;
+  readonly hintCount: number;
   /** The estimated memory used by records, promises and hints. */
   readonly bytes: number;
   /** The estimated additional memory used by log entries that are not durable yet. */
@@ -93,7 +93,7 @@ export class RecordStore implements StorageSize {
     return count;
   }
 
-  get hints(): number {
+  get hintCount(): number {
     return this.#log.state.hints.size;
   }
 

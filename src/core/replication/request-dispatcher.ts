@@ -10,7 +10,7 @@ import { getTransferTicks } from './client-request.ts';
 import type { RegisterOptions } from './consensus-register.ts';
 import { ConsensusRegister } from './consensus-register.ts';
 import { Coordinator } from './coordinator.ts';
-import { choosePath } from './level.ts';
+import { chooseProtocol } from './level.ts';
 import type { RecordStore } from './record-store.ts';
 import { SingleReads } from './single-read.ts';
 
@@ -28,7 +28,7 @@ type ReplicaReplyMessage = QuorumReplyMessage | Extract<Message, { readonly kind
 
 /**
  * The entry point for client operations at a node. Starts each operation in the protocol for its consistency
- * level (see `choosePath`), and routes replicas' replies and timeouts to the protocol that is handling it.
+ * level (see `chooseProtocol`), and routes replicas' replies and timeouts to the protocol that is handling it.
  */
 export class RequestDispatcher {
   readonly #options: RegisterOptions;
@@ -59,7 +59,7 @@ export class RequestDispatcher {
     const { settings } = this.#options;
     const deadline = (now + settings.operationTimeoutTicks + this.getTransferTicks(operation)) as Tick;
     const clientRequest: ClientRequest = { request, operation, receivedAt: now, deadline };
-    const protocol = choosePath(operation, settings);
+    const protocol = chooseProtocol(operation, settings);
     switch (protocol) {
       case 'single':
         return this.#singleReads.request(clientRequest, now, effects);
@@ -67,7 +67,7 @@ export class RequestDispatcher {
         return this.coordinator.request(clientRequest, now, effects);
       case 'atomic':
         return this.#atomicRegister.request(clientRequest, effects);
-      case 'register':
+      case 'consensus':
         return this.consensus.request(clientRequest, now, effects);
       default:
         return unreachable(protocol);

@@ -1,6 +1,6 @@
 import { addToList } from '../../check/collections.ts';
 import type { Act } from '../../scenario/act.ts';
-import type { HostNames } from '../../scenario/faults/format-fault.ts';
+import type { FormatHosts } from '../../scenario/faults/format-fault.ts';
 import { formatSelector } from '../../scenario/faults/format-fault.ts';
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
@@ -17,7 +17,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 export function describeFault(
   event: TraceEvent,
   scenario: Scenario,
-  formatHostNames: HostNames,
+  formatHostNames: FormatHosts,
 ): string | undefined {
   if (event.kind === 'fault-installed' || event.kind === 'fault-removed')
     return describeLinkFault(event.fault, scenario, formatHostNames);
@@ -54,7 +54,7 @@ function mayAffect(selector: HostSelector, host: number): boolean {
 function describeLinkFault(
   faultId: number,
   { acts }: Scenario,
-  formatHostNames: HostNames,
+  formatHostNames: FormatHosts,
 ): string | undefined {
   const act = indexActs(acts).byFault.get(faultId);
   if (act === undefined) return undefined;

@@ -25,9 +25,9 @@ export interface Rise {
 
 export interface FuturesPlan {
   /** Number of futures to run from each sampled tick. */
-  readonly futures: number;
+  readonly futureCount: number;
   /** Last tick of the failure. Random choices after it cannot matter. */
-  readonly until: number;
+  readonly lastTick: number;
   /** Called after each sampled tick. `total` is an upper bound. */
   readonly onProgress?: (done: number, total: number) => void;
 }
@@ -58,14 +58,14 @@ export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan):
     if (odds.some((sample) => sample.tick === tick)) return;
     // After the failure, every future contains it, so there is nothing to run.
     const failureCount =
-      tick > plan.until
-        ? plan.futures
-        : countFailures(singleCheckerScenario, tick, plan.futures, failureFingerprint);
-    odds.push({ tick, failed: failureCount, futures: plan.futures });
+      tick > plan.lastTick
+        ? plan.futureCount
+        : countFailures(singleCheckerScenario, tick, plan.futureCount, failureFingerprint);
+    odds.push({ tick, failed: failureCount, futures: plan.futureCount });
     odds.sort((a, b) => a.tick - b.tick);
     plan.onProgress?.(odds.length, MAX_SAMPLED_TICKS);
   };
-  const endTick = plan.until + 1;
+  const endTick = plan.lastTick + 1;
   for (let index = 0; index < EVEN_SAMPLES; index += 1)
     sampleTick(Math.floor((endTick * index) / (EVEN_SAMPLES - 1)));
   for (let index = 0; index < BISECTION_SAMPLES; index += 1) {

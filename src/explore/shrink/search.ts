@@ -11,7 +11,7 @@ export interface ShrinkSearchOptions {
   /** Maximum number of runs. */
   readonly runs: number;
   /** Polled before each run. Returning true stops the search, for example after a deadline. */
-  readonly isOver?: (() => boolean) | undefined;
+  readonly shouldStop?: (() => boolean) | undefined;
   /** An extra condition that a candidate must meet. Only called for candidates that reproduce the failure. */
   readonly admits?: ((candidate: Scenario) => boolean) | undefined;
   /** Called after each run. */
@@ -45,9 +45,9 @@ export class ShrinkSearch {
 
   /** Whether the run limit or the deadline is reached, in which case `best` may not be minimal. */
   get isOutOfBudget(): boolean {
-    const { runs, isOver } = this.#options;
+    const { runs, shouldStop } = this.#options;
     // The first run must complete, since it shows that there is a failure to shrink.
-    return this.#runs >= runs || (this.#runs > 0 && isOver?.() === true);
+    return this.#runs >= runs || (this.#runs > 0 && shouldStop?.() === true);
   }
 
   /**

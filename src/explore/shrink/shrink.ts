@@ -22,7 +22,7 @@ export interface ShrinkOptions {
    */
   readonly runs: number;
   /** Polled before each run. Returning true stops the shrinking, for example after a deadline. */
-  readonly isOver?: () => boolean;
+  readonly shouldStop?: () => boolean;
   /** An extra condition that the result must meet, for example that it passes on a build without the bug. */
   readonly admits?: (candidate: Scenario) => boolean;
   /** Called after each run with the number of runs and the current size. */
@@ -78,7 +78,7 @@ export function shrink(
     targetFingerprint,
     checker,
     runs: options.runs,
-    isOver: options.isOver,
+    shouldStop: options.shouldStop,
     admits: options.admits,
     onRun: ({ runs, best }) => options.onProgress?.(runs, measureSize(best)),
   });

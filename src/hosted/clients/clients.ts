@@ -39,7 +39,7 @@ export interface ClientOperation {
 
 interface ClientsOptions {
   readonly random: RandomStreams;
-  readonly hosts: number;
+  readonly hostCount: number;
   /** The first request ID to use. */
   readonly firstRequest: number;
   /** No operation starts after this tick, so that the replicas have time to converge. */
@@ -92,7 +92,7 @@ export class Clients {
     this.#plan = plan;
     this.#batchSize = plan.batch ?? 1;
     this.#world = world;
-    this.#hostCount = options.hosts;
+    this.#hostCount = options.hostCount;
     this.#stream = options.random.openStream('clients');
     this.#nextRequest = options.firstRequest;
     this.#lastTick = options.lastTick;

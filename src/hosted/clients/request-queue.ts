@@ -18,7 +18,7 @@ import type { WatchRequest } from './watchers.ts';
 
 type ServedHost = Host<ServedNode>;
 
-/** The kinds of timers that clients and watchers schedule. `eventDue` dispatches on them. */
+/** The kinds of timers that clients and watchers schedule. `onEventDue` dispatches on them. */
 const TIMER_KIND = { wake: 0, timeout: 1, checkCoordinator: 2, consumed: 3 } as const;
 /** Fills the last argument of a timer that concerns no request. */
 const NO_REQUEST = 0;
@@ -90,7 +90,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     const host = this.#world.host(hostNumber);
     const [tick, request] = [this.now, requestId(requestNumber)];
     this.#clientByRequest.set(requestNumber, client);
-    host.openRequests += 1;
+    host.openRequestCount += 1;
     this.#recorder.rare({ kind: 'keys-requested', tick, node: host.nodeId, request, listing, client });
     this.#deliverNext(host, { kind: 'requested-keys', request, listing });
   }
@@ -100,7 +100,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     const [tick, watch] = [this.now, requestId(watchNumber)];
     // The trace leaves out the credit, which only serves flow control.
     const { credit, ...recordedFields } = request;
-    this.#watchLocations.set(watchNumber, { host, boots: host.boots });
+    this.#watchLocations.set(watchNumber, { host, boots: host.bootCount });
     this.#recorder.rare({
       kind: 'watch-opened',
       tick,
@@ -115,7 +115,9 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
   isOpen(watch: number): boolean {
     const location = this.#watchLocations.get(watch);
     return (
-      location !== undefined && location.host.state !== 'crashed' && location.host.boots === location.boots
+      location !== undefined &&
+      location.host.state !== 'crashed' &&
+      location.host.bootCount === location.boots
     );
   }
 
@@ -152,7 +154,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
   }
 
   /** Called when a timer fires. For a watcher's timer, `client` is the watcher's index and `request` is the watch. */
-  eventDue(timerKind: number, client: number, request: number): void {
+  onEventDue(timerKind: number, client: number, request: number): void {
     const clients = this.#clients;
     if (timerKind === TIMER_KIND.wake) clients?.wake(client);
     else if (timerKind === TIMER_KIND.timeout) clients?.handleTimeout(client, request);
@@ -193,7 +195,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     expected: string | null,
     client?: number,
   ): void {
-    host.openRequests += 1;
+    host.openRequestCount += 1;
     const [tick, request] = [this.now, requestId(requestNumber)];
     const event = { kind: 'requested', tick, node: host.nodeId, request, operation, expected } as const;
     this.#recorder.rare(client === undefined ? event : { client, ...event });
@@ -205,7 +207,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
 
   /** Marks a request as answered, and returns the workload client that was waiting for it, if any. */
   #removeRequest(host: Host, request: RequestId): number | undefined {
-    host.openRequests -= 1;
+    host.openRequestCount -= 1;
     const client = this.#clientByRequest.get(request);
     this.#clientByRequest.delete(request);
     return client;

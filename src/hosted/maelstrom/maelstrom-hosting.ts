@@ -69,9 +69,9 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     this.requests = {
       play: (act, host) => options.queue.play(act, host),
       call: (call: ProgramCall, host) => this.#callers.call(call, host),
-      eventDue: (eventKind, client, request) => {
+      onEventDue: (eventKind, client, request) => {
         if (eventKind === CALL_TIMEOUT_EVENT) this.#callers.onTimeout(client, request);
-        else options.queue.eventDue(eventKind, client, request);
+        else options.queue.onEventDue(eventKind, client, request);
       },
     };
   }
@@ -99,7 +99,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     const program =
       this.#preparedPrograms.get(number) ??
       // A restarted node finds its files again. A host that lost its disk starts over at incarnation 1.
-      this.#spawnProgram(name, { boots: host.boots, keepsFolder: host.incarnation > 1 });
+      this.#spawnProgram(name, { boots: host.bootCount, keepsFolder: host.incarnation > 1 });
     this.#preparedPrograms.delete(number);
     const node: ProgramNode = new ProgramNode(program, {
       name,

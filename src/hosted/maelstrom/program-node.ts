@@ -156,7 +156,7 @@ export class ProgramNode implements MaelstromNode {
     this.#program.write(line);
     if (this.#isScheduled) return;
     // On a slow host the message was already delayed, and scheduling the run would delay it a second time.
-    if (this.#options.host.slowBy > 0) return this.#run(now);
+    if (this.#options.host.slowByTicks > 0) return this.#run(now);
     this.#isScheduled = true;
     this.#options.runSoon();
   }

@@ -73,7 +73,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
       getHostNumber: (identity: number) => hostNumber(identity, hosts.length),
       // `guest` is the trace's word for a custom protocol. Renaming the stream would change the runs of all
       // seeds.
-      dice: new Dice(random.openStream(`guest/n${host.number}/${host.boots}`)),
+      dice: new Dice(random.openStream(`guest/n${host.number}/${host.bootCount}`)),
       effects: this.#world.effects,
       requests: this.requests,
       progress: this.progress,

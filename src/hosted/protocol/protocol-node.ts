@@ -74,7 +74,7 @@ export class ProtocolNode implements ServedNode {
     return this.#runtime.timerName(timer);
   }
 
-  ownState(): string | undefined {
+  getStateJson(): string | undefined {
     const handlers = this.#handlers;
     return handlers.state === undefined
       ? undefined

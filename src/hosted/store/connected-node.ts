@@ -121,10 +121,10 @@ export class ConnectedEffects extends StoreEffects {
    */
   #restartProcess(): void {
     const [host, world] = [this.#host, this.#world];
-    const { boots } = host;
+    const { bootCount } = host;
     world.requestNext(host, () => {
       // The host has restarted in the meantime.
-      if (host.boots !== boots) return;
+      if (host.bootCount !== bootCount) return;
       world.crash(host);
       world.startLater(host, RESTART_DELAY_TICKS);
     });

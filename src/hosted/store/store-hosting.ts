@@ -98,13 +98,13 @@ export class StoreHosting implements Hosting<StoreNode> {
     identity: Pick<StoreProcess, 'node' | 'name'>,
     connections: Connections,
   ): StoreNode {
-    const { boots, number, nodeId: address } = host;
+    const { bootCount, number, nodeId: address } = host;
     const world = this.#world;
     const self: StoreProcess = {
       ...identity,
       address,
       isKnown: (node, name) => gatedNode.knowsProcess(node, name),
-      isUp: () => host.boots === boots && host.state !== 'crashed',
+      isUp: () => host.bootCount === bootCount && host.state !== 'crashed',
     };
     connections.addProcess(self);
     const effects = new ConnectedEffects({
@@ -113,27 +113,27 @@ export class StoreHosting implements Hosting<StoreNode> {
       requests: this.requests,
       connections,
       self,
-      random: world.random.openStream(`yield/n${number}/${boots}`),
+      random: world.random.openStream(`yield/n${number}/${bootCount}`),
       isTaken: () => gatedNode.isTaken(host.clock.read(world.now)),
     });
     return new ConnectedNode(gatedNode, effects);
   }
 
   /**
-   * Normally the host counts a node's incarnations (boots). If the scenario can restore old copies of the
+   * Normally the host counts a node's incarnations (`bootCount`). If the scenario can restore old copies of the
    * disk, the process instead works as on a real machine: it gets a random nonce (`name`), and takes its
    * incarnation from the disk.
    */
   #getProcessIdentity({
     number,
     incarnation,
-    boots,
+    bootCount,
     disk,
   }: StoreHost): Pick<NodeOptions, 'incarnation' | 'name'> {
     if (!disk.keepsCopies || !this.#settings.agreedRing) return { incarnation };
     const random = this.#world.random.openStream(`process/n${number}`);
     // One draw per boot. Adding 1 avoids 0, which `boot` uses for a process without a nonce.
-    return { incarnation: 1, name: 1 + draw(random, boots, 0, 0, 0) };
+    return { incarnation: 1, name: 1 + draw(random, bootCount, 0, 0, 0) };
   }
 
   /** Returns the placeholder for an entry that disk damage has destroyed. */

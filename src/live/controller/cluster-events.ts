@@ -18,7 +18,7 @@ export function describeWorkers(
   return {
     status: getClusterStatus(upCount, workers.length),
     replica_count: replicas,
-    nodes: workers.map(({ node = null, address, state, starts, pid = null }) => ({
+    nodes: workers.map(({ node = null, address, state, startCount: starts, pid = null }) => ({
       node_id: node,
       address,
       status: WORKER_STATUSES[state],

@@ -50,7 +50,7 @@ export class Worker {
   /** The node's ID; undefined until the process first reports it. */
   node: number | undefined;
   /** How many times the process has been launched. */
-  starts = 0;
+  startCount = 0;
 
   constructor(options: WorkerOptions) {
     this.number = options.number;
@@ -69,7 +69,7 @@ export class Worker {
 
   start(): void {
     this.#upSince = undefined;
-    this.starts += 1;
+    this.startCount += 1;
     this.state = 'starting';
     const child = this.#options.launch();
     this.#child = child;

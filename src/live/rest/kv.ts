@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { Key, NodeId } from '../../core/ids.ts';
 import type { Operation, OperationResult, Token } from '../../core/operation.ts';
 import { LAN } from '../../core/profiles.ts';
-import { choosePath } from '../../core/replication/level.ts';
+import { chooseProtocol } from '../../core/replication/level.ts';
 import { formatVersion } from '../../core/version.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
@@ -302,7 +302,7 @@ function rejectCondition(
  */
 function withToken(operation: Operation, token: Token, request: KvRequest): Operation {
   // Only the consensus path, `register`, remembers the tokens of earlier writes.
-  const isIdempotent = operation.kind === 'read' || choosePath(operation, LAN) === 'register';
+  const isIdempotent = operation.kind === 'read' || chooseProtocol(operation, LAN) === 'consensus';
   if (!isIdempotent && !isFirstAttempt(request))
     throw badRequest(
       `${request.method} could happen twice at this level, despite its Idempotency-Key: use level=cas, or leave the header out`,

@@ -50,7 +50,7 @@ export function describeStatus(node: LiveNode, { cluster }: Configuration): obje
     replica_count: node.replicas ?? null,
     keys: node.runtime?.node?.storageSize.keyCount ?? 0,
     copies: node.runtime?.node?.copyCount ?? 0,
-    hints: node.runtime?.node?.storageSize.hints ?? 0,
+    hints: node.runtime?.node?.storageSize.hintCount ?? 0,
     storage: node.storage,
     epoch,
     members: nodes,

@@ -20,9 +20,9 @@ export interface OfflineData {
   /** The newest record of each key. */
   readonly records: readonly StoredRecord[];
   /** The number of node folders that were read. */
-  readonly nodes: number;
+  readonly nodeCount: number;
   /** The number of unreadable log entries. */
-  readonly corrupt: number;
+  readonly corruptCount: number;
 }
 
 /**
@@ -47,7 +47,7 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
     for (const record of state.records.values())
       if (isNewer(record, newestRecords.get(record.key))) newestRecords.set(record.key, record);
   }
-  return { records: [...newestRecords.values()], nodes: folders.length, corrupt: corruptCount };
+  return { records: [...newestRecords.values()], nodeCount: folders.length, corruptCount };
 }
 
 async function readNode(folder: string): Promise<DurableState> {

@@ -10,7 +10,7 @@ import { formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
 /** The throughput of a sweep: the runs completed and the time elapsed since this process started. */
 export interface SweepPace {
   readonly runs: number;
-  readonly millis: number;
+  readonly elapsedMs: number;
 }
 
 /** Where a sweep's output was written, and the command that resumes it. */
@@ -44,8 +44,8 @@ export function formatProgress(
   // An open-ended sweep plans to run every possible seed.
   const isEndless = planned >= MAX_SEED;
   const untilDoneMs =
-    isEndless || pace.runs === 0 ? Number.POSITIVE_INFINITY : ((planned - done) * pace.millis) / pace.runs;
-  const remainingMs = Math.min(untilDoneMs, Math.max(0, timeMs - pace.millis));
+    isEndless || pace.runs === 0 ? Number.POSITIVE_INFINITY : ((planned - done) * pace.elapsedMs) / pace.runs;
+  const remainingMs = Math.min(untilDoneMs, Math.max(0, timeMs - pace.elapsedMs));
   const timeLeft = Number.isFinite(remainingMs) ? [`${formatDuration(remainingMs)} left`] : [];
   const runs = isEndless ? count(done, 'run') : `${done} of ${count(planned, 'run')}`;
   const workerCount = workers === undefined ? [] : [workers === 0 ? 'no workers' : count(workers, 'worker')];
@@ -69,7 +69,7 @@ export function formatSweep(
   const runCount = sweep.testcases.reduce((sum, testcase) => sum + testcase.runs, 0);
   const rows: readonly LabeledRow[] = [
     ['digest', `${sweep.digest} over ${count(runCount, 'run')}`],
-    ['pace', `${count(pace.runs, 'run')} in ${formatDuration(pace.millis)}, ${formatPace(pace)}`],
+    ['pace', `${count(pace.runs, 'run')} in ${formatDuration(pace.elapsedMs)}, ${formatPace(pace)}`],
     ['files', `journal.ndjson and summary.json in ${files.folder}`],
     ...files.shrunk.map((path) => ['shrunk', path] as const),
     ...(sweep.left === 0 ? [] : [['go on', files.resume] as const]),
@@ -105,7 +105,7 @@ function createMark(verdict: FailureGroup['kind'] | 'held', paint: Paint): Cell 
 /** Formats the seeds that failed in the same way, with commands that reproduce the first few. */
 function formatGroup(
   { kind, failure, count: seedCount, seeds }: FailureGroup,
-  { testcase, again }: SweptTestcaseReport,
+  { testcase, commandFor }: SweptTestcaseReport,
   paint: Paint,
 ): readonly string[] {
   const printedSeeds = seeds.slice(0, MAX_COMMANDS);
@@ -113,7 +113,7 @@ function formatGroup(
   const mark = createMark(kind, paint);
   return [
     `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${count(seedCount, 'seed')}: ${seedList}`,
-    ...printedSeeds.map((seed) => `       again  ${again(seed)}`),
+    ...printedSeeds.map((seed) => `       again  ${commandFor(seed)}`),
   ];
 }
 
@@ -149,8 +149,8 @@ function formatVerdict(
   return verdict === 'undecided' ? text : paint.bad(text);
 }
 
-function formatPace({ runs, millis }: SweepPace): string {
-  const perSecond = (runs * 1_000) / Math.max(millis, 1);
+function formatPace({ runs, elapsedMs }: SweepPace): string {
+  const perSecond = (runs * 1_000) / Math.max(elapsedMs, 1);
   return `${perSecond.toFixed(perSecond < 10 ? 1 : 0)} seeds/s`;
 }
 

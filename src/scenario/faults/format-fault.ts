@@ -3,7 +3,7 @@ import type { HostSelector } from '../host-selector.ts';
 import type { LinkSet } from './links/link-rule.ts';
 
 /** Formats a list of host numbers, for example as `n1 and n2`. */
-export type HostNames = (hosts: readonly number[]) => string;
+export type FormatHosts = (hosts: readonly number[]) => string;
 
 /** Formats a duration: `1 tick`, `5 ticks`. */
 export function formatTicks(count: number): string {
@@ -11,7 +11,7 @@ export function formatTicks(count: number): string {
 }
 
 /** Formats a set of links: `from n1 to n2 and n3`, or `everywhere` for all links. */
-export function formatLinks({ from, to }: LinkSet, formatHosts: HostNames): string {
+export function formatLinks({ from, to }: LinkSet, formatHosts: FormatHosts): string {
   if (from === undefined && to === undefined) return 'everywhere';
   const parts: string[] = [];
   if (from !== undefined) parts.push(`from ${formatHosts(from)}`);

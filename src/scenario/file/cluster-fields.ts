@@ -4,7 +4,7 @@ import { choice, listOf, objectOf, optional } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 /** The maximum number of hosts in a scenario. */
-export const MAX_GROUP_SIZE = 10_000;
+export const MAX_HOST_COUNT = 10_000;
 export const DEFAULT_NODES = 5;
 /** The replication factor and quorum of all profiles. */
 export const DEFAULT_REPLICAS = 3;
@@ -13,7 +13,7 @@ export const DEFAULT_QUORUM = 2;
 /** Builds the schema of a scenario file's `cluster` section: the hosts, when they start, and how data is replicated. */
 export function clusterField({ hostList }: HostSchemas) {
   const startsInGroups = objectOf({
-    together: optional(integer(1, MAX_GROUP_SIZE), 'number of hosts that start at once', 4),
+    together: optional(integer(1, MAX_HOST_COUNT), 'number of hosts that start at once', 4),
     every: optional(integer(0, 100_000, 'ticks'), 'interval between two groups of hosts', 1),
   });
   const tickPerHost = listOf(tick, 'a list of ticks, one for each host');
@@ -27,7 +27,7 @@ export function clusterField({ hostList }: HostSchemas) {
   );
   return withCheck(
     objectOf({
-      nodes: optional(integer(1, MAX_GROUP_SIZE), 'number of hosts, n1 … nN', DEFAULT_NODES),
+      nodes: optional(integer(1, MAX_HOST_COUNT), 'number of hosts, n1 … nN', DEFAULT_NODES),
       replicas: optional(integer(1, 100), 'replication factor N; a quorum is its majority'),
       tokens: optional(integer(1, 4096), 'virtual nodes (tokens) of each node on the ring'),
       starts: optional(starts, 'start ticks of the hosts', { together: 4, every: 1 }),

@@ -1,5 +1,5 @@
 /** Generates the text of `help scenario` and the JSON Schema for editors from the valibot schema of scenario files. */
-import { MAX_GROUP_SIZE } from './cluster-fields.ts';
+import { MAX_HOST_COUNT } from './cluster-fields.ts';
 import { createFaultForms } from './fault-field.ts';
 import { formatGuide } from './guide.ts';
 import type { Outline, OutlineField } from './outline.ts';
@@ -15,9 +15,9 @@ const INDENT = '  ';
 const SHARED_FIELDS = ['at', 'until', 'number', 'fault'];
 
 /** Returns the text of `help scenario`, with one unwrapped line per field. */
-export function helpScenario(): string {
-  const outline = createOutline(scenarioFields(MAX_GROUP_SIZE));
-  const forms = Object.entries(createFaultForms(MAX_GROUP_SIZE));
+export function formatScenarioHelp(): string {
+  const outline = createOutline(scenarioFields(MAX_HOST_COUNT));
+  const forms = Object.entries(createFaultForms(MAX_HOST_COUNT));
   return [
     'A scenario file is YAML or JSON. Times are ticks of one millisecond: 5 for 5 ms.',
     'Hosts are named n1 … nN. Shares are exact: 1%, 0.1%, 1/3 or 0.25.',
@@ -46,7 +46,7 @@ export function scenarioJsonSchema(): Json {
   return {
     $schema: JSON_SCHEMA_DIALECT,
     title: 'Orrery scenario',
-    ...toJsonSchema(createOutline(scenarioFields(MAX_GROUP_SIZE))),
+    ...toJsonSchema(createOutline(scenarioFields(MAX_HOST_COUNT))),
   };
 }
 

@@ -4,7 +4,7 @@ import { findSimilarName } from '../../lib/similar-name.ts';
 import { getNodeName } from '../maelstrom/node-names.ts';
 import { throwIfErrors } from '../scenario-error.ts';
 import { checkFile } from './check.ts';
-import { DEFAULT_NODES, MAX_GROUP_SIZE } from './cluster-fields.ts';
+import { DEFAULT_NODES, MAX_HOST_COUNT } from './cluster-fields.ts';
 import { convertIssue, removeFollowOnErrors } from './diagnostics.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import { scenarioFields } from './scenario-fields.ts';
@@ -91,6 +91,6 @@ function getMember(value: unknown, name: string): unknown {
 function parseHostCount(value: unknown): number | undefined {
   if (value === undefined) return undefined;
   return typeof value === 'number' && Number.isInteger(value) && value >= 1
-    ? Math.min(value, MAX_GROUP_SIZE)
-    : MAX_GROUP_SIZE;
+    ? Math.min(value, MAX_HOST_COUNT)
+    : MAX_HOST_COUNT;
 }

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
-import { MAX_GROUP_SIZE } from './cluster-fields.ts';
+import { MAX_HOST_COUNT } from './cluster-fields.ts';
 import { boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
 import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
@@ -35,7 +35,7 @@ const faultKinds = listOf(oneOf(SWARM_KINDS), `a list of ${SWARM_KINDS.join(', '
 const tickRange = range(1, 1_000_000, 'ticks');
 
 const ranges = objectOf({
-  nodes: optional(range(1, MAX_GROUP_SIZE), 'number of hosts', { min: 3, max: 9 }),
+  nodes: optional(range(1, MAX_HOST_COUNT), 'number of hosts', { min: 3, max: 9 }),
   replicas: optional(range(1, 100), 'replication factor; at most the number of hosts', 3),
   tokens: optional(range(1, 4096), 'virtual nodes (tokens) of each node on the ring', {
     min: 1,

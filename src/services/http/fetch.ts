@@ -23,7 +23,7 @@ interface DispatchHandler {
 type RequestFunction = (url: URL, options: RequestOptions) => ClientRequest;
 
 /** Decompressors by content encoding. Node's `fetch` would decompress in real threads. */
-export const DECOMPRESS: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
+export const DECOMPRESSORS: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
   br: brotliDecompressSync,
   deflate: inflateSync,
   gzip: gunzipSync,
@@ -96,7 +96,7 @@ async function writeBody(
 
 /** Passes a response to undici's handler. A compressed body is buffered, and passed on decompressed. */
 function forwardResponse(response: IncomingMessage, handler: DispatchHandler, onEnd: () => void): void {
-  const decompress = DECOMPRESS[response.headers['content-encoding'] ?? ''];
+  const decompress = DECOMPRESSORS[response.headers['content-encoding'] ?? ''];
   // `rawHeaders` alternates names and values. Drop the headers that describe the compressed body.
   const rawHeaders = response.rawHeaders.flatMap((name, index, all) =>
     index % 2 === 1 || (decompress !== undefined && /^content-(encoding|length)$/i.test(name))

@@ -235,7 +235,7 @@ export class ServiceProcess {
    * rejection handler), and restores them afterward.
    * @param translateStack maps bundle positions to positions in the user's files
    */
-  static play<T>(callback: () => T, translateStack: (stack: string) => string): T {
+  static runWithServiceSettings<T>(callback: () => T, translateStack: (stack: string) => string): T {
     const runWithStacks = (): T => withServiceStacks(callback, translateStack);
     try {
       return withServiceLocale(() => withRejectionHandler(runWithStacks, ServiceProcess.#handleRejection));

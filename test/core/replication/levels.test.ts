@@ -4,7 +4,7 @@ import { nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import type { Level, Operation } from '../../../src/core/operation.ts';
 import { CLASSIC, DRILL } from '../../../src/core/profiles.ts';
-import { choosePath } from '../../../src/core/replication/level.ts';
+import { chooseProtocol } from '../../../src/core/replication/level.ts';
 import { sortForReading } from '../../../src/core/replication/read-order.ts';
 import { timer } from '../../../src/core/timer.ts';
 import type { LoneNode } from '../lone-node.ts';
@@ -54,7 +54,7 @@ function replyFromReplicas(
 
 test('in the classic profile the level is quorum unless an operation says otherwise', (t) => {
   for (const kind of ['create', 'read', 'update', 'put', 'delete'] as const)
-    t.is(choosePath({ kind, key: 'k' as Key, value: '' }, CLASSIC), 'quorum');
+    t.is(chooseProtocol({ kind, key: 'k' as Key, value: '' }, CLASSIC), 'quorum');
 });
 
 test('one: a write is acknowledged by one replica and sent to all', (t) => {

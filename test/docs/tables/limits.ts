@@ -4,7 +4,7 @@ import { toKebabCase } from '../../../src/live/configuration.ts';
 import { LIMITS } from '../../../src/live/limits.ts';
 import type { NodeSetting } from '../../../src/live/node-settings.ts';
 import { SETTINGS } from '../../../src/live/node-settings.ts';
-import { MAX_GROUP_SIZE } from '../../../src/scenario/file/cluster-fields.ts';
+import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
 import { code, plain, table } from './table.ts';
 
 const number = (value: number): string => value.toLocaleString('en').replaceAll(',', ' ');
@@ -42,7 +42,7 @@ export function simulatorLimits(): string {
     ['what', 'at most'],
     [
       ['a testcase', `${number(MAX_CHARACTERS)} characters`],
-      ['hosts of a testcase', number(MAX_GROUP_SIZE)],
+      ['hosts of a testcase', number(MAX_HOST_COUNT)],
     ],
   );
 }

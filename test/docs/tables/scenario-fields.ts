@@ -1,5 +1,5 @@
 import { must } from '../../../src/lib/assert.ts';
-import { MAX_GROUP_SIZE } from '../../../src/scenario/file/cluster-fields.ts';
+import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
 import { createFaultForms } from '../../../src/scenario/file/fault-field.ts';
 import type { Outline, OutlineField } from '../../../src/scenario/file/outline.ts';
 import { createOutline } from '../../../src/scenario/file/outline.ts';
@@ -8,13 +8,13 @@ import { code, plain, table } from './table.ts';
 
 const HEAD = ['field', 'meaning', 'allowed', 'default'];
 /** How the schema says that hosts may stand somewhere: the page tells once how they are named. */
-const HOST = `a host, n1 to n${MAX_GROUP_SIZE}`;
+const HOST = `a host, n1 to n${MAX_HOST_COUNT}`;
 /** What all faults have in common. */
 const SHARED = ['at', 'until', 'number', 'fault'];
 
 /** The fields of a scenario file, or those below one of them. */
 export function fieldTable(below?: string): string {
-  const all = fieldsOf(createOutline(scenarioFields(MAX_GROUP_SIZE)));
+  const all = fieldsOf(createOutline(scenarioFields(MAX_HOST_COUNT)));
   if (below === undefined)
     return table(
       HEAD,
@@ -32,7 +32,7 @@ export function fieldTable(below?: string): string {
 
 /** Each fault, and below it the fields that it takes. */
 export function faultTable(): string {
-  const forms = Object.entries(createFaultForms(MAX_GROUP_SIZE));
+  const forms = Object.entries(createFaultForms(MAX_HOST_COUNT));
   const rows = forms.flatMap(([what, { helpText, names, schema }]) => {
     const [own, ...others] = fieldsOf(createOutline(schema)).filter(({ name }) => !SHARED.includes(name));
     const inner = own === undefined ? [] : belowOf(own, `${what}.`);

@@ -54,7 +54,7 @@ test('the probability of a failure rises most at its cause', (t) => {
   const scenario = firstUnlucky();
   const { judged, digest } = recordRun(scenario);
   const row = must(chooseRowToExplain(judged), 'a broken row');
-  const plan = { futures: 12, until: 1199 };
+  const plan = { futureCount: 12, lastTick: 1199 };
   const odds = findOdds(scenario, row, plan);
   const rise = must(findSteepestRise(odds), 'a rise');
   t.true((odds[0]?.failed ?? 12) < 9);
@@ -100,7 +100,7 @@ test('a future that ends with an error of a custom protocol is another failure',
     throw new Error('out of hands');
   };
   const protocol = { file: 'clumsy.ts', program: { start, locateError: () => '' } };
-  const odds = findOdds({ ...scenario, settings: {}, protocol }, row, { futures: 1, until: 20 });
+  const odds = findOdds({ ...scenario, settings: {}, protocol }, row, { futureCount: 1, lastTick: 20 });
   t.true(odds.length > 1);
   t.true(odds.every(({ tick, failed }) => failed === 0 || tick > 20));
 });

@@ -5,7 +5,7 @@ import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FixedHosts } from '../../file/hosts.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { ReportError } from '../../file/with-check.ts';
-import type { HostNames } from '../format-fault.ts';
+import type { FormatHosts } from '../format-fault.ts';
 import { formatLinks } from '../format-fault.ts';
 import type { Severity, Tagged } from '../hosts/host-fault.ts';
 import type { LatencyShape } from './latency-shape.ts';
@@ -34,7 +34,7 @@ export interface LinkFaultDefinition<Fault extends Tagged> {
   /** Converts the fault back to an entry of a scenario file. `links` holds its `from` and `to` in file syntax. */
   readonly formatEntry: (fault: Fault, links: object) => Readonly<Record<string, unknown>>;
   /** Describes the fault as a phrase without a verb, such as `5% of packets lost everywhere`. */
-  readonly describe: (fault: Fault, formatHosts: HostNames) => string;
+  readonly describe: (fault: Fault, formatHosts: FormatHosts) => string;
   /**
    * Returns whether the fault can delay heartbeats long enough that a healthy node is declared dead.
    * @param suspectAfterTicks ticks of silence before a node is suspected
@@ -79,7 +79,11 @@ interface ShareFault {
 }
 
 /** Implements `describe` for such a fault. `effect` says what happens to the packets, for example `lost`. */
-export function describeShare({ links, ratio }: ShareFault, effect: string, formatHosts: HostNames): string {
+export function describeShare(
+  { links, ratio }: ShareFault,
+  effect: string,
+  formatHosts: FormatHosts,
+): string {
   return `${formatPercent(ratio)} of packets ${effect} ${formatLinks(links, formatHosts)}`;
 }
 
