@@ -154,7 +154,7 @@ export class TlsFiles {
     }
   }
 
-  /** Keeps the current certificate and key if they are still valid and the renewed ones are not. */
+  /** Keeps the current certificate and key if the renewed certificate has expired and the current one has not. */
   #withoutExpiredRenewal(renewed: Tls): Tls {
     const { expiresAt } = readChain(renewed).leaf;
     const isRejected = expiresAt <= Date.now() && this.#chain.leaf.expiresAt > Date.now();
@@ -181,7 +181,8 @@ function readChain({ cert, ca }: Tls): Chain {
   const [leaf, ...intermediates] = presented;
   if (leaf === undefined) throw new ServeError('--tls-cert holds no PEM certificate');
   const chain = findChain(leaf, intermediates, trusted);
-  const firstToExpire = findFirstToExpire(chain ?? presented);
+  // Without a known chain only the leaf counts: the file may hold certificates that clients ignore.
+  const firstToExpire = findFirstToExpire(chain ?? [leaf]);
   return {
     leaf,
     isSignedByCa: chain !== undefined,

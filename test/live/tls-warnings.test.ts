@@ -72,6 +72,14 @@ test('the warning and the expiry time go by whichever certificate of the chain e
   t.regex(openFiles(t, [leaf], [middle, root]).tls.warning ?? '', /ended at .*: renew \S+ca\.pem$/);
 });
 
+test('without a CA file, an expired certificate that follows the own one causes no warning', (t) => {
+  const surplus = issue(t, 'old root', { validUntil: YESTERDAY });
+  const { tlsCert: cert, tlsKey: key } = install(t, [issue(t, 'node'), surplus], []);
+  const tls = new TlsFiles({ cert, key, ca: undefined });
+  t.teardown(() => tls.close());
+  t.is(tls.warning, undefined);
+});
+
 test('an expired CA causes no warning if it signs nothing of the node, or was reissued', (t) => {
   const old = issue(t, 'root', { validUntil: YESTERDAY });
   for (const root of [issue(t, 'root'), issue(t, 'root', { keyOf: old })])

@@ -115,9 +115,9 @@ function listProvided(subHistory: SubHistory, id: number): readonly string[] {
 }
 
 /**
- * Adds the dependencies of gets and compare-and-sets on keys with appends. A string that was read may have been built from a
- * write of one of its prefixes, a delete, and appends of its substrings, so all of those provide the read's
- * condition.
+ * Adds the dependencies of gets and compare-and-sets on keys with appends. A string that was read may have
+ * been built from a write of one of its prefixes, a delete, and appends of its substrings, so all of those
+ * provide the read's condition.
  */
 function addAppendDependencies(
   subHistory: SubHistory,
@@ -180,9 +180,11 @@ function addMismatchDependencies(
     const returnTime = history.return[mismatch] ?? 0;
     const condition = getConditionNumber(mismatch, formatMismatchCondition(mismatch));
     // A write that returned before this call time had been overwritten when the compare-and-set was called.
+    // An append overwrites nothing.
     let latestCall = -1;
     for (const write of writes)
-      if (write.returnTime < callTime) latestCall = Math.max(latestCall, write.callTime);
+      if (write.returnTime < callTime && verb[write.id] !== verbCode.append)
+        latestCall = Math.max(latestCall, write.callTime);
     for (const write of writes)
       if (write.callTime < returnTime && write.returnTime >= latestCall)
         provides.get(write.id)?.push(condition);

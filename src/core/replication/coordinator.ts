@@ -26,7 +26,8 @@ import type { VersionClock } from './version-clock.ts';
 import { isOvertaken, isReplyToEarlierAttempt, toWriteReply } from './write-reply.ts';
 
 /**
- * Coordinates Dynamo-style quorum operations: everything at level `quorum`, and writes at level `one`.
+ * Coordinates Dynamo-style quorum operations: reads at level `quorum`, and writes other than `cas` at levels
+ * `quorum` and `one`.
  *
  * - Write: assign a version, send the record to all replicas, and reply once a quorum has applied it. If a
  *   replica has a newer version, retry above that version. Unreachable replicas get hints.

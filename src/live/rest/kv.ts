@@ -301,7 +301,7 @@ function rejectCondition(
  * @throws Problem if the operation's level cannot deduplicate retries
  */
 function withToken(operation: Operation, token: Token, request: KvRequest): Operation {
-  // Only the consensus path, `register`, remembers the tokens of earlier writes.
+  // Only the consensus protocol remembers the tokens of earlier writes.
   const isIdempotent = operation.kind === 'read' || chooseProtocol(operation, LAN) === 'consensus';
   if (!isIdempotent && !isFirstAttempt(request))
     throw badRequest(

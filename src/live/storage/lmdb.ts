@@ -159,7 +159,7 @@ export class LmdbEngine implements Engine {
   }
 
   /**
-   * Commits the metadata, which is what makes a new snapshot current. `#state` is updated first, so that a
+   * Commits the metadata, which is what makes a new snapshot current. `#metadata` is updated first, so that a
    * concurrent update builds on this one.
    */
   async #commitMetadata(metadata: Metadata): Promise<void> {

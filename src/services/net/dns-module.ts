@@ -34,10 +34,15 @@ export function createDns(process: ServiceProcess): object {
   ): void => {
     const callback = lastArgument ?? (options as Callback);
     process.addImmediate(() => {
-      const addresses = resolveName(process, name);
-      if (addresses.length === 0) callback(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname: name }));
-      else if (typeof options === 'object' && options?.all === true) callback(null, lookupAll(name));
-      else callback(null, addresses[0], IPV4);
+      let addresses: ReturnType<typeof lookupAll>;
+      try {
+        addresses = lookupAll(name);
+      } catch (error) {
+        return callback(error as Error);
+      }
+      // Outside the `try`, so that a callback that throws is not called again with its own error.
+      if (typeof options === 'object' && options?.all === true) callback(null, addresses);
+      else callback(null, addresses[0]?.address, IPV4);
     });
   };
   const reverse = async (address: string): Promise<readonly string[]> => {

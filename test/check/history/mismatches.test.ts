@@ -142,6 +142,16 @@ test('a cas that found an appended value is not blamed for a later wrong get', (
   t.deepEqual(verdict.kind === 'broken' && verdict.operations.map(({ f }) => f), ['get']);
 });
 
+test('the witness of a failed cas keeps the appends that made up the value', (t) => {
+  const calls = ['append "a"', 'append "b"', 'cas ["b" "x"]', 'append "c"', 'cas ["abc" "y"]'];
+  const lines = calls.flatMap((call) => [
+    `0 :invoke :${call}`,
+    `0 :${call.startsWith('cas') ? 'fail' : 'ok'} :${call}`,
+  ]);
+  const { verdict } = judge(lines.join('\n'));
+  t.deepEqual(verdict.kind === 'broken' && verdict.operations.map(({ line }) => line), [1, 3, 7, 9]);
+});
+
 const FAILED = ['0 :invoke :write 1', '0 :ok :write 1', '1 :invoke :cas [1 2]', '1 :fail :cas [1 2]'];
 
 test('the verdict names the failed cas, and the option by which it proves nothing', (t) => {
