@@ -180,6 +180,6 @@ async function sweepFailingSeed(
 /** Converts a recorded run to a scenario object that reproduces it without the test function. */
 function toScenarioObject(built: BuiltScenario, { protocol }: SimulateOptions): Scenario {
   // The round trip through JSON drops the fields that are `undefined`.
-  const fields = JSON.parse(JSON.stringify(formatFields(built, /* mergeEnds */ false))) as Scenario;
+  const fields = JSON.parse(JSON.stringify(formatFields(built, 'exact'))) as Scenario;
   return protocol === undefined ? fields : { ...fields, protocol };
 }

@@ -22,7 +22,11 @@ const HOSTS: readonly Row[] = [
     fault('{ at: 400, crash: [n1, n9] }'),
     `5:28: item 2 of crash cannot be “n9”; allowed: ${HOST}`,
   ],
-  ['a host twice', fault('{ at: 400, crash: [n1, n1] }'), '5:28: n1 is named again; allowed: each host once'],
+  [
+    'a host twice',
+    fault('{ at: 400, crash: [n1, n1] }'),
+    '5:28: n1 is listed twice; allowed: each host once',
+  ],
   [
     'no host',
     fault('{ at: 400, crash: [] }'),
@@ -74,12 +78,12 @@ const TIMES: readonly Row[] = [
   [
     'an end before the beginning',
     fault('{ at: 600, crash: n2, until: 500 }'),
-    '5:34: it ends at 500 and begins at 600; allowed: a tick after 600',
+    '5:34: the fault ends at 500 but begins at 600; allowed: a tick after 600',
   ],
   [
     'an end at the beginning',
     fault('{ at: 600, crash: n2, until: 600 }'),
-    '5:34: it ends at 600 and begins at 600',
+    '5:34: the fault ends at 600 but begins at 600',
   ],
   [
     'a fault after heal',
@@ -94,7 +98,7 @@ const TIMES: readonly Row[] = [
   [
     'a fault after the end',
     'title: a\nend: 500\nfaults:\n  - { at: 500, crash: n2 }\n',
-    '4:11: an act at 500, after the end; allowed: ticks before the end, 500',
+    '4:11: the entry acts at 500, when the run is over; allowed: ticks before the end, 500',
   ],
   [
     'restarts that take too long',
@@ -124,7 +128,7 @@ const TIMES: readonly Row[] = [
   [
     'flapping without a pause',
     fault('{ at: 1, partition: majority, until: 50, flapping: { every: 3, for: 3 } }'),
-    '5:73: it lasts until the next one begins; allowed: less than every, 3',
+    '5:73: each partition lasts until the next one begins; allowed: less than every, 3',
   ],
   [
     'too much flapping',
@@ -147,12 +151,12 @@ const PARTS: readonly Row[] = [
   [
     'two things wrong with a disk',
     fault('{ at: 1, disk: { host: n1, full: true, torn: true } }'),
-    '5:50: full and torn at once; allowed: exactly one of slow, stall, full, torn, rot, sound',
+    '5:50: full and torn exclude each other; allowed: exactly one of slow, stall, full, torn, rot, sound',
   ],
   [
     'an operation without a verb',
     fault('{ at: 1, operation: { by: any } }'),
-    '5:25: nothing is asked; allowed: exactly one of create, read, update, put, delete',
+    '5:25: the operation has no verb; allowed: exactly one of create, read, update, put, delete',
   ],
   [
     'two operations',
@@ -162,7 +166,7 @@ const PARTS: readonly Row[] = [
   [
     'a write of nothing',
     fault('{ at: 1, operation: { create: a } }'),
-    '5:35: create without a value; allowed: a value beside it',
+    '5:35: create needs a value; allowed: a value in the same operation',
   ],
   [
     'a read of a value',
@@ -172,7 +176,7 @@ const PARTS: readonly Row[] = [
   [
     'a write that expects to find something',
     fault('{ at: 1, operation: { put: a, value: b, expect: c } }'),
-    '5:53: put finds nothing; allowed: expect with read',
+    '5:53: put takes no expect; allowed: expect with read',
   ],
   [
     'both loops',
@@ -197,7 +201,7 @@ const PARTS: readonly Row[] = [
   [
     'fewer replicas than the usual quorum',
     `${BASE}settings: { replicas: 1 }\n`,
-    '4:23: a quorum of 2 among 1 replicas; allowed: at least 2, or a quorum beside it, of at most 1',
+    '4:23: a quorum of 2 among 1 replicas; allowed: at least 2, or set quorum to at most 1',
   ],
   [
     'a quorum of more than a swarm may draw',
@@ -207,7 +211,7 @@ const PARTS: readonly Row[] = [
   [
     'a fault of links that has the name of another in force',
     `${BASE}faults:\n  - { at: 9, loss: 1%, fault: 7, until: 20 }\n  - { at: 19, duplicate: 1%, fault: 7 }\n`,
-    '6:37: fault 7 is already active at 19; allowed: a name of its own',
+    '6:37: fault 7 is already active at 19; allowed: a number that no active fault has',
   ],
   [
     'a fault of links that has the number of another',
@@ -222,7 +226,7 @@ const PARTS: readonly Row[] = [
   [
     'two operations of one number',
     `${BASE}faults:\n  - { at: 9, operation: { read: a } }\n  - { at: 10, operation: { read: b, request: 0 } }\n`,
-    '6:46: request 0 is already used; allowed: a number of its own',
+    '6:46: request 0 is already used; allowed: an unused number',
   ],
   [
     'a packet that is sent before its fault begins',
@@ -244,11 +248,7 @@ const PARTS: readonly Row[] = [
     `${BASE}faults:\n  - { at: 9, join: n5 }\n  - { at: 10, join: n5 }\n`,
     '6:21: n5 joins twice; allowed: each host once',
   ],
-  [
-    'the only introducer comes late',
-    fault('{ at: 9, join: n1 }'),
-    '5:20: no introducer starts at the beginning',
-  ],
+  ['the only introducer comes late', fault('{ at: 9, join: n1 }'), '5:20: every introducer joins late'],
   [
     'a number twice',
     `${BASE}faults:\n  - { at: 9, crash: n5 }\n  - { at: 10, crash: n4, number: 1000 }\n`,
@@ -257,7 +257,7 @@ const PARTS: readonly Row[] = [
   [
     'swarm ranges upside down',
     'title: a\nswarm: { nodes: { min: 9, max: 3 } }\n',
-    '2:32: the most, 3, is below the least, 9; allowed: at least 9',
+    '2:32: max 3 is below min 9; allowed: at least 9',
   ],
 ];
 
@@ -270,32 +270,32 @@ const LEVELS: readonly Row[] = [
   [
     'another level than quorum in profile classic',
     'title: a\nprofile: classic\ncluster: { consistency: cas }\n',
-    '2:10: level cas in profile classic; allowed: drill, or level quorum',
+    '2:10: profile classic does not support level cas; allowed: drill, or level quorum',
   ],
   [
     'compare-and-set beside deletions',
     `${BASE}faults:\n  - { at: 9, operation: { delete: a } }\n  - { at: 10, operation: { cas: a, from: b, value: c } }\n`,
-    '6:33: cas beside create, update or delete',
+    '6:33: cas mixed with create, update or delete',
   ],
   [
     'a deletion beside counters',
     `${BASE}workload: { kind: counters }\nfaults:\n  - { at: 9, operation: { delete: a } }\n`,
-    '6:35: cas beside create, update or delete',
+    '6:35: cas mixed with create, update or delete',
   ],
   [
     'compare-and-set beside a workload that the seed draws',
     `${BASE}swarm: {}\nfaults:\n  - { at: 9, operation: { cas: a, from: b, value: c } }\n`,
-    'cas beside create, update or delete',
+    'cas mixed with create, update or delete',
   ],
   [
     'a compare-and-set of one side',
     fault('{ at: 9, operation: { cas: a, value: c } }'),
-    'cas without both sides; allowed: from and value beside it, null for nothing',
+    'cas needs from and value; allowed: both fields; null means that the key is absent',
   ],
   [
     'what a put expects',
     fault('{ at: 9, operation: { put: a, value: c, from: b } }'),
-    'put expects nothing; allowed: from with cas',
+    'put takes no from; allowed: from with cas',
   ],
 ];
 

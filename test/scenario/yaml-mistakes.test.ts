@@ -99,7 +99,7 @@ const NAMES: readonly Row[] = [
   [
     'two faults',
     fault('{ at: 400, crash: n2, pause: n3 }'),
-    '5:27: crash and pause in one entry; allowed: one fault an entry',
+    '5:27: crash and pause in one entry; allowed: one fault per entry',
   ],
   [
     'a fault of another form',
@@ -160,7 +160,7 @@ const VALUES: readonly Row[] = [
   [
     'a latency upside down',
     `${BASE}network: { latency: { min: 9, max: 3 } }\n`,
-    '4:36: the longest, 3, is below the shortest, 9; allowed: at least 9',
+    '4:36: max 3 is below min 9; allowed: at least 9',
   ],
   ['half a latency', `${BASE}network: { latency: { min: 9 } }\n`, '4:21: max is missing'],
   [
@@ -201,7 +201,7 @@ const VALUES: readonly Row[] = [
   [
     'a batch of more keys than there are',
     `${BASE}workload: { keys: 2, batch: 3 }\n`,
-    '4:29: 3 keys at once of 2; allowed: at most keys, 2',
+    '4:29: a batch of 3 keys, but there are only 2; allowed: at most keys, 2',
   ],
   [
     'a setting out of range',

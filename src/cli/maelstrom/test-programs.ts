@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Document } from 'yaml';
-import { printDocument } from '../../scenario/format/format.ts';
+import { formatDocument } from '../../scenario/format/format.ts';
 import { printable } from '../../trace/format/name.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
@@ -35,7 +35,7 @@ export async function runMaelstromTests(options: MaelstromCommandOptions): Promi
   const testCount = parseInteger(options.testCount, '--test-count', 1, MAX_TEST_COUNT);
   const file = join(options.out, 'maelstrom', `${options.workload}.yaml`);
   const program = formatProgramPath(dirname(file), options.bin);
-  const text = printDocument(new Document(createScenarioFile({ ...options, program })));
+  const text = formatDocument(new Document(createScenarioFile({ ...options, program })));
   makeFolder(dirname(file));
   writeFileSync(file, text);
   for (let seed = firstSeed; seed < firstSeed + testCount; seed += 1) {

@@ -27,8 +27,7 @@ const NUMBER_STRIDE = 1000;
 export function changeScenario(scenario: Scenario, changes: readonly Change[]): Scenario {
   if (changes.length === 0) return scenario;
   const reducedScenario = withoutActs(scenario, changes.filter(isRemoval));
-  const mergeEnds = false;
-  const fields: { readonly faults?: readonly unknown[] } = formatFields(reducedScenario, mergeEnds);
+  const fields: { readonly faults?: readonly unknown[] } = formatFields(reducedScenario, 'exact');
   const names = listHostNames(scenario);
   const addedFaults = changes
     .filter((change) => !isRemoval(change))

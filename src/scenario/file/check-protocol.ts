@@ -9,7 +9,7 @@ import type { ReportError } from './with-check.ts';
 const RING_FAULTS = ['leave', 'dismiss', 'change'];
 
 const NO_PROGRAM_PROBLEM = 'Maelstrom requests without a program that replies to them';
-const NO_PROGRAM_REMEDY = 'protocol: { command, speaks: maelstrom } beside it';
+const NO_PROGRAM_REMEDY = 'protocol: { command, speaks: maelstrom } in the same file';
 
 /**
  * Checks that a scenario file's fields fit the software that its hosts run: the built-in store, a custom
@@ -77,11 +77,12 @@ function checkSignals({ services, faults }: ScenarioFile, reportError: ReportErr
 
 /** `services` replaces both `protocol` and `cluster`: each service declares its own program and hosts. */
 function checkServices({ protocol, fieldsInFile }: ScenarioFile, reportError: ReportError): void {
-  if (protocol !== undefined) reportError(['protocol'], 'a protocol beside services', 'one of the two');
+  if (protocol !== undefined)
+    reportError(['protocol'], 'protocol and services exclude each other', 'one of the two');
   if (fieldsInFile.includes('cluster'))
     reportError(
       ['cluster'],
-      'a cluster beside services',
+      'cluster and services exclude each other',
       'hosts of each service, such as shop: { file: shop.js, hosts: 2 }',
     );
 }

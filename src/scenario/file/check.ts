@@ -83,7 +83,7 @@ function checkCluster(file: ScenarioFile, reportError: ReportError): void {
     if (joiningHosts.has(fault.join)) reportError(path, `n${fault.join} joins twice`, 'each host once');
     joiningHosts.add(fault.join);
     if (cluster.introducers.every((host) => joiningHosts.has(host))) {
-      reportError(path, 'no introducer starts at the beginning', 'a host that is not the only introducer');
+      reportError(path, 'every introducer joins late', 'a host that is not the only introducer');
     }
   });
 }
@@ -94,7 +94,7 @@ function checkLevels({ profile, cluster, settings, workload }: ScenarioFile, rep
     reportError(['settings', 'level'], 'the level is given twice', 'once, in cluster or in settings');
   const level = workload?.level ?? settings.level ?? cluster.consistency ?? 'quorum';
   if (profile === 'classic' && level !== 'quorum')
-    reportError(['profile'], `level ${level} in profile classic`, 'drill, or level quorum');
+    reportError(['profile'], `profile classic does not support level ${level}`, 'drill, or level quorum');
 }
 
 const KEY_CHANGING_VERBS = ['create', 'update', 'delete'] as const;
@@ -122,7 +122,7 @@ function checkOperationMix(
     if (verb === 'cas' ? changesKeys : usesCas)
       reportError(
         ['faults', index, 'operation', verb],
-        'cas beside create, update or delete, of which no checker can judge both',
+        'cas mixed with create, update or delete, which no checker can judge',
         'read, put and cas; from and value may be null',
       );
 }
@@ -144,7 +144,7 @@ function checkQuorum(
   const problem = `a quorum of ${quorum} among ${replicas} replicas`;
   if (settings.quorum !== undefined)
     return reportError(['settings', 'quorum'], problem, `at most ${replicas}`);
-  const allowed = `at least ${quorum}, or a quorum beside it, of at most ${replicas}`;
+  const allowed = `at least ${quorum}, or set quorum to at most ${replicas}`;
   reportError(['settings', 'replicas'], problem, allowed);
 }
 
@@ -181,7 +181,7 @@ function checkFaultTimes(
   if (lastTick >= endTick)
     return reportError(
       lastTickPath,
-      `an act at ${lastTick}, after the end`,
+      `the entry acts at ${lastTick}, when the run is over`,
       `ticks before the end, ${endTick}`,
     );
   if (healTick === undefined || FAULT_FORMS[fault.entryKind]?.isAllowedAfterHeal) return;
@@ -223,7 +223,7 @@ function checkUniqueIds(
       const entryIndex = entryIndexByActNumber.get(act.number);
       if (requestNumbers.has(act.request) && entryIndex !== undefined) {
         const path = ['faults', entryIndex, 'operation', 'request'];
-        return reportError(path, `request ${act.request} is already used`, 'a number of its own');
+        return reportError(path, `request ${act.request} is already used`, 'an unused number');
       }
       requestNumbers.add(act.request);
     } else if (act.kind === 'heal') activeFaults.clear();
@@ -232,7 +232,11 @@ function checkUniqueIds(
       const entryIndex = entryIndexByActNumber.get(act.number);
       if (activeFaults.has(act.fault) && entryIndex !== undefined) {
         const path = ['faults', entryIndex, 'fault'];
-        return reportError(path, `fault ${act.fault} is already active at ${act.at}`, 'a name of its own');
+        return reportError(
+          path,
+          `fault ${act.fault} is already active at ${act.at}`,
+          'a number that no active fault has',
+        );
       }
       activeFaults.add(act.fault);
     }

@@ -50,7 +50,7 @@ export function createFaultForms(
       withCheck(objectOf(entries), (values, reportError) => {
         const { at, until } = values as EntryTimes & typeof values;
         if (until !== undefined && until <= at)
-          reportError(['until'], `it ends at ${until} and begins at ${at}`, `a tick after ${at}`);
+          reportError(['until'], `the fault ends at ${until} but begins at ${at}`, `a tick after ${at}`);
       }),
       v.transform((values) => ({ ...values, entryKind })),
     );
@@ -112,7 +112,7 @@ function rejectMultipleFaults(faultNames: readonly string[]): Schema {
     reportError(
       [faultNames[1] ?? ''],
       `${faultNames.join(' and ')} in one entry`,
-      'one fault an entry',
+      'one fault per entry',
       'name',
     );
   });

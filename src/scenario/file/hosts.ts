@@ -23,7 +23,7 @@ export function hostSchemas(hostCount: number, customNames: readonly string[] = 
     (hosts, reportError) => {
       hosts.forEach((hostNumber, index) => {
         if (hosts.indexOf(hostNumber) < index)
-          reportError([index], `n${hostNumber} is named again`, 'each host once');
+          reportError([index], `n${hostNumber} is listed twice`, 'each host once');
       });
     },
   );

@@ -9,8 +9,7 @@ const delay = integer(1, 1_000_000, 'ticks');
 const range = withCheck(
   objectOf({ min: required(delay, 'minimum delay'), max: required(delay, 'maximum delay') }),
   ({ min, max }, reportError) => {
-    if (max < min)
-      reportError(['max'], `the longest, ${max}, is below the shortest, ${min}`, `at least ${min}`);
+    if (max < min) reportError(['max'], `max ${max} is below min ${min}`, `at least ${min}`);
   },
 );
 const constant = v.pipe(

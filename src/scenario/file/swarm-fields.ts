@@ -20,11 +20,7 @@ function range(min: number, max: number, unit?: 'ticks') {
     objectOf({ min: required(bound, 'minimum'), max: required(bound, 'maximum') }),
     (values, reportError) => {
       if (values.max < values.min)
-        reportError(
-          ['max'],
-          `the most, ${values.max}, is below the least, ${values.min}`,
-          `at least ${values.min}`,
-        );
+        reportError(['max'], `max ${values.max} is below min ${values.min}`, `at least ${values.min}`);
     },
   );
   const allowed = `${describeInteger(min, max, unit)}, or { min, max }`;

@@ -49,6 +49,7 @@ export function requireOne(names: readonly string[]) {
     const allowed = `exactly one of ${names.join(', ')}`;
     if (givenNames.length === 0) reportError([], 'none of these fields is given', allowed);
     const secondName = givenNames[1];
-    if (secondName !== undefined) reportError([secondName], `${givenNames.join(' and ')} at once`, allowed);
+    if (secondName !== undefined)
+      reportError([secondName], `${givenNames.join(' and ')} exclude each other`, allowed);
   };
 }

@@ -64,15 +64,23 @@ export const workloadField = withCheck(workloadFields, checkWorkload);
 function checkWorkload(workload: v.InferOutput<typeof workloadFields>, reportError: ReportError): void {
   const { kind, keys: keyCount, batch: batchSize = 1, coordinator, think, every } = workload;
   if (batchSize > keyCount)
-    reportError(['batch'], `${batchSize} keys at once of ${keyCount}`, `at most keys, ${keyCount}`);
+    reportError(
+      ['batch'],
+      `a batch of ${batchSize} keys, but there are only ${keyCount}`,
+      `at most keys, ${keyCount}`,
+    );
   if (batchSize > 1 && kind === 'counters')
     reportError(
       ['batch'],
-      'counters that are incremented together',
-      'one at a time: a client goes on from what it read',
+      'counters cannot be batched',
+      'a batch of 1, since each increment depends on the previous read',
     );
   if (batchSize > 1 && coordinator === 'owner')
-    reportError(['batch'], 'keys of several owners at once', 'coordinator any or one beside a batch');
+    reportError(
+      ['batch'],
+      'a batch may span the keys of several owners',
+      'a batch with coordinator any or one',
+    );
   if (think !== undefined && every !== undefined)
     reportError(
       ['every'],

@@ -7,6 +7,7 @@ import { buildScenario } from '../build.ts';
 import { parseScenario } from '../file/parse.ts';
 import type { Scenario } from '../scenario.ts';
 import { ScenarioError } from '../scenario-error.ts';
+import type { FileStyle } from './scenario.ts';
 import { formatFields } from './scenario.ts';
 
 const LINE_WIDTH = 120;
@@ -20,16 +21,19 @@ const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
  * spelled out. Each fault and its end become one entry, unless that would change the order of acts.
  */
 export function formatScenario(loadedScenario: Scenario): string {
-  // Strip the loaded program and its runner, which exist only at run time.
-  const { protocol, ...rest } = loadedScenario;
-  // The empty file only makes the destructuring safe; without a protocol, the result is not used.
-  const { program: _, runner: __, ...protocolFields } = protocol ?? { file: '' };
-  const scenario = protocol === undefined ? rest : { ...rest, protocol: protocolFields };
-  const readableText = formatAsYaml(scenario, { mergeEnds: true });
+  const scenario = withoutLoadedCode(loadedScenario);
+  const readableText = formatAsYaml(scenario, 'readable');
   if (roundTrips(readableText, scenario)) return readableText;
-  const exactText = formatAsYaml(scenario, { mergeEnds: false });
+  const exactText = formatAsYaml(scenario, 'exact');
   assert(roundTrips(exactText, scenario), 'a scenario is not read back as it was written');
   return exactText;
+}
+
+/** Strips the protocol's loaded program and its runner, which exist only at run time. */
+function withoutLoadedCode(scenario: Scenario): Scenario {
+  if (scenario.protocol === undefined) return scenario;
+  const { program: _program, runner: _runner, ...protocol } = scenario.protocol;
+  return { ...scenario, protocol };
 }
 
 /** Returns whether `text` parses back to `scenario`. */
@@ -43,17 +47,17 @@ function roundTrips(text: string, scenario: Scenario): boolean {
   }
 }
 
-function formatAsYaml(scenario: Scenario, { mergeEnds }: { readonly mergeEnds: boolean }): string {
-  const document = new YamlDocument(formatFields(scenario, mergeEnds), {
+function formatAsYaml(scenario: Scenario, style: FileStyle): string {
+  const document = new YamlDocument(formatFields(scenario, style), {
     // Write repeated objects out in full, instead of as YAML anchors and aliases.
     aliasDuplicateObjects: false,
     version: '1.2',
   });
-  return printDocument(document);
+  return formatDocument(document);
 }
 
 /** Serializes a YAML document in the style of the files in `testcases/`. */
-export function printDocument(document: Document): string {
+export function formatDocument(document: Document): string {
   setLayout(document);
   return document.toString({ lineWidth: LINE_WIDTH, flowCollectionPadding: true });
 }
@@ -90,13 +94,13 @@ export function withoutDefaults(text: string): string {
       // Remove the field, and put it back if the scenario changes.
       const index = items.indexOf(pair);
       items.splice(index, 1);
-      if (tryCanonicalize(printDocument(document)) === originalScenario) continue;
+      if (tryCanonicalize(formatDocument(document)) === originalScenario) continue;
       items.splice(index, 0, pair);
       if (isMap(pair.value)) removeDefaults(pair.value);
     }
   };
   removeDefaults(document.contents);
-  return printDocument(document);
+  return formatDocument(document);
 }
 
 /** Returns the canonical form of the scenario in `text`, or undefined if the text is invalid. */

@@ -12,45 +12,51 @@ import { formatAct, formatActs } from './acts.ts';
 import { renameHosts } from './rename-hosts.ts';
 
 /**
- * Converts a scenario back to the top-level fields of a scenario file: the inverse of `buildScenario`.
- * @param mergeEnds whether to write each fault and its end as one entry, as a person would
+ * How acts are written. `exact` gives each act its own entry in `faults`. `readable` writes them as a person
+ * would: a fault and its end as one entry, and the baseline faults in the `network` section.
  */
-export function formatFields(scenario: Scenario, mergeEnds: boolean): Fields {
+export type FileStyle = 'readable' | 'exact';
+
+/** Converts a scenario back to the top-level fields of a scenario file: the inverse of `buildScenario`. */
+export function formatFields(scenario: Scenario, style: FileStyle): Fields {
   const { title, why, source, grading, seed, profile, settings, workload, expectations, remarks } = scenario;
   const { file: protocolFile, onError } = scenario.protocol ?? {};
   const hasServices = protocolFile === SERVICES;
-  // Only the readable form moves the baseline faults back into the `network` section.
-  const networkActs = mergeEnds ? scenario.acts.filter(isNetworkAct) : [];
+  const isReadable = style === 'readable';
+  const networkActs = isReadable ? scenario.acts.filter(isNetworkAct) : [];
   const healAct = scenario.acts.find((act) => isHealAct(act, scenario));
   const joins = formatJoins(scenario);
   const faultActs = scenario.acts.filter((act) => !networkActs.includes(act) && act !== healAct);
   const names = listHostNames(scenario);
-  const faults = formatActs(faultActs, mergeEnds).map((entry) => renameHosts(entry, names));
-  return {
+  const faults = formatActs(faultActs, isReadable).map((entry) => renameHosts(entry, names));
+  const wantedByChecker = Object.fromEntries(expectations.map(({ checker, wanted }) => [checker, wanted]));
+  return omitUndefined({
     title,
-    ...(why === '' ? {} : { why }),
-    ...(source === '' ? {} : { source }),
-    ...(grading === undefined ? {} : { grading }),
+    why: why === '' ? undefined : why,
+    source: source === '' ? undefined : source,
+    grading,
     seed,
     profile,
-    ...(Object.keys(settings).length === 0 ? {} : { settings: { ...settings } }),
+    settings: Object.keys(settings).length === 0 ? undefined : { ...settings },
     ...formatProtocol(scenario),
-    ...(hasServices ? { services: formatServices(scenario) } : {}),
-    ...(onError === undefined ? {} : { onError }),
-    ...(hasServices ? {} : { cluster: formatCluster(scenario) }),
+    services: hasServices ? formatServices(scenario) : undefined,
+    onError,
+    cluster: hasServices ? undefined : formatCluster(scenario),
     network: {
       latency: formatLatency(scenario.network.latency),
       ...Object.assign({}, ...networkActs.map(formatNetworkAct)),
     },
-    ...(workload === undefined ? {} : { workload: formatWorkload(workload) }),
-    ...(faultActs.length + joins.length === 0 ? {} : { faults: [...faults, ...joins] }),
+    workload: workload === undefined ? undefined : formatWorkload(workload),
+    faults: faultActs.length + joins.length === 0 ? undefined : [...faults, ...joins],
     ...formatHeal(scenario, healAct),
     end: scenario.endTick,
-    ...(expectations.length === 0
-      ? {}
-      : { expect: Object.fromEntries(expectations.map(({ checker, wanted }) => [checker, wanted])) }),
-    ...(remarks.length === 0 ? {} : { remarks: [...remarks] }),
-  };
+    expect: expectations.length === 0 ? undefined : wantedByChecker,
+    remarks: remarks.length === 0 ? undefined : [...remarks],
+  });
+}
+
+function omitUndefined(fields: Fields): Fields {
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
 /** Without a `healAct`, the faults stay active, and `heal` only marks when the time to converge starts. */
@@ -66,18 +72,20 @@ function formatProtocol({ protocol }: Scenario): Fields {
   if (protocol === undefined || protocol.file === SERVICES) return {};
   const { file, speaks, env } = protocol;
   if (speaks === undefined) return { protocol: file };
-  return { protocol: { command: file, speaks, ...(env === undefined ? {} : { env }) } };
+  return { protocol: omitUndefined({ command: file, speaks, env }) };
 }
 
 /** Returns a `join` entry for each host that joins late, numbered above all other entries. */
 function formatJoins({ acts, hosts }: Scenario): readonly Fields[] {
   const maxActNumber = acts.reduce((max, { number }) => Math.max(max, number), 0);
-  const firstEntryIndex = Math.ceil((maxActNumber + 1) / NUMBERS_PER_ENTRY) + 1;
+  // Each entry owns a range of act numbers. The joins start after the last used range and one spare range.
+  const lastUsedRange = Math.floor(maxActNumber / NUMBERS_PER_ENTRY);
+  const firstJoinRange = lastUsedRange + 2;
   const joiningHosts = hosts.filter(({ joins }) => joins === true);
   return joiningHosts.map(({ number, startTick }, index) => ({
     at: startTick,
     join: `n${number}`,
-    number: (firstEntryIndex + index) * NUMBERS_PER_ENTRY,
+    number: (firstJoinRange + index) * NUMBERS_PER_ENTRY,
   }));
 }
 
@@ -100,14 +108,14 @@ function formatCluster(scenario: Scenario): Fields {
   const weights = hosts.map(({ weight = 1 }) => weight);
   const names = hosts.map(({ cluster }) => cluster);
   const introducers = hosts.filter(({ introducer }) => introducer).map(({ number }) => `n${number}`);
-  return {
+  return omitUndefined({
     nodes: hosts.length,
-    ...(hasDefaultStarts ? {} : { starts }),
-    ...(introducers.join() === 'n1' ? {} : { introducers }),
-    ...(zones.every((zone) => zone === 'none') ? {} : { zones }),
-    ...(weights.every((weight) => weight === 1) ? {} : { weights }),
-    ...(names.includes(undefined) ? {} : { names }),
-  };
+    starts: hasDefaultStarts ? undefined : starts,
+    introducers: introducers.join() === 'n1' ? undefined : introducers,
+    zones: zones.every((zone) => zone === 'none') ? undefined : zones,
+    weights: weights.every((weight) => weight === 1) ? undefined : weights,
+    names: names.includes(undefined) ? undefined : names,
+  });
 }
 
 /** Groups the hosts by service. Clients are written as services too, with an explicit start tick. */
@@ -116,7 +124,7 @@ function formatServices({ hosts }: Scenario): Fields {
   return Object.fromEntries(
     [...names].map((name) => {
       const serviceHosts = hosts.filter(({ process }) => process?.service === name);
-      const { service: _, ...fields } = serviceHosts[0]?.process ?? {};
+      const { service: _service, ...fields } = serviceHosts[0]?.process ?? {};
       const start = serviceHosts[0]?.startTick ?? 0;
       const hostsField = serviceHosts.length === 1 ? {} : { hosts: serviceHosts.length };
       return [name, { ...fields, ...hostsField, ...(start === 0 ? {} : { start }) }];
@@ -139,25 +147,25 @@ function formatWorkload(plan: WorkloadPlan): Fields {
     retries,
     coordinator,
   } = plan;
-  return {
+  return omitUndefined({
     kind,
     clients,
     keys,
     operations,
     reads: formatRatio(reads),
     start: startTick,
-    ...(batch === undefined ? {} : { batch }),
-    ...(lists === undefined ? {} : { lists: formatRatio(lists) }),
+    batch,
+    lists: lists === undefined ? undefined : formatRatio(lists),
     ...(loop.kind === 'closed' ? { think: loop.thinkTicks } : { every: loop.everyTicks }),
     timeout: timeoutTicks,
     retries,
     coordinator,
     singleWriter: plan.singleWriter,
-    ...(plan.level === undefined ? {} : { level: plan.level }),
-    ...(plan.conditions === undefined ? {} : { conditions: plan.conditions }),
-    ...(plan.ttl === undefined ? {} : { ttl: plan.ttl }),
-    ...(plan.watch === undefined ? {} : { watch: formatWatch(plan.watch) }),
-  };
+    level: plan.level,
+    conditions: plan.conditions,
+    ttl: plan.ttl,
+    watch: plan.watch === undefined ? undefined : formatWatch(plan.watch),
+  });
 }
 
 function formatWatch({ watchers, selection, room, thinkTicks }: WatchPlan): Fields {
@@ -165,7 +173,11 @@ function formatWatch({ watchers, selection, room, thinkTicks }: WatchPlan): Fiel
   return { watchers, ...(isSingleKey === true ? { key: prefix } : { prefix }), room, think: thinkTicks };
 }
 
-/** Returns whether an act came from the file's `network` section rather than from `faults`. */
+/**
+ * Returns whether an act came from the file's `network` section rather than from `faults`. Such an act installs
+ * a fault on all links at tick 0. Its number is reserved: it is the index of the fault's kind in
+ * `NETWORK_FAULTS`, and also serves as the fault's ID.
+ */
 function isNetworkAct(act: Act): boolean {
   if (act.kind !== 'install-fault' || act.at !== 0 || act.fault !== act.number) return false;
   const { linkFault } = act;
@@ -177,7 +189,7 @@ function isNetworkAct(act: Act): boolean {
  * `reorder`.
  */
 function formatNetworkAct(act: Act): Fields {
-  const { at: _, ...field } = formatAct(act);
+  const { at: _at, ...field } = formatAct(act);
   if (act.kind !== 'install-fault' || act.linkFault.kind !== 'reorder') return field;
   return { reorder: { share: formatRatio(act.linkFault.ratio), by: act.linkFault.by } };
 }

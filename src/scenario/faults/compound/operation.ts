@@ -43,6 +43,7 @@ export const operation = compoundFault({
         at,
         request,
         operation: clientOperation,
+        // The expected result: what a read should return, or what a write stores.
         expected: expect ?? getWrittenValue(clientOperation),
         // `expect: null` demands that the key is absent, whereas a missing `expect` demands nothing.
         ...(expect === null && clientOperation.kind === 'read' ? { absent: true } : {}),
@@ -117,22 +118,22 @@ function defineFields({
 /** Checks that the operation has exactly one verb, and only the fields that this verb takes. */
 function checkVerb(fields: OperationFields, reportError: ReportError): void {
   const [verb, secondVerb] = VERBS.filter((name) => fields[name] !== undefined);
-  if (verb === undefined) return reportError([], 'nothing is asked', ALLOWED_VERBS);
+  if (verb === undefined) return reportError([], 'the operation has no verb', ALLOWED_VERBS);
   if (secondVerb !== undefined)
     return reportError([secondVerb], `${verb} and ${secondVerb} in one operation`, ALLOWED_VERBS);
   const writesValue = verb !== 'read' && verb !== 'delete';
   if (writesValue && fields.expect !== undefined)
-    reportError(['expect'], `${verb} finds nothing`, 'expect with read');
+    reportError(['expect'], `${verb} takes no expect`, 'expect with read');
   if (verb === 'cas') {
     if (fields.from === undefined || fields.value === undefined)
-      reportError(['cas'], 'cas without both sides', 'from and value beside it, null for nothing');
+      reportError(['cas'], 'cas needs from and value', 'both fields; null means that the key is absent');
     return;
   }
-  if (fields.from !== undefined) reportError(['from'], `${verb} expects nothing`, 'from with cas');
+  if (fields.from !== undefined) reportError(['from'], `${verb} takes no from`, 'from with cas');
   if (writesValue && fields.value === undefined)
-    reportError([verb], `${verb} without a value`, 'a value beside it');
+    reportError([verb], `${verb} needs a value`, 'a value in the same operation');
   if (writesValue && fields.value === null)
-    reportError(['value'], `${verb} of nothing`, 'a text; null with cas only');
+    reportError(['value'], `${verb} cannot write null`, 'a text; null with cas only');
   if (!writesValue && fields.ttl !== undefined)
     reportError(['ttl'], `${verb} takes no ttl`, 'a ttl with create, update, put or cas');
   if (!writesValue && fields.value !== undefined)
@@ -160,8 +161,8 @@ function toOperation(fields: OperationFields): Operation {
 function toBaseOperation(fields: OperationFields): Operation {
   const expiry = fields.ttl === undefined ? {} : { ttl: fields.ttl as Ticks };
   if (fields.cas !== undefined) {
-    const { from: expected = null, value = null } = fields;
-    return { kind: 'cas', key: fields.cas as Key, expected, value, ...expiry };
+    const { from = null, value = null } = fields;
+    return { kind: 'cas', key: fields.cas as Key, expected: from, value, ...expiry };
   }
   const value = fields.value ?? '';
   if (fields.create !== undefined) return { kind: 'create', key: fields.create as Key, value, ...expiry };
@@ -175,9 +176,10 @@ function toBaseOperation(fields: OperationFields): Operation {
 export function formatRequest(
   act: Extract<Act, { readonly kind: 'request' }>,
 ): Readonly<Record<string, unknown>> {
-  const { operation: clientOperation, by, expected, absent, request } = act;
+  const { operation: clientOperation, by, expected: expectedResult, absent: expectsAbsent, request } = act;
   const writtenValue = getWrittenValue(clientOperation);
   const fields: Record<string, unknown> = { [clientOperation.kind]: clientOperation.key };
+  // The `expected` of a `cas` is not its result, but the value that it replaces.
   if (clientOperation.kind === 'cas') fields['from'] = clientOperation.expected;
   // Only `cas` can write null.
   if (clientOperation.kind === 'cas' || writtenValue !== null) fields['value'] = writtenValue;
@@ -185,7 +187,7 @@ export function formatRequest(
   if (clientOperation.sloppy === true) fields['sloppy'] = true;
   if ('ttl' in clientOperation && clientOperation.ttl !== undefined) fields['ttl'] = clientOperation.ttl;
   if (by !== undefined) fields['by'] = `n${by}`;
-  // A write's `expected` merely repeats its value, so only reads and deletes need `expect`.
-  if (writtenValue === null && (expected !== null || absent)) fields['expect'] = expected;
+  // A write's expected result merely repeats its value, so only reads and deletes need `expect`.
+  if (writtenValue === null && (expectedResult !== null || expectsAbsent)) fields['expect'] = expectedResult;
   return { ...fields, request };
 }

@@ -33,7 +33,7 @@ export const partition = compoundFault({
     if (entry.flapping !== undefined && entry.until === undefined)
       reportError([], 'flapping without an end', 'flapping together with until');
     if (entry.oneWay && entry.partition === 'ring-of-majorities')
-      reportError(['oneWay'], 'a ring of majorities has no earlier and later groups', 'false');
+      reportError(['oneWay'], 'a ring of majorities cannot be one-way', 'false');
   },
   expand: (entry, firstNumber, context) => {
     const periods = listPeriods(entry);
@@ -92,7 +92,11 @@ function defineFields({
   });
   const flapping = withCheck(flappingTimes, (values, reportError) => {
     if (values.for >= values.every)
-      reportError(['for'], 'it lasts until the next one begins', `less than every, ${values.every}`);
+      reportError(
+        ['for'],
+        'each partition lasts until the next one begins',
+        `less than every, ${values.every}`,
+      );
   });
   return {
     partition: required(layout, ALLOWED_VALUES),
