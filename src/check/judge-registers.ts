@@ -147,9 +147,9 @@ function resolveInitialValues(
   if (givenValue !== undefined) return { aligned: { ...history, family: 'register' }, initial: givenValue };
   const guessed = isRegisterLike ? guessInitialValues(history) : undefined;
   if (guessed === undefined) return { aligned: history, initial: null };
-  const { byKey, example, isProven } = guessed;
+  const { byKey, example, isPlausible } = guessed;
   const exampleText = canonicalJson(example);
-  if (!isProven) {
+  if (!isPlausible) {
     notes.push(
       `a first read found ${exampleText}; if it was there before, say so (--initial ${exampleText})`,
     );

@@ -19,6 +19,8 @@ const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
 /** Setting this bit maps the codes of `[` and `]` to those of `{` and `}`. */
 const BRACKET_TO_BRACE = 32;
+/** Returned in place of an offset if the text ends too early, so that the next chunk is needed. */
+const INCOMPLETE = -1;
 /** Maximum nesting depth, to stay well clear of a stack overflow. */
 const MAX_DEPTH = 200;
 
@@ -56,10 +58,10 @@ export class JsonReader implements FormatReader {
       this.#skipOtherLine(this.#unparsed);
       return;
     }
-    // The rest starts an object. If it is neither valid nor cut off, `#addObject` reports the error.
+    // The rest starts an object. If it is neither valid nor cut off, `#parseObjectOrThrow` reports the error.
     if (this.#tryParseObject(this.#unparsed) === undefined && isTruncatedRecord(this.#table, this.#unparsed))
       this.#table.isTruncated = true;
-    else this.#addObject(this.#unparsed);
+    else this.#parseObjectOrThrow(this.#unparsed);
   }
 
   /** Parses all complete objects in `text`. Returns the offset where the unparsed remainder starts. */
@@ -68,18 +70,20 @@ export class JsonReader implements FormatReader {
     while (position < text.length) {
       const code = text.charCodeAt(position);
       if (code === OPEN_BRACE) {
-        const nextLine = this.#tryFastLine(text, position);
-        const end = nextLine > 0 ? nextLine : this.#addNextObject(text, position);
-        if (end < 0) return position;
+        const nextLine = this.#fastParser.scan(text, position);
+        const isFastLine = nextLine > 0;
+        if (isFastLine) this.#addScannedEvent();
+        const end = isFastLine ? nextLine : this.#parseObjectAt(text, position);
+        if (end === INCOMPLETE) return position;
         position = end;
         continue;
       }
       const isSeparator = code <= SPACE || ',[]'.includes(text.charAt(position));
       if (!isSeparator) {
-        const end = text.indexOf('\n', position);
-        if (end < 0) return position;
-        this.#skipOtherLine(text.slice(position, end));
-        position = end;
+        const lineEnd = text.indexOf('\n', position);
+        if (lineEnd < 0) return position;
+        this.#skipOtherLine(text.slice(position, lineEnd));
+        position = lineEnd;
         continue;
       }
       if (code === LINE_FEED) this.#line++;
@@ -88,14 +92,9 @@ export class JsonReader implements FormatReader {
     return position;
   }
 
-  /**
-   * Tries the fast path on the line at `start`. Returns the start of the next line, or -1 if it does not
-   * apply.
-   */
-  #tryFastLine(text: string, start: number): number {
+  /** Adds the event of the line that the fast parser has just scanned. */
+  #addScannedEvent(): void {
     const parser = this.#fastParser;
-    const nextLine = parser.scan(text, start);
-    if (nextLine < 0) return nextLine;
     const table = this.#table;
     table.add(
       parser.type,
@@ -107,30 +106,30 @@ export class JsonReader implements FormatReader {
       this.#line,
     );
     this.#line++;
-    return nextLine;
   }
 
-  /** Parses the object at `start`. Returns the offset after it, or -1 if it is incomplete. */
-  #addNextObject(text: string, start: number): number {
+  /** Parses and adds the object at `start`. Returns the offset after it, or `INCOMPLETE`. */
+  #parseObjectAt(text: string, start: number): number {
     const lineEnd = this.#isOneObjectPerLine ? text.indexOf('\n', start) : -1;
     if (lineEnd > 0 && text.charCodeAt(lineEnd - 1) === CLOSE_BRACE) {
       const record = this.#tryParseObject(text.slice(start, lineEnd));
       if (record !== undefined) {
-        this.#addRecord(record);
+        this.#addRecords(record);
         return lineEnd;
       }
     }
     const end = findObjectEnd(text, start);
     // The line was not a whole object, or the object is an array element. Stop trying whole lines.
     if (lineEnd > 0 || text.charCodeAt(end) === COMMA) this.#isOneObjectPerLine = false;
-    if (end > 0) this.#addObject(text.slice(start, end));
+    if (end !== INCOMPLETE) this.#parseObjectOrThrow(text.slice(start, end));
     return end;
   }
 
-  #addObject(text: string): void {
+  /** Parses and adds the object that is all of `text`, and counts its lines. */
+  #parseObjectOrThrow(text: string): void {
     const record = this.#tryParseObject(text);
     if (record === undefined) throw this.#createBadJsonError();
-    this.#addRecord(record, text);
+    this.#addRecords(record, text);
     for (let lineFeed = text.indexOf('\n'); lineFeed >= 0; lineFeed = text.indexOf('\n', lineFeed + 1))
       this.#line++;
   }
@@ -139,7 +138,7 @@ export class JsonReader implements FormatReader {
    * Adds a record, or each record of the list that it wraps.
    * @param text the record's source text, used to compute line numbers within a wrapped list
    */
-  #addRecord(record: RawRecord, text = ''): void {
+  #addRecords(record: RawRecord, text = ''): void {
     const records = findRecordList(record);
     if (records === undefined) {
       addRecord(this.#table, record, this.#line);
@@ -206,8 +205,8 @@ function isObject(value: Json): value is RawRecord {
 }
 
 /**
- * Returns the offset after the brace that closes the object at `start`, or -1 if the text ends first. Stops
- * early at `MAX_DEPTH`, so that the caller reports bad JSON.
+ * Returns the offset after the brace that closes the object at `start`, or `INCOMPLETE`. Stops early at
+ * `MAX_DEPTH`, so that the caller reports bad JSON.
  */
 function findObjectEnd(text: string, start: number): number {
   let depth = 0;
@@ -215,25 +214,22 @@ function findObjectEnd(text: string, start: number): number {
     const code = text.charCodeAt(position);
     if (code === QUOTE) {
       position = findStringEnd(text, position);
-      if (position < 0) return -1;
+      if (position === INCOMPLETE) return INCOMPLETE;
     } else if ((code | BRACKET_TO_BRACE) === OPEN_BRACE) {
       if (++depth > MAX_DEPTH) return position;
     } else if ((code | BRACKET_TO_BRACE) === CLOSE_BRACE && --depth === 0) return position + 1;
   }
-  return -1;
+  return INCOMPLETE;
 }
 
-/**
- * Returns the offset of the closing quote, or of a newline (illegal in a JSON string), or -1 if there is
- * neither.
- */
+/** Returns the offset of the closing quote, or of a newline (illegal in a JSON string), or `INCOMPLETE`. */
 function findStringEnd(text: string, start: number): number {
   for (let position = start + 1; position < text.length; position++) {
     const code = text.charCodeAt(position);
     if (code === QUOTE || code === LINE_FEED) return position;
     if (code === BACKSLASH) position++;
   }
-  return -1;
+  return INCOMPLETE;
 }
 
 /**

@@ -28,7 +28,7 @@ export interface InitialValues {
   /** One of the initial values, for use in messages. */
   readonly example: Json;
   /** True if there is enough evidence to assume these values. */
-  readonly isProven: boolean;
+  readonly isPlausible: boolean;
 }
 
 /**
@@ -52,23 +52,25 @@ export function guessInitialValues(history: History): InitialValues | undefined 
   );
   if (beganEmpty || byKey.every((valueNumber) => valueNumber === UNKNOWN)) return undefined;
   if (hasEnoughEvidence(history, byKey, firstWriteEnds, firstReads))
-    return { byKey, example: findExample(byKey, values), isProven: true };
+    return { byKey, example: findExample(byKey, values), isPlausible: true };
   // The uncommon values lack evidence, so fall back to the common ones, if there are any.
   const commonByKey = byKey.map((valueNumber) =>
     isCommonInitialValue(values.at(valueNumber)) ? valueNumber : UNKNOWN,
   );
   const hasCommon = commonByKey.some((valueNumber) => valueNumber !== UNKNOWN);
   return hasCommon
-    ? { byKey: commonByKey, example: findExample(commonByKey, values), isProven: true }
-    : { byKey, example: findExample(byKey, values), isProven: false };
+    ? { byKey: commonByKey, example: findExample(commonByKey, values), isPlausible: true }
+    : { byKey, example: findExample(byKey, values), isPlausible: false };
 }
 
 /** Returns, for each key, the earliest return of a successful write, or `NO_RETURN`. */
-function findFirstWriteEnds({ size, keys, key, verb, outcome, return: returns }: History): Int32Array {
-  const firstWriteEnds = new Int32Array(keys.length).fill(NO_RETURN);
+function findFirstWriteEnds(history: History): Int32Array {
+  const { size, verb, outcome, return: returns } = history;
+  const firstWriteEnds = new Int32Array(history.keys.length).fill(NO_RETURN);
   for (let id = 0; id < size; id++) {
-    if (outcome[id] !== outcomeCode.ok || isReadOnly(verb[id] ?? 0)) continue;
-    const keyNumber = key[id] ?? 0;
+    const isSuccessfulWrite = outcome[id] === outcomeCode.ok && !isReadOnly(verb[id] ?? 0);
+    if (!isSuccessfulWrite) continue;
+    const keyNumber = history.key[id] ?? 0;
     firstWriteEnds[keyNumber] = Math.min(firstWriteEnds[keyNumber] ?? NO_RETURN, returns[id] ?? NO_RETURN);
   }
   return firstWriteEnds;
@@ -82,11 +84,14 @@ function findReadsExplainedByWrite(history: History, firstReads: Int32Array): Ui
     if (isReadOnly(verb[id] ?? 0)) continue;
     const keyNumber = key[id] ?? 0;
     const firstRead = firstReads[keyNumber] ?? UNKNOWN;
-    if (written[id] !== observed[firstRead] || (call[id] ?? 0) >= (history.return[firstRead] ?? 0)) continue;
+    const wroteReadValue = written[id] === observed[firstRead];
+    const beganBeforeReadReturned = (call[id] ?? 0) < (history.return[firstRead] ?? 0);
+    if (!wroteReadValue || !beganBeforeReadReturned) continue;
     // A failed write still counts as the source (so that the read is reported as an anomaly), unless the
     // value is a common initial value.
-    if (outcome[id] !== outcomeCode.failed || !isCommonInitialValue(values.at(written[id] ?? ABSENT)))
-      isExplained[keyNumber] = 1;
+    if (outcome[id] === outcomeCode.failed && isCommonInitialValue(values.at(written[id] ?? ABSENT)))
+      continue;
+    isExplained[keyNumber] = 1;
   }
   return isExplained;
 }
@@ -147,12 +152,13 @@ export function alignInitialValues(history: History, byKey: Int32Array, sharedVa
  * Returns, for each key, the ID of the successful read or compare-and-set that returned first, or `UNKNOWN`.
  */
 function findFirstReads(history: History): Int32Array {
-  const { verb, key, outcome, return: returns } = history;
+  const { verb, outcome, return: returns } = history;
   const firstReads = new Int32Array(history.keys.length).fill(UNKNOWN);
   for (let id = 0; id < history.size; id++) {
     const code = verb[id] ?? 0;
-    if (outcome[id] !== outcomeCode.ok || !(isReadOnly(code) || code === verbCode.cas)) continue;
-    const keyNumber = key[id] ?? 0;
+    const observesValue = isReadOnly(code) || code === verbCode.cas;
+    if (outcome[id] !== outcomeCode.ok || !observesValue) continue;
+    const keyNumber = history.key[id] ?? 0;
     const previousRead = firstReads[keyNumber] ?? UNKNOWN;
     if (previousRead === UNKNOWN || (returns[id] ?? 0) < (returns[previousRead] ?? 0))
       firstReads[keyNumber] = id;

@@ -16,9 +16,15 @@ export function sortPositions(times: Int32Array, count: number, target: Int32Arr
   for (let i = 0; i < count; i++) {
     const time = times[i] ?? NO_RETURN;
     if (time === NO_RETURN) continue;
+    // Shift the entries with later times to the right, to open a slot for this one.
     let slot = sortedCount++;
-    for (; slot > 0 && (times[target[slot - 1] ?? 0] ?? 0) > time; slot--, moveCount++)
-      target[slot] = target[slot - 1] ?? 0;
+    while (slot > 0) {
+      const previousIndex = target[slot - 1] ?? 0;
+      if ((times[previousIndex] ?? 0) <= time) break;
+      target[slot] = previousIndex;
+      slot--;
+      moveCount++;
+    }
     target[slot] = i;
     if (moveCount > maxMoves) return sortAll(times, count, target);
   }

@@ -59,12 +59,12 @@ export class Grader {
   }
 
   /** The number of nodes in the log. */
-  get nodes(): number {
+  get loggedNodeCount(): number {
     return this.#group.size;
   }
 
   /** The tick of the testcase's last scripted action. */
-  get lastAct(): number {
+  get lastActTick(): number {
     return findLastActTick(this.#subject) + getStartDelay(this.#group.size);
   }
 

@@ -18,12 +18,14 @@ export function checkExpectedReads(
   for (const [request, expectedValue] of expected) {
     const { requested = [], replied = [] } = trace.requests.get(request) ?? {};
     const outcome = replied[0]?.event.outcome;
+    // Null means that the read found no key, and undefined that it got no answer.
     const actualValue = outcome === undefined ? undefined : getReadValue(outcome);
     if (actualValue === expectedValue) continue;
     const key = requested[0]?.event.operation.key;
     const subject = key === undefined ? 'a read' : `a read of ${key}`;
     const why = `${subject} should find ${expectedValue ?? 'nothing'}, and found ${formatValue(actualValue)}`;
-    // A value that no client wrote gets its own label, so that it does not count as the same failure.
+    // If no client wrote the expected value, as when shrinking has removed the write, the failure is of
+    // another kind.
     const wrongValueKind = isWritten(trace, expectedValue) ? 'another value' : 'not written';
     const kind = actualValue === undefined ? 'no answer' : wrongValueKind;
     const events = [...requested, ...replied].map(({ event }) => event);

@@ -51,7 +51,8 @@ export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOpti
   );
   const oldestText = oldestRead === undefined ? '' : `, the oldest by ${count(oldestRead.ageTicks, 'tick')}`;
   const seen = `${count(readCount, 'read')}, ${staleReads.length} stale${oldestText}`;
-  // A read in the same tick as the write has age 0, so the limit 0 needs a case of its own.
+  // A stale read requested in the same tick as the write's acknowledgment has age 0, so the limit 0 needs a
+  // case of its own.
   const isTooOld = oldestRead !== undefined && (maxAgeTicks === 0 || oldestRead.ageTicks > maxAgeTicks);
   return { verdict: isTooOld ? broken(createWitness(oldestRead)) : holds, seen };
 }
@@ -80,11 +81,11 @@ function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly CompletedWr
   for (const request of trace.requests.values()) {
     const operation = request.requested[0]?.event.operation;
     const replied = request.replied[0];
-    const decided = request.decided.find(({ note }) => note.success)?.note;
+    const writeNote = request.decided.find(({ note }) => note.success)?.note;
     if (operation === undefined || operation.kind === 'read') continue;
-    if (replied?.event.outcome.kind !== 'ok' || decided?.version === undefined) continue;
+    if (replied?.event.outcome.kind !== 'ok' || writeNote?.version === undefined) continue;
     const expires = 'ttl' in operation && operation.ttl !== undefined;
-    const { version, value } = decided;
+    const { version, value } = writeNote;
     const { position, event } = replied;
     addToList(writes, operation.key, {
       request,
@@ -105,14 +106,15 @@ function findStaleRead(
   { purgedTombstones }: TraceIndex,
 ): StaleRead | undefined {
   const [requested] = read.requested;
-  const decision = read.decided.at(-1);
-  if (requested === undefined || decision === undefined) return undefined;
-  const result = decision.note;
-  const keyWrites = writes.get(result.key) ?? [];
+  // The coordinator's last note on the request says which value and version the read returned.
+  const decided = read.decided.at(-1);
+  if (requested === undefined || decided === undefined) return undefined;
+  const { note: readNote, position: readNotePosition } = decided;
+  const keyWrites = writes.get(readNote.key) ?? [];
   // If the note has no version, identify the write by its value.
-  const version = result.version ?? keyWrites.find(({ value }) => value === result.value)?.version;
+  const version = readNote.version ?? keyWrites.find(({ value }) => value === readNote.value)?.version;
   // Without a version, there is no telling which write the read saw.
-  if (version === undefined && result.value !== null) return undefined;
+  if (version === undefined && readNote.value !== null) return undefined;
   const newerWrites = keyWrites.filter(
     (write) =>
       write.replyPosition < requested.position &&
@@ -125,11 +127,11 @@ function findStaleRead(
   );
   if (newestWrite === undefined) return undefined;
   // The read found nothing. That is correct after a delete, an expiry, or the purge of a newer tombstone.
-  if (result.value === null) {
+  if (readNote.value === null) {
     const wasPurged = purgedTombstones.some(
       ({ position, note }) =>
-        position < decision.position &&
-        note.key === result.key &&
+        position < readNotePosition &&
+        note.key === readNote.key &&
         compareVersions(note.version, newestWrite.version) > 0,
     );
     if (newestWrite.value === null || newestWrite.expires || wasPurged) return undefined;
@@ -141,10 +143,10 @@ function findStaleRead(
 }
 
 function createWitness({ read, write, ageTicks }: StaleRead): TraceWitness {
-  const decision = read.decided.at(-1)?.note;
+  const readNote = read.decided.at(-1)?.note;
   return {
     kind: 'a stale read',
-    why: `operation ${read.id} (read of ${decision?.key}) answered '${decision?.value}', which was outdated for ${count(ageTicks, 'tick')} by operation ${write.request.id}`,
+    why: `operation ${read.id} (read of ${readNote?.key}) answered '${readNote?.value}', which was outdated for ${count(ageTicks, 'tick')} by operation ${write.request.id}`,
     events: [...write.request.replied, ...read.requested, ...read.decided, ...read.replied].map(
       ({ event }) => event,
     ),

@@ -85,10 +85,11 @@ function judgeRecords(
   const grader = strict ? Grader.fromRecords(subject, records) : courseGrader;
   const points = grader.table();
   const counts = { records: reader.recordCount, unknown: reader.unknownLineCount };
-  const sizeRemarks = createSizeRemarks(points, grader.nodes, assignedNodes);
+  const sizeRemarks = createSizeRemarks(points, grader.loggedNodeCount, assignedNodes);
   const pointsVerdict = getPointsVerdict(points);
   const verdict = pointsVerdict === 'holds' && sizeRemarks.length > 0 ? 'undecided' : pointsVerdict;
-  const endRemarks = verdict === 'broken' ? createTruncationRemarks(reader, lastTick, grader.lastAct) : [];
+  const endRemarks =
+    verdict === 'broken' ? createTruncationRemarks(reader, lastTick, grader.lastActTick) : [];
   return { verdict, points, ...counts, remarks: [...sizeRemarks, ...endRemarks] };
 }
 

@@ -9,7 +9,10 @@ import type { MemberLines } from './member-lines.ts';
 export interface MembershipCounts {
   /** The number of nodes that appear in the log. */
   readonly loggedNodeCount: number;
-  /** The number of nodes that the assignment requires. */
+  /**
+   * The cluster size to grade against: the size that the assignment sets, or the number of started nodes if
+   * that is larger.
+   */
   readonly requiredNodeCount: number;
   /** Number of nodes that fail in the testcase. */
   readonly failureCount: number;
@@ -69,23 +72,26 @@ function judgeRemovals(lines: MemberLines, { requiredNodeCount, failureCount }: 
 }
 
 /**
- * Checks accuracy: for each failed node, the removals that do not mention it must be just enough for the
- * other failed nodes.
+ * Checks accuracy. In a correct log, each survivor removes each failed node once, and there are no other
+ * removals. So for each failed node, the removals that do not mention it must be exactly those of the other
+ * failed nodes.
  */
 function judgeOtherRemovals(
   lines: MemberLines,
   { requiredNodeCount, failureCount }: MembershipCounts,
 ): Finding {
-  // Each survivor removes each of the other failed nodes once.
-  const expectedCount = (failureCount - 1) * (requiredNodeCount - failureCount);
+  const survivorCount = requiredNodeCount - failureCount;
+  const expectedRemovalCount = survivorCount * failureCount;
+  const expectedOtherCount = survivorCount * (failureCount - 1);
   return judgeEachFailure(lines, failureCount, 'no other removal', (node) => {
     const removalCount = lines.removals.size;
     const otherRemovalCount = removalCount - lines.countRemovalsWith(node);
-    if (removalCount > 0 && otherRemovalCount === expectedCount) return undefined;
+    // With one failure, no other removal is expected, so a log without any removal would pass.
+    if (removalCount > 0 && otherRemovalCount === expectedOtherCount) return undefined;
     return (
       lines.findOtherRemoval() ??
       lines.findRepeatedRemoval() ??
-      `${removalCount} removals instead of ${expectedCount + requiredNodeCount - failureCount}`
+      `${removalCount} removals instead of ${expectedRemovalCount}`
     );
   });
 }

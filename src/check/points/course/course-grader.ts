@@ -41,13 +41,12 @@ export class CourseGrader {
     this.#store.addLine(line);
   }
 
-  /** The number of nodes in the log. */
-  get nodes(): number {
+  get loggedNodeCount(): number {
     return this.#loggedNodes.size;
   }
 
   /** The tick of the testcase's last scripted action. */
-  get lastAct(): number {
+  get lastActTick(): number {
     return findLastActTick(this.#subject) + getStartDelay(this.#loggedNodes.size);
   }
 
@@ -58,7 +57,7 @@ export class CourseGrader {
   #rows(): readonly PointsRow[] {
     // Starting fewer nodes than assigned does not reduce what must be logged.
     const requiredNodeCount = Math.max(this.#assignedNodeCount, this.#startedNodes.size);
-    const loggedNodeCount = this.nodes;
+    const { loggedNodeCount } = this;
     const half = Math.floor(requiredNodeCount / 2);
     const sizes = { loggedNodeCount, requiredNodeCount };
     switch (this.#subject) {
