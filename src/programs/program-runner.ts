@@ -38,31 +38,31 @@ let runnerCount = 0;
 export class CommandRunner implements ProgramRunner {
   readonly #argv: readonly string[];
   readonly #start: StartProgram;
-  readonly #folderName: string;
+  readonly #runFolderName: string;
   readonly #programs: SteppedProgram[] = [];
   #logFolder: string | undefined;
 
   /**
-   * @param folder the base for relative paths in the command
+   * @param baseFolder the base for relative paths in the command
    * @throws ProgramError if there is no such program
    */
-  constructor(command: string, folder: string, start: StartProgram = startProgram) {
-    this.#argv = resolveWords(splitCommand(command), folder);
+  constructor(command: string, baseFolder: string, start: StartProgram = startProgram) {
+    this.#argv = resolveWords(splitCommand(command), baseFolder);
     this.#start = start;
     findProgram(this.#argv[0] ?? '', command);
     runnerCount += 1;
-    this.#folderName = `runner${runnerCount}`;
+    this.#runFolderName = `runner${runnerCount}`;
   }
 
-  /** Requests that each node's standard error be copied to `folder` when a run ends. */
-  saveLogs(folder: string): void {
-    this.#logFolder = folder;
+  /** Requests that each node's standard error be copied to `logFolder` when a run ends. */
+  saveLogs(logFolder: string): void {
+    this.#logFolder = logFolder;
   }
 
   start({ node, keepsFolder, seed, env }: ProgramOptions): SteppedProgram {
-    const folder = join(this.#runFolder, node);
-    if (!keepsFolder) rmSync(folder, { recursive: true, force: true });
-    mkdirSync(folder, { recursive: true });
+    const nodeFolder = join(this.#runFolder, node);
+    if (!keepsFolder) rmSync(nodeFolder, { recursive: true, force: true });
+    mkdirSync(nodeFolder, { recursive: true });
     const [command = '', ...args] = this.#argv;
     const errorFile = this.#errorFile(node);
     // Creates the file, also for a node that writes nothing.
@@ -70,7 +70,7 @@ export class CommandRunner implements ProgramRunner {
     const program = this.#start({
       command,
       args,
-      folder,
+      folder: nodeFolder,
       environment: createEnvironment(seed, env),
       errorFile,
       seed,
@@ -92,8 +92,9 @@ export class CommandRunner implements ProgramRunner {
     rmSync(this.#runFolder, { recursive: true, force: true });
   }
 
+  /** Holds the working folder and the log of each node, until the run ends. */
   get #runFolder(): string {
-    return join(getLauncher().folder, this.#folderName);
+    return join(getLauncher().folder, this.#runFolderName);
   }
 
   #errorFile(node: string): string {

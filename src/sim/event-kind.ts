@@ -2,9 +2,11 @@ import type { NodeId } from '../lib/numbers.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 
 /**
- * The kinds of events in `EventQueue`; values must be below 32. To avoid allocation, an event is not an
- * object but a kind, a target, two integers `a` and `b`, and an optional object reference. The comments below
- * give their meaning for each kind. The target is a host number unless stated otherwise.
+ * The kinds of events in `EventQueue`. Values must be below 32, since the queue packs a kind into 5 bits.
+ *
+ * To avoid allocation, an event is not an object but a kind, a target, two integers `a` and `b`, and an
+ * optional object reference. The comments below give their meaning for each kind. The target is a host number
+ * unless stated otherwise.
  */
 export const EVENT_KIND = {
   /**

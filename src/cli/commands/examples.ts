@@ -19,8 +19,8 @@ export const examplesCommand = defineCommand({
   command: 'examples [names..]',
   describe: 'list or copy the testcases that come with the program',
   builder: declareFlags,
-  run: async ({ names, copy }) => {
-    const { examples } = await import('../examples/examples.ts');
-    return examples({ names, copy });
+  run: async ({ names, copy: destinationFolder }) => {
+    const { listOrCopyExamples } = await import('../examples/examples.ts');
+    return listOrCopyExamples({ names, destinationFolder });
   },
 });

@@ -16,15 +16,15 @@ const CODE_EXTENSIONS = ['.ts', '.js', '.mjs', '.py'];
 export interface ExamplesOptions {
   /** Example files or folders. Empty means all. */
   readonly names: readonly string[];
-  /** Destination folder. If `undefined`, the examples are listed instead. */
-  readonly copy: string | undefined;
+  /** Where to copy the examples. If `undefined`, they are listed instead. */
+  readonly destinationFolder: string | undefined;
 }
 
 /** Implements the `examples` command: lists the bundled testcases, or copies them to a folder. */
-export async function examples({ names, copy }: ExamplesOptions): Promise<ExitStatus> {
+export async function listOrCopyExamples({ names, destinationFolder }: ExamplesOptions): Promise<ExitStatus> {
   const selected = names.length === 0 ? listExamples() : names.flatMap(findExamples);
   // Without names, copy the whole examples folder.
-  if (copy !== undefined) copyExamples(names.length === 0 ? ['.'] : names, copy);
+  if (destinationFolder !== undefined) copyExamples(names.length === 0 ? ['.'] : names, destinationFolder);
   else if (names.length === 0) await printOverview(selected);
   else await printTitles(selected);
   return EXIT.holds;
@@ -74,15 +74,15 @@ async function readTitle(file: string): Promise<string> {
  * Copies examples along with their source files.
  * @throws UserError before copying anything if a target file exists
  */
-function copyExamples(names: readonly string[], target: string): void {
+function copyExamples(names: readonly string[], destinationFolder: string): void {
   const files = names.flatMap(listFilesToCopy);
-  const existingFile = files.map((path) => join(target, path)).find((path) => existsSync(path));
+  const existingFile = files.map((path) => join(destinationFolder, path)).find((path) => existsSync(path));
   if (existingFile !== undefined)
     throw badInput(`${existingFile} exists already; choose another folder with --copy`);
   for (const path of files) {
-    makeFolder(dirname(join(target, path)));
-    copyFileSync(join(examplesFolder(), path), join(target, path));
-    out.line(join(target, path));
+    makeFolder(dirname(join(destinationFolder, path)));
+    copyFileSync(join(examplesFolder(), path), join(destinationFolder, path));
+    out.line(join(destinationFolder, path));
   }
 }
 

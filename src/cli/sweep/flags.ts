@@ -54,6 +54,7 @@ export function formatWorkerCommand({ queue = '' }: SweepFlags): string {
 export function formatResumeCommand(flags: SweepFlags): string {
   const { paths, queue, workers, timeMs, runTimeoutMs, shrink, out, junit, json, seeds, colour } = flags;
   const hasDefaultTimeout = runTimeoutMs === parseDuration(DEFAULT_RUN_TIMEOUT, '--patience');
+  // Must match the default of `--shrink` in `commands/sweep.ts`: on only with `--queue`.
   const shrinksByDefault = queue !== undefined;
   const command = [
     applicationCommand(),

@@ -1,3 +1,4 @@
+import { PLAIN_SEAT } from '../../core/membership/seat.ts';
 import type { RingMembers } from '../../core/ring/ring-members.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
@@ -70,8 +71,10 @@ export function compareRingViews(state: WorldState, rows: NodeRows, plan: RingPl
 
 /** Pairs node IDs with their seats (zone and weight), which is the input for building a ring. */
 export function createRingMembers(ids: readonly number[], { seats }: RingPlan): RingMembers {
+  // `seats` has one entry per host, and hosts are numbered from 1.
+  const getSeat = (id: number): number => seats[hostNumber(id, seats.length) - 1] ?? PLAIN_SEAT;
   return {
     ids: Int32Array.from(ids),
-    seats: Int32Array.from(ids, (id) => seats[hostNumber(id, seats.length) - 1] ?? 0),
+    seats: Int32Array.from(ids, getSeat),
   };
 }

@@ -20,10 +20,10 @@ watch(player.unavailableFork, (fork) => {
 
 <template>
   <dialog
-    ref="dialog" aria-labelledby="wanted" data-command
+    ref="dialog" aria-labelledby="command-dialog-title" data-command
     @click.self="dialog?.close()" @close="player.unavailableFork.value = undefined"
   >
-    <h2 id="wanted"><LegibleText :text="player.unavailableFork.value?.name" /></h2>
+    <h2 id="command-dialog-title"><LegibleText :text="player.unavailableFork.value?.name" /></h2>
     <template v-if="player.unavailableFork.value?.command">
       <p>This page holds the run as it was recorded. The command runs it again with this change,
         and shows both side by side:</p>

@@ -101,6 +101,7 @@ export function isAbout(event: TraceEvent, focus: Focus): boolean {
     case 'keys-requested':
     case 'keys-replied':
       return focus.requests.has(event.request);
+    // A watch has sent an event (`told`) to its client.
     case 'watch-told':
       return event.told.kind === 'changed' && focus.keys.has(event.told.key);
     case 'noted':
@@ -158,6 +159,8 @@ function isSingleMessageAbout(message: SingleMessage, node: NodeId, focus: Focus
   if (isMembershipMessage(message) || isOwnershipMessage(message))
     return focus.includesMembership && focus.nodes.has(node);
   switch (message.kind) {
+    // Quorum traffic. `unheard` is a replica's request to resend a write, addressed to its current
+    // incarnation.
     case 'replicate':
     case 'replicated':
     case 'unheard':
@@ -174,6 +177,8 @@ function isSingleMessageAbout(message: SingleMessage, node: NodeId, focus: Focus
       return focus.requests.has(message.request);
     case 'hint':
       return focus.includesCopies && focus.keys.has(message.record.key);
+    // A cache's query to a replica, and the reply. `queryNumber` is the ID of the client's request, or a
+    // negative number, which matches no request, for a prefetch.
     case 'borrow':
     case 'lent':
       return focus.requests.has(message.queryNumber);

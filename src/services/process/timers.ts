@@ -40,6 +40,8 @@ export function createTimers(process: ServiceProcess): TimersModule {
     addJob: (callback) => void Promise.resolve().then(callback),
   };
   const baseTimers = defineTimers(loop);
+  // Only a timeout is noted as a wait, since it is how code sleeps. An immediate lets no virtual time pass,
+  // and an interval repeats in the background.
   const timers: Timers = {
     ...baseTimers,
     setTimeout: (...args) => {

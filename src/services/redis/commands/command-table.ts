@@ -1,7 +1,7 @@
 import type { Reply } from '../protocol/reply.ts';
 import { Collection, Status } from '../protocol/reply.ts';
 import type { Command, CommandTable } from './command.ts';
-import { atLeast, exactly } from './define-command.ts';
+import { atLeast, exactly, NO_FLAGS } from './define-command.ts';
 
 /**
  * Which arguments are keys, as COMMAND reports it: the first position, the last (negative counts from the
@@ -26,16 +26,16 @@ const KEY_POSITIONS: Readonly<Record<string, readonly [number, number, number]>>
 
 /** Redis's COMMAND and its subcommands, which let clients introspect the command table. */
 export const COMMAND_COMMANDS: CommandTable = {
-  command: exactly(0, [], ({ server }) => [...server.commands].map(describeCommand)),
-  'command|count': exactly(0, [], ({ server }) => server.commands.size),
-  'command|list': exactly(0, [], ({ server }) => [...server.commands.keys()]),
-  'command|info': atLeast(0, [], ({ server }, names) =>
+  command: exactly(0, NO_FLAGS, ({ server }) => [...server.commands].map(describeCommand)),
+  'command|count': exactly(0, NO_FLAGS, ({ server }) => server.commands.size),
+  'command|list': exactly(0, NO_FLAGS, ({ server }) => [...server.commands.keys()]),
+  'command|info': atLeast(0, NO_FLAGS, ({ server }, names) =>
     names.map((name) => {
       const command = server.commands.get(name.toLowerCase());
       return command === undefined ? null : describeCommand([name.toLowerCase(), command]);
     }),
   ),
-  'command|docs': atLeast(0, [], () => new Collection('map', [])),
+  'command|docs': atLeast(0, NO_FLAGS, () => new Collection('map', [])),
 };
 
 /** Returns a command's entry in the COMMAND reply: name, arity, flags and key positions. */

@@ -5,7 +5,7 @@ import { Collection, OK, Status } from '../protocol/reply.ts';
 import { OptionReader, readInteger } from './arguments.ts';
 import { checkClientName } from './clients.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly } from './define-command.ts';
+import { atLeast, exactly, NO_FLAGS } from './define-command.ts';
 import { VERSION } from './info.ts';
 import { endTransaction } from './transactions.ts';
 
@@ -17,8 +17,8 @@ export const CONNECTION_COMMANDS: CommandTable = {
     if (client.subscriptionCount > 0 && client.version === 2) return ['pong', text ?? ''];
     return text ?? new Status('PONG');
   }),
-  echo: exactly(1, [], (_context, [text]) => text),
-  select: exactly(1, [], ({ client, server }, [index]) => {
+  echo: exactly(1, NO_FLAGS, (_context, [text]) => text),
+  select: exactly(1, NO_FLAGS, ({ client, server }, [index]) => {
     client.db = server.keyspace.select(readInteger(index));
     return OK;
   }),

@@ -32,5 +32,6 @@ export function atLeast<const N extends ArgumentCount>(
   return { arity: -count - 1, flags, run: run as Command['run'] };
 }
 
+export const NO_FLAGS: readonly CommandFlag[] = [];
 export const READ: readonly CommandFlag[] = ['readonly'];
 export const WRITE: readonly CommandFlag[] = ['write'];

@@ -15,9 +15,9 @@ export function isTimeUnit(word: string): word is TimeUnit {
 /** Parses an expiry argument into milliseconds since 1970. The result may be in the past. */
 export function readExpiry({ now, name }: CommandContext, text: string, unit: TimeUnit): number {
   const value = readInteger(text) * (unit.startsWith('EX') ? 1000 : 1);
-  const expiry = unit.endsWith('AT') ? value : now + value;
-  if (Math.abs(value) >= TIME_LIMIT_MS || expiry >= TIME_LIMIT_MS) throw invalidExpiry(name);
-  return expiry;
+  const expiresAtMs = unit.endsWith('AT') ? value : now + value;
+  if (Math.abs(value) >= TIME_LIMIT_MS || expiresAtMs >= TIME_LIMIT_MS) throw invalidExpiry(name);
+  return expiresAtMs;
 }
 
 /** Like `readExpiry`, but rejects an argument of zero or less. */

@@ -16,11 +16,13 @@ export const EXPIRY_COMMANDS: CommandTable = {
     return 1;
   }),
   ttl: exactly(1, READ, (context, [key]) =>
-    queryExpiry(context, key, (expiry) => roundToSeconds(expiry - context.now)),
+    queryExpiry(context, key, (expiresAtMs) => roundToSeconds(expiresAtMs - context.now)),
   ),
-  pttl: exactly(1, READ, (context, [key]) => queryExpiry(context, key, (expiry) => expiry - context.now)),
+  pttl: exactly(1, READ, (context, [key]) =>
+    queryExpiry(context, key, (expiresAtMs) => expiresAtMs - context.now),
+  ),
   expiretime: exactly(1, READ, (context, [key]) => queryExpiry(context, key, roundToSeconds)),
-  pexpiretime: exactly(1, READ, (context, [key]) => queryExpiry(context, key, (expiry) => expiry)),
+  pexpiretime: exactly(1, READ, (context, [key]) => queryExpiry(context, key, (expiresAtMs) => expiresAtMs)),
 };
 
 /**
@@ -33,17 +35,17 @@ function expire(
 ): number {
   const { db, now } = context;
   const conditions = readConditions(options);
-  const expiry = readExpiry(context, time, unit);
+  const expiresAtMs = readExpiry(context, time, unit);
   if (db.get(key) === undefined) return 0;
   // For GT and LT, a key without a TTL counts as expiring infinitely late.
-  const currentExpiry = db.expiryOf(key) ?? Number.POSITIVE_INFINITY;
-  const hasExpiry = currentExpiry !== Number.POSITIVE_INFINITY;
+  const currentExpiresAtMs = db.expiryOf(key) ?? Number.POSITIVE_INFINITY;
+  const hasExpiry = currentExpiresAtMs !== Number.POSITIVE_INFINITY;
   if (conditions.has('NX') && hasExpiry) return 0;
   if (conditions.has('XX') && !hasExpiry) return 0;
-  if (conditions.has('GT') && expiry <= currentExpiry) return 0;
-  if (conditions.has('LT') && expiry >= currentExpiry) return 0;
-  if (expiry <= now) db.delete(key);
-  else db.setExpiry(key, expiry);
+  if (conditions.has('GT') && expiresAtMs <= currentExpiresAtMs) return 0;
+  if (conditions.has('LT') && expiresAtMs >= currentExpiresAtMs) return 0;
+  if (expiresAtMs <= now) db.delete(key);
+  else db.setExpiry(key, expiresAtMs);
   return 1;
 }
 
@@ -61,10 +63,10 @@ function readConditions(options: readonly string[]): ReadonlySet<string> {
 /**
  * Returns the converted expiry time, or, as in Redis, -2 for a missing key and -1 for a key without a TTL.
  */
-function queryExpiry({ db }: CommandContext, key: string, convert: (expiry: number) => number): number {
+function queryExpiry({ db }: CommandContext, key: string, convert: (expiresAtMs: number) => number): number {
   if (db.get(key) === undefined) return -2;
-  const expiry = db.expiryOf(key);
-  return expiry === undefined ? -1 : convert(expiry);
+  const expiresAtMs = db.expiryOf(key);
+  return expiresAtMs === undefined ? -1 : convert(expiresAtMs);
 }
 
 function roundToSeconds(milliseconds: number): number {

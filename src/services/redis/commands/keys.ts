@@ -59,9 +59,9 @@ function rename(db: Database, from: string, to: string): void {
   const value = db.get(from);
   if (value === undefined) throw noSuchKey();
   if (from === to) return;
-  const expiry = db.expiryOf(from);
+  const expiresAtMs = db.expiryOf(from);
   db.delete(from);
-  storeWithExpiry(db, to, value, expiry);
+  storeWithExpiry(db, to, value, expiresAtMs);
 }
 
 /** COPY source destination [DB index] [REPLACE] */
@@ -85,9 +85,9 @@ function copy(
   return 1;
 }
 
-function storeWithExpiry(db: Database, key: string, value: Value, expiry: number | undefined): void {
+function storeWithExpiry(db: Database, key: string, value: Value, expiresAtMs: number | undefined): void {
   db.replace(key, value);
-  if (expiry !== undefined) db.setExpiry(key, expiry);
+  if (expiresAtMs !== undefined) db.setExpiry(key, expiresAtMs);
 }
 
 function cloneValue(value: Value): Value {

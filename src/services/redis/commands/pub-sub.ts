@@ -3,7 +3,7 @@ import { createGlob } from '../data/glob.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { Collection } from '../protocol/reply.ts';
 import type { CommandFlag, CommandTable } from './command.ts';
-import { atLeast, exactly } from './define-command.ts';
+import { atLeast, exactly, NO_FLAGS } from './define-command.ts';
 
 const PUBSUB_FLAGS: readonly CommandFlag[] = ['pubsub'];
 
@@ -30,14 +30,14 @@ export const PUB_SUB_COMMANDS: CommandTable = {
       (pattern) => server.pubSub.unsubscribePattern(client, pattern),
     ),
   ),
-  publish: exactly(2, [], ({ server }, [channel, message]) => server.pubSub.publish(channel, message)),
-  'pubsub|channels': atLeast(0, [], ({ server }, [pattern = '*']) =>
+  publish: exactly(2, NO_FLAGS, ({ server }, [channel, message]) => server.pubSub.publish(channel, message)),
+  'pubsub|channels': atLeast(0, NO_FLAGS, ({ server }, [pattern = '*']) =>
     server.pubSub.channels().filter(createGlob(pattern)),
   ),
-  'pubsub|numsub': atLeast(0, [], ({ server }, channels) =>
+  'pubsub|numsub': atLeast(0, NO_FLAGS, ({ server }, channels) =>
     channels.flatMap((channel) => [channel, server.pubSub.subscriberCount(channel)]),
   ),
-  'pubsub|numpat': exactly(0, [], ({ server }) => server.pubSub.patternCount),
+  'pubsub|numpat': exactly(0, NO_FLAGS, ({ server }) => server.pubSub.patternCount),
 };
 
 /**

@@ -5,7 +5,7 @@ import { Collection, OK, VerbatimText } from '../protocol/reply.ts';
 import { MAX_BULK_LENGTH } from '../protocol/request-parser.ts';
 import { readInteger } from './arguments.ts';
 import type { CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { atLeast, exactly, NO_FLAGS, READ, WRITE } from './define-command.ts';
 import { getEncoding } from './encoding.ts';
 import { formatInfo } from './info.ts';
 
@@ -34,16 +34,16 @@ export const SERVER_COMMANDS: CommandTable = {
     if (firstDb !== secondDb) firstDb.swap(secondDb);
     return OK;
   }),
-  time: exactly(0, [], ({ now }) => [`${Math.floor(now / 1000)}`, `${(now % 1000) * 1000}`]),
-  info: atLeast(0, [], ({ server }, sections) => new VerbatimText(formatInfo(server, sections))),
-  'config|get': atLeast(1, [], (_context, patterns) => {
+  time: exactly(0, NO_FLAGS, ({ now }) => [`${Math.floor(now / 1000)}`, `${(now % 1000) * 1000}`]),
+  info: atLeast(0, NO_FLAGS, ({ server }, sections) => new VerbatimText(formatInfo(server, sections))),
+  'config|get': atLeast(1, NO_FLAGS, (_context, patterns) => {
     const globs = patterns.map((pattern) => createGlob(pattern.toLowerCase()));
     const matchingEntries = Object.entries(CONFIGURATION).filter(([name]) =>
       globs.some((matches) => matches(name)),
     );
     return new Collection('map', matchingEntries.flat());
   }),
-  'config|resetstat': exactly(0, [], () => OK),
+  'config|resetstat': exactly(0, NO_FLAGS, () => OK),
   'object|encoding': exactly(1, READ, ({ db }, [key]) => {
     const value = db.get(key);
     return value === undefined ? null : getEncoding(value);

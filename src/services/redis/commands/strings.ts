@@ -93,12 +93,12 @@ function set(context: CommandContext, [key, value, ...args]: readonly [string, s
       parseExpiry = () => readPositiveExpiry(context, time, option);
     } else throw syntaxError();
   }
-  const expiresAt = parseExpiry?.();
+  const expiresAtMs = parseExpiry?.();
   const oldValue = returnsOld ? (db.getString(key) ?? null) : null;
   if (condition === 'NX' && db.get(key) !== undefined) return oldValue;
   if (condition === 'XX' && db.get(key) === undefined) return oldValue;
   if (keepsExpiry) db.update(key, value);
-  else store(db, key, value, expiresAt);
+  else store(db, key, value, expiresAtMs);
   return returnsOld ? oldValue : OK;
 }
 
@@ -115,16 +115,16 @@ function getAndExpire(context: CommandContext, [key, ...args]: readonly [string,
   if (isPersisting) {
     if (db.expiryOf(key) !== undefined) db.setExpiry(key, undefined);
   } else if (option !== undefined && time !== undefined && isTimeUnit(option)) {
-    const expiry = readPositiveExpiry(context, time, option);
-    if (expiry <= now) db.delete(key);
-    else db.setExpiry(key, expiry);
+    const expiresAtMs = readPositiveExpiry(context, time, option);
+    if (expiresAtMs <= now) db.delete(key);
+    else db.setExpiry(key, expiresAtMs);
   }
   return value;
 }
 
-function store(db: Database, key: string, value: string, expiry: number | undefined): void {
+function store(db: Database, key: string, value: string, expiresAtMs: number | undefined): void {
   db.replace(key, value);
-  if (expiry !== undefined) db.setExpiry(key, expiry);
+  if (expiresAtMs !== undefined) db.setExpiry(key, expiresAtMs);
 }
 
 function getRange({ db }: CommandContext, [key, first, last]: readonly [string, string, string]): string {

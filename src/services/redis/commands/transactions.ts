@@ -3,7 +3,7 @@ import { CommandError } from '../data/command-error.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { NULL_ARRAY, OK } from '../protocol/reply.ts';
 import type { CommandContext, CommandTable, ServerState } from './command.ts';
-import { atLeast, exactly } from './define-command.ts';
+import { atLeast, exactly, NO_FLAGS } from './define-command.ts';
 
 /**
  * Redis transactions: MULTI queues commands, EXEC runs them atomically, and WATCH adds optimistic locking.
@@ -30,7 +30,7 @@ export const TRANSACTION_COMMANDS: CommandTable = {
     }
     return OK;
   }),
-  unwatch: exactly(0, [], ({ client, server }) => {
+  unwatch: exactly(0, NO_FLAGS, ({ client, server }) => {
     unwatch(client, server);
     return OK;
   }),
