@@ -153,7 +153,8 @@ function createClientParts(
   { view }: ClusterParts,
   { effects, now }: NodeCallbacks,
 ): ClientParts {
-  // Without this protection, every boot writes as incarnation 1, which reproduces the reuse of versions.
+  // A restarted node may reuse a counter, so versions include its incarnation. Scenarios turn
+  // `versionNamesLife` off to reproduce that bug: every boot then writes as incarnation 1.
   const writerIncarnation = settings.versionNamesLife ? incarnation : 1;
   const observesVersions = !settings.versionsByClock;
   const clock = new VersionClock(id, writerIncarnation, observesVersions);
@@ -176,8 +177,8 @@ function createReplicaParts(
   { view }: ClusterParts,
   { clock, requests }: ClientParts,
 ): ReplicaParts {
-  // Anti-entropy needs the replica, which needs anti-entropy's purge guard, so it is bound late.
   const repropose: Repropose = (...args) => requests.consensus.repropose(...args);
+  // Anti-entropy needs the replica, which needs anti-entropy's purge guard, so `replica` is bound late.
   const takeUnrequested: Replica['takeUnrequested'] = (entries, now) => replica.takeUnrequested(entries, now);
   const stabilizer = new Stabilizer(id, settings, view, store);
   const antiEntropy =

@@ -64,7 +64,7 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'whole-tables-kill',
     file: `${SWIM}/member-updates.ts`,
-    find: 'if (isFullList && standing === down && table.isMember(words[offset] as NodeId))',
+    find: 'if (isFullList && standing === down && table.isMember(words[offset + MEMBER] as NodeId))',
     replace: 'if (isFullList && standing === down && words[offset] === 0)',
     breaks: 'the sides of a healed partition take over each other’s removals of live members',
   },

@@ -3,7 +3,7 @@ import { absorb, finish } from '../../lib/hash.ts';
 import type { NodeId } from '../ids.ts';
 import type { Seat } from '../membership/seat.ts';
 
-/** A node that owns part of the ring. */
+/** A node that owns part of the ring. `--storage json` writes it as it is, so its field names are fixed. */
 export interface Owner {
   readonly id: NodeId;
   /** The node's zone and weight. */

@@ -6,7 +6,8 @@ import type { RingChange } from './next-epoch.ts';
 
 /**
  * A request to change the owners of the ring. The sender keeps resending it to the ring leader until it is
- * resolved. `epoch` is the number of the ring configuration at the time of the request.
+ * resolved. `epoch` is the number of the epoch in which the request was made. Requests are stored and logged
+ * as JSON, so their field names are part of released formats.
  */
 export type RingChangeRequest =
   /** Adds a node. `replaces` lists permanently lost nodes to remove in the same change. */
@@ -29,20 +30,20 @@ export type RingChangeRequest =
    */
   | { readonly kind: 'halt'; readonly epoch: number; readonly halt: boolean };
 
-/** Whether the request needs no further action in this epoch, because it is either fulfilled or obsolete. */
-export function isResolved(request: RingChangeRequest, epoch: Epoch): boolean {
+/** Whether the request needs no further action, because it is either fulfilled or obsolete. */
+export function isResolved(request: RingChangeRequest, currentEpoch: Epoch): boolean {
+  if (request.kind === 'join') return currentEpoch.owners.some(({ id }) => id === request.node);
+  const { epoch: requestedIn } = request;
   switch (request.kind) {
-    case 'join':
-      return epoch.owners.some(({ id }) => id === request.node);
     case 'leave':
-      return !appliesToOwner(findOwner(epoch, request.node), request.epoch);
+      return !appliesToOwner(findOwner(currentEpoch, request.node), requestedIn);
     case 'halt': {
-      const isPauseRequest = request.halt;
-      if (!isPauseRequest) return isResumed(epoch, request.epoch);
-      return epoch.number !== request.epoch || epoch.paused === true;
+      const { halt: shouldPause } = request;
+      if (!shouldPause) return isResumed(currentEpoch, requestedIn);
+      return currentEpoch.number !== requestedIn || currentEpoch.paused === true;
     }
     case 'cancel':
-      return epoch.number !== request.epoch;
+      return currentEpoch.number !== requestedIn;
   }
 }
 

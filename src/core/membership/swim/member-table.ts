@@ -9,6 +9,7 @@ import type { MemberHistory } from './member-history.ts';
 import {
   ACCUSER,
   INCARNATION,
+  MEMBER,
   NO_ACCUSER,
   RECORD_WORDS,
   REFUTATION,
@@ -175,7 +176,7 @@ export class MemberTable implements MembershipView {
    * equal
    */
   compare(words: Int32Array, offset: number, standing: number): number {
-    const id = words[offset] as number;
+    const id = words[offset + MEMBER] as number;
     if (!this.#ids.has(id)) return 1;
     const knownRecord = this.#getRecord(id);
     return (
@@ -190,7 +191,7 @@ export class MemberTable implements MembershipView {
    * change.
    */
   applyRecord(words: Int32Array, offset: number, standing: number, now: Tick): void {
-    const id = words[offset] as NodeId;
+    const id = words[offset + MEMBER] as NodeId;
     const previousStanding = this.#ids.has(id) ? this.#getRecord(id).standing : down;
     const hasSeatChanged = previousStanding !== down && this.#getRecord(id).seat !== words[offset + SEAT];
     this.#storeRecord(id, words, offset, standing, now);
@@ -211,7 +212,7 @@ export class MemberTable implements MembershipView {
     if (!this.#ids.has(id)) return false;
     const { incarnation, refutation, seat, standing } = this.#getRecord(id);
     if (incarnation === UNKNOWN_INCARNATION) return false;
-    target[offset] = id;
+    target[offset + MEMBER] = id;
     target[offset + INCARNATION] = incarnation;
     target[offset + REFUTATION] = refutation;
     target[offset + SEAT] = seat;

@@ -7,6 +7,7 @@ import type { MemberTable } from './member-table.ts';
 import {
   ACCUSER,
   INCARNATION,
+  MEMBER,
   NO_ACCUSER,
   RECORD_WORDS,
   REFUTATION,
@@ -28,7 +29,8 @@ interface MemberUpdatesParts {
 
 /**
  * SWIM's state machine for members (alive → suspected → down). It applies the packed records that messages
- * carry; see `record.ts` for the format.
+ * carry; see `record.ts` for the format. Of two records of a member, the "higher" one has the greater
+ * (incarnation, refutation, standing), compared in that order.
  *
  * - A record that is higher than the stored one is adopted and gossiped on.
  * - A record that calls this node suspected or down is refuted with a higher one.
@@ -36,8 +38,8 @@ interface MemberUpdatesParts {
  */
 export class MemberUpdates {
   readonly #parts: MemberUpdatesParts;
-  /** This node's own refutation number. */
-  #refutation = 0;
+  /** The `REFUTATION` field of this node's own record. It rises with each refuted accusation. */
+  #refutationCounter = 0;
   /**
    * True while a new node applies its first full list. The rest of the cluster already knows those records.
    */
@@ -55,7 +57,7 @@ export class MemberUpdates {
     const { self } = table;
     this.#isNewcomer = isFullList && table.size === 1;
     for (let offset = 0; offset < words.length; offset += RECORD_WORDS) {
-      if (words[offset] === self) this.#refute(words, offset, effects);
+      if (words[offset + MEMBER] === self) this.#refute(words, offset, effects);
       else this.#mergeRecord(from, words, offset, isFullList, now, effects);
     }
     this.#isNewcomer = false;
@@ -83,7 +85,7 @@ export class MemberUpdates {
     const words = new Int32Array(RECORD_WORDS);
     if (table.packRecord(member, accuser, words, 0)) return words;
     // A member remembered from before a restart may have no record yet, so make up the lowest possible one.
-    words[0] = member;
+    words[MEMBER] = member;
     words[SEAT] = table.getSeat(member);
     words[ACCUSER] = accuser;
     return words;
@@ -100,7 +102,7 @@ export class MemberUpdates {
     const { table } = this.#parts;
     const standing = words[offset + STANDING] as number;
     // A full list may come from a node that was cut off and has marked live members down. Only suspect those.
-    if (isFullList && standing === down && table.isMember(words[offset] as NodeId))
+    if (isFullList && standing === down && table.isMember(words[offset + MEMBER] as NodeId))
       this.#mergeSuspicion(words, offset, from, now, effects);
     else if (standing === suspected)
       this.#mergeSuspicion(words, offset, words[offset + ACCUSER] as NodeId, now, effects);
@@ -111,7 +113,7 @@ export class MemberUpdates {
   /** Starts or confirms a suspicion. Returns false if the record contains nothing new. */
   #mergeSuspicion(words: Int32Array, offset: number, accuser: NodeId, now: Tick, effects: Effects): boolean {
     const { table, suspicions, gossip } = this.#parts;
-    const member = words[offset] as NodeId;
+    const member = words[offset + MEMBER] as NodeId;
     const order = table.compare(words, offset, suspected);
     if (order === 0 && suspicions.confirm(member, accuser)) {
       gossip.queueNews(member, effects);
@@ -126,7 +128,7 @@ export class MemberUpdates {
 
   #applyRecord(words: Int32Array, offset: number, standing: number, now: Tick, effects: Effects): void {
     const { table, suspicions, gossip } = this.#parts;
-    const member = words[offset] as NodeId;
+    const member = words[offset + MEMBER] as NodeId;
     if (standing !== suspected) suspicions.end(member);
     table.applyRecord(words, offset, standing, now);
     if (!this.#isNewcomer) gossip.queueNews(member, effects);
@@ -138,9 +140,10 @@ export class MemberUpdates {
     if (words[offset + STANDING] === alive || words[offset + INCARNATION] !== incarnation) return;
     const refutation = words[offset + REFUTATION] as number;
     // This node has already refuted that accusation.
-    if (refutation < this.#refutation) return;
-    this.#refutation = refutation + 1;
+    if (refutation < this.#refutationCounter) return;
+    this.#refutationCounter = refutation + 1;
     table.refute(refutation);
+    // Being accused suggests that this node is the slow one, so its health score gets worse by one.
     health.adjustScore(1);
     gossip.queueNews(table.self, effects);
   }

@@ -4,7 +4,7 @@ import type { NodeId } from '../../ids.ts';
 import type { Tick, Ticks } from '../../time.ts';
 import type { MemberTable } from './member-table.ts';
 
-/** An argument to `Dice` that keeps these random numbers independent of others from the same stream. */
+/** Selects the shuffles' own sequence of numbers, independent of other users of the same random stream. */
 const SHUFFLE_DRAW = 4;
 
 /**
@@ -17,18 +17,19 @@ export class ProbeOrder {
   #order: number[] = [];
   #nextIndex = 0;
   #pass = 0;
-  #dice: Dice;
+  /** The random number generator of the current pass. Its sequence depends only on the stream and `#pass`. */
+  #passRandom: Dice;
 
   constructor(random: RandomStream) {
     this.#random = random;
-    this.#dice = new Dice(random, 0, SHUFFLE_DRAW);
+    this.#passRandom = new Dice(random, this.#pass, SHUFFLE_DRAW);
   }
 
   /** Inserts a new member at a random position in the rest of the current pass. */
   add(member: NodeId): void {
     this.#order.push(member);
     const last = this.#order.length - 1;
-    this.#swap(last, this.#nextIndex + this.#dice.below(last - this.#nextIndex + 1));
+    this.#swap(last, this.#nextIndex + this.#passRandom.below(last - this.#nextIndex + 1));
   }
 
   /**
@@ -55,10 +56,11 @@ export class ProbeOrder {
   /** Starts a new pass over `members`, in an order given by a Fisher-Yates shuffle. */
   #shuffle(members: Int32Array): void {
     this.#pass += 1;
-    this.#dice = new Dice(this.#random, this.#pass, SHUFFLE_DRAW);
+    this.#passRandom = new Dice(this.#random, this.#pass, SHUFFLE_DRAW);
     this.#order = [...members];
     this.#nextIndex = 0;
-    for (let last = this.#order.length - 1; last > 0; last -= 1) this.#swap(last, this.#dice.below(last + 1));
+    for (let last = this.#order.length - 1; last > 0; last -= 1)
+      this.#swap(last, this.#passRandom.below(last + 1));
   }
 
   #swap(a: number, b: number): void {

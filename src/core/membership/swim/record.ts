@@ -1,7 +1,7 @@
 /**
  * The size of a SWIM member record, in 32-bit words. A record is what nodes gossip about one member:
  *
- * `[node ID, INCARNATION, REFUTATION, SEAT, STANDING, ACCUSER]`
+ * `[MEMBER, INCARNATION, REFUTATION, SEAT, STANDING, ACCUSER]`
  *
  * A message packs its records into one `Int32Array`, which avoids an object per record. The records of a
  * member are ordered by (incarnation, refutation, standing) and the highest wins, so they may arrive in any
@@ -10,8 +10,10 @@
  */
 export const RECORD_WORDS = 6;
 
-// The offsets of the fields within a record. The node ID is at offset 0.
+// The offsets of the fields within a record.
 
+/** The member's node ID. */
+export const MEMBER = 0;
 /** The member's boot count. */
 export const INCARNATION = 1;
 /** Raised by the member to refute a suspicion. The SWIM paper calls this the incarnation number. */
