@@ -1,7 +1,7 @@
 import type * as v from 'valibot';
 import { ADDRESS_LIST_TYPE, ADDRESS_TYPE, PORT_RANGE_TYPE } from './address-types.ts';
 import { CAPACITY_TYPE, SIZE_TYPE } from './size-types.ts';
-import { STORAGES } from './storage/engine.ts';
+import { DEFAULT_STORAGE, STORAGES } from './storage/engine.ts';
 import type { ValueType } from './value-types.ts';
 import { BOOLEAN_TYPE, enumType, FILE_TYPE, integerType, textType } from './value-types.ts';
 
@@ -41,7 +41,7 @@ export const SETTINGS = {
   },
   storage: {
     type: enumType([...STORAGES, 'memory']),
-    defaultText: STORAGES[0],
+    defaultText: DEFAULT_STORAGE,
     help: 'storage engine',
   },
   cluster: {

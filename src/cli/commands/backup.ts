@@ -3,7 +3,7 @@
  * data folder of stopped nodes.
  */
 import type { Argv } from 'yargs';
-import { STORAGES } from '../../live/storage/engine.ts';
+import { DEFAULT_STORAGE, STORAGES } from '../../live/storage/engine.ts';
 import { declareAddress } from './client.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand, textFlag } from './flags.ts';
@@ -19,7 +19,7 @@ const declareRestoreFlags = (parser: Argv<GlobalFlags>) =>
     .option('storage', {
       choices: STORAGES,
       requiresArg: true,
-      defaultDescription: STORAGES[0],
+      defaultDescription: DEFAULT_STORAGE,
       describe: 'storage engine of a new --data folder',
     })
     .option('cluster', textFlag('cluster name of a new --data folder'));

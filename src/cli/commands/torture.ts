@@ -1,5 +1,5 @@
 import type { Argv } from 'yargs';
-import { STORAGES } from '../../live/storage/engine.ts';
+import { DEFAULT_STORAGE, STORAGES } from '../../live/storage/engine.ts';
 import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 import { locateTestcase } from '../testcase/examples.ts';
 import { badUsage } from '../user-error.ts';
@@ -23,7 +23,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .option('seed', textFlag('random seed', 'seed of the scenario'))
     .option(
       'storage',
-      textFlagWithDefault(`storage engine of the nodes: ${STORAGES.join(', ')}`, STORAGES[0]),
+      textFlagWithDefault(`storage engine of the nodes: ${STORAGES.join(', ')}`, DEFAULT_STORAGE),
     )
     .option(
       'out',

@@ -8,7 +8,7 @@ import type { Recording } from '../../explore/explain/recording.ts';
 import { Judge } from '../../explore/judge.ts';
 import type { RunMeasurements } from '../../explore/run-measurer.ts';
 import { RunMeasurer } from '../../explore/run-measurer.ts';
-import { STORAGES } from '../../live/storage/engine.ts';
+import { DEFAULT_STORAGE } from '../../live/storage/engine.ts';
 import type { ScenarioResult } from '../../report/result.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatComparison } from '../../report/terminal/run-comparison.ts';
@@ -108,7 +108,7 @@ export async function tortureAll({
         target: file,
         nodes: undefined,
         timeMs: undefined,
-        storage: STORAGES[0],
+        storage: DEFAULT_STORAGE,
         keep: false,
         compare: true,
       }),
@@ -318,7 +318,7 @@ function formatTortureCommand({ target, nodes, timeMs, storage }: TortureFlags, 
   const options = [
     ...(nodes === undefined ? [] : ['--nodes', nodes]),
     ...(timeMs === undefined ? [] : ['--time', `${timeMs}ms`]),
-    ...(storage === STORAGES[0] ? [] : ['--storage', storage]),
+    ...(storage === DEFAULT_STORAGE ? [] : ['--storage', storage]),
   ];
   return [formatRunCommand(target, seed, 'torture'), ...options].join(' ');
 }

@@ -28,7 +28,9 @@ export interface Engine {
   close(): Promise<void>;
 }
 
-/** The names of the on-disk storage engines. The first is the default. */
+/** The names of the on-disk storage engines. */
 export const STORAGES = ['log', 'lmdb', 'json'] as const;
 
 export type StorageName = (typeof STORAGES)[number];
+
+export const DEFAULT_STORAGE = 'log' satisfies StorageName;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/ids.ts';
 import { nodeId } from '../../core/ids.ts';
 import type { Address } from '../grpc/address-book.ts';
 import type { Engine, StorageName } from './engine.ts';
-import { STORAGES } from './engine.ts';
+import { DEFAULT_STORAGE } from './engine.ts';
 import { MemoryEngine, openEngine } from './engines.ts';
 import type { Identity } from './identity.ts';
 import { readIdentity, writeIdentity } from './identity.ts';
@@ -62,7 +62,7 @@ export class DataFolder {
     const { path } = options;
     if (path === undefined || options.storage === 'memory') {
       if (path !== undefined) checkUnusedFolder(path, options);
-      const identity = createIdentity(options, STORAGES[0]);
+      const identity = createIdentity(options, DEFAULT_STORAGE);
       return new DataFolder(undefined, identity, new MemoryEngine(), undefined);
     }
     try {
@@ -74,7 +74,7 @@ export class DataFolder {
     try {
       if (options.isRestoring !== true) checkRestoreComplete(path);
       const storedIdentity = readIdentity(path);
-      const storage = options.storage ?? storedIdentity?.storage ?? STORAGES[0];
+      const storage = options.storage ?? storedIdentity?.storage ?? DEFAULT_STORAGE;
       const identity =
         storedIdentity === undefined
           ? createIdentity(options, storage)
@@ -151,7 +151,7 @@ export class DataFolder {
         if (this.#ownershipTimer !== undefined && isFolderLost(error))
           return onLost(toStorageError(error, path));
       }
-      // `release` clears `#timer`, which ends the polling.
+      // `release` clears `#ownershipTimer`, which ends the polling.
       this.#ownershipTimer &&= setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
     };
     this.#ownershipTimer = setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();

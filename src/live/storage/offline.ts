@@ -7,7 +7,7 @@ import type { StoredRecord } from '../../core/record.ts';
 import { isNewer } from '../../core/record.ts';
 import type { Tick } from '../../core/time.ts';
 import type { StorageName } from './engine.ts';
-import { STORAGES } from './engine.ts';
+import { DEFAULT_STORAGE } from './engine.ts';
 import { openEngine } from './engines.ts';
 import { DataFolder } from './folder.ts';
 import { readIdentity } from './identity.ts';
@@ -55,7 +55,7 @@ async function readNode(folder: string): Promise<DurableState> {
   const { release } = await lockFolder(folder);
   const state = new DurableState();
   try {
-    const engine = await openEngine(readIdentity(folder)?.storage ?? STORAGES[0], folder);
+    const engine = await openEngine(readIdentity(folder)?.storage ?? DEFAULT_STORAGE, folder);
     for (const entry of (await engine.recover()).entries) state.apply(entry);
     await engine.close();
   } catch (error) {
