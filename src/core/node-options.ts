@@ -12,10 +12,10 @@ export interface NodeOptions {
   /** The boot count of this node: 1 at the first start, and higher after each restart. */
   readonly incarnation: number;
   /**
-   * A nonce that distinguishes this process from others started from a copy of the same disk (see
+   * A random number that distinguishes this process from others started from a copy of the same disk (see
    * `identity/`). If absent, the process assumes the node's ID without asking the other nodes.
    */
-  readonly name?: number;
+  readonly nonce?: number;
   /** The node's zone and weight. Defaults to no zone and weight 1. */
   readonly seat?: Seat;
   /** The seed nodes to contact in order to join the cluster. */

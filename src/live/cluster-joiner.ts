@@ -1,6 +1,7 @@
 import type { NodeId } from '../core/ids.ts';
 import type { Configuration } from './configuration.ts';
 import type { Hello } from './grpc/frame.ts';
+import { NOT_ADMITTING } from './grpc/frame.ts';
 import type { Mesh } from './grpc/mesh.ts';
 import type { HttpClient } from './http-client.ts';
 import type { Log } from './log.ts';
@@ -109,13 +110,12 @@ export class ClusterJoiner {
     if (isOtherCluster(getRingIdentity(runtime?.gatedNode.epoch), peer))
       return this.#refuseOtherCluster(peer);
     const ownReplicas = folder.replicas;
-    if (replicas > 0 && ownReplicas !== undefined && ownReplicas !== replicas)
+    if (replicas !== NOT_ADMITTING && ownReplicas !== undefined && ownReplicas !== replicas)
       return `its cluster has replication factor ${replicas}, and this one ${ownReplicas}: leave --replicas out`;
     // The first accepted peer ends the search for a cluster, so failures at the other seeds no longer matter.
     if (runtime === undefined) this.refusals.clear();
     else this.refusals.delete(address);
-    // A replication factor of 0 means that the peer cannot admit other nodes yet.
-    if (replicas === 0 || isClosing || runtime !== undefined) return undefined;
+    if (replicas === NOT_ADMITTING || isClosing || runtime !== undefined) return undefined;
     clearTimeout(this.#foundingTimer);
     // If saving fails, refuse the peer. The connection is retried later.
     const saveError = this.#saveIdentity({ replicas, founder: false });

@@ -58,6 +58,8 @@ export class Incarnation {
   constructor(options: IncarnationOptions, boot: BootParameters, environment: RuntimeEnvironment) {
     const { configuration, folder, log, faultInjection, onLeft } = options;
     const { processNonce, introducers, recovered } = boot;
+    const bootedAt = environment.clock.now();
+    // The head is written to the flight record as JSON, so `name` and `begun` are names of that format.
     const head: FlightHead = {
       id: folder.node,
       incarnation: folder.incarnation,
@@ -69,7 +71,7 @@ export class Incarnation {
         ...faultInjection?.settings,
       },
       seed: randomInt(MAX_RANDOM),
-      begun: environment.clock.now(),
+      begun: bootedAt,
       nextIndex: recovered.nextIndex,
     };
     const getTimeMicros = faultInjection === undefined ? nowMicros : () => faultInjection.nowMicros();
@@ -81,9 +83,9 @@ export class Incarnation {
     this.#onLeft = onLeft;
     this.#flightRecorder = startFlightRecorder(configuration, head, recovered.entries, log, getTimeMicros);
     this.runtime = new Runtime(
-      { ...head, openStream: openRandomStreams(head), recovered },
+      { ...head, nonce: processNonce, openStream: openRandomStreams(head), recovered },
       { ...environment, note: handleNote, flight: this.#flightRecorder },
-      { now: head.begun, firstRequest: faultInjection?.firstRequest },
+      { now: bootedAt, firstRequest: faultInjection?.firstRequest },
     );
   }
 

@@ -10,7 +10,7 @@ import type { ClusterJoinerOptions } from './cluster-joiner.ts';
 import { ClusterJoiner } from './cluster-joiner.ts';
 import { AddressBook } from './grpc/address-book.ts';
 import type { Frame } from './grpc/frame.ts';
-import { loadTalkMethod } from './grpc/frame.ts';
+import { loadTalkMethod, NOT_ADMITTING } from './grpc/frame.ts';
 import { Mesh } from './grpc/mesh.ts';
 import type { IncarnationOptions } from './incarnation.ts';
 import { Incarnation, MAX_RANDOM } from './incarnation.ts';
@@ -255,7 +255,8 @@ export class LiveNode {
       route: (to) => faultInjection?.route(to) ?? to,
       addressBook: this.addressBook,
       // A node that has not entered a cluster cannot admit others, even if its replication factor is known.
-      replicas: () => (this.#servingRuntime === undefined ? 0 : (folder.replicas ?? 0)),
+      replicas: () =>
+        this.#servingRuntime === undefined ? NOT_ADMITTING : (folder.replicas ?? NOT_ADMITTING),
       ringIdentity: () => getRingIdentity(this.runtime?.gatedNode.epoch),
       receive: (from, message) => this.runtime?.receive(from, message),
       checkPeer: (peer) => this.#joiner.checkPeer(peer),

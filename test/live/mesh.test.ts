@@ -98,8 +98,8 @@ test('of two processes with the same node number, the second one is accepted onc
   const { mesh, acceptCall } = openMesh((_, message) => received.push(message));
   t.teardown(() => mesh.stop());
   const [first, second] = [acceptCall(), acceptCall()];
-  first.emit('data', { hello: { ...WAITING, name: 5 } });
-  second.emit('data', { hello: { ...WAITING, name: 6 } });
+  first.emit('data', { hello: { ...WAITING, nonce: 5 } });
+  second.emit('data', { hello: { ...WAITING, nonce: 6 } });
   second.emit('data', encodeClaim(6));
   await new Promise((resolve) => setImmediate(resolve));
   t.deepEqual(received, []);

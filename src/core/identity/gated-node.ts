@@ -12,7 +12,10 @@ import { Identity } from './identity.ts';
 
 type Received = Extract<Input, { readonly kind: 'received' }>;
 
-/** The timer for resending the claim. It borrows the ring timer, which `Node` uses only after the grant. */
+/**
+ * The timer for resending the claim. A timer purpose of its own would renumber all timer IDs (see `timer`),
+ * and so change run digests. Sharing the ring timer is safe, because `Node` does not exist before the grant.
+ */
 const CLAIM_RETRY_TIMER = timer('ring');
 
 /**
@@ -20,7 +23,7 @@ const CLAIM_RETRY_TIMER = timer('ring');
  * node ID (see `Claim`). Until then the process acts as if it were down, but it does answer the claims of
  * others, because a whole cluster may start at once.
  *
- * If `NodeOptions.name` (the process's nonce) is absent, the node starts immediately.
+ * If `NodeOptions.nonce` is absent, the node starts immediately.
  */
 export class GatedNode {
   readonly #options: NodeOptions;
@@ -29,9 +32,9 @@ export class GatedNode {
 
   constructor(options: NodeOptions, now: Tick) {
     this.#options = options;
-    const { name: processNonce } = options;
-    if (processNonce === undefined) this.#node = new Node(options, now);
-    else this.#identity = new Identity(options, processNonce, now);
+    const { nonce } = options;
+    if (nonce === undefined) this.#node = new Node(options, now);
+    else this.#identity = new Identity(options, nonce, now);
   }
 
   /** Undefined until the claim is granted. */
@@ -122,6 +125,7 @@ export class GatedNode {
 
   #sendClaim(identity: Identity, now: Tick, effects: Effects): void {
     identity.claim.sendClaim(effects);
+    // Claims have no retry setting of their own. Like offers of records, they are resent until answered.
     effects.setTimer(CLAIM_RETRY_TIMER, this.#options.settings.offerRetryTicks);
     this.#startIfGranted(identity, now, effects);
   }

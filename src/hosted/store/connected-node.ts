@@ -12,8 +12,8 @@ import { StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
 /**
- * A store node for scenarios that copy a disk, after which two "rival" processes can claim the same node ID.
- * It accepts messages from only one of the rivals, and rejects the other's claim.
+ * A store node for scenarios that copy a disk, after which two processes ("duplicates") can claim the same
+ * node ID. It accepts messages from only one of them, and rejects the other's claim.
  */
 export class ConnectedNode extends StoreNode {
   readonly #connectedEffects: ConnectedEffects;
@@ -25,7 +25,7 @@ export class ConnectedNode extends StoreNode {
 
   override receive(from: NodeId, message: Message, now: Tick): void {
     const sender = this.#connectedEffects.identifySender(from);
-    if (sender === 'rival') this.#connectedEffects.refuse(from, message);
+    if (sender === 'duplicate') this.#connectedEffects.refuse(from, message);
     else if (sender !== undefined) super.receive(sender, message, now);
   }
 }
@@ -33,15 +33,15 @@ export class ConnectedNode extends StoreNode {
 /** How long the simulated supervisor waits before restarting a process that exited. */
 const RESTART_DELAY_TICKS = 200;
 /**
- * If the peers are split between two rivals, one has to back off. After a random delay below this limit, it
- * closes its connections and stays silent for this long.
+ * If the peers are split between two duplicates, one has to back off. After a random delay below this limit,
+ * it closes its connections and stays silent for this long.
  */
 const MAX_BACKOFF_TICKS = 150;
 
 /**
  * The effects of a `ConnectedNode`, which mimic a real process (see `src/live/notes.ts`). It sends to
- * whichever process it has accepted for a node ID, backs off if a rival holds its own ID, and exits when it
- * is superseded.
+ * whichever process it has accepted for a node ID, backs off if a duplicate holds its own ID, and exits when
+ * it is superseded.
  */
 export class ConnectedEffects extends StoreEffects {
   readonly #connections: Connections;
@@ -73,11 +73,11 @@ export class ConnectedEffects extends StoreEffects {
     this.#isTaken = options.isTaken;
   }
 
-  identifySender(address: NodeId): NodeId | 'rival' | undefined {
+  identifySender(address: NodeId): NodeId | 'duplicate' | undefined {
     return this.#connections.identifySender(this.#self, address);
   }
 
-  /** Tells a rival that the node ID it claims is taken. Its other messages are ignored. */
+  /** Tells a duplicate that the node ID it claims is taken. Its other messages are ignored. */
   refuse(address: NodeId, message: Message): void {
     if (message.kind === 'claim')
       super.send(address, {

@@ -15,10 +15,10 @@ export interface StoreProcess {
    * node's disk.
    */
   readonly node: NodeId;
-  /** A random nonce that tells processes with the same node ID apart. See `NodeOptions.name`. */
-  readonly name: number;
-  /** Whether this process has recorded the process with nonce `name` as the rightful `node`. */
-  readonly isKnown: (node: NodeId, name: number) => boolean;
+  /** Tells processes with the same node ID apart. See `NodeOptions.nonce`. */
+  readonly nonce: number;
+  /** Whether this process has recorded the process with this nonce as the rightful `node`. */
+  readonly isKnown: (node: NodeId, nonce: number) => boolean;
   readonly isUp: () => boolean;
 }
 
@@ -29,9 +29,9 @@ interface Peer {
 }
 
 /**
- * Models the connections between store processes, to decide which of two processes that claim the same node
- * ID a peer talks to. As in `src/live/grpc/mesh.ts`, the peer keeps the first one until that process exits or
- * goes silent, or until the other one is recorded as the rightful node.
+ * Models the connections between store processes, to decide which of two "duplicates" (processes that claim
+ * the same node ID) a peer talks to. As in `src/live/grpc/mesh.ts`, the peer keeps the first one until that
+ * process exits or goes silent, or until the other one is recorded as the rightful node.
  */
 export class Connections {
   readonly #now: () => number;
@@ -43,7 +43,7 @@ export class Connections {
   >();
   /** For each process, the peer that it accepts for each node ID. */
   readonly #peers = new Map<StoreProcess, Map<NodeId, Peer>>();
-  /** Processes that have backed off in favor of a rival, with the tick at which they may speak again. */
+  /** Processes that have backed off in favor of a duplicate, with the tick at which they may speak again. */
   readonly #silentUntil = new Map<StoreProcess, number>();
 
   /** @param silenceTicks time after which a silent process is considered gone */
@@ -76,10 +76,10 @@ export class Connections {
 
   /**
    * Decides who sent a packet that `observer` received from `address`.
-   * @returns the sender's node ID; `rival` if `observer` accepts another process for that ID; undefined if
-   * the packet must be dropped
+   * @returns the sender's node ID; `duplicate` if `observer` accepts another process for that ID; undefined
+   * if the packet must be dropped
    */
-  identifySender(observer: StoreProcess, address: NodeId): NodeId | 'rival' | undefined {
+  identifySender(observer: StoreProcess, address: NodeId): NodeId | 'duplicate' | undefined {
     const now = this.#now();
     const senderEntry = this.#processByAddress.get(address);
     const observerEntry = this.#processByAddress.get(observer.address);
@@ -87,7 +87,7 @@ export class Connections {
     if (senderEntry === undefined || observerEntry?.process !== observer) return address;
     if (now - Math.max(senderEntry.changedAt, observerEntry.changedAt) < STALE_PACKET_TICKS) return undefined;
     const { process } = senderEntry;
-    // Rivals do not talk to each other, and a process that has backed off talks to nobody.
+    // Duplicates do not talk to each other, and a process that has backed off talks to nobody.
     if (process.node === observer.node || (this.#silentUntil.get(process) ?? 0) > now) return undefined;
     const peers = this.#peers.get(observer);
     const knownPeer = peers?.get(process.node);
@@ -96,12 +96,12 @@ export class Connections {
       knownPeer.process !== process &&
       !this.#canReplace(observer, knownPeer, process)
     )
-      return 'rival';
+      return 'duplicate';
     peers?.set(process.node, { process, heardAt: now });
     return process.node;
   }
 
-  /** Closes a process's connections and silences it for `ticks`, so that the peers can accept its rival. */
+  /** Closes a process's connections and silences it for `ticks`, so that peers can accept its duplicate. */
   closeAll(process: StoreProcess, ticks: number): void {
     this.#silentUntil.set(process, this.#now() + ticks);
     for (const peers of this.#peers.values())
@@ -114,7 +114,7 @@ export class Connections {
     return (
       isGone ||
       this.#now() - heardAt >= this.#silenceTicks ||
-      observer.isKnown(candidate.node, candidate.name)
+      observer.isKnown(candidate.node, candidate.nonce)
     );
   }
 }

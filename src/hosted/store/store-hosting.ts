@@ -86,7 +86,7 @@ export class StoreHosting implements Hosting<StoreNode> {
       return this.#createConnectedNode(
         host,
         gatedNode,
-        { node: id, name: options.name ?? 0 },
+        { node: id, nonce: options.nonce ?? 0 },
         this.#connections,
       );
     return new StoreNode(gatedNode, new StoreEffects(host, this.#world.effects, this.requests));
@@ -95,7 +95,7 @@ export class StoreHosting implements Hosting<StoreNode> {
   #createConnectedNode(
     host: StoreHost,
     gatedNode: GatedNode,
-    identity: Pick<StoreProcess, 'node' | 'name'>,
+    identity: Pick<StoreProcess, 'node' | 'nonce'>,
     connections: Connections,
   ): StoreNode {
     const { bootCount, number, nodeId: address } = host;
@@ -103,7 +103,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     const self: StoreProcess = {
       ...identity,
       address,
-      isKnown: (node, name) => gatedNode.knowsProcess(node, name),
+      isKnown: (node, nonce) => gatedNode.knowsProcess(node, nonce),
       isUp: () => host.bootCount === bootCount && host.state !== 'crashed',
     };
     connections.addProcess(self);
@@ -121,7 +121,7 @@ export class StoreHosting implements Hosting<StoreNode> {
 
   /**
    * Normally the host counts a node's incarnations (`bootCount`). If the scenario can restore old copies of the
-   * disk, the process instead works as on a real machine: it gets a random nonce (`name`), and takes its
+   * disk, the process instead works as on a real machine: it gets a random nonce, and takes its
    * incarnation from the disk.
    */
   #getProcessIdentity({
@@ -129,11 +129,11 @@ export class StoreHosting implements Hosting<StoreNode> {
     incarnation,
     bootCount,
     disk,
-  }: StoreHost): Pick<NodeOptions, 'incarnation' | 'name'> {
+  }: StoreHost): Pick<NodeOptions, 'incarnation' | 'nonce'> {
     if (!disk.keepsCopies || !this.#settings.agreedRing) return { incarnation };
     const random = this.#world.random.openStream(`process/n${number}`);
     // One draw per boot. Adding 1 avoids 0, which `boot` uses for a process without a nonce.
-    return { incarnation: 1, name: 1 + draw(random, bootCount, 0, 0, 0) };
+    return { incarnation: 1, nonce: 1 + draw(random, bootCount, 0, 0, 0) };
   }
 
   /** Returns the placeholder for an entry that disk damage has destroyed. */

@@ -32,7 +32,8 @@ const entriesField = list(logEntryField);
 
 /**
  * The header of a flight record: the boot parameters of the recorded node. Together with the recovered log
- * and the inputs, they are enough to replay the node deterministically.
+ * and the inputs, they are enough to replay the node deterministically. It is stored as JSON, so its field
+ * names are part of the file format.
  */
 export interface FlightHead {
   readonly id: NodeId;

@@ -57,7 +57,7 @@ export function openRandomStreams({
 export function replayFlight(path: string, listeners: FlightListeners = {}): ReplayedFlight {
   const { head, recovered, frames } = openFlight(path);
   const observer = new EffectObserver(head.id, listeners);
-  const { id, incarnation, name, introducers, founders, settings, nextIndex } = head;
+  const { id, incarnation, name: nonce, begun: bootedAt, introducers, founders, settings, nextIndex } = head;
   const gatedNode = new GatedNode(
     {
       id,
@@ -65,17 +65,17 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
       introducers,
       founders,
       settings,
-      ...(name === undefined ? {} : { name }),
+      ...(nonce === undefined ? {} : { nonce }),
       openStream: openRandomStreams(head),
       recovered: { entries: recovered, nextIndex },
     },
-    head.begun,
+    bootedAt,
   );
   const effects = createObservedEffects(observer);
   let inputCount = 0;
   let checkedDigests = 0;
   let firstDifferenceAt: number | undefined;
-  let endedAt: number = head.begun;
+  let endedAt: number = bootedAt;
   for (const frame of frames) {
     if (frame.kind === 'digest') {
       checkedDigests += 1;

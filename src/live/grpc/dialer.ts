@@ -103,7 +103,7 @@ export class Dialer {
     const refusalReason = listener.onHello(stream, hello);
     if (refusalReason !== undefined) return refusalReason;
     this.#failureCount = 0;
-    const { pass: pipeSecret } = hello;
+    const { pipeSecret } = hello;
     if (pipeSecret)
       stream.attachPipe(Pipe.open(this.address, pipeSecret, tls(), (frame) => stream.receiveMessages(frame)));
     return undefined;

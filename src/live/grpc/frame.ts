@@ -12,7 +12,10 @@ import type { Address } from './address-book.ts';
  */
 export const MESSAGE_FORMAT = 3;
 
-/** The handshake: the first frame that each side sends on a peer stream. Mirrors `Hello` in `peers.proto`. */
+/**
+ * The handshake: the first frame that each side sends on a peer stream. Mirrors `Hello` in `peers.proto`; see
+ * `toProtoFrame` for the names that differ.
+ */
 export interface Hello extends RingIdentity {
   /** The sender's `MESSAGE_FORMAT`. */
   readonly format: number;
@@ -20,15 +23,18 @@ export interface Hello extends RingIdentity {
   readonly cluster: string;
   /** The sender's own node ID, incarnation and address. */
   readonly self: Address;
-  /** Replication factor; 0 if unknown. */
+  /** The replication factor, or `NOT_ADMITTING`. */
   readonly replicas: number;
   /**
    * The secret that the dialing node presents to open a `Pipe` for this stream. Absent if no pipe is offered.
    */
-  readonly pass?: Buffer | null;
+  readonly pipeSecret?: Buffer | null | undefined;
   /** A random nonce that identifies the sending process. Older versions do not send it. */
-  readonly name?: number;
+  readonly nonce?: number | undefined;
 }
+
+/** The value of `Hello.replicas` while the sender is in no cluster yet, and so cannot admit other nodes. */
+export const NOT_ADMITTING = 0;
 
 /** Identifies the ring that a node belongs to. Both fields are absent until the node has joined one. */
 export interface RingIdentity {
@@ -56,10 +62,12 @@ export function loadTalkMethod(): MethodDefinition<Frame, Frame> {
   const definitions = loadSync(fileURLToPath(new URL('./peers.proto', import.meta.url)), { longs: Number });
   // The loader's types do not describe the methods of a particular service.
   const { Talk } = definitions['orrery.v1.Peers'] as unknown as {
-    readonly Talk: MethodDefinition<Frame, Frame>;
+    readonly Talk: MethodDefinition<ProtoFrame, ProtoFrame>;
   };
-  const serialize = (frame: Frame): Buffer => writeMessages(frame) ?? Talk.requestSerialize(frame);
-  const deserialize = (bytes: Buffer): Frame => readMessages(bytes) ?? Talk.requestDeserialize(bytes);
+  const serialize = (frame: Frame): Buffer =>
+    writeMessages(frame) ?? Talk.requestSerialize(toProtoFrame(frame));
+  const deserialize = (bytes: Buffer): Frame =>
+    readMessages(bytes) ?? fromProtoFrame(Talk.requestDeserialize(bytes));
   return {
     ...Talk,
     requestSerialize: serialize,
@@ -67,6 +75,25 @@ export function loadTalkMethod(): MethodDefinition<Frame, Frame> {
     requestDeserialize: deserialize,
     responseDeserialize: deserialize,
   };
+}
+
+/** A `Frame` with the field names of `peers.proto`, where `pipeSecret` is `pass` and `nonce` is `name`. */
+interface ProtoFrame extends Omit<Frame, 'hello'> {
+  readonly hello?:
+    | (Omit<Hello, 'pipeSecret' | 'nonce'> & { pass?: Hello['pipeSecret']; name?: Hello['nonce'] })
+    | null;
+}
+
+function toProtoFrame(frame: Frame): ProtoFrame {
+  if (!frame.hello) return frame;
+  const { pipeSecret, nonce, ...rest } = frame.hello;
+  return { hello: { ...rest, pass: pipeSecret, name: nonce } };
+}
+
+function fromProtoFrame(frame: ProtoFrame): Frame {
+  if (!frame.hello) return frame;
+  const { pass, name, ...rest } = frame.hello;
+  return { hello: { ...rest, pipeSecret: pass, nonce: name } };
 }
 
 /** Protobuf tag of `Frame.messages`: field number 3, wire type 2 (length-delimited). */

@@ -12,7 +12,7 @@ import type { Tracing } from '../tracing/tracing.ts';
 import type { Address, AddressBook } from './address-book.ts';
 import { Dialer } from './dialer.ts';
 import type { Frame, Hello, RingIdentity } from './frame.ts';
-import { MESSAGE_FORMAT } from './frame.ts';
+import { MESSAGE_FORMAT, NOT_ADMITTING } from './frame.ts';
 import { Pipe, SECRET_BYTES } from './pipe.ts';
 import type { StreamListener } from './stream.ts';
 import { PeerStream } from './stream.ts';
@@ -21,7 +21,7 @@ export interface MeshOptions {
   readonly self: Pick<Address, 'node' | 'address'>;
   /** Returns this node's incarnation, the number of its current boot. */
   readonly incarnation: () => number;
-  /** A random number that identifies this process. It is sent as `name` in the Hello. */
+  /** A random number that identifies this process. */
   readonly nonce: number;
   /** Whether the cluster has accepted the process with this nonce as the given node. */
   readonly isKnownProcess: (node: NodeId, nonce: number) => boolean;
@@ -33,7 +33,7 @@ export interface MeshOptions {
   readonly addressBook: AddressBook;
   /** Maps the advertised address of a peer to the address to dial. */
   readonly route: (address: string) => string;
-  /** Returns the replication factor, or 0 if this node cannot admit other nodes yet. */
+  /** Returns the replication factor, or `NOT_ADMITTING`. */
   readonly replicas: () => number;
   readonly ringIdentity: () => RingIdentity;
   readonly receive: (from: NodeId, message: Message) => void;
@@ -109,7 +109,7 @@ export class Mesh {
     if (tracing !== undefined) for (const mark of tracing.onSend(to, message)) stream.sendTraceMark(mark);
     if (message !== this.#lastMessage) {
       // The claim is not sent, so it must not become `#lastMessage`.
-      const isClaimToOlderPeer = message.kind === 'claim' && stream.peer?.name === undefined;
+      const isClaimToOlderPeer = message.kind === 'claim' && stream.peer?.nonce === undefined;
       if (isClaimToOlderPeer) return this.#grantClaim(to, message);
       this.#lastMessage = message;
       messageField.write(this.#writer, message);
@@ -166,7 +166,7 @@ export class Mesh {
     const pipeSecret = randomBytes(SECRET_BYTES);
     this.#pipeOffers.set(pipeSecret.toString('hex'), stream);
     call.once('close', () => this.#pipeOffers.delete(pipeSecret.toString('hex')));
-    stream.sendHello({ ...this.#createHello(), pass: pipeSecret });
+    stream.sendHello({ ...this.#createHello(), pipeSecret });
   }
 
   /** Accepts a pipe. Its first frame is the secret that identifies the stream it belongs to. */
@@ -221,7 +221,7 @@ export class Mesh {
       self: this.#self,
       replicas: replicas(),
       ...ringIdentity(),
-      name: nonce,
+      nonce,
     };
   }
 
@@ -262,13 +262,15 @@ export class Mesh {
     const knownIncarnation = addressBook.get(hello.self.node)?.incarnation;
     // Older peers send no nonce, so only the incarnation number can reveal a stale process.
     const isStale =
-      hello.name === undefined && knownIncarnation !== undefined && knownIncarnation > hello.self.incarnation;
+      hello.nonce === undefined &&
+      knownIncarnation !== undefined &&
+      knownIncarnation > hello.self.incarnation;
     if (isStale) return `node ${hello.self.node} has restarted since: this is an earlier incarnation of it`;
     const reason = checkPeer(hello);
     if (reason !== undefined) return reason;
     // If two processes use one node ID, the connected one stays, unless the cluster knows the new one.
     const duplicate = this.#findDuplicate(hello);
-    if (duplicate !== undefined && !isKnownProcess(hello.self.node, hello.name ?? 0)) {
+    if (duplicate !== undefined && !isKnownProcess(hello.self.node, hello.nonce ?? 0)) {
       // Its stream stays open, so that its claim can be refused, or it can take over later.
       this.#duplicates.add(stream);
       // The address book tells the rejected process where the other process with its node ID is running.
@@ -290,15 +292,16 @@ export class Mesh {
     this.#learnAddresses([hello.self]);
     stream.sendAddresses(addressBook.all());
     if (this.#isFull) stream.sendMemoryState(true);
-    // The peer is waiting to join, and our Hello said that this node could not admit it yet. That has changed, so
-    // reconnect to send a new Hello.
-    if (hello.replicas === 0 && (stream.sentHello?.replicas ?? 0) === 0 && replicas() > 0) stream.end();
+    const isPeerWaitingToJoin = hello.replicas === NOT_ADMITTING;
+    const hasSentNotAdmitting = (stream.sentHello?.replicas ?? NOT_ADMITTING) === NOT_ADMITTING;
+    // This node can admit the peer by now. Reconnect, to say so in a new Hello.
+    if (isPeerWaitingToJoin && hasSentNotAdmitting && replicas() !== NOT_ADMITTING) stream.end();
   }
 
   /** Returns the current stream to the Hello's node ID, if that stream belongs to a different process. */
-  #findDuplicate({ self, name: nonce }: Hello): PeerStream | undefined {
+  #findDuplicate({ self, nonce }: Hello): PeerStream | undefined {
     const stream = this.#streams.get(self.node);
-    const connectedNonce = stream?.peer?.name;
+    const connectedNonce = stream?.peer?.nonce;
     if (nonce === undefined || connectedNonce === undefined) return undefined;
     return connectedNonce === nonce ? undefined : stream;
   }
@@ -327,10 +330,7 @@ export class Mesh {
   }
 
   /** Handles a Hello with the ID of this node: either this node has dialed itself, or the peer is a duplicate. */
-  #handleOwnNodeId(
-    { self: peer, name: nonce }: Hello,
-    dialedAddress: string | undefined,
-  ): string | undefined {
+  #handleOwnNodeId({ self: peer, nonce }: Hello, dialedAddress: string | undefined): string | undefined {
     const isThisProcess =
       nonce === undefined ? peer.incarnation === this.#self.incarnation : nonce === this.#options.nonce;
     if (isThisProcess && dialedAddress !== undefined) {
@@ -342,10 +342,10 @@ export class Mesh {
   }
 
   /** Prefers the stream dialed by the lower node ID, and uses any other until that one exists. */
-  #chooseStream(stream: PeerStream, { self: peer, name: nonce }: Hello): void {
+  #chooseStream(stream: PeerStream, { self: peer, nonce }: Hello): void {
     const current = this.#streams.get(peer.node);
     const isSameIncarnation =
-      current?.peer?.self.incarnation === peer.incarnation && current.peer.name === nonce;
+      current?.peer?.self.incarnation === peer.incarnation && current.peer.nonce === nonce;
     const shouldBeOutbound = this.#options.self.node < peer.node;
     const isPreferred = stream.isOutbound === shouldBeOutbound;
     // A stream also replaces one of another process, and an earlier one in the same direction.

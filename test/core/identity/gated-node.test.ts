@@ -18,7 +18,7 @@ function openNewcomer() {
   const options = {
     id: nodeId(3),
     incarnation: 1,
-    name: 9,
+    nonce: 9,
     introducers: [nodeId(2)],
     settings: LAN,
     openStream: (name: string) => openStream(1, name),

@@ -13,7 +13,7 @@ function openWorld() {
   const processOf = (address: typeof N1, node = address): StoreProcess => ({
     address,
     node,
-    name: address,
+    nonce: address,
     isKnown: (_, name) => name === state.known,
     isUp: () => address !== N2 || state.isUp,
   });
@@ -26,7 +26,7 @@ function openWorld() {
 test('of two processes that call themselves one node a peer hears the first, and sends to it', (t) => {
   const { connections, one } = openWorld();
   t.is(connections.identifySender(one, N3), N2);
-  t.is(connections.identifySender(one, N2), 'rival');
+  t.is(connections.identifySender(one, N2), 'duplicate');
   t.is(connections.findAddress(one, N2), N3);
 });
 
@@ -38,7 +38,7 @@ for (const [why, change] of [
   test(`a peer hears the second process when the first one ${why}`, (t) => {
     const { state, connections, one } = openWorld();
     t.is(connections.identifySender(one, N2), N2);
-    t.is(connections.identifySender(one, N3), 'rival');
+    t.is(connections.identifySender(one, N3), 'duplicate');
     Object.assign(state, change);
     t.is(connections.identifySender(one, N3), N2);
   });
@@ -56,5 +56,5 @@ test('a process that has hung up is not heard for a while, so that the other one
   t.is(connections.identifySender(one, N3), undefined);
   t.is(connections.identifySender(one, N2), N2);
   state.now += 10;
-  t.is(connections.identifySender(one, N3), 'rival');
+  t.is(connections.identifySender(one, N3), 'duplicate');
 });
