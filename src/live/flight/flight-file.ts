@@ -166,12 +166,13 @@ function* parseFrames(frames: Iterable<Buffer>): Iterable<FlightFrame> {
   }
 }
 
-/** Parses an input from JSON. Version 0.1.0 called a ring change request `wished`. */
+/** Parses an input from JSON, translating the two names that were different in version 0.1.0. */
 function parseInput(text: string): Input {
   const input = JSON.parse(text) as Input | { kind: 'wished'; now: Tick; wish: RingChangeRequest };
-  return input.kind === 'wished'
-    ? { kind: 'ring-change-requested', now: input.now, change: input.wish }
-    : input;
+  if (input.kind === 'wished') return { kind: 'ring-change-requested', now: input.now, change: input.wish };
+  if (input.kind === 'watched' && 'exactly' in input.selection)
+    return { ...input, selection: { prefix: input.selection.prefix, isSingleKey: true } };
+  return input;
 }
 
 function readMessageInput(reader: Reader): Input {

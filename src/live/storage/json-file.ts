@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { DurableState } from '../../core/durability/durable-state.ts';
 import { key } from '../../core/ids.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
+import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import type { StoredRecord } from '../../core/record.ts';
+import type { NodeIncarnation } from '../../core/replication/target-incarnations.ts';
 import type { Engine, Recovery } from './engine.ts';
 import { replaceFile } from './replace-file.ts';
 import { StorageError } from './storage-error.ts';
@@ -19,13 +21,19 @@ interface JsonRecord extends Omit<StoredRecord, 'key' | 'value'> {
   readonly text?: string;
 }
 
+/** A log entry as stored in the file. Format 1 has older names for two kinds of entries. */
+type JsonEntry =
+  | LogEntry
+  | { readonly kind: 'wish'; readonly wish: RingChangeRequest; readonly isOver: boolean }
+  | ({ readonly kind: 'told' } & NodeIncarnation);
+
 /** The contents of `data.json`. */
 interface JsonStore {
   readonly format: number;
   readonly nextIndex: number;
   readonly keys: Readonly<Record<string, JsonRecord>>;
   /** The state other than records, such as members and ring epochs, as log entries. */
-  readonly rest: readonly LogEntry[];
+  readonly rest: readonly JsonEntry[];
 }
 
 /**
@@ -64,11 +72,11 @@ export class JsonFileEngine implements Engine {
   async close(): Promise<void> {}
 
   #serialize(): string {
-    const rest: LogEntry[] = [];
+    const rest: JsonEntry[] = [];
     const keys: [string, JsonRecord][] = [];
     for (const entry of this.#state.toEntries()) {
       if (entry.kind === 'put') keys.push([entry.record.key, toJsonRecord(entry.record)]);
-      else rest.push(entry);
+      else rest.push(toJsonEntry(entry));
     }
     const file: JsonStore = {
       format: FORMAT_VERSION,
@@ -105,9 +113,24 @@ export class JsonFileEngine implements Engine {
     );
     return {
       nextIndex: file.nextIndex,
-      entries: [...file.rest, ...records.map((record): LogEntry => ({ kind: 'put', record }))],
+      entries: [
+        ...file.rest.map(fromJsonEntry),
+        ...records.map((record): LogEntry => ({ kind: 'put', record })),
+      ],
     };
   }
+}
+
+function toJsonEntry(entry: LogEntry): JsonEntry {
+  if (entry.kind === 'ring-change-request')
+    return { kind: 'wish', wish: entry.request, isOver: entry.isOver };
+  return entry.kind === 'peer-relearned' ? { ...entry, kind: 'told' } : entry;
+}
+
+function fromJsonEntry(entry: JsonEntry): LogEntry {
+  if (entry.kind === 'wish')
+    return { kind: 'ring-change-request', request: entry.wish, isOver: entry.isOver };
+  return entry.kind === 'told' ? { ...entry, kind: 'peer-relearned' } : entry;
 }
 
 function toJsonRecord({ key: _key, value, ...metadata }: StoredRecord): JsonRecord {

@@ -32,3 +32,17 @@ test('requests to change the ring are read from flight records of version 0.1.0'
     [{ kind: 'input', at: 0, input: { kind: 'ring-change-requested', now: tick(5), change } }],
   );
 });
+
+test('a watch of one key that 0.1.0 has recorded is not replayed as a watch of a prefix', (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
+  t.teardown(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, 'flight.rec');
+  const watched = { kind: 'watched', now: 5, watch: 1, credit: 16 };
+  const file = new FlightFile(path, HEAD, []);
+  file.writeInput({ ...watched, selection: { prefix: 'k', exactly: true } } as unknown as Input, 0);
+  file.close();
+  t.like(
+    [...openFlight(path).frames],
+    [{ input: { ...watched, selection: { prefix: 'k', isSingleKey: true } } }],
+  );
+});
