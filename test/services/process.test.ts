@@ -209,3 +209,13 @@ process.kill(process.pid);
 console.log('sent');`;
   t.deepEqual((await runPrograms(t, { server })).printed, ['server1: sent', 'server1: listener']);
 });
+
+test('a stack has all its asynchronous frames, however deep the simulator is', async (t) => {
+  const client = `async function nested(depth) {
+  if (depth > 0) return void (await nested(depth - 1));
+  await new Promise((resolve) => setTimeout(resolve, 1));
+  console.log(new Error().stack.split('at async nested').length - 1);
+}
+nested(45);`;
+  t.deepEqual((await runPrograms(t, { client })).printed, ['client1: 45']);
+});

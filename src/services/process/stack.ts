@@ -3,9 +3,7 @@ import { InvariantError } from '../../lib/assert.ts';
 /** The file name suffix that identifies a service's bundle in stack traces. */
 export const BUNDLE_SUFFIX = '.service-bundle';
 
-/**
- * Simulator frames can fill Node's default limit of 10, which would leave no room for the service's frames.
- */
+/** Limit on the frames that a stack trace shows. */
 const MAX_FRAMES = 50;
 
 /** The part of V8's `CallSite` that is used here. */
@@ -20,14 +18,16 @@ interface Frame {
  */
 export function withServiceStacks<T>(callback: () => T, translate: (stack: string) => string): T {
   const { prepareStackTrace, stackTraceLimit } = Error;
-  Error.stackTraceLimit = MAX_FRAMES;
+  // Capture all frames. With a limit, the number of simulator frames would decide how many of the service's fit.
+  Error.stackTraceLimit = Number.POSITIVE_INFINITY;
   Error.prepareStackTrace = (error: Error, frames: readonly Frame[]): string => {
     const serviceFrames = frames.filter((frame) => frame.getFileName()?.endsWith(BUNDLE_SUFFIX));
     // Simulated system errors have a `code` and are meant for the service. Any other error without a service
     // frame may be a simulator bug, so it keeps its full stack.
     const isForService = serviceFrames.length > 0 || 'code' in error;
     const shownFrames = isForService && !(error instanceof InvariantError) ? serviceFrames : frames;
-    return formatHeadline(error) + translate(shownFrames.map((frame) => `\n    at ${frame}`).join(''));
+    const lines = shownFrames.slice(0, MAX_FRAMES).map((frame) => `\n    at ${frame}`);
+    return formatHeadline(error) + translate(lines.join(''));
   };
   try {
     return callback();
