@@ -95,7 +95,7 @@ export const SETTINGS = {
   operationTimeoutMs: {
     type: integerType(50, 10_000),
     defaultValue: 1_000,
-    help: 'how long to wait for replicas to reply',
+    help: 'time to wait for replicas to reply',
   },
   cache: {
     type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),

@@ -10,7 +10,7 @@ const REQUEST_NOTE = /^asks (\S+): (.+)$/s;
  * Matches the note that it logs when the request completes: `asked shop1: GET / → 200`. The result is what
  * follows the last arrow.
  */
-const RESPONSE_NOTE = /^asked (\S+): (.+) → (.*)$/s;
+const RESPONSE_NOTE = /^asked (\S+): (.+) \u2192 (.*)$/s;
 
 /** What a note says about an HTTP request. */
 interface HttpNote {
