@@ -26,7 +26,10 @@ export const BIT_COMMANDS: CommandTable = {
     const mask = 0x80 >> (index % 8);
     const oldByte = text.charCodeAt(byteIndex);
     const newByte = bit === '1' ? oldByte | mask : oldByte & ~mask;
-    db.update(key, text.slice(0, byteIndex) + String.fromCharCode(newByte) + text.slice(byteIndex + 1));
+    db.setKeepingTtl(
+      key,
+      text.slice(0, byteIndex) + String.fromCharCode(newByte) + text.slice(byteIndex + 1),
+    );
     return previousBit;
   }),
   bitcount: atLeast(1, READ, ({ db }, [key, ...args]) => {
@@ -110,6 +113,6 @@ function combineBits(
     result += String.fromCharCode(resultByte);
   }
   if (result === '') db.delete(key);
-  else db.replace(key, result);
+  else db.setClearingTtl(key, result);
   return length;
 }

@@ -20,14 +20,14 @@ export const COUNTER_COMMANDS: CommandTable = {
       readDecimal(db.getString(key) ?? '0', errorMessage),
       readDecimal(amount, errorMessage),
     );
-    db.update(key, sum);
+    db.setKeepingTtl(key, sum);
     return sum;
   }),
 };
 
 function increment({ db }: CommandContext, key: string, amount: bigint): bigint {
   const sum = addInteger(db.getString(key), amount, notInteger);
-  db.update(key, `${sum}`);
+  db.setKeepingTtl(key, `${sum}`);
   return sum;
 }
 

@@ -18,7 +18,7 @@ export const HASH_COMMANDS: CommandTable = {
   hsetnx: exactly(3, WRITE, ({ db }, [key, field, value]) => {
     const hash = db.getHash(key) ?? new Map<string, string>();
     if (hash.has(field)) return 0;
-    db.update(key, hash.set(field, value));
+    db.setKeepingTtl(key, hash.set(field, value));
     return 1;
   }),
   hget: exactly(2, READ, ({ db }, [key, field]) => db.getHash(key)?.get(field) ?? null),
@@ -35,7 +35,7 @@ export const HASH_COMMANDS: CommandTable = {
   hdel: atLeast(2, WRITE, ({ db }, [key, ...fields]) => {
     const hash = db.getHash(key);
     const deletedCount = fields.filter((field) => hash?.delete(field)).length;
-    if (hash !== undefined && deletedCount > 0) db.update(key, hash);
+    if (hash !== undefined && deletedCount > 0) db.setKeepingTtl(key, hash);
     return deletedCount;
   }),
   hincrby: exactly(3, WRITE, ({ db }, [key, field, amount]) => {
@@ -46,7 +46,7 @@ export const HASH_COMMANDS: CommandTable = {
       increment,
       () => new CommandError('ERR hash value is not an integer'),
     );
-    db.update(key, hash.set(field, `${sum}`));
+    db.setKeepingTtl(key, hash.set(field, `${sum}`));
     return sum;
   }),
   hincrbyfloat: exactly(3, WRITE, ({ db }, [key, field, amount]) => {
@@ -54,7 +54,7 @@ export const HASH_COMMANDS: CommandTable = {
     if (increment === 'infinity') throw new CommandError('ERR value is NaN or Infinity');
     const hash = db.getHash(key) ?? new Map<string, string>();
     const sum = addDecimals(readDecimal(hash.get(field) ?? '0', 'ERR hash value is not a float'), increment);
-    db.update(key, hash.set(field, sum));
+    db.setKeepingTtl(key, hash.set(field, sum));
     return sum;
   }),
   hrandfield: atLeast(1, READ, pickFields),
@@ -66,7 +66,7 @@ function setFields({ db, name }: CommandContext, [key, ...args]: readonly [strin
   const hash = db.getHash(key) ?? new Map<string, string>();
   const previousSize = hash.size;
   for (const [field, value] of pairs) hash.set(field, value);
-  db.update(key, hash);
+  db.setKeepingTtl(key, hash);
   return hash.size - previousSize;
 }
 

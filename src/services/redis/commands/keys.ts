@@ -86,7 +86,7 @@ function copy(
 }
 
 function storeWithExpiry(db: Database, key: string, value: Value, expiresAtMs: number | undefined): void {
-  db.replace(key, value);
+  db.setClearingTtl(key, value);
   if (expiresAtMs !== undefined) db.setExpiry(key, expiresAtMs);
 }
 

@@ -48,8 +48,8 @@ function move(db: Database, from: string, to: string, fromEnd: ListEnd, toEnd: L
   const target = db.getList(to) ?? new List();
   const item = source.pop(fromEnd) ?? '';
   target.push(item, toEnd);
-  db.update(from, source);
-  db.update(to, target);
+  db.setKeepingTtl(from, source);
+  db.setKeepingTtl(to, target);
   return item;
 }
 
@@ -61,7 +61,7 @@ function popOrWait({ db }: CommandContext, args: readonly string[], end: ListEnd
     const list = db.getList(key);
     if (list === undefined) continue;
     const item = list.pop(end) ?? '';
-    db.update(key, list);
+    db.setKeepingTtl(key, list);
     return [key, item];
   }
   return new Blocked(keys, 'list', timeoutMs, NULL_ARRAY);
@@ -74,7 +74,7 @@ function popFirst(db: Database, args: readonly [string, ...string[]]): Reply | u
     const list = db.getList(key);
     if (list === undefined) continue;
     const items = takeItems(list, side === 'LEFT' ? 'left' : 'right', count);
-    db.update(key, list);
+    db.setKeepingTtl(key, list);
     return [key, items];
   }
   return undefined;

@@ -31,7 +31,7 @@ export const LIST_COMMANDS: CommandTable = {
     const position = signedIndex < 0 ? list.size + signedIndex : signedIndex;
     if (position < 0 || position >= list.size) throw new CommandError('ERR index out of range');
     list.replace(position, item);
-    db.update(key, list);
+    db.setKeepingTtl(key, list);
     return OK;
   }),
   lrange: exactly(3, READ, ({ db }, [key, first, last]) => {
@@ -45,7 +45,7 @@ export const LIST_COMMANDS: CommandTable = {
     const list = db.getList(key);
     if (list === undefined) return OK;
     const { from, to } = resolveRange(list.size);
-    db.update(key, new List(list.slice(from, to)));
+    db.setKeepingTtl(key, new List(list.slice(from, to)));
     return OK;
   }),
   linsert: exactly(4, WRITE, ({ db }, [key, sideOption, pivot, item]) => {
@@ -56,7 +56,7 @@ export const LIST_COMMANDS: CommandTable = {
     const index = items.indexOf(pivot);
     if (index === -1) return -1;
     items.splice(side === 'BEFORE' ? index : index + 1, 0, item);
-    db.update(key, new List(items));
+    db.setKeepingTtl(key, new List(items));
     return items.length;
   }),
   lrem: exactly(3, WRITE, ({ db }, [key, count, item]) => {
@@ -68,7 +68,7 @@ export const LIST_COMMANDS: CommandTable = {
       limit < 0 ? matchIndexes.slice(limit) : matchIndexes.slice(0, limit || matchIndexes.length),
     );
     if (removedIndexes.size > 0)
-      db.update(key, new List(items.filter((_item, index) => !removedIndexes.has(index))));
+      db.setKeepingTtl(key, new List(items.filter((_item, index) => !removedIndexes.has(index))));
     return removedIndexes.size;
   }),
   lpos: atLeast(2, READ, findPositions),
@@ -77,7 +77,7 @@ export const LIST_COMMANDS: CommandTable = {
 function push({ db }: CommandContext, [key, ...items]: readonly [string, ...string[]], end: ListEnd): number {
   const list = db.getList(key) ?? new List();
   for (const item of items) list.push(item, end);
-  db.update(key, list);
+  db.setKeepingTtl(key, list);
   return list.size;
 }
 
@@ -96,7 +96,7 @@ function pop(
   const list = db.getList(key);
   if (list === undefined) return popCount === undefined ? null : NULL_ARRAY;
   const items = takeItems(list, end, popCount ?? 1);
-  if (items.length > 0) db.update(key, list);
+  if (items.length > 0) db.setKeepingTtl(key, list);
   return popCount === undefined ? (items[0] ?? null) : items;
 }
 

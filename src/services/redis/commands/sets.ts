@@ -14,13 +14,13 @@ export const SET_COMMANDS: CommandTable = {
     const set = db.getSet(key) ?? new Set<string>();
     const previousSize = set.size;
     for (const member of members) set.add(member);
-    if (set.size > previousSize) db.update(key, set);
+    if (set.size > previousSize) db.setKeepingTtl(key, set);
     return set.size - previousSize;
   }),
   srem: atLeast(2, WRITE, ({ db }, [key, ...members]) => {
     const set = db.getSet(key);
     const removedCount = members.filter((member) => set?.delete(member)).length;
-    if (set !== undefined && removedCount > 0) db.update(key, set);
+    if (set !== undefined && removedCount > 0) db.setKeepingTtl(key, set);
     return removedCount;
   }),
   scard: exactly(1, READ, ({ db }, [key]) => db.getSet(key)?.size ?? 0),
@@ -36,8 +36,8 @@ export const SET_COMMANDS: CommandTable = {
     const [source, target] = [db.getSet(from), db.getSet(to) ?? new Set<string>()];
     if (source === target) return source.has(member) ? 1 : 0;
     if (source === undefined || !source.delete(member)) return 0;
-    db.update(from, source);
-    db.update(to, target.add(member));
+    db.setKeepingTtl(from, source);
+    db.setKeepingTtl(to, target.add(member));
     return 1;
   }),
   spop: atLeast(1, WRITE, pop),
@@ -70,7 +70,7 @@ function pop({ db }: CommandContext, [key, count, ...more]: readonly [string, ..
   const set = db.getSet(key) ?? new Set<string>();
   const picked = sampleSize === undefined ? pickAtMostOne(set) : pickSeveral(set, sampleSize);
   for (const member of picked) set.delete(member);
-  if (picked.length > 0) db.update(key, set);
+  if (picked.length > 0) db.setKeepingTtl(key, set);
   return sampleSize === undefined ? (picked[0] ?? null) : new Collection('set', picked);
 }
 
@@ -98,7 +98,7 @@ function getSets(db: Database, keys: readonly string[]): readonly ReadonlySet<st
 }
 
 function store(db: Database, key: string, members: Set<string>): number {
-  db.replace(key, members);
+  db.setClearingTtl(key, members);
   return members.size;
 }
 

@@ -54,7 +54,7 @@ function combineAndStore(
 ): number {
   const { set, withScores } = combine(context, args, operation);
   if (withScores) throw syntaxError();
-  context.db.replace(key, set);
+  context.db.setClearingTtl(key, set);
   return set.size;
 }
 

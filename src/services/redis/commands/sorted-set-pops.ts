@@ -82,6 +82,6 @@ function takeMembers(
   const takenCount = Math.min(count, set.size);
   const from = side === 'MIN' ? 0 : set.size - takenCount;
   const members = set.members.slice(from, from + takenCount);
-  if (set.deleteRanks(from, from + takenCount) > 0) db.update(key, set);
+  if (set.deleteRanks(from, from + takenCount) > 0) db.setKeepingTtl(key, set);
   return side === 'MIN' ? members : members.reverse();
 }

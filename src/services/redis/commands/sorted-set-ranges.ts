@@ -38,7 +38,7 @@ export const SORTED_SET_RANGE_COMMANDS: CommandTable = {
   ),
   zrangestore: atLeast(4, WRITE, ({ db }, [key, ...args]) => {
     const { members } = selectRange(db, args, { allowsScores: false });
-    db.replace(key, SortedSet.from(new Map(members.map(({ member, score }) => [member, score]))));
+    db.setClearingTtl(key, SortedSet.from(new Map(members.map(({ member, score }) => [member, score]))));
     return members.length;
   }),
   zcount: exactly(3, READ, ({ db }, args) => countRange(db, args, 'score')),
@@ -120,7 +120,7 @@ function removeRange(
   if (set === undefined) return 0;
   const { from, to } = findRanks(set);
   const removedCount = set.deleteRanks(from, to);
-  if (removedCount > 0) db.update(key, set);
+  if (removedCount > 0) db.setKeepingTtl(key, set);
   return removedCount;
 }
 

@@ -22,13 +22,13 @@ export const SORTED_SET_COMMANDS: CommandTable = {
     const score = addScores(oldScore, increment);
     if (score === oldScore) return new Double(score);
     set.set(member, score);
-    db.update(key, set);
+    db.setKeepingTtl(key, set);
     return new Double(score);
   }),
   zrem: atLeast(2, WRITE, ({ db }, [key, ...members]) => {
     const set = db.getSortedSet(key);
     const removedCount = members.filter((member) => set?.delete(member)).length;
-    if (set !== undefined && removedCount > 0) db.update(key, set);
+    if (set !== undefined && removedCount > 0) db.setKeepingTtl(key, set);
     return removedCount;
   }),
   zcard: exactly(1, READ, ({ db }, [key]) => db.getSortedSet(key)?.size ?? 0),
@@ -75,7 +75,7 @@ function add({ db }: CommandContext, [key, ...args]: readonly [string, ...string
     else if (oldScore !== score) changedCount += 1;
     set.set(member, score);
   }
-  if (addedCount + changedCount > 0) db.update(key, set);
+  if (addedCount + changedCount > 0) db.setKeepingTtl(key, set);
   if (options.has('INCR')) return toScoreReply(lastScore);
   return options.has('CH') ? addedCount + changedCount : addedCount;
 }

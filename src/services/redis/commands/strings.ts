@@ -14,7 +14,7 @@ export const STRING_COMMANDS: CommandTable = {
   set: atLeast(2, WRITE, set),
   setnx: exactly(2, WRITE, ({ db }, [key, value]) => {
     if (db.get(key) !== undefined) return 0;
-    db.replace(key, value);
+    db.setClearingTtl(key, value);
     return 1;
   }),
   setex: exactly(3, WRITE, (context, [key, seconds, value]) => {
@@ -27,7 +27,7 @@ export const STRING_COMMANDS: CommandTable = {
   }),
   getset: exactly(2, WRITE, ({ db }, [key, value]) => {
     const oldValue = db.getString(key);
-    db.replace(key, value);
+    db.setClearingTtl(key, value);
     return oldValue ?? null;
   }),
   getdel: exactly(1, WRITE, ({ db }, [key]) => {
@@ -43,19 +43,19 @@ export const STRING_COMMANDS: CommandTable = {
     }),
   ),
   mset: atLeast(2, WRITE, ({ db, name }, args) => {
-    for (const [key, value] of readPairs(args, name)) db.replace(key, value);
+    for (const [key, value] of readPairs(args, name)) db.setClearingTtl(key, value);
     return OK;
   }),
   msetnx: atLeast(2, WRITE, ({ db, name }, args) => {
     const pairs = readPairs(args, name);
     if (pairs.some(([key]) => db.get(key) !== undefined)) return 0;
-    for (const [key, value] of pairs) db.replace(key, value);
+    for (const [key, value] of pairs) db.setClearingTtl(key, value);
     return 1;
   }),
   append: exactly(2, WRITE, ({ db }, [key, tail]) => {
     const value = (db.getString(key) ?? '') + tail;
     checkLength(value.length);
-    db.update(key, value);
+    db.setKeepingTtl(key, value);
     return value.length;
   }),
   strlen: exactly(1, READ, ({ db }, [key]) => db.getString(key)?.length ?? 0),
@@ -68,7 +68,7 @@ export const STRING_COMMANDS: CommandTable = {
     if (part === '') return oldValue.length;
     checkLength(start + part.length);
     const value = oldValue.slice(0, start).padEnd(start, '\0') + part + oldValue.slice(start + part.length);
-    db.update(key, value);
+    db.setKeepingTtl(key, value);
     return value.length;
   }),
 };
@@ -97,7 +97,7 @@ function set(context: CommandContext, [key, value, ...args]: readonly [string, s
   const oldValue = returnsOld ? (db.getString(key) ?? null) : null;
   if (condition === 'NX' && db.get(key) !== undefined) return oldValue;
   if (condition === 'XX' && db.get(key) === undefined) return oldValue;
-  if (keepsExpiry) db.update(key, value);
+  if (keepsExpiry) db.setKeepingTtl(key, value);
   else store(db, key, value, expiresAtMs);
   return returnsOld ? oldValue : OK;
 }
@@ -123,7 +123,7 @@ function getAndExpire(context: CommandContext, [key, ...args]: readonly [string,
 }
 
 function store(db: Database, key: string, value: string, expiresAtMs: number | undefined): void {
-  db.replace(key, value);
+  db.setClearingTtl(key, value);
   if (expiresAtMs !== undefined) db.setExpiry(key, expiresAtMs);
 }
 

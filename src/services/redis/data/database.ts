@@ -87,7 +87,7 @@ export class Database {
    * Stores a value, keeping the key's TTL. An empty collection deletes the key. Must also be called after
    * changing a collection in place, to notify watching and blocked clients.
    */
-  update(key: string, value: Value): void {
+  setKeepingTtl(key: string, value: Value): void {
     if (typeof value !== 'string' && value.size === 0) {
       this.delete(key);
       return;
@@ -97,10 +97,10 @@ export class Database {
     this.#onChange(this, key);
   }
 
-  /** Stores a value and clears the key's TTL. */
-  replace(key: string, value: Value): void {
+  /** Stores a value and clears the key's TTL, as SET does. An empty collection deletes the key. */
+  setClearingTtl(key: string, value: Value): void {
     this.#expiries.delete(key);
-    this.update(key, value);
+    this.setKeepingTtl(key, value);
   }
 
   delete(key: string): boolean {
@@ -153,7 +153,7 @@ export class Database {
 
   #addAll(entries: readonly Entry[]): void {
     for (const { key, value, expiry } of entries) {
-      this.update(key, value);
+      this.setKeepingTtl(key, value);
       if (expiry !== undefined) this.setExpiry(key, expiry);
     }
   }
