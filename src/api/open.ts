@@ -164,7 +164,7 @@ export function saveScenario(opened: OpenedScenario, runFolder: string): OpenedS
     readonly protocol?: string | ProgramCommand;
   };
   const movedFields = protocol === undefined ? {} : { protocol: rebaseProtocol(folder, runFolder, protocol) };
-  explainFailedWrite(file, 'out names another folder', () => {
+  explainFailedWrite(file, 'choose another folder with the option out', () => {
     makeFolder(runFolder);
     writeFileSync(file, `${JSON.stringify({ ...fields, ...movedFields }, undefined, 2)}\n`);
   });

@@ -39,7 +39,7 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
     );
   if (scenario.protocol !== undefined)
     throw new TortureError(
-      `its nodes run ${scenario.protocol.file}, and real processes the store; the command run simulates it`,
+      `torture supports only the built-in store; use the command run to simulate ${scenario.protocol.file}`,
     );
   const { remarks, settings } = adaptSettings(scenario);
   const { faultMs, convergeMs, repetition } = planTiming(scenario, timeMs);
@@ -51,6 +51,7 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
   } as const;
   // Clients keep running for the first quarter of the time to converge.
   const workloadMs = faultMs + convergeMs / 4;
+  // In the result, one tick is one millisecond, so times in milliseconds go into tick fields unconverted.
   return {
     ...scenario,
     profile: 'lan',
@@ -70,6 +71,7 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
 
 /** Decides how long the faults and the convergence after them last, and how the acts fill that time. */
 function planTiming({ profile, heal, endTick }: Scenario, timeMs: number | undefined) {
+  // In a real-time scenario, one tick is already one millisecond.
   const isRealTime = profile !== 'drill';
   const roundTicks = heal?.at ?? endTick;
   const naturalRoundMs = isRealTime ? roundTicks : roundTicks * MS_PER_DRILL_TICK;
@@ -94,7 +96,7 @@ function adaptSettings({ profile, settings }: Scenario): {
   const adaptedSettings = Object.fromEntries(
     Object.entries(settings).filter(([name]) => !omittedNames.includes(name)),
   );
-  const remark = `settings in the pace of a drill are left as real clusters have them: ${omittedNames.join(', ')}`;
+  const remark = `these settings are timed for a drill, so the defaults of real clusters apply instead: ${omittedNames.join(', ')}`;
   return { settings: adaptedSettings, remarks: omittedNames.length === 0 ? [] : [remark] };
 }
 
@@ -126,6 +128,10 @@ function planHosts(
   });
 }
 
+/**
+ * Adapts the workload to real clients. One tick is one millisecond, so ticks and `..._MS` limits compare
+ * directly.
+ */
 function adaptWorkload(plan: WorkloadPlan, { settings }: Scenario, timeMs: number): WorkloadPlan {
   // Torture runs support neither listings nor watches.
   const { clients, loop, level = settings.level, lists: _lists, watch: _watch, ...rest } = plan;

@@ -28,7 +28,9 @@ export function findWrongSum(calls: readonly CallRecord[]): TraceWitness | undef
   if (wrongRead === undefined) return undefined;
   const value = Number(wrongRead.reply?.['value']);
   const expected =
-    minSum === maxSum ? `${acknowledgedSum}` : `${minSum} to ${maxSum}, by what may have been added`;
+    minSum === maxSum
+      ? `${acknowledgedSum}`
+      : `${minSum} to ${maxSum}, depending on which unacknowledged adds took effect`;
   const why = `${wrongRead.node} counts ${value} in the end (${formatTime(wrongRead)}); expected ${expected}`;
   return createCallWitness('wrong sum', why, [
     ...findExplainingAdd(adds, value - acknowledgedSum),

@@ -88,7 +88,7 @@ function explainTooManyRuns(
 /** Saves the failing scenario under `folder`, and returns the file's path. */
 function writeTestcase({ name, file }: OpenedRun, failingScenario: Scenario, folder: string): string {
   const path = join(folder, 'explore', `${name}-${failingScenario.seed}.yaml`);
-  explainFailedWrite(path, '--out DIR names another folder', () => {
+  explainFailedWrite(path, 'choose another folder with --out DIR', () => {
     makeFolder(dirname(path));
     writeFileSync(path, formatScenario(relocateProtocol(failingScenario, file, path)));
   });
