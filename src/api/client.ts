@@ -4,8 +4,8 @@ export type { Answer } from '../client/answer.ts';
 export type { CacheOptions, CacheStats } from '../client/cache.ts';
 export type { ClientOptions } from '../client/check-options.ts';
 /** @deprecated Earlier names of `ReadOptions` and `WriteOptions`. */
-export type { Asking, ReadAnswer, ReadOptions, WriteOptions, Writing } from '../client/client.ts';
-export { Client } from '../client/client.ts';
+export type { Asking, Writing } from '../client/client.ts';
+export { Client, type ReadAnswer, type ReadOptions, type WriteOptions } from '../client/client.ts';
 export { OptionsError, UnansweredError, UnreachableError } from '../client/errors.ts';
 export type { Change } from '../client/events.ts';
 export type { Watched } from '../client/watch.ts';

@@ -197,7 +197,7 @@ function createReplicaParts(
     store,
     log,
     repropose,
-    hasCompared: (member) => antiEntropy?.hasCompared(member) ?? true,
+    hasFinishedAntiEntropy: (member) => antiEntropy?.hasCompared(member) ?? true,
   });
   const relearningSource = new RelearningSource({ id, view, store, log });
   return { replica, acceptor, stabilizer, hintedHandoff, relearning, relearningSource, antiEntropy };

@@ -6,10 +6,10 @@ export interface RequestTotals {
   readonly reads: number;
   readonly writes: number;
   /**
-   * Cumulative latency histogram: for each bound, in ascending order, how many requests took at most that
-   * long. The last bound is null and counts all requests.
+   * Cumulative latency histogram: each entry says that `count` requests finished within `boundMs`. Bounds
+   * ascend, and the last is null and counts all requests.
    */
-  readonly within: readonly (readonly [ms: number | null, count: number])[];
+  readonly within: readonly (readonly [boundMs: number | null, count: number])[];
 }
 
 /** The latency histogram of one HTTP method. */

@@ -109,14 +109,14 @@ export class FaultInjector<Node extends HostedNode> {
     actNumber: number,
   ): SelectedHosts<Host<Node>> {
     return selectHosts(selector, {
-      host: (hostNumber) => this.#world.host(hostNumber),
+      getHost: (hostNumber) => this.#world.host(hostNumber),
       // Only a `bystander` selector needs this list, which takes a pass over all hosts.
-      idle:
+      idleHosts:
         selector.kind === 'bystander'
           ? this.#world.liveHosts().filter((host) => host.openRequestCount === 0)
           : [],
       replicas: 'key' in selector ? this.#findReplicas(selector.key, actNumber) : [],
-      selected: this.#selectedHosts,
+      hostsByAct: this.#selectedHosts,
       includesCrashed,
     });
   }

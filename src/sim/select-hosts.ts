@@ -7,13 +7,13 @@ export type SelectedHosts<Host> = { readonly hosts: readonly Host[] } | { readon
 /** The hosts to choose from, which may be simulated hosts or real processes. */
 type Candidates<Host> = {
   /** Looks up a host by its number. */
-  readonly host: (number: number) => Host;
+  readonly getHost: (number: number) => Host;
   /** Running hosts without known pending operations. */
-  readonly idle: readonly Host[];
+  readonly idleHosts: readonly Host[];
   /** Replicas of the selector's key, PRIMARY first. Empty if the selector names no key. */
   readonly replicas: readonly Host[];
   /** The hosts that earlier acts selected, by the number of the act. */
-  readonly selected: ReadonlyMap<number, readonly Host[]>;
+  readonly hostsByAct: ReadonlyMap<number, readonly Host[]>;
   /** Whether the act also applies to crashed hosts, as a restart does. */
   readonly includesCrashed: boolean;
 };
@@ -21,7 +21,7 @@ type Candidates<Host> = {
 /** Resolves a host selector when its act is executed. Shared by the simulator and by torture runs on real processes. */
 export function selectHosts<Host extends { readonly state: string }>(
   selector: HostSelector,
-  { host: getHost, idle: idleHosts, replicas, selected: hostsByAct, includesCrashed }: Candidates<Host>,
+  { getHost, idleHosts, replicas, hostsByAct, includesCrashed }: Candidates<Host>,
 ): SelectedHosts<Host> {
   switch (selector.kind) {
     case 'numbers': {

@@ -205,10 +205,10 @@ export class RealFaultInjector {
 
   async #selectHosts(selector: HostSelector, actNumber: number): Promise<SelectedHosts<Host>> {
     return selectHosts(selector, {
-      host: (hostNumber) => this.#cluster.host(hostNumber),
-      idle: this.#cluster.hosts.filter(({ state }) => state === 'up'),
+      getHost: (hostNumber) => this.#cluster.host(hostNumber),
+      idleHosts: this.#cluster.hosts.filter(({ state }) => state === 'up'),
       replicas: 'key' in selector ? await this.#fetchReplicas(selector.key, actNumber) : [],
-      selected: this.#selectedHosts,
+      hostsByAct: this.#selectedHosts,
       includesCrashed: true,
     });
   }

@@ -14,7 +14,8 @@ const MAX_LATENCY_FACTOR = 8;
 /** The assumed packet size, for converting a scenario's packet rate to bandwidth. */
 const PACKET_BYTES = 1_400;
 
-// The purposes of a packet's random draws. To decide on packet loss, each fault adds its number to the last.
+// The indexes of a packet's random draws. Each fault decides on packet loss with a draw of its own, at index
+// `FIRST_LOSS_DRAW + faultNumber`.
 const LATENCY_DRAW = 0;
 const LATENCY_TAIL_DRAW = 1;
 const FIRST_LOSS_DRAW = 2;
@@ -34,9 +35,13 @@ export class Links {
     this.#randomStream = randomStream;
   }
 
-  /** Activates a fault. If it cannot be applied to a TCP stream, returns the reason instead. */
+  /**
+   * Activates a fault, if it can be applied to a TCP stream.
+   * @returns undefined on success, or else the reason why the fault is unsupported
+   */
   install(faultNumber: number, fault: LinkFault): string | undefined {
     const { streamFault } = getLinkFault(fault);
+    // An unsupported kind of fault has the reason in place of a function.
     if (typeof streamFault === 'string') return streamFault;
     this.#faults.set(faultNumber, { fault, effect: streamFault(fault) });
     return undefined;
@@ -62,7 +67,7 @@ export class Links {
    * draws.
    */
   delayMs(from: number, to: number, packetNumber: number): number {
-    const random = (purpose: number) => draw(this.#randomStream, from, to, packetNumber, purpose);
+    const random = (drawIndex: number) => draw(this.#randomStream, from, to, packetNumber, drawIndex);
     let latency = this.#baseLatency;
     let retransmissionMs = 0;
     for (const [faultNumber, { fault, effect }] of this.#faults) {

@@ -76,7 +76,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
   {
     name: 'relearnt-without-comparing',
     file: 'src/core/durability/relearning.ts',
-    find: ' && this.#hasCompared(member);',
+    find: ' && this.#hasFinishedAntiEntropy(member);',
     replace: ';',
     breaks: 'a replica whose disk lost a deletion keeps what the others have purged',
   },

@@ -39,13 +39,15 @@ interface StoreLog {
 }
 
 export function gradeCreate(log: StoreLog): readonly PointsRow[] {
-  return [createRow(CREATE_CLAIM, log, () => judgeBatch(log, 'create', CREATE_TICK, CREATED_KEYS))];
+  return [
+    gradeClaimIfGroupExists(CREATE_CLAIM, log, () => judgeBatch(log, 'create', CREATE_TICK, CREATED_KEYS)),
+  ];
 }
 
 export function gradeDelete(log: StoreLog): readonly PointsRow[] {
   return [
-    createRow(DELETE_CLAIM, log, () => judgeBatch(log, 'delete', DELETE_TICK, DELETED_KEYS)),
-    createRow(INVALID_DELETE_CLAIM, log, () => {
+    gradeClaimIfGroupExists(DELETE_CLAIM, log, () => judgeBatch(log, 'delete', DELETE_TICK, DELETED_KEYS)),
+    gradeClaimIfGroupExists(INVALID_DELETE_CLAIM, log, () => {
       const tick = DELETE_TICK + getStartDelay(log.group.size);
       const expected = WHOLE_GROUP.fail(log.group.size);
       return judgeSingle(log, { verb: 'delete', tick, endTick: NO_END, isInvalidKey: true }, expected);
@@ -56,11 +58,12 @@ export function gradeDelete(log: StoreLog): readonly PointsRow[] {
 /** Grades READ or UPDATE, in which nodes fail between the operations. */
 export function gradeReadsOrUpdates(verb: 'read' | 'update', log: StoreLog): readonly PointsRow[] {
   return listGradedParts(verb).map((part) =>
-    createRow(part, log, () => findWrongFailures(part, log) ?? judgePart(part, verb, log)),
+    gradeClaimIfGroupExists(part, log, () => findWrongFailures(part, log) ?? judgePart(part, verb, log)),
   );
 }
 
-function createRow(claim: StoreClaim, { group }: StoreLog, judge: () => Finding): PointsRow {
+/** Returns the claim's row in the points table. If the log names no nodes, the claim fails unjudged. */
+function gradeClaimIfGroupExists(claim: StoreClaim, { group }: StoreLog, judge: () => Finding): PointsRow {
   if (group.size > 0) return gradeClaim(claim, group.size, judge);
   return createGradedRow(claim.claim, claim.points, { violation: 'no APP line: no group' });
 }

@@ -86,7 +86,10 @@ function createAnomaly(
   };
 }
 
-/** A direct dependency between two transactions of a cycle, with helper nodes removed. */
+/**
+ * A direct dependency between two transactions of a cycle, with helper nodes removed. A helper node is no
+ * transaction: it connects two groups of transactions, to avoid an edge for every pair.
+ */
 interface Link {
   readonly from: number;
   readonly to: number;

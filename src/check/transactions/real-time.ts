@@ -25,6 +25,8 @@ export function addRealTime(graph: DependencyGraph, transactions: readonly Trans
     ) {
       if (getReturn(earlierId) > operation.call) break;
       const returnNode = graph.addNode();
+      // Only this edge into the chain has a kind. A continuation is an edge that extends the dependency by
+      // which a path entered the helper node, so the whole path counts as one real-time dependency.
       graph.add(earlierId, returnNode, DEPENDENCY.realTime);
       if (latestReturnNode !== undefined) graph.addContinuation(latestReturnNode, returnNode);
       latestReturnNode = returnNode;

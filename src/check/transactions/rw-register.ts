@@ -81,8 +81,8 @@ function judgeWithInitial(
     isolation,
   );
   if (verdict.kind === 'broken' || isWeaker(isolation, 'serializable')) return verdict;
-  // The graph has no forbidden cycle. Try the fast search first, and the generic one only if it finds no
-  // order.
+  // The graph has no forbidden cycle. Try the fast search first. It may miss an order that exists, so if it
+  // finds none, the generic search decides.
   if (findSerialOrder(registers, transactions)) return verdict;
   const initialValues = [...registers.values()].map(({ key, initial }) => [
     formatRegisterName(key),
@@ -92,7 +92,7 @@ function judgeWithInitial(
   // quadratically.
   const scale = Math.min(1, FEW_REGISTERS / Math.max(1, registers.size));
   const steps = Math.ceil(SEARCH_STEPS * scale * scale);
-  return searchSerialOrder(
+  return judgeByGenericSearch(
     transactions.map(({ operation }) => operation),
     isolation,
     { budget: options.budget ?? { steps, words: SEARCH_WORDS }, initial: Object.fromEntries(initialValues) },
@@ -100,7 +100,7 @@ function judgeWithInitial(
 }
 
 /** Decides serializability with the generic linearizability search of the `multi-register` model. */
-function searchSerialOrder(
+function judgeByGenericSearch(
   operations: ObjectHistory,
   isolation: IsolationLevel,
   { budget, initial = {} }: ModelOptions,

@@ -63,9 +63,9 @@ async function findTooFewNodesWarning(client: Client, leavingNode: number): Prom
   const replicationFactor = status.body.replica_count;
   // No warning if the node is not a member, or if enough nodes remain.
   if (remainingCount === members.length || remainingCount >= replicationFactor) return undefined;
-  // Only a node reports an ID of its own. `add-node` needs a controller.
-  const command =
-    'node_id' in status.body ? 'serve --join, or add-node if there is a controller' : 'add-node';
+  // Only a node reports an ID of its own. Otherwise this is the controller, which `add-node` needs.
+  const isTalkingToNode = 'node_id' in status.body;
+  const command = isTalkingToNode ? 'serve --join, or add-node if there is a controller' : 'add-node';
   return `${count(remainingCount, 'node')} will be left for ${replicationFactor} copies of each key: start another one with ${command}`;
 }
 

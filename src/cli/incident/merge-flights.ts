@@ -14,7 +14,8 @@ const MAX_CLOCK_SKEW_MICROS = 5_000;
 /**
  * Merges the flight records (recorded events) of a real cluster's nodes into one trace, in the simulator's
  * format. One tick is one millisecond, and every message is received after it was sent, despite clock skew.
- * @param faults crashes and pauses, as seen by the controller, since a node cannot record its own
+ * @param faults crashes and pauses, as seen by the controller, since a node cannot record its own. Their
+ * times are in Unix milliseconds, while those of `flights` are in Unix microseconds.
  * @param originMicros the time of tick 0, in Unix microseconds
  */
 export function mergeFlights(
@@ -53,12 +54,15 @@ function createHostEvents(
   const nodes = [...new Set(flights.map(({ node }) => node))].sort((a, b) => a - b);
   const events = nodes.flatMap((node) => {
     const nodeFaults = faults.filter((fault) => fault.node_id === node).sort((a, b) => a.since - b.since);
-    const startTimes = flights.filter((flight) => flight.node === node).map(({ startedAt }) => startedAt);
-    const firstStart = Math.min(...startTimes, ...nodeFaults.map(({ since }) => since * MICROS_PER_MS));
+    const startTimesMicros = flights
+      .filter((flight) => flight.node === node)
+      .map(({ startedAt }) => startedAt);
+    const faultStartsMicros = nodeFaults.map(({ since: sinceMs }) => sinceMs * MICROS_PER_MS);
+    const firstStartMicros = Math.min(...startTimesMicros, ...faultStartsMicros);
     const changes: readonly HostChange[] = [
       { kind: 'host-created', at: originMicros },
-      { kind: 'host-started', at: firstStart },
-      ...nodeFaults.flatMap((fault) => listFaultChanges(fault, startTimes, originMicros)),
+      { kind: 'host-started', at: firstStartMicros },
+      ...nodeFaults.flatMap((fault) => listFaultChanges(fault, startTimesMicros, originMicros)),
     ];
     // Changes from before the trace are moved to its start. The ticks are filled in after merging.
     return changes.map(
@@ -79,24 +83,27 @@ interface HostChange {
 
 /**
  * Returns the start of a fault, and its end if it has one. Empty if it ended before the trace begins.
- * @param startTimes when each of the node's flight records begins
+ * @param startTimesMicros when each of the node's flight records begins
  */
 function listFaultChanges(
   fault: NodeFault,
-  startTimes: readonly number[],
+  startTimesMicros: readonly number[],
   originMicros: number,
 ): readonly HostChange[] {
-  const beganAt = fault.since * MICROS_PER_MS;
-  const endedAt = fault.until === null ? undefined : fault.until * MICROS_PER_MS;
-  if (endedAt !== undefined && endedAt < originMicros) return [];
+  const { since: sinceMs, until: untilMs } = fault;
+  const beganMicros = sinceMs * MICROS_PER_MS;
+  const endedMicros = untilMs === null ? undefined : untilMs * MICROS_PER_MS;
+  if (endedMicros !== undefined && endedMicros < originMicros) return [];
   const isPause = fault.kind === 'paused';
-  const stop: HostChange = { kind: isPause ? 'host-paused' : 'host-crashed', at: beganAt };
+  const stop: HostChange = { kind: isPause ? 'host-paused' : 'host-crashed', at: beganMicros };
   // Prefer the restart time in the node's own record: the controller only notices a restart once the node is
   // ready.
-  const recoveredAt = isPause ? endedAt : (startTimes.find((at) => at > beganAt) ?? endedAt);
-  if (recoveredAt === undefined) return [stop];
+  const recoveredMicros = isPause
+    ? endedMicros
+    : (startTimesMicros.find((at) => at > beganMicros) ?? endedMicros);
+  if (recoveredMicros === undefined) return [stop];
   // One microsecond earlier, so that it sorts before the first event of the restarted node.
-  return [stop, { kind: isPause ? 'host-resumed' : 'host-started', at: recoveredAt - 1 }];
+  return [stop, { kind: isPause ? 'host-resumed' : 'host-started', at: recoveredMicros - 1 }];
 }
 
 /**
@@ -143,12 +150,12 @@ function findEarliest(
   isEligible: (event: FlightEvent) => boolean,
 ): Cursor | undefined {
   let earliest: Cursor | undefined;
-  let earliestTime = Number.POSITIVE_INFINITY;
+  let earliestMicros = Number.POSITIVE_INFINITY;
   for (const cursor of cursors) {
     const nextEvent = cursor.events[cursor.position];
-    if (nextEvent === undefined || nextEvent.at >= earliestTime || !isEligible(nextEvent)) continue;
+    if (nextEvent === undefined || nextEvent.at >= earliestMicros || !isEligible(nextEvent)) continue;
     earliest = cursor;
-    earliestTime = nextEvent.at;
+    earliestMicros = nextEvent.at;
   }
   return earliest;
 }

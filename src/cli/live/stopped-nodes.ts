@@ -49,11 +49,13 @@ export async function restoreStopped(
   settings: Readonly<Record<string, unknown>>,
 ): Promise<ExitStatus> {
   const keyCount = await verifySnapshot(file);
-  const { cluster, storage } = readConfiguration([{ formatName: (name) => `--${name}`, values: settings }]);
+  // The settings come from flags, so an error names an invalid one as `--name`.
+  const flagSource = { formatName: (name: string) => `--${name}`, values: settings };
+  const { cluster, storage } = readConfiguration([flagSource]);
+  // A restore must write to disk, so `memory` falls back to the default engine.
+  const diskStorage = storage === 'memory' ? undefined : storage;
   makeFolder(dataFolder);
-  await withUserErrors(dataFolder, () =>
-    restoreFolder(dataFolder, cluster, storage === 'memory' ? undefined : storage, readValues(file)),
-  );
+  await withUserErrors(dataFolder, () => restoreFolder(dataFolder, cluster, diskStorage, readValues(file)));
   out.line(`${dataFolder}: ${count(keyCount, 'key')}; to begin a cluster with them:`);
   out.line(`  ${applicationCommand()} serve --data ${quote(dataFolder)}`);
   return EXIT.holds;

@@ -16,7 +16,9 @@ import { printAll } from './print-events.ts';
 
 /** The flight record to replay, and a filter for its events. */
 export type FlightOptions = Omit<EventFilter, 'until'> & {
+  /** The path of the flight record. */
   readonly target: string;
+  /** The last tick to print, or undefined for no limit. */
   readonly until: number | undefined;
 };
 
@@ -26,30 +28,38 @@ export type FlightOptions = Omit<EventFilter, 'until'> & {
  * @returns `EXIT.broken` if the replay diverges from the digests in the record
  */
 export async function replayFlight(options: FlightOptions, paint: Paint): Promise<ExitStatus> {
-  const { target, node, until = Number.POSITIVE_INFINITY } = options;
+  const { target: recordFile, node: requestedNode, until = Number.POSITIVE_INFINITY } = options;
   const events: TraceEvent[] = [];
   // A record holds the events of one node only, so `--node` is checked below and not used as a filter.
   const selection = new EventSelection({ ...options, until, node: undefined });
+  // The code of real nodes is in a separate bundle, which is loaded on demand.
   const replayed = await useLiveBundle(async (live) =>
-    live.replayRecord(target, (event) => {
+    live.replayRecord(recordFile, (event) => {
       if (selection.matches(event)) events.push(event);
     }),
   );
-  if (replayed === undefined) throw badInput(`${target}: no such file${suggestFile(target)}`);
-  if (node !== undefined && node !== replayed.node)
-    throw badUsage(`--node is n${node}; allowed: n${replayed.node}, which wrote this record`);
+  if (replayed === undefined) throw badInput(`${recordFile}: no such file${suggestFile(recordFile)}`);
+  if (requestedNode !== undefined && requestedNode !== replayed.node)
+    throw badUsage(`--node is n${requestedNode}; allowed: n${replayed.node}, which wrote this record`);
   printAll(events, (event) => formatEventLine(event, TIMER_NAMES, paint), paint);
-  if (node !== undefined) {
+  // `--node` also asks for the node's state.
+  if (requestedNode !== undefined) {
     const lastTick = replayed.endedAt - replayed.startedAt;
-    for (const line of formatNodeState(createHostState(replayed), lastTick, paint)) out.line(line);
+    for (const line of formatNodeState(createFinalState(replayed), lastTick, paint)) out.line(line);
   }
-  const { inputs: inputCount, sent: sentCount, digest, checkedDigests, firstDifferenceAt } = replayed;
+  const {
+    inputs: inputCount,
+    sent: sentCount,
+    digest,
+    checkedDigests: checkedDigestCount,
+    firstDifferenceAt,
+  } = replayed;
   const title = `node ${replayed.node}, incarnation ${replayed.incarnation}`;
   out.line(
     `${paint.strong(title)}  ${count(inputCount, 'input')}, ${count(sentCount, 'message')} sent, digest ${digest}`,
   );
   if (firstDifferenceAt === undefined) {
-    out.line(`  the replay matches the record in ${count(checkedDigests, 'digest')}`);
+    out.line(`  the replay matches the record in ${count(checkedDigestCount, 'digest')}`);
     return EXIT.holds;
   }
   out.line(
@@ -60,13 +70,14 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
   return EXIT.broken;
 }
 
-/** Returns the node's state after its last input. */
-function createHostState({
+/** Returns the node's state after its last input, in the form of a simulated host's. It lists no timers. */
+function createFinalState({
   node,
   startedAt,
   endedAt,
   survey,
 }: ReplayedIncarnation): Parameters<typeof formatNodeState>[0] {
+  // `survey` (the node's final members and records) is undefined if the node had left the ring.
   const { members = [], records = [] } = survey ?? {};
   return {
     host: node,

@@ -26,7 +26,7 @@ export function readQueueName(folder: string): string | undefined {
  * queue to the journal, then deletes the queue. Unfinished batches are requeued later, under the new name.
  * @returns `previous` plus the recovered results
  */
-export async function fetchQueuedResults(
+export async function drainAndDeleteQueue(
   broker: Broker,
   queueName: string,
   journal: Journal,
@@ -47,6 +47,7 @@ export function createQueueExecutor(
   { name, runTimeoutMs }: { readonly name: string; readonly runTimeoutMs: number },
   progress: ProgressPrinter,
 ): Executor {
+  // `queue` is optional only because local sweeps have none. It is always set here, so '' is never used.
   const sweep = { id: queue, name, build: identifyBuild(), testcases, runTimeoutMs, since: Date.now() };
   return (backlog, onResult) =>
     new QueueDispatcher(broker, sweep, backlog, onResult, (processCount) =>

@@ -24,7 +24,12 @@ import { badInput, badUsage } from '../user-error.ts';
 import type { SweepFlags } from './flags.ts';
 import { formatResumeCommand, formatSweepName, formatWorkerCommand } from './flags.ts';
 import { ProgressPrinter } from './progress.ts';
-import { createQueueExecutor, createQueueName, fetchQueuedResults, readQueueName } from './queue-executor.ts';
+import {
+  createQueueExecutor,
+  createQueueName,
+  drainAndDeleteQueue,
+  readQueueName,
+} from './queue-executor.ts';
 import { connectToRedis } from './redis.ts';
 import { createSweepReport } from './report.ts';
 import { createHeader, readJournalToResume, requireNoInterruptedSweep, summaryPath } from './resume.ts';
@@ -132,7 +137,7 @@ async function runSweep(
       timeMs: flags.timeMs,
       previous: hasNoQueuedResults
         ? resumedJournal
-        : await fetchQueuedResults(broker, previousQueue, journal, resumedJournal),
+        : await drainAndDeleteQueue(broker, previousQueue, journal, resumedJournal),
       // With a queue, the real count is only known once workers connect.
       workers: broker === undefined ? flags.workers : 1,
       executor:

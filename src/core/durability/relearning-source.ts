@@ -12,12 +12,12 @@ import type { WriteAheadLog } from './write-ahead-log.ts';
 const KEYS_PER_PAGE = 256;
 
 /**
- * The helper side of `Relearning`, the recovery of a replica with a damaged disk. It tells the recovering
- * replica which records it should have, and from then on ignores requests that target an earlier incarnation
- * (boot) of that replica.
+ * The peer's side of `Relearning`, in which a replica with a damaged disk relearns its records. It answers
+ * the replica's `recall` messages with the records that it should have, and from then on rejects requests
+ * that target an earlier incarnation (boot) of that replica.
  *
  * Without that rule, a coordinator could combine an acknowledgement from before the damage with a later one
- * from this node, and commit a write that the recovery has missed. The rule needs no clock and survives
+ * from this node, and commit a write that the relearning has missed. The rule needs no clock and survives
  * restarts.
  */
 export class RelearningSource {
@@ -42,7 +42,7 @@ export class RelearningSource {
   }
 
   /**
-   * Returns false if the request targets any replica in an incarnation from before that replica's recovery.
+   * Returns false if the request must be rejected: it targets an incarnation from before a replica relearned.
    */
   acceptsTargets({ incarnations }: TargetIncarnations): boolean {
     if (incarnations === undefined || this.#relearnedIncarnations.size === 0) return true;
@@ -58,7 +58,7 @@ export class RelearningSource {
   onRecall(from: NodeId, message: Extract<Message, { kind: 'recall' }>, effects: Effects): void {
     const { after, incarnation } = message;
     const { lostKeys, hasUnidentifiedLoss } = this.#log.state;
-    // Ignore non-members: an empty page would wrongly tell them that they have nothing to recover.
+    // Do not reply to non-members: an empty page would wrongly tell them that they have nothing to relearn.
     if (hasUnidentifiedLoss || !this.#view.isMember(from)) return;
     this.#rejectEarlierIncarnations(from, incarnation, effects);
     const isRemainingKeyOfSender = (key: Key | undefined): key is Key =>
@@ -69,8 +69,8 @@ export class RelearningSource {
     const page = senderKeys.slice(0, KEYS_PER_PAGE);
     // `upTo` is the cursor for the next page, and is undefined on the last one.
     const upTo = senderKeys.length > KEYS_PER_PAGE ? page.at(-1) : undefined;
-    // Include records that are not durable yet. They were accepted before the earlier incarnation was fenced
-    // off.
+    // Include records that are not durable yet. They were accepted before this node began to reject the
+    // earlier incarnation.
     const entries = listVersions(page, (key) => this.#store.newest(key)?.version);
     const promises = listVersions(page, (key) => this.#store.getPromise(key));
     const members = [this.#self, ...this.#view.others];
@@ -85,7 +85,8 @@ export class RelearningSource {
       promises,
       upTo,
       members,
-      // Even an empty list matters: it tells the receiver that this node has losses, and no purge floors.
+      // Send the list whenever this node has losses, even if none is on this page. It warns the receiver that
+      // this node no longer knows which deletions it has purged.
       ...(lostKeys.size === 0 ? {} : { lostKeys: lostKeysOfPage }),
     };
     this.#log.acknowledge({ to: from, message: reply }, effects);

@@ -29,6 +29,9 @@ type Recalled = Extract<Message, { kind: 'recalled' }>;
  *
  * Invariant: every write quorum includes one of those N − W + 1 replicas, so no acknowledged write is missed.
  * Source: Michael et al., "Recovering shared objects without stable storage", DISC 2017.
+ *
+ * The setting `vouchForWhole`, on by default, enables step 1. With it off, the replica answers as if it had
+ * lost nothing, which reproduces the bug that this class prevents.
  */
 export class Relearning {
   readonly #self: NodeId;
@@ -41,7 +44,7 @@ export class Relearning {
    * Returns whether anti-entropy with `member` has completed, which drops any values that the member has
    * purged.
    */
-  readonly #hasCompared: (member: NodeId) => boolean;
+  readonly #hasFinishedAntiEntropy: (member: NodeId) => boolean;
   readonly #repropose: Repropose;
   /** The keys that have been rewritten through consensus since startup. */
   readonly #reproposedKeys = new Set<Key>();
@@ -65,7 +68,7 @@ export class Relearning {
     readonly view: RingView;
     readonly store: RecordStore;
     readonly log: WriteAheadLog;
-    readonly hasCompared: (member: NodeId) => boolean;
+    readonly hasFinishedAntiEntropy: (member: NodeId) => boolean;
     readonly repropose: Repropose;
   }) {
     this.#self = options.id;
@@ -74,13 +77,14 @@ export class Relearning {
     this.#view = options.view;
     this.#store = options.store;
     this.#log = options.log;
-    this.#hasCompared = options.hasCompared;
+    this.#hasFinishedAntiEntropy = options.hasFinishedAntiEntropy;
     this.#repropose = options.repropose;
   }
 
   /** Returns whether this replica may serve the key: it has not lost it, or has recovered it. */
   canAnswerFor(key: Key): boolean {
     const { lostKeys } = this.#log.state;
+    // With `vouchForWhole` off, losses are deliberately ignored.
     if (lostKeys.size === 0 || !this.#settings.vouchForWhole) return true;
     if (!this.knowsRing) return false;
     if (!lostKeys.has(key)) return true;
@@ -91,7 +95,7 @@ export class Relearning {
     return finishedCount > replicas.length - this.#view.quorum;
   }
 
-  /** Whether this replica has no unrecovered losses. */
+  /** Whether this replica may serve all keys: it has no unrecovered losses, or is set to ignore them. */
   get canAnswerForAll(): boolean {
     return !this.#settings.vouchForWhole || this.#log.state.lostKeys.size === 0;
   }
@@ -140,8 +144,10 @@ export class Relearning {
     if (!isExpectedPage || this.#finishedPeers.has(from) || this.#openPages.has(from)) return;
     this.#membersByPeer.set(from, message.members);
     for (const { key, version } of message.promises) this.#adoptPromise(key, version, effects);
-    // One more than can be missing, so that the first check counts as progress.
-    this.#openPages.set(from, { ...message, missingCount: message.entries.length + 1 });
+    // No records have been requested yet. Start above any real count, so that `#requestMissing` does not
+    // take the page for stalled.
+    const initialMissingCount = message.entries.length + 1;
+    this.#openPages.set(from, { ...message, missingCount: initialMissingCount });
     this.#requestMissing(from, effects);
   }
 
@@ -222,7 +228,7 @@ export class Relearning {
   #finishIfDone(effects: Effects): void {
     // Every peer must also be in this node's ring, or this node would still route keys to the wrong replicas.
     const isDone = (member: NodeId) =>
-      this.#finishedPeers.has(member) && this.#view.isMember(member) && this.#hasCompared(member);
+      this.#finishedPeers.has(member) && this.#view.isMember(member) && this.#hasFinishedAntiEntropy(member);
     if (this.#finishedPeers.size === 0 || this.#isFinished || !this.#possibleOwners().every(isDone)) return;
     if (this.#keysToRepropose.length > 0) return;
     this.#isFinished = true;

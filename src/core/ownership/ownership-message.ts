@@ -6,6 +6,9 @@ import type { RingChangeRequest } from './ring-change-request.ts';
 
 /**
  * The messages by which nodes agree on the epoch, the numbered set of ring owners. Handled by `Ownership`.
+ *
+ * The fields `number`, `slot` and (where it is a number) `epoch` all hold an epoch number. Their names are
+ * part of the trace format.
  */
 export type OwnershipMessage =
   | IdentityMessage

@@ -23,6 +23,8 @@ export class SpareReplicas {
   /** Returns the replicas beyond those needed for a quorum, or none while a ring change is pending. */
   choose({ ringQuorums }: KeyQuorum): readonly NodeId[] {
     const [ringQuorum] = ringQuorums;
+    // During a ring change, a read needs a quorum in both rings. A replica that is spare in one may be needed
+    // in the other, so all are asked at once.
     if (ringQuorum === undefined || ringQuorums.length > 1) return NO_NODES;
     const nearestFirst = this.#sortNearestFirst(ringQuorum.replicas);
     const isSuspected = (node: NodeId) => this.#view.isSuspected(node);

@@ -21,12 +21,12 @@ export interface ConfirmedRecord {
  * quorums overlap and replicas never go back.
  */
 export class QuorumPoll {
-  /** Identifies the poll in messages. */
-  readonly number: number;
+  /** Identifies the poll in messages, so that replies to an earlier poll can be dropped. */
+  readonly pollNumber: number;
   readonly #openPolls: Map<Key, KeyPoll>;
 
-  constructor(number: number, keys: Iterable<Key>, findQuorum: (key: Key) => KeyQuorum) {
-    this.number = number;
+  constructor(pollNumber: number, keys: Iterable<Key>, findQuorum: (key: Key) => KeyQuorum) {
+    this.pollNumber = pollNumber;
     this.#openPolls = new Map(
       Array.from(keys, (key) => [key, { keyQuorum: findQuorum(key), replies: new Map() }]),
     );

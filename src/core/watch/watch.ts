@@ -141,7 +141,7 @@ export class Watch {
 
   /** Handles a replica's reply to the current poll. */
   onPeeked(from: NodeId, message: Extract<Message, { kind: 'peeked' }>, effects: Effects): void {
-    if (message.poll !== this.#poll?.number) return;
+    if (message.poll !== this.#poll?.pollNumber) return;
     for (const confirmedRecord of this.#poll.addReply(from, message.records, message.absentKeys))
       this.#deliverRecord(confirmedRecord, effects);
     if (!this.#poll.hasAllReplies((replica) => this.#view.isSuspected(replica))) return;

@@ -145,6 +145,7 @@ function openMenu(sendEvent: number, event: Event) {
           :class="{ past: index <= currentRow, now: index === currentRow }"
           :aria-current="index === currentRow ? 'step' : undefined"
         >
+          <!-- `goToEvent` takes a count of events, so + 1 includes the clicked one. -->
           <button
             type="button" class="quiet" :title="makeLegible(descriptions.get(eventIndex) ?? '')"
             @click="player.goToEvent(eventIndex + 1)"

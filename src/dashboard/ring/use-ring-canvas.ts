@@ -1,7 +1,7 @@
 import type { ComputedRef, Ref } from 'vue';
 import { computed } from 'vue';
 import { useCanvas } from '../style/use-canvas.ts';
-import { SIDE } from './layout.ts';
+import { SIDE as SVG_SIDE } from './layout.ts';
 
 /**
  * Like `useCanvas`, but scales the context so that `paint` can use the same coordinates as the ring's SVG
@@ -13,8 +13,10 @@ export function useRingCanvas(
   paint: (ctx: CanvasRenderingContext2D) => void,
 ): { readonly pixel: ComputedRef<string>; readonly repaint: () => void } {
   const { size, repaint } = useCanvas(canvas, (ctx, { width }) => {
-    ctx.scale(width / SIDE, width / SIDE);
+    // The ring is laid out in a square of `SVG_SIDE` units, whatever the canvas's width in pixels.
+    ctx.scale(width / SVG_SIDE, width / SVG_SIDE);
     paint(ctx);
   });
-  return { pixel: computed(() => `${SIDE / (size.value.width || SIDE)}px`), repaint };
+  // The width is 0 until the canvas has been measured. Assume one unit per pixel until then.
+  return { pixel: computed(() => `${SVG_SIDE / (size.value.width || SVG_SIDE)}px`), repaint };
 }

@@ -6,6 +6,9 @@ import type { NodeRows } from './node-rows.ts';
 import type { ActiveFault, AdoptedEpoch, NodeState, WorldState } from './world-state.ts';
 import { OPINION } from './world-state.ts';
 
+/** Stands for a clock, disk or network that works normally, in place of the description of a fault. */
+const NO_FAULT = '';
+
 /** Maps the kind code of a membership event to the resulting opinion of the node about its peer. */
 const OPINION_AFTER: ReadonlyMap<number, number> = new Map([
   [getKindCode('member-joined'), OPINION.member],
@@ -23,13 +26,16 @@ export class WorldBuilder {
   eventCount = 0;
   readonly #rows: NodeRows;
   readonly #hostCount: number;
+  // The arrays have one element per node, indexed by the node's row in `#rows`.
   readonly #nodeStates: NodeState[];
-  readonly #clocks: string[];
-  readonly #disks: string[];
-  readonly #slowBy: number[];
+  readonly #clockFaults: string[];
+  readonly #diskFaults: string[];
+  readonly #inputDelayTicks: number[];
   readonly #epochs: (AdoptedEpoch | undefined)[];
-  #faults: readonly ActiveFault[];
-  #loss: string;
+  #linkFaults: readonly ActiveFault[];
+  /** The packet loss rate, such as `1/10`, or `NO_FAULT`. */
+  #lossRate: string;
+  /** What each node believes about each other: a square matrix of `OPINION` values, one row per observer. */
   readonly #opinions: Uint8Array;
 
   /** @param initialState the snapshot to continue from; by default, the state before the first event */
@@ -40,12 +46,12 @@ export class WorldBuilder {
       values === undefined ? new Array<T>(rows.count).fill(fillValue) : [...values];
     this.eventCount = initialState?.eventCount ?? 0;
     this.#nodeStates = copyOrFill<NodeState>(initialState?.nodeStates, 'waiting');
-    this.#clocks = copyOrFill(initialState?.clocks, '');
-    this.#disks = copyOrFill(initialState?.disks, '');
-    this.#slowBy = copyOrFill(initialState?.slowBy, 0);
+    this.#clockFaults = copyOrFill(initialState?.clocks, NO_FAULT);
+    this.#diskFaults = copyOrFill(initialState?.disks, NO_FAULT);
+    this.#inputDelayTicks = copyOrFill(initialState?.slowBy, 0);
     this.#epochs = copyOrFill<AdoptedEpoch | undefined>(initialState?.epochs, undefined);
-    this.#faults = initialState?.faults ?? [];
-    this.#loss = initialState?.loss ?? '';
+    this.#linkFaults = initialState?.faults ?? [];
+    this.#lossRate = initialState?.loss ?? NO_FAULT;
     this.#opinions =
       initialState === undefined ? new Uint8Array(rows.count * rows.count) : initialState.opinions.slice();
   }
@@ -63,18 +69,18 @@ export class WorldBuilder {
     switch (event.kind) {
       case 'fault-installed': {
         const { fault: id, name, tick: startTick, groups = [] } = event;
-        this.#faults = [...this.#faults, { id, name, startTick, groups }];
+        this.#linkFaults = [...this.#linkFaults, { id, name, startTick, groups }];
         return;
       }
       case 'fault-removed':
-        this.#faults = this.#faults.filter(({ id }) => id !== event.fault);
+        this.#linkFaults = this.#linkFaults.filter(({ id }) => id !== event.fault);
         return;
       case 'healed':
-        this.#faults = [];
+        this.#linkFaults = [];
         return;
       case 'loss-changed': {
         const { numerator, denominator } = event.loss;
-        this.#loss = numerator === 0 ? '' : `${numerator}/${denominator}`;
+        this.#lossRate = numerator === 0 ? NO_FAULT : `${numerator}/${denominator}`;
         return;
       }
       default:
@@ -87,12 +93,12 @@ export class WorldBuilder {
     return {
       eventCount: this.eventCount,
       nodeStates: [...this.#nodeStates],
-      clocks: [...this.#clocks],
-      disks: [...this.#disks],
-      slowBy: [...this.#slowBy],
+      clocks: [...this.#clockFaults],
+      disks: [...this.#diskFaults],
+      slowBy: [...this.#inputDelayTicks],
       epochs: [...this.#epochs],
-      faults: this.#faults,
-      loss: this.#loss,
+      faults: this.#linkFaults,
+      loss: this.#lossRate,
       opinions: this.#opinions.slice(),
     };
   }
@@ -111,14 +117,14 @@ export class WorldBuilder {
         this.#nodeStates[row] = 'up';
         return;
       case 'host-slowed':
-        this.#slowBy[row] = event.byTicks;
+        this.#inputDelayTicks[row] = event.byTicks;
         return;
       // `sound` means that the clock or disk works normally again.
       case 'clock-changed':
-        this.#clocks[row] = event.fault === 'sound' ? '' : event.fault;
+        this.#clockFaults[row] = event.fault === 'sound' ? NO_FAULT : event.fault;
         return;
       case 'disk-changed':
-        this.#disks[row] = event.fault === 'sound' ? '' : event.fault;
+        this.#diskFaults[row] = event.fault === 'sound' ? NO_FAULT : event.fault;
         return;
       case 'noted':
         if (event.note.kind !== 'epoch-adopted') return;

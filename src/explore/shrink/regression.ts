@@ -1,4 +1,7 @@
-/** Writes a shrunk scenario as a regression testcase. */
+/**
+ * Turns a shrunk scenario (a failing one, reduced to what the failure needs) into the text and file name of a
+ * regression testcase. The caller writes the file.
+ */
 import { formatScenario } from '../../scenario/format/format.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Failure } from '../failures.ts';

@@ -17,9 +17,11 @@ export function chooseSettings({
   dropMessages,
 }: Pick<ClassicTestcase, 'nodes' | 'crud' | 'dropMessages'>): Partial<Settings> {
   if (nodeCount <= MAX_HEARTBEAT_NODES) return {};
+  // Only the membership test drops messages. A key-value (`crud`) test ignores `dropMessages`.
+  const isMembershipTest = crud === undefined;
+  const isLossy = isMembershipTest && dropMessages;
   // Lossy clusters of any size use waves: with SWIM, each lost reply would trigger thousands of messages to
   // spread and then refute a suspicion.
-  const isLossy = crud === undefined && dropMessages;
   return nodeCount <= MAX_WAVES_NODES || isLossy ? getWavesSettings(nodeCount) : SWIM_SETTINGS;
 }
 

@@ -15,6 +15,8 @@ export interface NetModule {
 
 /** Creates the `net` module of a simulated process, whose sockets and servers use the simulated network. */
 export function createNet(): NetModule {
+  // The empty subclass gives this process its own prototype, so that a service's patches to it do not reach
+  // other processes.
   const Server = new ProcessClass(SimulatedServer, () => class Server extends SimulatedServer {});
   const module = {
     createServer: (...args: ConstructorParameters<typeof SimulatedServer>) => new Server.current(...args),
@@ -38,6 +40,9 @@ export function createNet(): NetModule {
   return module as typeof module & NetModule;
 }
 
+/**
+ * Creates one process's `net.Socket` class. The subclass is empty for the same reason as that of `Server`.
+ */
 export function createSocketClass(): ProcessClass<typeof SimulatedSocket> {
   return new ProcessClass(SimulatedSocket, () => class Socket extends SimulatedSocket {});
 }

@@ -20,7 +20,10 @@ export function hashListing({ prefix, after, limit }: Listing): number {
   return absorb(hashText(prefix, after === undefined ? 1 : hashText(after, 2)), limit);
 }
 
-/** One key in a replica's reply to a listing. `live` is not hashed. */
+/**
+ * One key in a replica's reply to a listing. It is hashed as a plain key and version: the version identifies
+ * the write, and hashing `live` too would change the digests of runs.
+ */
 export const listedKey = object<ListedKey>({ key, version, live: flag }, { digest: keyVersion.digest });
 /** The keys that a watch covers: all with a prefix, or a single one. */
 export const selection = object<Selection>(

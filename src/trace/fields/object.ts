@@ -11,12 +11,12 @@ type FieldOf<T, Name extends keyof T> =
 export type Fields<T> = { readonly [Name in keyof T]-?: FieldOf<T, Name> };
 
 /** Any member of a union that is discriminated by `kind`. */
-export type Kind = { readonly kind: string };
+export type Tagged = { readonly kind: string };
 /** The member of the union `T` whose kind is `K`. */
-export type Variant<T extends Kind, K extends T['kind']> = Extract<T, { readonly kind: K }>;
+export type Variant<T extends Tagged, K extends T['kind']> = Extract<T, { readonly kind: K }>;
 
 /** The property codecs for every variant of a discriminated union. Leaving one out is a compile error. */
-type Variants<T extends Kind> = { readonly [K in T['kind']]: Fields<Omit<Variant<T, K>, 'kind'>> };
+type Variants<T extends Tagged> = { readonly [K in T['kind']]: Fields<Omit<Variant<T, K>, 'kind'>> };
 
 /**
  * Builds the codec of an object type from the codecs of its properties, which are encoded and hashed in
@@ -34,14 +34,14 @@ export function object<T extends object>(
  * Builds the codec of a discriminated union: one byte for the variant's index, then its properties. Only
  * append variants, or existing encodings change.
  */
-export function unionByIndex<T extends Kind>(variants: Variants<T>): Field<T> {
+export function unionByIndex<T extends Tagged>(variants: Variants<T>): Field<T> {
   return unionByCode(
     Object.entries<object>(variants).map(([kind, fields], code) => ({ kind, code, fields })),
   );
 }
 
 /** Like `unionByIndex`, but each variant has an explicit code. */
-export function unionByCode<T extends Kind>(
+export function unionByCode<T extends Tagged>(
   variants: readonly { readonly kind: string; readonly code: number; readonly fields: object }[],
 ): Field<T> {
   const byKind = new Map<string, { readonly code: number; readonly field: Field<T> }>();

@@ -6,11 +6,11 @@
  */
 import { missing } from '../../lib/assert.ts';
 import type { Field } from './field.ts';
-import type { Fields, Kind, Variant } from './object.ts';
+import type { Fields, Tagged, Variant } from './object.ts';
 import { object, unionByCode } from './object.ts';
 
 /** Describes one variant of a discriminated union, such as one kind of message. */
-interface VariantDefinition<T extends Kind, Omitted extends PropertyKey = 'kind'> {
+interface VariantDefinition<T extends Tagged, Omitted extends PropertyKey = 'kind'> {
   /** Identifies the variant in the binary encoding. Never reuse a code, even of a removed variant. */
   readonly code: number;
   /** The codec of each property, in the order in which the properties are encoded and hashed. */
@@ -23,12 +23,12 @@ interface VariantDefinition<T extends Kind, Omitted extends PropertyKey = 'kind'
  * A definition for every variant of the union `T`, by kind.
  * @template Omitted properties that the caller handles itself, and that have no entry in `fields`
  */
-export type Table<T extends Kind, Omitted extends PropertyKey = 'kind'> = {
+export type Table<T extends Tagged, Omitted extends PropertyKey = 'kind'> = {
   readonly [K in T['kind']]: VariantDefinition<Variant<T, K>, Omitted>;
 };
 
 /** Overrides how older variants are hashed. Frozen, because recorded digests and flight records depend on it. */
-export type LegacyHashLayouts<T extends Kind, Omitted extends PropertyKey = 'kind'> = {
+export type LegacyHashLayouts<T extends Tagged, Omitted extends PropertyKey = 'kind'> = {
   readonly [K in T['kind']]?: HashLayout<Variant<T, K>, Exclude<keyof Variant<T, K>, Omitted>>;
 };
 
@@ -42,7 +42,7 @@ type HashLayout<T, FieldName = string> =
   | ((value: T) => number);
 
 /** Builds the codec of a union: the variant's code, then its fields. */
-export function unionFromTable<T extends Kind, Omitted extends PropertyKey>(
+export function unionFromTable<T extends Tagged, Omitted extends PropertyKey>(
   table: Table<T, Omitted>,
 ): Field<T> {
   const definitions = Object.entries(eraseVariantTypes(table));
@@ -54,7 +54,7 @@ export function unionFromTable<T extends Kind, Omitted extends PropertyKey>(
  * @param legacyLayouts the variants that are hashed differently
  * @param seedOffset is added to the default seeds
  */
-export function hashByTable<T extends Kind, Omitted extends PropertyKey>(
+export function hashByTable<T extends Tagged, Omitted extends PropertyKey>(
   table: Table<T, Omitted>,
   legacyLayouts: LegacyHashLayouts<T, Omitted>,
   seedOffset = 0,
@@ -67,7 +67,7 @@ export function hashByTable<T extends Kind, Omitted extends PropertyKey>(
 }
 
 /** Builds the hash function of one variant, given the codecs of its properties. */
-function createHasher<T extends Kind>(
+function createHasher<T extends Tagged>(
   layout: HashLayout<T>,
   fields: Readonly<Record<string, unknown>>,
 ): (value: T) => number {
@@ -80,7 +80,7 @@ function createHasher<T extends Kind>(
 }
 
 /** Formats a value with the `text` function of its variant. */
-export function formatByTable<T extends Kind, Omitted extends PropertyKey>(
+export function formatByTable<T extends Tagged, Omitted extends PropertyKey>(
   table: Table<T, Omitted>,
   value: T,
 ): string {
@@ -91,6 +91,6 @@ export function formatByTable<T extends Kind, Omitted extends PropertyKey>(
  * Types each definition as if it accepted the whole union, because TypeScript cannot correlate a value's `kind`
  * with the matching definition. Safe as long as a definition is only given values of its own kind.
  */
-function eraseVariantTypes<T extends Kind, Omitted extends PropertyKey>(table: Table<T, Omitted>) {
+function eraseVariantTypes<T extends Tagged, Omitted extends PropertyKey>(table: Table<T, Omitted>) {
   return table as unknown as Readonly<Record<string, VariantDefinition<T>>>;
 }

@@ -32,10 +32,11 @@ export function guessInitialRegisters(operations: ObjectHistory, getAccesses: Ge
     for (const access of getAccesses(operation)) {
       const { kind, register, value } = access;
       if (kind === 'write' || !isCommonInitialValue(value) || initialValues.has(register)) continue;
-      const isWritten =
-        (firstWriteCalls.get(formatAccess(access)) ?? Number.POSITIVE_INFINITY) < returnPosition(operation);
-      if (!isWritten && operation.call < (firstWriteReturns.get(register) ?? Number.POSITIVE_INFINITY))
-        initialValues.set(register, value ?? null);
+      const firstCallOfSameWrite = firstWriteCalls.get(formatAccess(access)) ?? Number.POSITIVE_INFINITY;
+      const firstReturnOfAnyWrite = firstWriteReturns.get(register) ?? Number.POSITIVE_INFINITY;
+      const mayHaveReadWrite = firstCallOfSameWrite < returnPosition(operation);
+      const mayPrecedeAllWrites = operation.call < firstReturnOfAnyWrite;
+      if (!mayHaveReadWrite && mayPrecedeAllWrites) initialValues.set(register, value ?? null);
     }
   }
   return initialValues;

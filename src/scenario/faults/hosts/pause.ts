@@ -29,5 +29,6 @@ export const resume = hostFault({
   formatEntry: (_, hosts) => ({ resume: hosts }),
   apply: (controls, host) => controls.resume(host),
   buttons: [{ label: 'Resume', effect: 'resumes', action: { kind: 'resume' } }],
+  // Resuming breaks nothing, so it may come after the scenario's `heal`, when faults are no longer allowed.
   isAllowedAfterHeal: true,
 });
