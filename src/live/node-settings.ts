@@ -100,7 +100,7 @@ export const SETTINGS = {
   cache: {
     type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
     defaultValue: 'off',
-    help: 'cache coherence mode',
+    help: 'cache mode',
   },
   prefetch: {
     type: enumType(['none', 'sequential', 'refresh-ahead', 'successors', 'warm-start']),
