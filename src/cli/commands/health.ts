@@ -6,7 +6,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .option('listen', textFlag('listen address of the node; or ORRERY_LISTEN', '127.0.0.1:5001'))
     .option('config', textFlag('YAML or JSON file with settings of the node; or ORRERY_CONFIG'))
-    .option('ready', { type: 'boolean', describe: 'also check that it can serve requests' })
+    .option('ready', { type: 'boolean', describe: 'check also that it can serve requests' })
     .epilogue(formatExamples(['health --listen 0.0.0.0:5001', 'exit with 0 if the node is healthy, else 1']));
 
 /**
