@@ -1,3 +1,5 @@
+import { KEYS_PER_PLANNING_STEP } from '../../src/core/repair/stabilizer.ts';
+import { assert } from '../../src/lib/assert.ts';
 import { manyKeys, Pair, putAll } from '../core/repair/pair.ts';
 import { bytesOf } from '../core/repair/wire-size.ts';
 import type { Figure } from './measure.ts';
@@ -10,8 +12,14 @@ const NAME = 'anti-entropy, a million keys';
 export function benchAntiEntropy(): readonly Figure[] {
   const keys = manyKeys(KEYS);
   const pair = new Pair([putAll(keys), putAll(keys.slice(1))]);
+  // A starting node plans its offers in steps, and sends none until it is done. `Pair` fires no timers by itself.
+  for (let planned = 0; planned < KEYS; planned += KEYS_PER_PLANNING_STEP) pair.stabilize();
   const first = millisOf(() => pair.round());
   const mended = costOf(pair);
+  assert(
+    pair.messages.some(({ kind }) => kind === 'store'),
+    'the missing key was sent',
+  );
   const same = millisOf(() => pair.round());
   return [
     { what: `${NAME}: trees made anew, and the one that differs mended`, value: first, unit: 'ms' },

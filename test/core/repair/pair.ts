@@ -76,8 +76,13 @@ export class Pair {
   round(by = 1): readonly Message[] {
     this.messages = [];
     this.#elapse(by, timer('anti-entropy'));
-    for (const number of [1, 2]) this.#elapse(number, STABILIZE);
+    this.stabilize();
     return this.messages;
+  }
+
+  /** Both nodes take one step of stabilization. */
+  stabilize(): void {
+    for (const number of [1, 2]) this.#elapse(number, STABILIZE);
   }
 
   /** One of the two asks the other to report what it should hold, as after losing log entries. */
