@@ -25,7 +25,7 @@ export function parseScenario(text: string, fileName: string): ScenarioFile {
       ...removeFollowOnErrors(result.issues.flatMap((issue) => convertIssue(issue, positions))),
     ]);
   // `throwIfErrors` has thrown otherwise; the assertions only narrow the types.
-  assert(result.success, 'issues are mistakes');
+  assert(result.success, 'every issue of the schema has a diagnostic');
   assert(typeof content === 'object' && content !== null, 'a file that fits the schema is a map');
   const { cluster } = result.output;
   // With `services`, the hosts come from that section instead of from `cluster`.
