@@ -6,7 +6,7 @@ import type { NodeRuntime, ProtocolProgram } from '../scenario/protocol-program.
 import type { ServiceHost } from '../scenario/services.ts';
 import { formatHostNames, getProgramKey } from '../scenario/services.ts';
 import { CommandProcess } from './command/command-process.ts';
-import type { ServerProgram, StartServer } from './command/server-program.ts';
+import type { ServerOptions, ServerProgram, StartServer } from './command/server-program.ts';
 import type { ServiceFolder } from './fs/service-folder.ts';
 import { sendExternalRequest } from './http/external-request.ts';
 import { createModules } from './modules/create-modules.ts';
@@ -19,9 +19,7 @@ import { TcpStack } from './tcp/tcp-stack.ts';
 export interface ServiceBundle {
   /** Runs the service's code from scratch. Called once per process, so processes share no module state. */
   readonly evaluate: (globals: Globals, require: (name: string) => unknown) => void;
-  /**
-   * The folder with the service's code and data; undefined for a built-in server, which has no user files.
-   */
+  /** The folder with the service's code and data; undefined for a built-in server, which has no files. */
   readonly serviceFolder: ServiceFolder | undefined;
 }
 
@@ -29,64 +27,65 @@ export interface ServiceBundle {
  * The entry point of this folder: creates the hooks through which the simulator starts, steps, signals and
  * discards hosts that run services. Each host runs one process of the service that the scenario assigns to
  * it.
- * @param bundles keyed by `getProgramKey`; an external program has a `StartServer` function instead of a
- * bundle
+ * @param codeByKey by `getProgramKey`: the bundle of a Node service, or the function that starts an external
+ * one
  * @param locateError returns where in the user's code an error was created, or an empty string
  */
 export function createServicesProgram(
-  bundles: ReadonlyMap<string, ServiceBundle | StartServer>,
+  codeByKey: ReadonlyMap<string, ServiceBundle | StartServer>,
   locateError: (error: Error) => string,
 ): Pick<ProtocolProgram, 'start' | 'runStep' | 'signal' | 'discard' | 'getHostName'> {
   /** The process of each running host. */
   const processes = new WeakMap<NodeRuntime, ServiceProcess>();
-  /** The external program of each host that runs one. */
-  const servers = new WeakMap<NodeRuntime, ServerProgram>();
+  /** The real process behind each host that runs an external service. */
+  const externalServers = new WeakMap<NodeRuntime, ServerProgram>();
   /** The host that is being stepped. `start` runs within a step, and is not passed its runtime. */
   let currentRuntime: NodeRuntime | undefined;
-  const start = (node: NodeContext, hosts: readonly ServiceHost[]): Handlers => {
-    const runtime = must(currentRuntime, 'an acting node');
-    const programKey = getProgramKey(must(hosts[node.id - 1]?.process, 'process of host', node.id));
-    const bundle = must(bundles.get(programKey), 'bundle of', programKey);
-    const serviceFolder = typeof bundle === 'function' ? undefined : bundle.serviceFolder;
-    const process = new ServiceProcess(node, runtime, { hosts, serviceFolder, locateError });
+  const start = (context: NodeContext, hosts: readonly ServiceHost[]): Handlers => {
+    const runtime = must(currentRuntime, 'runtime of the host being stepped');
+    const key = getProgramKey(must(hosts[context.id - 1]?.process, 'process of host', context.id));
+    const code = must(codeByKey.get(key), 'code of', key);
+    const isExternal = typeof code === 'function';
+    const serviceFolder = isExternal ? undefined : code.serviceFolder;
+    const process = new ServiceProcess(context, runtime, { hosts, serviceFolder, locateError });
     processes.set(runtime, process);
     const stack = new TcpStack(process);
     const { globals, requireBuiltin } = createModules(process, stack);
     process.step(() => {
-      if (typeof bundle === 'function') {
-        const server = startServer(bundle, process);
-        servers.set(runtime, server);
-        new CommandProcess(process, stack, server).start();
-      } else bundle.evaluate(globals, requireBuiltin);
+      if (!isExternal) return code.evaluate(globals, requireBuiltin);
+      const server = code(prepareServer(process));
+      externalServers.set(runtime, server);
+      new CommandProcess(process, stack, server).start();
     });
     return {
       received: (from, segment) => stack.receive(from, segment as Segment),
       requested: (request, operation) => {
-        const http = requireBuiltin('http') as typeof Http;
-        const service = { process, stack, request: http.request };
-        sendExternalRequest(service, operation, (answer) => node.reply(request, answer));
+        const { request: startRequest } = requireBuiltin('http') as typeof Http;
+        sendExternalRequest({ process, stack, startRequest }, operation, (answer) =>
+          context.reply(request, answer),
+        );
       },
     };
   };
   return {
     start,
     getHostName: (host, hosts) => formatHostNames(hosts)[host - 1],
-    runStep: (node, callback) => {
-      const process = processes.get(node);
-      currentRuntime = node;
+    runStep: (runtime, callback) => {
+      const process = processes.get(runtime);
+      currentRuntime = runtime;
       // In its first step, a host has no process yet.
       if (process === undefined) callback();
       else process.step(callback);
     },
-    signal: (node, name) => {
-      const process = processes.get(node);
+    signal: (runtime, name) => {
+      const process = processes.get(runtime);
       if (process === undefined || process.hasExited) return;
       process.note(`gets ${name}`);
       process.signal(name);
     },
-    discard: (node, isRunOver) => {
-      processes.get(node)?.onDiscard();
-      const server = servers.get(node);
+    discard: (runtime, isRunOver) => {
+      processes.get(runtime)?.onDiscard();
+      const server = externalServers.get(runtime);
       server?.kill();
       if (isRunOver) server?.removeFiles();
     },
@@ -94,24 +93,21 @@ export function createServicesProgram(
 }
 
 /**
- * Starts an external program. Its real files should survive a crash only if the host keeps its simulated
- * disk, so a marker entry on that disk tracks whether to keep them.
+ * Returns the options for starting an external service. Its real files should survive a crash only if the host
+ * keeps its simulated disk, so this saves a marker entry on that disk.
  */
-function startServer(startProgram: StartServer, process: ServiceProcess): ServerProgram {
-  const { node, loop, plan, name } = process;
+function prepareServer(process: ServiceProcess): ServerOptions {
+  const { node, runtime, name } = process;
+  const { env, port } = process.plan;
   const keepsFiles = node.saved.length > 0;
   if (!keepsFiles) node.save('has files', () => {});
-  return startProgram({
-    hostKey: loop.node.hostKey,
+  return {
+    hostKey: runtime.hostKey,
     keepsFiles,
     address: getAddress(node.id),
     hostsFile: formatHostsFile(process),
-    environment: {
-      HOSTNAME: name,
-      ...plan.env,
-      ...(plan.port === undefined ? {} : { PORT: `${plan.port}` }),
-    },
+    environment: { HOSTNAME: name, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
     // Combine two 16-bit halves into a 32-bit seed.
-    seed: node.random(0x1_0000) * 0x1_0000 + node.random(0x1_0000),
-  });
+    seed: process.randomBelow(0x1_0000) * 0x1_0000 + process.randomBelow(0x1_0000),
+  };
 }

@@ -19,12 +19,12 @@ export interface ClientsWorld extends WatchersWorld {
   readonly now: number;
   /** Sends a batch of operations to a host. Each operation gets its own reply. */
   send(host: number, operations: readonly ClientOperation[]): void;
-  sendListing(host: number, client: number, request: number, listing: Listing): void;
+  sendListing(host: number, client: number, requestId: number, listing: Listing): void;
   /** Calls `Clients.wake(client)` after `delayTicks`. */
   scheduleWake(client: number, delayTicks: number): void;
-  /** Calls `Clients.handleTimeout(client, request)` after `delayTicks`. */
-  scheduleTimeout(client: number, request: number, delayTicks: number): void;
-  recordTimeout(client: number, request: number): void;
+  /** Calls `Clients.handleTimeout(client, requestId)` after `delayTicks`. */
+  scheduleTimeout(client: number, requestId: number, delayTicks: number): void;
+  recordTimeout(client: number, requestId: number): void;
 }
 
 /** Keys per page when a client lists keys. */
@@ -47,7 +47,8 @@ interface ClientsOptions {
 }
 
 interface Client {
-  readonly number: number;
+  /** The client's number in the trace, from 1. */
+  readonly id: number;
   /** The client's share of the workload's operations. */
   readonly plannedCount: number;
   /** Number of operations started so far. Each turn adds a whole batch. */
@@ -59,19 +60,19 @@ interface Client {
   readonly knownValues: KnownValues;
   readonly pendingOperations: ClientOperation[];
   /** The request ID of the key listing that the client is waiting for. */
-  pendingListing: number | undefined;
+  pendingListingId: number | undefined;
   /** The key after which the next page of the listing starts. */
   cursor: Key | undefined;
 }
 
-/** IDs that keep the random draws of one turn independent of each other. `draw-operation.ts` defines more. */
+/** The purposes of a turn's random draws. `draw-operation.ts` has the others, and shares the value 4. */
 const COORDINATOR_DRAW = 4;
 const LISTING_DRAW = 5;
 
 /**
  * The clients of a workload. In each turn, a client generates a batch of operations, sends it to a
  * coordinator, and waits for the replies. It retries if the store was unavailable, but never after an unknown
- * result.
+ * result. In a "closed loop" the next turn follows the replies; in an "open loop" it starts on a timer.
  *
  * Checkers assume that a client has one operation in flight at a time, so each operation of a batch gets its
  * own client number: with C clients, client i also uses i + C, i + 2C, and so on.
@@ -84,7 +85,7 @@ export class Clients {
   readonly #clients: readonly Client[];
   readonly #lastTick: number;
   readonly #batchSize: number;
-  #nextRequest: number;
+  #nextRequestId: number;
   /** Clients that only watch keys. */
   readonly watchers: Watchers | undefined;
 
@@ -94,10 +95,10 @@ export class Clients {
     this.#world = world;
     this.#hostCount = options.hostCount;
     this.#stream = options.random.openStream('clients');
-    this.#nextRequest = options.firstRequest;
+    this.#nextRequestId = options.firstRequest;
     this.#lastTick = options.lastTick;
     this.#clients = Array.from({ length: plan.clients }, (_, index) => ({
-      number: index + 1,
+      id: index + 1,
       // Spread the remainder over the first clients.
       plannedCount:
         Math.floor(plan.operations / plan.clients) + (index < plan.operations % plan.clients ? 1 : 0),
@@ -106,33 +107,30 @@ export class Clients {
       attemptCount: 0,
       knownValues: new KnownValues(),
       pendingOperations: [],
-      pendingListing: undefined,
+      pendingListingId: undefined,
       cursor: undefined,
     }));
     this.watchers = plan.watch === undefined ? undefined : this.#createWatchers(plan.watch, options.random);
   }
 
-  /**
-   * Watchers are numbered after the last client, and take their watch IDs from the same sequence as request
-   * IDs.
-   */
+  /** Watchers are numbered after the last client. Their watch IDs come from the sequence of request IDs. */
   #createWatchers(plan: WatchPlan, random: RandomStreams): Watchers {
-    const allocateWatchId = () => {
-      this.#nextRequest += 1;
-      return this.#nextRequest - 1;
-    };
-    const firstNumber = this.#plan.clients * this.#batchSize + 1;
     return new Watchers(plan, this.#world, {
       stream: random.openStream('watchers'),
-      firstNumber,
-      allocateWatchId,
+      firstClientNumber: this.#plan.clients * this.#batchSize + 1,
+      allocateWatchId: () => this.#allocateRequestId(),
     });
   }
 
-  /** Starts the clients, one per tick, beginning at `tick`. */
-  start(tick: number): void {
-    for (const { number } of this.#clients) this.#world.scheduleWake(number, tick + number - 1);
-    this.watchers?.start(tick);
+  #allocateRequestId(): number {
+    this.#nextRequestId += 1;
+    return this.#nextRequestId - 1;
+  }
+
+  /** Starts the clients, one per tick, the first after `delayTicks`. */
+  start(delayTicks: number): void {
+    for (const { id } of this.#clients) this.#world.scheduleWake(id, delayTicks + id - 1);
+    this.watchers?.start(delayTicks);
   }
 
   /** Begins the next turn of a client. */
@@ -140,8 +138,8 @@ export class Clients {
     if (this.#world.now > this.#lastTick) return;
     const client = this.#getClient(clientNumber);
     const { loop } = this.#plan;
-    // An open loop wakes the client at fixed intervals. If it is still busy, the turn is skipped and does not count.
-    const isBusy = client.pendingOperations.length > 0 || client.pendingListing !== undefined;
+    // In an open loop, a client that is still busy skips the turn, which then does not count.
+    const isBusy = client.pendingOperations.length > 0 || client.pendingListingId !== undefined;
     const remainingAfterTurn = client.plannedCount - client.startedCount - (isBusy ? 0 : this.#batchSize);
     if (loop.kind === 'open' && remainingAfterTurn > 0)
       this.#world.scheduleWake(clientNumber, loop.everyTicks);
@@ -154,22 +152,20 @@ export class Clients {
   }
 
   /** Draws whether the client lists keys in this turn, instead of reading or writing. */
-  #isListingTurn({ number, turn }: Client): boolean {
+  #isListingTurn({ id, turn }: Client): boolean {
     const { lists: listingShare } = this.#plan;
-    return (
-      listingShare !== undefined &&
-      draw(this.#stream, number, turn, LISTING_DRAW, 0) < threshold(listingShare)
-    );
+    if (listingShare === undefined) return false;
+    return draw(this.#stream, id, turn, LISTING_DRAW, /* attempt */ 0) < threshold(listingShare);
   }
 
-  #drawBatch({ number, turn, knownValues }: Client): readonly Omit<ClientOperation, 'request'>[] {
-    const operations = drawOperations(this.#plan, this.#stream, number, turn, knownValues);
-    return operations.map((operation, index) => ({ client: number + index * this.#plan.clients, operation }));
+  #drawBatch({ id, turn, knownValues }: Client): readonly Omit<ClientOperation, 'request'>[] {
+    const operations = drawOperations(this.#plan, this.#stream, id, turn, knownValues);
+    return operations.map((operation, index) => ({ client: id + index * this.#plan.clients, operation }));
   }
 
-  handleReply(clientNumber: number, request: number, result: OperationResult): void {
+  handleReply(clientNumber: number, requestId: number, result: OperationResult): void {
     const client = this.#getClient(clientNumber);
-    const clientOperation = this.#takePendingOperation(client, request);
+    const clientOperation = this.#takePendingOperation(client, requestId);
     if (clientOperation === undefined) return;
     client.knownValues.update(clientOperation.operation, result);
     const isUnavailable = result.kind === 'failed' && result.reason === 'unavailable';
@@ -177,65 +173,56 @@ export class Clients {
     else this.#scheduleNextTurn(client);
   }
 
-  handlePage(clientNumber: number, request: number, page: KeyPage): void {
+  handlePage(clientNumber: number, requestId: number, page: KeyPage): void {
     const client = this.#getClient(clientNumber);
-    if (client.pendingListing !== request) return;
-    client.pendingListing = undefined;
+    if (client.pendingListingId !== requestId) return;
+    client.pendingListingId = undefined;
     // After a failure, the same page is requested again later.
     if (page.kind === 'ok') client.cursor = page.next;
     this.#scheduleNextTurn(client);
   }
 
-  handleTimeout(clientNumber: number, request: number): void {
+  handleTimeout(clientNumber: number, requestId: number): void {
     const client = this.#getClient(clientNumber);
-    if (client.pendingListing === request) {
-      client.pendingListing = undefined;
-      this.#scheduleNextTurn(client);
-      return;
+    if (client.pendingListingId === requestId) {
+      client.pendingListingId = undefined;
+      return this.#scheduleNextTurn(client);
     }
-    const clientOperation = this.#takePendingOperation(client, request);
+    const clientOperation = this.#takePendingOperation(client, requestId);
     if (clientOperation === undefined) return;
     // The operation may or may not have taken effect, so the key's value is no longer known.
     client.knownValues.forget(clientOperation.operation.key);
-    this.#world.recordTimeout(clientNumber, request);
+    this.#world.recordTimeout(clientNumber, requestId);
     this.#scheduleNextTurn(client);
   }
 
-  #takePendingOperation(client: Client, request: number): ClientOperation | undefined {
-    const index = client.pendingOperations.findIndex((operation) => operation.request === request);
+  #takePendingOperation(client: Client, requestId: number): ClientOperation | undefined {
+    const index = client.pendingOperations.findIndex(({ request }) => request === requestId);
     return index === -1 ? undefined : client.pendingOperations.splice(index, 1)[0];
   }
 
   /** Requests the next page of the workload's keys from a random host. */
   #sendListing(client: Client): void {
     const host = this.#chooseRandomHost(client);
-    if (host === undefined) {
-      this.#scheduleNextTurn(client);
-      return;
-    }
-    client.pendingListing = this.#nextRequest;
-    this.#nextRequest += 1;
-    this.#world.scheduleTimeout(client.number, client.pendingListing, this.#plan.timeoutTicks);
+    if (host === undefined) return this.#scheduleNextTurn(client);
+    client.pendingListingId = this.#allocateRequestId();
+    this.#world.scheduleTimeout(client.id, client.pendingListingId, this.#plan.timeoutTicks);
     // All keys of a workload begin with k.
     const listing = { prefix: 'k', after: client.cursor, limit: KEYS_PER_PAGE };
-    this.#world.sendListing(host, client.number, client.pendingListing, listing);
+    this.#world.sendListing(host, client.id, client.pendingListingId, listing);
   }
 
   #send(client: Client, drawnOperations: readonly Omit<ClientOperation, 'request'>[]): void {
     const [first] = drawnOperations;
     const host = first === undefined ? undefined : this.#chooseCoordinator(client, first.operation);
-    const operations = drawnOperations.map(({ client: clientNumber, operation }, index) => ({
+    const operations = drawnOperations.map(({ client: clientNumber, operation }) => ({
       client: clientNumber,
-      request: this.#nextRequest + index,
+      request: this.#allocateRequestId(),
       operation,
     }));
-    this.#nextRequest += operations.length;
     client.attemptCount += 1;
     // No coordinator is reachable, so the operations are dropped without being sent.
-    if (host === undefined) {
-      this.#scheduleNextTurn(client);
-      return;
-    }
+    if (host === undefined) return this.#scheduleNextTurn(client);
     client.pendingOperations.push(...operations);
     for (const operation of operations)
       this.#world.scheduleTimeout(operation.client, operation.request, this.#plan.timeoutTicks);
@@ -246,31 +233,28 @@ export class Clients {
   #scheduleNextTurn(client: Client): void {
     if (client.pendingOperations.length > 0) return;
     const { loop } = this.#plan;
-    if (loop.kind === 'closed' && client.startedCount < client.plannedCount) {
-      this.#world.scheduleWake(client.number, Math.max(1, loop.thinkTicks));
-    }
+    if (loop.kind === 'closed' && client.startedCount < client.plannedCount)
+      this.#world.scheduleWake(client.id, Math.max(1, loop.thinkTicks));
   }
 
   /** Each attempt draws again, so that a retry can reach another host. */
-  #chooseRandomHost({ number, turn, attemptCount }: Client): number | undefined {
-    const reachable = this.#world.reachable();
-    return reachable[
-      scale(draw(this.#stream, number, turn, COORDINATOR_DRAW, attemptCount), reachable.length)
-    ];
+  #chooseRandomHost({ id, turn, attemptCount }: Client): number | undefined {
+    const hosts = this.#world.reachable();
+    return hosts[scale(draw(this.#stream, id, turn, COORDINATOR_DRAW, attemptCount), hosts.length)];
   }
 
   #chooseCoordinator(client: Client, operation: Operation): number | undefined {
-    const reachable = this.#world.reachable();
-    if (reachable.length === 0) return undefined;
+    const runningHosts = this.#world.reachable();
+    if (runningHosts.length === 0) return undefined;
     switch (this.#plan.coordinator) {
       case 'any':
         return this.#chooseRandomHost(client);
       case 'one':
         // Each client always uses the same host.
-        return chooseFixedHost(client.number - 1, this.#hostCount, reachable);
+        return chooseFixedHost(client.id - 1, this.#hostCount, runningHosts);
       case 'owner':
         // Each key always goes to the same host. `>>> 0` makes the hash unsigned.
-        return chooseFixedHost(hashText(operation.key, 0) >>> 0, this.#hostCount, reachable);
+        return chooseFixedHost(hashText(operation.key, 0) >>> 0, this.#hostCount, runningHosts);
     }
   }
 
@@ -280,10 +264,10 @@ export class Clients {
   }
 }
 
-/** Maps `index` to a host. Returns undefined while that host is unreachable. */
-function chooseFixedHost(index: number, hostCount: number, reachable: readonly number[]): number | undefined {
+/** Maps `index` to a host. Returns undefined while that host is not running. */
+function chooseFixedHost(index: number, hostCount: number, running: readonly number[]): number | undefined {
   const host = (index % hostCount) + 1;
-  return reachable.includes(host) ? host : undefined;
+  return running.includes(host) ? host : undefined;
 }
 
 /**

@@ -8,25 +8,23 @@ import { threshold } from '../../lib/ratio.ts';
 import type { WorkloadPlan } from '../../scenario/workload.ts';
 import type { KnownValues } from './known-values.ts';
 
-/** IDs that keep the random draws for one operation independent. A draw is a hash of client, turn and ID. */
+/** The purposes of an operation's random draws. A draw is a 32-bit hash of seed, client, turn and purpose. */
 const KEY_DRAW = 0;
 const HOT_KEY_DRAW = 1;
 const READ_DRAW = 2;
 const VERB_DRAW = 3;
+/** Equal to `COORDINATOR_DRAW` in `clients.ts`. Changing either would change the runs of all seeds. */
 const TTL_DRAW = 4;
 
 const CONDITIONAL_KINDS: ReadonlySet<Operation['kind']> = new Set(['create', 'update', 'cas']);
 
 /** Half of all 32-bit draws are below this value. */
 const HALF_THRESHOLD = 0x8000_0000;
-/** In the `hot-key` workload, nine out of ten operations use the first key. */
+/** In the `hot-key` workload, 9 of 10 operations use the first key: those whose draw is below this value. */
 const HOT_KEY_THRESHOLD = threshold({ numerator: 9, denominator: 10 });
 /** The `mixed` workload alternates between Zipf and sequential access after this many turns. */
 const MIXED_PATTERN_TURNS = 8;
-/**
- * The weight of the first key. It is small enough that all weights add up to less than 2^21, where `scale` is
- * exact.
- */
+/** The weight of the first key. All weights must add up to less than 2^21, where `scale` is exact. */
 const ZIPF_UNIT = 0x1_0000;
 
 /**
@@ -64,23 +62,17 @@ function drawOperation(
   if (plan.kind === 'counters' && knownValues.latestKey !== undefined)
     return createIncrement(knownValues.latestKey, knownValues);
   const drawFor = (purpose: number) => draw(stream, client, turn, purpose, 0);
-  // If the workload has a TTL, half of the writes use it.
-  const expiry = plan.ttl !== undefined && drawFor(TTL_DRAW) < HALF_THRESHOLD ? { ttl: ticks(plan.ttl) } : {};
-  const value = batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
-  const isSequential =
-    plan.kind === 'sequential' ||
-    (plan.kind === 'mixed' && turn % (2 * MIXED_PATTERN_TURNS) >= MIXED_PATTERN_TURNS);
-  const firstKeyIndex = isSequential
-    ? getSequentialKeyIndex(plan, client, turn)
-    : drawKeyIndex(plan, drawFor);
-  const keyIndex = (firstKeyIndex + batchIndex) % plan.keys;
+  const keyIndex = (chooseFirstKeyIndex(plan, client, turn, drawFor) + batchIndex) % plan.keys;
   const isRead = drawFor(READ_DRAW) < threshold(plan.reads);
   const writableIndex =
     plan.singleWriter && !isRead ? findWritableKeyIndex(plan, client, keyIndex) : keyIndex;
   const key = toKey(`k${writableIndex ?? keyIndex}`);
   // A client that may write no key reads instead. A counter is read first, and incremented in the next turn.
   if (isRead || writableIndex === undefined || plan.kind === 'counters') return { kind: 'read', key };
-  // Roll a six-sided die (0 to 5) to pick the kind of write, so that 2 is a third and 3 is a half.
+  const value = batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
+  // If the workload has a TTL, half of the writes use it. The `cas` workload ignores it.
+  const expiry = plan.ttl !== undefined && drawFor(TTL_DRAW) < HALF_THRESHOLD ? { ttl: ticks(plan.ttl) } : {};
+  // A die roll from 0 to 5 picks the kind of write: `roll < 2` holds a third of the time, `roll < 3` half.
   const roll = scale(drawFor(VERB_DRAW), 6);
   switch (plan.kind) {
     case 'crud':
@@ -107,20 +99,22 @@ function createIncrement(key: Key, knownValues: KnownValues): Operation {
   return { kind: 'cas', key, expected, value: `${Number(expected ?? '0') + 1}` };
 }
 
-function drawKeyIndex(plan: WorkloadPlan, drawFor: (purpose: number) => number): number {
-  if (plan.kind === 'hot-key' && drawFor(HOT_KEY_DRAW) < HOT_KEY_THRESHOLD) return 0;
-  if (plan.kind === 'zipf' || plan.kind === 'mixed') return drawZipf(drawFor(KEY_DRAW), plan.keys);
-  return scale(drawFor(KEY_DRAW), plan.keys);
+/** Returns the index of the first key of a batch. `plan.keys` and `plan.clients` are counts. */
+function chooseFirstKeyIndex(
+  { kind, keys: keyCount, clients: clientCount }: WorkloadPlan,
+  client: number,
+  turn: number,
+  drawFor: (purpose: number) => number,
+): number {
+  // In a sequential scan, the clients start at evenly spaced keys.
+  if (kind === 'sequential' || (kind === 'mixed' && turn % (2 * MIXED_PATTERN_TURNS) >= MIXED_PATTERN_TURNS))
+    return (Math.floor((keyCount * ((client - 1) % clientCount)) / clientCount) + turn) % keyCount;
+  if (kind === 'hot-key' && drawFor(HOT_KEY_DRAW) < HOT_KEY_THRESHOLD) return 0;
+  if (kind === 'zipf' || kind === 'mixed') return drawZipf(drawFor(KEY_DRAW), keyCount);
+  return scale(drawFor(KEY_DRAW), keyCount);
 }
 
-/** Returns the key index for a sequential scan. The clients start at evenly spaced keys. */
-function getSequentialKeyIndex({ keys, clients }: WorkloadPlan, client: number, turn: number): number {
-  return (Math.floor((keys * ((client - 1) % clients)) / clients) + turn) % keys;
-}
-
-/**
- * Picks a key index by Zipf's law with exponent 1: key i has an integer weight proportional to 1 / (i + 1).
- */
+/** Picks a key index by Zipf's law: key i has an integer weight proportional to 1 / (i + 1). */
 function drawZipf(randomBits: number, keyCount: number): number {
   let totalWeight = 0;
   for (let i = 0; i < keyCount; i += 1) totalWeight += Math.floor(ZIPF_UNIT / (i + 1));

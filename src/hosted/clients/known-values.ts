@@ -2,17 +2,12 @@ import type { Key } from '../../core/ids.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import { writtenValue } from '../../core/operation.ts';
 
-/**
- * The value that a workload client last read or wrote for each key, which it uses as the expected value of a
- * compare-and-set. Null means that the key was absent.
- */
+/** What a workload client last read or wrote for each key, and so expects in a compare-and-set. */
 export class KnownValues {
+  /** Null means that the key was absent. */
   readonly #values = new Map<Key, string | null>();
 
-  /**
-   * Returns undefined if the client never saw the key, or if its last operation on the key left the value
-   * uncertain.
-   */
+  /** Undefined if the client never saw the key, or if its last operation left the value uncertain. */
   get(key: Key): string | null | undefined {
     return this.#values.get(key);
   }

@@ -12,33 +12,31 @@ import type { Host } from '../../sim/host.ts';
 import type { ExternalRequests } from '../../sim/hosting.ts';
 import type { World } from '../../sim/world.ts';
 import type { Recorder } from '../../trace/recorder.ts';
-import type { ClientInput, ServedNode } from '../served-node.ts';
+import type { ClientInput, ServingNode } from '../serving-node.ts';
 import type { ClientOperation, Clients, ClientsWorld } from './clients.ts';
-import type { WatchRequest } from './watchers.ts';
+import type { WatcherTimer, WatchRequest } from './watchers.ts';
 
-type ServedHost = Host<ServedNode>;
+type ServingHost = Host<ServingNode>;
 
 /** The kinds of timers that clients and watchers schedule. `onEventDue` dispatches on them. */
-const TIMER_KIND = { wake: 0, timeout: 1, checkCoordinator: 2, consumed: 3 } as const;
+const TIMER_KIND = { wake: 0, timeout: 1, check: 2, consumed: 3 } as const;
 /** Fills the last argument of a timer that concerns no request. */
 const NO_REQUEST = 0;
 
 /**
- * Connects simulated clients to simulated nodes. It delivers requests to hosts, routes each reply to the
- * waiting client, and records both in the trace.
+ * Connects simulated clients to simulated nodes. It puts requests into the simulator's event queue, routes
+ * each reply to the waiting client, and records both in the trace (`rare` takes all infrequent events).
  */
-export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> {
-  readonly #world: World<ServedNode>;
+export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode> {
+  readonly #world: World<ServingNode>;
   readonly #recorder: Recorder;
   #clients: Clients | undefined;
-  /**
-   * For each watch, its host and the host's boot count when the watch was opened. A restart ends the watch.
-   */
-  readonly #watchLocations = new Map<number, { readonly host: ServedHost; readonly boots: number }>();
+  /** For each watch, its host and that host's boot count when it was opened. A restart ends the watch. */
+  readonly #watchLocations = new Map<number, { host: ServingHost; bootCountAtOpen: number }>();
   /** The workload client that is waiting for each request. */
   readonly #clientByRequest = new Map<number, number>();
 
-  constructor(world: World<ServedNode>, recorder: Recorder) {
+  constructor(world: World<ServingNode>, recorder: Recorder) {
     this.#world = world;
     this.#recorder = recorder;
   }
@@ -58,8 +56,8 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
       .map(({ number }) => number);
   }
 
-  /** Sends a request that is scripted in the scenario. */
-  play({ request, operation, expected }: Extract<Act, { kind: 'request' }>, host: ServedHost): void {
+  /** Sends a request that is scripted in the scenario. Called by the simulator at the request's tick. */
+  play({ request, operation, expected }: Extract<Act, { kind: 'request' }>, host: ServingHost): void {
     this.#recordRequest(host, request, operation, expected);
     const clientRequest: ClientInput = { kind: 'requested', request: requestId(request), operation };
     this.#world.request(host, (node, now) => node.request(clientRequest, now));
@@ -78,7 +76,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     });
     const [first] = requests;
     if (first === undefined) return;
-    this.#deliverNext(
+    this.#sendToNode(
       host,
       requests.length === 1
         ? { kind: 'requested', request: first.request, operation: first.operation }
@@ -92,15 +90,15 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     this.#clientByRequest.set(requestNumber, client);
     host.openRequestCount += 1;
     this.#recorder.rare({ kind: 'keys-requested', tick, node: host.nodeId, request, listing, client });
-    this.#deliverNext(host, { kind: 'requested-keys', request, listing });
+    this.#sendToNode(host, { kind: 'requested-keys', request, listing });
   }
 
-  openWatch(hostNumber: number, watchNumber: number, { client, ...request }: WatchRequest): void {
+  openWatch(hostNumber: number, watchId: number, { client, ...request }: WatchRequest): void {
     const host = this.#world.host(hostNumber);
-    const [tick, watch] = [this.now, requestId(watchNumber)];
-    // The trace leaves out the credit, which only serves flow control.
+    const [tick, watch] = [this.now, requestId(watchId)];
+    // The trace leaves out the credit: how many events the node may send before it must wait.
     const { credit, ...recordedFields } = request;
-    this.#watchLocations.set(watchNumber, { host, boots: host.bootCount });
+    this.#watchLocations.set(watchId, { host, bootCountAtOpen: host.bootCount });
     this.#recorder.rare({
       kind: 'watch-opened',
       tick,
@@ -109,40 +107,31 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
       ...recordedFields,
       client,
     });
-    this.#deliverNext(host, { kind: 'watched', watch, ...request });
+    this.#sendToNode(host, { kind: 'watched', watch, ...request });
   }
 
-  isOpen(watch: number): boolean {
-    const location = this.#watchLocations.get(watch);
-    return (
-      location !== undefined &&
-      location.host.state !== 'crashed' &&
-      location.host.bootCount === location.boots
-    );
+  isOpen(watchId: number): boolean {
+    const { host, bootCountAtOpen } = this.#watchLocations.get(watchId) ?? {};
+    return host !== undefined && host.state !== 'crashed' && host.bootCount === bootCountAtOpen;
   }
 
-  addCredit(watchNumber: number, eventCount: number): void {
-    const location = this.#watchLocations.get(watchNumber);
-    if (location !== undefined)
-      this.#deliverNext(location.host, {
-        kind: 'watch-wanted',
-        watch: requestId(watchNumber),
-        more: eventCount,
-      });
+  /** Lets the node send `eventCount` more events. */
+  addCredit(watchId: number, eventCount: number): void {
+    const host = this.#watchLocations.get(watchId)?.host;
+    if (host !== undefined)
+      this.#sendToNode(host, { kind: 'watch-wanted', watch: requestId(watchId), more: eventCount });
   }
 
-  closeWatch(watchNumber: number): void {
-    const location = must(this.#watchLocations.get(watchNumber), 'watch', watchNumber);
-    const watch = requestId(watchNumber);
-    if (this.isOpen(watchNumber)) this.#deliverNext(location.host, { kind: 'unwatched', watch });
-    this.#watchLocations.delete(watchNumber);
+  closeWatch(watchId: number): void {
+    const location = must(this.#watchLocations.get(watchId), 'watch', watchId);
+    const watch = requestId(watchId);
+    if (this.isOpen(watchId)) this.#sendToNode(location.host, { kind: 'unwatched', watch });
+    this.#watchLocations.delete(watchId);
     this.#recorder.rare({ kind: 'watch-closed', tick: this.now, node: location.host.nodeId, watch });
   }
 
-  scheduleWatcher(watcher: number, delayTicks: number, watch?: number): void {
-    if (watch === undefined)
-      this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.checkCoordinator, watcher, NO_REQUEST);
-    else this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.consumed, watcher, watch);
+  scheduleWatcher(timer: WatcherTimer, watcherIndex: number, delayTicks: number, watchId = NO_REQUEST): void {
+    this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND[timer], watcherIndex, watchId);
   }
 
   scheduleWake(client: number, delayTicks: number): void {
@@ -158,7 +147,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     const clients = this.#clients;
     if (timerKind === TIMER_KIND.wake) clients?.wake(client);
     else if (timerKind === TIMER_KIND.timeout) clients?.handleTimeout(client, request);
-    else if (timerKind === TIMER_KIND.checkCoordinator) clients?.watchers?.checkCoordinator(client);
+    else if (timerKind === TIMER_KIND.check) clients?.watchers?.checkCoordinator(client);
     else clients?.watchers?.handleConsumed(client, request);
   }
 
@@ -180,28 +169,27 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     if (client !== undefined) this.#clients?.handlePage(client, request, page);
   }
 
+  /** Passes an event of a watch from a node to the watcher. */
   deliver(host: Host, watch: RequestId, event: WatchEvent): void {
     this.#recorder.rare({ kind: 'watch-told', tick: this.now, node: host.nodeId, watch, told: event });
     this.#clients?.watchers?.notify(watch, event);
   }
 
-  /**
-   * @param expected the value that a scripted read must return, or the value that a workload client writes
-   */
+  /** @param expected the value that a scripted read must return, or that a workload client writes */
   #recordRequest(
     host: Host,
-    requestNumber: number,
+    id: number,
     operation: Operation,
     expected: string | null,
     client?: number,
   ): void {
     host.openRequestCount += 1;
-    const [tick, request] = [this.now, requestId(requestNumber)];
+    const [tick, request] = [this.now, requestId(id)];
     const event = { kind: 'requested', tick, node: host.nodeId, request, operation, expected } as const;
     this.#recorder.rare(client === undefined ? event : { client, ...event });
   }
 
-  #deliverNext(host: ServedHost, request: ClientInput): void {
+  #sendToNode(host: ServingHost, request: ClientInput): void {
     this.#world.requestNext(host, (node, now) => node.request(request, now));
   }
 

@@ -1,7 +1,7 @@
 import type { Selection, WatchEvent, WatchPosition } from '../../core/watch/watch-event.ts';
 import { must } from '../../lib/assert.ts';
 import type { RandomStream } from '../../lib/random.ts';
-import { draw, scale } from '../../lib/random.ts';
+import { Dice } from '../../lib/random.ts';
 import type { WatchPlan } from '../../scenario/workload.ts';
 
 /** What `Watchers` needs from its environment. The simulator's implementation is `RequestQueue`. */
@@ -9,17 +9,17 @@ export interface WatchersWorld {
   /** Returns the hosts that have started and have not crashed. */
   reachable(): readonly number[];
   /** Whether the watch's host has neither crashed nor restarted since the watch was opened. */
-  isOpen(watch: number): boolean;
-  openWatch(host: number, watch: number, request: WatchRequest): void;
+  isOpen(watchId: number): boolean;
+  openWatch(host: number, watchId: number, request: WatchRequest): void;
   /** Allows the node to send this many more events (flow control). */
-  addCredit(watch: number, eventCount: number): void;
-  closeWatch(watch: number): void;
-  /**
-   * After `delayTicks`, calls `handleConsumed(watcher, watch)` if `watch` is given, and
-   * `checkCoordinator(watcher)` otherwise.
-   */
-  scheduleWatcher(watcher: number, delayTicks: number, watch?: number): void;
+  addCredit(watchId: number, eventCount: number): void;
+  closeWatch(watchId: number): void;
+  /** Starts a timer. `watchId` is the watch whose event is being consumed. */
+  scheduleWatcher(timer: WatcherTimer, watcherIndex: number, delayTicks: number, watchId?: number): void;
 }
+
+/** A `check` timer calls `Watchers.checkCoordinator`, and a `consumed` timer `Watchers.handleConsumed`. */
+export type WatcherTimer = 'check' | 'consumed';
 
 export interface WatchRequest {
   readonly client: number;
@@ -31,10 +31,9 @@ export interface WatchRequest {
 }
 
 interface Watcher {
-  /** The watcher's client number in the trace. */
-  readonly number: number;
-  /** The ID of the current watch. */
-  watch: number | undefined;
+  /** The watcher's number in the trace. */
+  readonly clientNumber: number;
+  watchId: number | undefined;
   /** The last position that the node reported. A new watch resumes from here. */
   position: WatchPosition | undefined;
   /** How many watches it has opened so far. Each opening draws its host anew. */
@@ -56,13 +55,12 @@ export class Watchers {
   readonly #allocateWatchId: () => number;
   readonly #watchers: readonly Watcher[];
 
-  /** @param options.firstNumber the client number of the first watcher in the trace */
   constructor(
     plan: WatchPlan,
     world: WatchersWorld,
     options: {
       readonly stream: RandomStream;
-      readonly firstNumber: number;
+      readonly firstClientNumber: number;
       readonly allocateWatchId: () => number;
     },
   ) {
@@ -71,56 +69,56 @@ export class Watchers {
     this.#stream = options.stream;
     this.#allocateWatchId = options.allocateWatchId;
     this.#watchers = Array.from({ length: plan.watchers }, (_, index) => ({
-      number: options.firstNumber + index,
-      watch: undefined,
+      clientNumber: options.firstClientNumber + index,
+      watchId: undefined,
       position: undefined,
       openCount: 0,
     }));
   }
 
-  /** Starts the watchers, one per tick, beginning at `tick`. */
-  start(tick: number): void {
-    for (const index of this.#watchers.keys()) this.#world.scheduleWatcher(index, tick + index);
+  /** Starts the watchers, one per tick, the first after `delayTicks`. */
+  start(delayTicks: number): void {
+    for (const index of this.#watchers.keys())
+      this.#world.scheduleWatcher('check', index, delayTicks + index);
   }
 
   /** Called periodically. Opens a new watch if there is none, or if its node has crashed. */
-  checkCoordinator(index: number): void {
-    const watcher = this.#getWatcher(index);
-    if (watcher.watch === undefined || !this.#world.isOpen(watcher.watch)) this.#open(watcher);
-    this.#world.scheduleWatcher(index, CHECK_INTERVAL_TICKS);
+  checkCoordinator(watcherIndex: number): void {
+    const watcher = this.#getWatcher(watcherIndex);
+    if (watcher.watchId === undefined || !this.#world.isOpen(watcher.watchId)) this.#open(watcher);
+    this.#world.scheduleWatcher('check', watcherIndex, CHECK_INTERVAL_TICKS);
   }
 
   /** Called when the watcher has finished handling an event. Returns one credit to the node. */
-  handleConsumed(index: number, watch: number): void {
-    if (this.#getWatcher(index).watch === watch && this.#world.isOpen(watch)) this.#world.addCredit(watch, 1);
+  handleConsumed(watcherIndex: number, watchId: number): void {
+    if (this.#getWatcher(watcherIndex).watchId === watchId && this.#world.isOpen(watchId))
+      this.#world.addCredit(watchId, 1);
   }
 
   /** Called when a node delivers an event for a watch. */
-  notify(watch: number, event: WatchEvent): void {
-    const index = this.#watchers.findIndex((watcher) => watcher.watch === watch);
-    if (index === -1) return;
+  notify(watchId: number, event: WatchEvent): void {
+    const watcherIndex = this.#watchers.findIndex((watcher) => watcher.watchId === watchId);
+    if (watcherIndex === -1) return;
     // `reached` only reports progress and costs no credit. Any other event takes time to handle.
-    if (event.kind === 'reached') this.#getWatcher(index).position = event.position;
-    else this.#world.scheduleWatcher(index, Math.max(1, this.#plan.thinkTicks), watch);
+    if (event.kind === 'reached') this.#getWatcher(watcherIndex).position = event.position;
+    else this.#world.scheduleWatcher('consumed', watcherIndex, Math.max(1, this.#plan.thinkTicks), watchId);
   }
 
   #open(watcher: Watcher): void {
-    if (watcher.watch !== undefined) this.#world.closeWatch(watcher.watch);
-    watcher.watch = undefined;
-    const reachable = this.#world.reachable();
-    const host =
-      reachable[scale(draw(this.#stream, watcher.number, watcher.openCount, 0, 0), reachable.length)];
-    // No host is running. The next `checkCoordinator` tries again.
-    if (host === undefined) return;
+    const { clientNumber, watchId: oldWatchId, position: after } = watcher;
+    if (oldWatchId !== undefined) this.#world.closeWatch(oldWatchId);
+    watcher.watchId = undefined;
+    const runningHosts = this.#world.reachable();
+    // The next `checkCoordinator` tries again.
+    if (runningHosts.length === 0) return;
+    const host = new Dice(this.#stream, clientNumber, watcher.openCount).pick(runningHosts);
     watcher.openCount += 1;
-    watcher.watch = this.#allocateWatchId();
-    const { selection, room: credit } = this.#plan;
-    const { position: after } = watcher;
-    const request = { client: watcher.number, selection, credit };
-    this.#world.openWatch(host, watcher.watch, after === undefined ? request : { ...request, after });
+    watcher.watchId = this.#allocateWatchId();
+    const request = { client: clientNumber, selection: this.#plan.selection, credit: this.#plan.room };
+    this.#world.openWatch(host, watcher.watchId, after === undefined ? request : { ...request, after });
   }
 
-  #getWatcher(index: number): Watcher {
-    return must(this.#watchers[index], 'watcher', index);
+  #getWatcher(watcherIndex: number): Watcher {
+    return must(this.#watchers[watcherIndex], 'watcher', watcherIndex);
   }
 }

@@ -1,12 +1,10 @@
 import type { NodePromise } from './node-promise.ts';
+import { resolvePromise } from './node-promise.ts';
 
 type RequestKind = 'next' | 'throw' | 'return';
 
-/**
- * The marker that esbuild's compiled code yields for an `await` in an async generator. See esbuild's
- * internal/runtime.
- */
-export interface Awaited {
+/** What esbuild's compiled code yields for an `await` in an async generator. See its internal/runtime. */
+export interface AwaitMarker {
   /** The awaited value. */
   readonly 0: unknown;
   /** Truthy if the value is a result of the inner iterator of a `yield*`. */
@@ -30,7 +28,7 @@ interface GeneratorRequest {
  */
 class AsyncGenerator {
   readonly #promiseClass: typeof NodePromise;
-  readonly #isAwaited: (value: unknown) => value is Awaited;
+  readonly #markerClass: new () => AwaitMarker;
   readonly #body: Generator;
   readonly #requests: GeneratorRequest[] = [];
   #state: 'new' | 'begun' | 'done' = 'new';
@@ -39,13 +37,9 @@ class AsyncGenerator {
   /** The awaited value of a `return` request. */
   #returnedValue: unknown;
 
-  constructor(
-    promiseClass: typeof NodePromise,
-    isAwaited: (value: unknown) => value is Awaited,
-    body: Generator,
-  ) {
+  constructor(promiseClass: typeof NodePromise, markerClass: new () => AwaitMarker, body: Generator) {
     this.#promiseClass = promiseClass;
-    this.#isAwaited = isAwaited;
+    this.#markerClass = markerClass;
     this.#body = body;
   }
 
@@ -72,8 +66,7 @@ class AsyncGenerator {
   #request(kind: RequestKind, value: unknown): NodePromise {
     return new this.#promiseClass((resolve, reject) => {
       this.#requests.push({ kind, value, resolve, reject });
-      // Requests are served one at a time. If others are queued, the one before this starts it when it
-      // settles.
+      // Requests are served one at a time. If others are queued, the previous one starts this one.
       if (this.#requests.length === 1) this.#processNextRequest();
     });
   }
@@ -83,8 +76,7 @@ class AsyncGenerator {
     const [request] = this.#requests;
     if (request === undefined) return;
     const { kind, value } = request;
-    // As in the spec, `throw` or `return` before the first `next` ends the generator without running its
-    // body.
+    // As in the spec, `throw` or `return` before the first `next` ends the generator without running it.
     if (this.#state === 'new') this.#state = kind === 'next' ? 'begun' : 'done';
     if (this.#state === 'done') return this.#processAfterCompletion(kind, value);
     if (kind !== 'return') return this.#resume(kind, value);
@@ -108,7 +100,7 @@ class AsyncGenerator {
     try {
       const { done = false, value } = this.#body[kind](input);
       if (done) this.#handleReturn(value);
-      else if (this.#isAwaited(value)) this.#handleAwait(value, kind);
+      else if (value instanceof this.#markerClass) this.#handleAwait(value, kind);
       else this.#handleYield(value);
     } catch (error) {
       this.#state = 'done';
@@ -133,11 +125,8 @@ class AsyncGenerator {
     );
   }
 
-  /**
-   * Awaits a value and resumes the body. A `yield*` that was forwarding `return` must be resumed with
-   * `return` again.
-   */
-  #handleAwait({ 0: awaited, 1: isFromYieldStar }: Awaited, kind: RequestKind): void {
+  /** Awaits a value and resumes the body. A `yield*` that was forwarding `return` gets `return` again. */
+  #handleAwait({ 0: awaited, 1: isFromYieldStar }: AwaitMarker, kind: RequestKind): void {
     const nextKind = isFromYieldStar && kind === 'return' ? 'return' : 'next';
     this.#await(
       awaited,
@@ -158,7 +147,7 @@ class AsyncGenerator {
   }
 
   #await(value: unknown, onFulfilled: (value: unknown) => void, onRejected: (reason: unknown) => void): void {
-    this.#promiseClass.from(this.#promiseClass, value).then(onFulfilled, onRejected);
+    resolvePromise(this.#promiseClass, value).then(onFulfilled, onRejected);
   }
 
   #resolveRequest(value: unknown, done: boolean): void {
@@ -173,20 +162,12 @@ class AsyncGenerator {
   }
 }
 
-/**
- * Returns the helper that compiled code calls to create an async generator. `Await` is esbuild's marker
- * class.
- */
+/** Returns the replacement for esbuild's helper `__asyncGenerator`, which compiled code calls. */
 export function defineAsyncGenerators(promiseClass: typeof NodePromise) {
   return (
-    Await: new () => Awaited,
+    markerClass: new () => AwaitMarker,
     thisArg: unknown,
     args: ArrayLike<unknown> | null,
     body: () => Generator,
-  ) =>
-    new AsyncGenerator(
-      promiseClass,
-      (value): value is Awaited => value instanceof Await,
-      Reflect.apply(body, thisArg, args ?? []),
-    );
+  ) => new AsyncGenerator(promiseClass, markerClass, Reflect.apply(body, thisArg, args ?? []));
 }

@@ -5,10 +5,7 @@ interface PendingRead {
   readonly reject: (reason: unknown) => void;
 }
 
-/**
- * An async iterator that buffers pushed values for a `for await` loop. It backs the simulated `events.on` and
- * the `setInterval` of `timers/promises`.
- */
+/** An async iterator that buffers pushed values. It backs `events.on` and the promise `setInterval`. */
 export class AsyncQueue {
   readonly #promiseClass: typeof NodePromise;
   readonly #onClose: () => void;

@@ -20,10 +20,7 @@ import { defineTimers } from './timers.ts';
 import { InertFinalizationRegistry, StrongRef } from './weak-references.ts';
 import { defineYieldStar } from './yield-star.ts';
 
-/**
- * The initial value of `performance.now()`. It is never 0 in a real process, and some packages treat 0 as
- * unset.
- */
+/** The initial value of `performance.now()`. Some packages treat 0 as unset. */
 const STARTUP_MS = 25;
 
 /** Global variables or modules, by name. */
@@ -42,10 +39,7 @@ export interface SimulatedEnvironment {
   };
 }
 
-/**
- * Creates the environment that custom protocols and services run in.
- * @param realm the built-in constructors of the JavaScript context that runs the program
- */
+/** Creates the environment that custom protocols run in. `realm` has the built-ins of their context. */
 export function createGlobals(loop: EventLoop, realm: Realm): SimulatedEnvironment {
   const promiseClass = definePromise(loop, realm);
   const timers = defineTimers(loop);

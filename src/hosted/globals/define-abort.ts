@@ -16,10 +16,7 @@ interface Platform {
   readonly DOMException: ExceptionClass;
 }
 
-/**
- * Creates `AbortController` and `AbortSignal` for simulated programs, with timeouts in virtual time. See
- * WHATWG DOM, "Aborting ongoing activities".
- */
+/** Creates `AbortController` and `AbortSignal`, with timeouts in virtual time. See WHATWG DOM, "Aborting". */
 export function defineAbort(
   { Event, EventTarget, DOMException }: Platform,
   setTimer: SetTimer,
@@ -49,10 +46,7 @@ export function defineAbort(
   /** Lists the signals that aborting `signal` affects, which excludes those that are already aborted. */
   const listWithDependents = (signal: Signal): readonly Signal[] =>
     signal.aborted ? [] : [signal, ...signal.dependents.flatMap(listWithDependents)];
-  /**
-   * Marks the signal and all its dependents as aborted, and only then fires their listeners, as the spec
-   * requires.
-   */
+  /** As the spec requires, marks the signal and all its dependents as aborted before any listener fires. */
   const abort = (
     signal: Signal,
     reason: unknown = new DOMException('This operation was aborted', 'AbortError'),

@@ -62,8 +62,8 @@ export function defineAssertions(loop: EventLoop) {
     },
     sometimes: (name: string): void => loop.node.note(`${SOMETIMES_PREFIX}${name}`),
     eventually: (name: string, condition: () => unknown): void =>
-      // The error is created now, so that its stack points to the call. It is thrown only if the run ends
-      // first.
+      // The error is thrown only if the run ends first, but created now, so that its stack points to the
+      // call.
       loop.node.expectEventually(
         createEventuallyPredicate(name, condition),
         new CustomProtocolError(`eventually ${name}: the condition never became true`),

@@ -12,11 +12,7 @@ interface ConsoleState {
 const INDENT = '  ';
 const DEFAULT_LABEL = 'default';
 
-/**
- * Creates the `console` for simulated programs. Its output is recorded in the trace as notes of the current
- * node.
- * @param now returns the node's virtual time in milliseconds
- */
+/** Creates a `console` that writes to the trace, for the current node. `now` is its virtual time in ms. */
 export function defineConsole(loop: EventLoop, now: () => number) {
   // Several nodes can share this console, so its state is kept per node.
   const states = new WeakMap<NodeRuntime, ConsoleState>();

@@ -12,10 +12,7 @@ export function randomFraction({ node }: EventLoop): number {
   return (node.random(MAX_DRAW) + node.random(MAX_DRAW) / MAX_DRAW) / MAX_DRAW;
 }
 
-/**
- * Creates the random functions of the global `crypto` for simulated programs. Their results depend only on
- * the seed.
- */
+/** Creates the random functions of the global `crypto`. Their results depend only on the seed. */
 export function defineCrypto(loop: EventLoop) {
   const getRandomValues = <T extends ArrayBufferView>(view: T): T => {
     const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);

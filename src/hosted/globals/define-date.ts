@@ -8,23 +8,16 @@ export const EPOCH_MS = 1_577_836_800_000;
 
 /** The date components that have both local and UTC accessors, such as `getHours` and `getUTCHours`. */
 const DATE_PARTS = ['Date', 'Day', 'FullYear', 'Hours', 'Milliseconds', 'Minutes', 'Month', 'Seconds'];
-/**
- * Matches date strings that parse the same in every time zone: those with an explicit zone, and ISO dates
- * without a time.
- */
+/** Matches dates that parse the same in every time zone: those with a zone, and ISO dates without a time. */
 const ZONE_INDEPENDENT_DATE =
   /(?:z|utc?|gmt|[ecmp][sd]t|[+-]\d\d:?\d\d)(?:\s*\(.*\))?\s*$|^[+-]?\d+-\d\d(?:-\d\d)?$/i;
 
-/**
- * Creates the `Date` for simulated programs. It reads the node's virtual clock, and its local time zone is
- * always UTC.
- */
+/** Creates the `Date` of simulated programs, which reads the node's virtual clock. Its time zone is UTC. */
 export function defineDate(loop: EventLoop, realm: Realm): DateConstructor {
   const now = (): number => EPOCH_MS + loop.node.now;
   const parse = (text: string): number => {
     if (ZONE_INDEPENDENT_DATE.test(text)) return realm.Date.parse(text);
-    // The real parser would assume the machine's time zone, so name UTC: `Z` after an ISO time, else the
-    // word.
+    // The real parser would assume the machine's time zone, so name UTC explicitly.
     const utcSuffix = /T\d/.test(text) ? 'Z' : ' UTC';
     const utcTime = realm.Date.parse(`${text}${utcSuffix}`);
     // Some formats allow no zone. Parse those as they are.

@@ -9,10 +9,7 @@ const LEGACY_CODES: Readonly<Record<string, number>> = {
   DataCloneError: 25,
 };
 
-/**
- * Creates `DOMException` for simulated programs. It extends the `Error` of the program's own JavaScript
- * context (`realm`), so that `instanceof Error` works there.
- */
+/** Creates `DOMException`. It extends the program's own `Error`, so that `instanceof Error` works there. */
 export function defineException(realm: Realm) {
   return class DOMException extends realm.Error {
     override readonly name: string;

@@ -33,7 +33,7 @@ export function defineProcess(loop: EventLoop, now: () => number) {
     stdout: outputStream,
     stderr: outputStream,
     nextTick: (callback: (...args: unknown[]) => unknown, ...args: unknown[]) =>
-      loop.addTick(() => callback(...args)),
+      loop.queueNextTick(() => callback(...args)),
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(now()) * BigInt(NS_PER_MS) }),
     uptime: () => now() / MS_PER_S,
     cwd: () => '/',
@@ -44,6 +44,7 @@ export function defineProcess(loop: EventLoop, now: () => number) {
     removeListener: () => simulatedProcess,
     emitWarning: () => {},
     exit: () => {
+      // A program can catch and log this error, so its text is part of a run's digest.
       throw new CustomProtocolError('process.exit is not for nodes: an error that nobody catches ends one');
     },
   };

@@ -6,10 +6,7 @@ type PromiseClass = typeof NodePromise;
 type Values = Iterable<unknown>;
 type AnyFunction = (...args: unknown[]) => unknown;
 
-/**
- * Creates the global `Promise` for one simulated program: a subclass of `NodePromise` that is bound to the
- * program's event loop and has the standard static methods.
- */
+/** Creates one program's `Promise`: a `NodePromise` on its event loop, with the standard static methods. */
 export function definePromise(loop: EventLoop, realm: Realm): PromiseClass {
   const SimulatedPromise = class extends NodePromise {
     static override readonly loop = loop;

@@ -1,6 +1,6 @@
 import { AsyncQueue } from './async-queue.ts';
 import type { AbortSignal } from './define-abort.ts';
-import { formatValue } from './format-value.ts';
+import { formatValue, getClassName } from './format-value.ts';
 import type { NodePromise } from './node-promise.ts';
 import { createAbortError, failOnAbort } from './timer-promises.ts';
 
@@ -17,9 +17,7 @@ const originalListeners = new WeakMap<Listener, Listener>();
 
 const DEFAULT_MAX_LISTENERS = 10;
 
-/**
- * A reimplementation of Node's `EventEmitter` for simulated programs, which also have to run in a browser.
- */
+/** A reimplementation of Node's `EventEmitter`, since simulated programs also have to run in a browser. */
 class Emitter {
   on(name: EventName, listener: Listener): this {
     return addListener(this, name, listener, 'push');
@@ -51,10 +49,7 @@ class Emitter {
     return this;
   }
 
-  /**
-   * Removes the newest listeners first. `removeListener` listeners go last, so that they see every other
-   * removal.
-   */
+  /** Removes the newest first. `removeListener` listeners go last, so that they see every other removal. */
   removeAllListeners(name?: EventName): this {
     const names =
       name === undefined ? this.eventNames().filter((eventName) => eventName !== 'removeListener') : [name];
@@ -97,13 +92,9 @@ class Emitter {
   }
 }
 
-/**
- * Returns what to throw for an `error` event without a listener: the value if it is an error, or else a
- * wrapper.
- */
+/** Returns what to throw for an `error` event without a listener: the value itself if it is an error. */
 function toUnhandledError(value: unknown): unknown {
-  // `instanceof Error` would fail for errors from the program's own JavaScript context.
-  return Object.prototype.toString.call(value) === '[object Error]'
+  return getClassName(value) === 'Error'
     ? value
     : Object.assign(new Error(`Unhandled error. (${formatValue(value)})`), {
         code: 'ERR_UNHANDLED_ERROR',
@@ -217,8 +208,7 @@ function iterateEvents(
 /** Creates the `node:events` module. Its `once` and `on` functions return simulated promises. */
 export function defineEvents(promiseClass: typeof NodePromise) {
   exposeMethods();
-  // Legacy subclasses call `EventEmitter.call(this)`. That can be a no-op, since there is nothing to
-  // initialize.
+  // Legacy subclasses call `EventEmitter.call(this)`. There is nothing to initialize, so that is a no-op.
   const EventEmitter = new Proxy(Emitter, { apply: () => undefined });
   return Object.assign(EventEmitter, {
     EventEmitter,

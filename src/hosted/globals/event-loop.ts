@@ -25,11 +25,11 @@ export interface Rejection {
 const MAX_JOBS = 1_000_000;
 
 /**
- * The event loop of a simulated program. After a handler returns, `run` executes the pending
- * `process.nextTick` callbacks, promise jobs and immediates in the same order as Node (see
+ * The event loop of a simulated program. A "job" is any queued callback. After a handler returns, `run`
+ * executes the `process.nextTick` callbacks, microtasks and immediates in the same order as Node (see
  * lib/internal/process/task_queues.js).
  *
- * The queues are drained within the step that filled them, so several nodes can share one loop.
+ * A "step" is the handling of one event by one node. It drains the queues, so several nodes can share a loop.
  */
 export class EventLoop {
   /** The node that is executing the current step. The simulated globals act on this node. */
@@ -41,13 +41,11 @@ export class EventLoop {
   /** While true, `nextTick` callbacks wait until the microtask queue is empty. */
   #isDrainingMicrotasks = false;
 
-  /** Queues a `process.nextTick` callback. */
-  addTick(callback: () => void): void {
+  queueNextTick(callback: () => void): void {
     this.#nextTickQueue.push(callback);
   }
 
-  /** Queues a microtask. */
-  addJob(callback: () => void): void {
+  queueMicrotask(callback: () => void): void {
     this.#microtaskQueue.push(callback);
   }
 
@@ -64,10 +62,7 @@ export class EventLoop {
     this.#unhandledRejections.delete(rejection);
   }
 
-  /**
-   * Runs jobs until all queues are empty.
-   * @throws the error of a job, or the reason of an unhandled rejection
-   */
+  /** Runs jobs until all queues are empty. Throws a job's error, or an unhandled rejection's reason. */
   run(): void {
     try {
       for (let remainingJobs = MAX_JOBS; remainingJobs > 0; remainingJobs -= 1) {
@@ -75,7 +70,9 @@ export class EventLoop {
         if (job === undefined) return;
         job();
       }
-      throw new CustomProtocolError('it runs without end and never waits for a timer or a message');
+      throw new CustomProtocolError(
+        'the protocol is in an endless loop of promises or callbacks, and never waits for a timer or a message',
+      );
     } catch (error) {
       this.clear();
       throw error;
@@ -89,19 +86,16 @@ export class EventLoop {
     this.#isDrainingMicrotasks = false;
   }
 
-  /**
-   * Microtasks are drained before further `nextTick` callbacks run. Immediates come after both, and after the
-   * check for unhandled rejections.
-   */
+  /** Microtasks are drained before further `nextTick` callbacks run. Immediates come last. */
   #takeNextJob(): (() => void) | undefined {
     const nextTick = this.#isDrainingMicrotasks ? undefined : this.#nextTickQueue.shift();
     if (nextTick !== undefined) return nextTick;
-    const job = this.#microtaskQueue.shift();
-    this.#isDrainingMicrotasks = job !== undefined;
-    if (job !== undefined) return job;
+    const microtask = this.#microtaskQueue.shift();
+    this.#isDrainingMicrotasks = microtask !== undefined;
+    if (microtask !== undefined) return microtask;
     // A pending `nextTick` callback may still attach a handler. Otherwise, throw the oldest rejection.
     if (this.#nextTickQueue.isEmpty && this.#unhandledRejections.size > 0)
-      for (const { reason } of this.#unhandledRejections) throw reason;
+      throw [...this.#unhandledRejections][0]?.reason;
     return this.#nextTickQueue.shift() ?? this.#immediateQueue.shift();
   }
 }

@@ -52,16 +52,11 @@ class CustomEvent extends Event {
   }
 }
 
-/**
- * The DOM `EventTarget` for simulated programs. Errors in listeners are reported through the simulated event
- * loop.
- */
+/** The DOM `EventTarget` for simulated programs. It reports errors through the simulated event loop. */
 export class EventTarget {
   /** The program's event loop. `defineEventTarget` sets it on a subclass. */
   static readonly loop: EventLoop;
-  /**
-   * Replaced on every change, so that a dispatch in progress does not see listeners that are added during it.
-   */
+  /** Replaced on every change, so that a dispatch in progress does not see listeners added during it. */
   #registrations: readonly Registration[] = [];
 
   addEventListener(type: string, listener: Listener | null, options?: ListenerOptions | boolean): void {
@@ -91,15 +86,13 @@ export class EventTarget {
     return !event.defaultPrevented;
   }
 
-  /**
-   * As in Node, an error is rethrown later as an uncaught exception, so that the other listeners still run.
-   */
+  /** As in Node, an error is rethrown later as an uncaught exception, so that other listeners still run. */
   #invokeListener(listener: Listener, event: Event): void {
     try {
       if (typeof listener === 'function') Reflect.apply(listener, this, [event]);
       else listener.handleEvent(event);
     } catch (error) {
-      (this.constructor as typeof EventTarget).loop.addTick(() => {
+      (this.constructor as typeof EventTarget).loop.queueNextTick(() => {
         throw error;
       });
     }
@@ -112,17 +105,11 @@ export class EventTarget {
   }
 }
 
-interface EventClasses {
-  readonly Event: typeof Event;
-  readonly EventTarget: typeof EventTarget;
-  readonly CustomEvent: typeof CustomEvent;
-}
-
 /** Creates the event classes for one simulated program, bound to its event loop. */
-export function defineEventTarget(loop: EventLoop): EventClasses {
+export function defineEventTarget(loop: EventLoop) {
   const BoundEventTarget = class extends EventTarget {
     static override readonly loop = loop;
     static override readonly name = 'EventTarget';
   };
-  return { EventTarget: BoundEventTarget, Event, CustomEvent };
+  return { EventTarget: BoundEventTarget as typeof EventTarget, Event, CustomEvent };
 }

@@ -1,9 +1,4 @@
 const MAX_DEPTH = 4;
-/** A date that may come from another JavaScript context, where `instanceof Date` fails. */
-interface DateLike {
-  getTime(): number;
-  toISOString(): string;
-}
 
 /** Matches format specifiers such as `%s`. See WHATWG Console, "Formatter". */
 const PLACEHOLDER = /%[sdifjoOc%]/g;
@@ -43,20 +38,16 @@ function formatPlaceholder(placeholder: string, argument: unknown): string {
   }
 }
 
-/**
- * Formats a value for display, like a simplified `util.inspect`. Objects nested deeper than `depth` are
- * elided.
- */
+/** Formats a value like a simplified `util.inspect`. Objects nested deeper than `depth` are elided. */
 export function formatValue(value: unknown, depth = MAX_DEPTH): string {
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value === 'function') return `[function ${value.name}]`;
   // `String(-0)` would lose the sign.
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? '-0' : String(value);
-  // The tag, as in `[object Map]`, identifies a class across JavaScript contexts, unlike `instanceof`.
-  const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  const className = getClassName(value);
   if (className === 'Error') return `${(value as Error).name}: ${(value as Error).message}`;
-  if (className === 'Date') return formatDate(value as DateLike);
+  if (className === 'Date') return formatDate(value as InstanceType<DateConstructor>);
   if (className === 'RegExp') return String(value);
   // Arrays and typed arrays, but not a `DataView`.
   const isList = Array.isArray(value) || (ArrayBuffer.isView(value) && Symbol.iterator in value);
@@ -76,6 +67,11 @@ function formatBraces(entries: readonly string[]): string {
   return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
 }
 
-function formatDate(date: DateLike): string {
+/** Returns a built-in class name such as `Map`. Unlike `instanceof`, this works across JavaScript contexts. */
+export function getClassName(value: unknown): string {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
+function formatDate(date: InstanceType<DateConstructor>): string {
   return Number.isNaN(date.getTime()) ? 'Invalid Date' : date.toISOString();
 }

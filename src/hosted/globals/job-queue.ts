@@ -1,9 +1,6 @@
 type Job = () => void;
 
-/**
- * A FIFO queue for the simulated event loop. `shift` advances an index instead of moving the elements, and
- * the array is reset whenever the queue runs empty.
- */
+/** A FIFO queue for the event loop. `shift` only advances an index; the array is reset when it runs empty. */
 export class JobQueue {
   readonly #jobs: Job[] = [];
   #headIndex = 0;

@@ -13,9 +13,7 @@ interface Reaction {
 }
 
 const NO_REACTIONS: readonly Reaction[] = [];
-/**
- * A sentinel that skips creating resolve and reject functions, for promises that this class settles directly.
- */
+/** A sentinel that skips creating `resolve` and `reject`, for promises that this class settles directly. */
 const NO_EXECUTOR: Executor = () => {};
 
 /**
@@ -125,7 +123,7 @@ export class NodePromise {
       const { then } = value as { readonly then?: unknown };
       if (typeof then !== 'function') return this.#settle('fulfilled', value);
       // The spec calls a thenable's `then` in a job of its own. Programs can observe that order.
-      loop.addJob(() =>
+      loop.queueMicrotask(() =>
         this.#runExecutor((resolve, reject) => Reflect.apply(then, value, [resolve, reject])),
       );
     } catch (error) {
@@ -145,7 +143,7 @@ export class NodePromise {
   #scheduleReaction({ onFulfilled, onRejected, result }: Reaction): void {
     const [state, value] = [this.#state, this.#value];
     const handler = state === 'fulfilled' ? onFulfilled : onRejected;
-    this.#class.loop.addJob(() => {
+    this.#class.loop.queueMicrotask(() => {
       // Without a handler, the outcome passes through to the derived promise.
       if (typeof handler !== 'function')
         return state === 'fulfilled' ? result.#resolve(value) : result.#settle('rejected', value);
@@ -157,3 +155,6 @@ export class NodePromise {
     });
   }
 }
+
+/** Wraps a value in a promise of `promiseClass`, as `await` does. */
+export const resolvePromise = NodePromise.from;

@@ -1,5 +1,6 @@
 import type { EventLoop } from './event-loop.ts';
 import type { NodePromise } from './node-promise.ts';
+import { resolvePromise } from './node-promise.ts';
 
 /** `util.promisify.custom`: the property under which a function can provide its own promisified version. */
 export const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom');
@@ -20,17 +21,14 @@ export function definePromisify(promiseClass: typeof NodePromise) {
   return Object.assign(promisify, { custom: PROMISIFIED });
 }
 
-/**
- * Creates `util.callbackify` for simulated programs. As in Node, the callback runs through
- * `process.nextTick`.
- */
+/** Creates `util.callbackify`. As in Node, the callback runs through `process.nextTick`. */
 export function defineCallbackify(loop: EventLoop, promiseClass: typeof NodePromise) {
   return (original: AnyFunction) =>
     function (this: unknown, ...args: unknown[]): void {
       const callback = args.pop() as Callback;
-      promiseClass.from(promiseClass, Reflect.apply(original, this, args)).then(
-        (value) => loop.addTick(() => callback(null, value)),
-        (reason) => loop.addTick(() => callback(reason)),
+      resolvePromise(promiseClass, Reflect.apply(original, this, args)).then(
+        (value) => loop.queueNextTick(() => callback(null, value)),
+        (reason) => loop.queueNextTick(() => callback(reason)),
       );
     };
 }

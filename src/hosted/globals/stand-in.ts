@@ -10,8 +10,7 @@ interface StandInHandlers {
  * called, constructed, extended and read from, and forwards each use to the handlers.
  */
 export function createStandIn({ get, use }: StandInHandlers): object {
-  // Bundlers wrap a module in an object with the same prototype, so the prototype must trap property reads
-  // too.
+  // Bundlers wrap a module in an object with the same prototype, so the prototype must trap reads too.
   const prototype = new Proxy(class {}, { get });
   return new Proxy(class {}, {
     get,

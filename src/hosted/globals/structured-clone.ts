@@ -1,10 +1,8 @@
 import type { ExceptionClass } from './define-exception.ts';
+import { getClassName } from './format-value.ts';
 import type { Realm } from './realm.ts';
 
-/**
- * The error classes that survive cloning. Others become a plain `Error`. See HTML,
- * StructuredSerializeInternal.
- */
+/** The error classes that survive cloning. See HTML, StructuredSerializeInternal. */
 const ERROR_CLASSES = [
   'EvalError',
   'RangeError',
@@ -63,8 +61,7 @@ export function defineStructuredClone(
     const cloneObject = (value: object): object => {
       if (Array.isArray(value)) return register(value, new realm.Array(value.length), copyProperties(value));
       if (ArrayBuffer.isView(value)) return register(value, cloneView(value));
-      // The tag, as in `[object Map]`, identifies a class across JavaScript contexts, unlike `instanceof`.
-      const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
+      const className = getClassName(value);
       if (NOT_CLONEABLE.has(className)) throwNotCloneable(`#<${className}>`);
       if (PRIMITIVE_WRAPPERS.has(className)) return register(value, realm.Object(value.valueOf()) as object);
       switch (className) {

@@ -11,34 +11,48 @@ const { dispose = Symbol.for('nodejs.dispose') } = Symbol as { readonly dispose?
 
 type Clock = Pick<NodeRuntime, 'startTimer' | 'stopTimer'>;
 
-/**
- * What the timers need from the event loop: the current node's clock, and the queues for immediates and
- * microtasks.
- */
+/** What the timers need from the event loop. */
 export interface TimerLoop {
   readonly node: Clock;
   addImmediate(callback: () => void): void;
-  addJob(callback: () => void): void;
+  queueMicrotask(callback: () => void): void;
 }
 
-/**
- * For each node, the timeouts that were converted to a numeric ID, at index ID - 1. `clearTimeout` accepts
- * these IDs.
- */
+/** For each node, the timeouts that were converted to an ID for `clearTimeout`, at index ID - 1. */
 const timeoutsByNode = new WeakMap<Clock, Timeout[]>();
 
+/** The base of `Timeout` and `Immediate`. */
+class Handle {
+  #isRef = true;
+
+  ref(): this {
+    this.#isRef = true;
+    return this;
+  }
+
+  /** Only affects `hasRef`, since a simulated node does not exit when it runs out of timers. */
+  unref(): this {
+    this.#isRef = false;
+    return this;
+  }
+
+  hasRef(): boolean {
+    return this.#isRef;
+  }
+}
+
 /** The object that `setTimeout` and `setInterval` return, like Node's `Timeout`. */
-class Timeout {
+class Timeout extends Handle {
   readonly #start: () => number;
   readonly #node: Clock;
   /** The simulator's timer. Undefined once the timeout has fired or was cleared. */
   #timer: number | undefined;
   /** The numeric ID, assigned lazily. 0 until then. */
   #id = 0;
-  #isRef = true;
 
   /** @param start starts a timer in the simulator and returns its number; `refresh` calls it again */
   constructor(node: Clock, start: (timeout: Timeout) => number) {
+    super();
     this.#node = node;
     this.#start = () => start(this);
     this.#timer = this.#start();
@@ -61,21 +75,6 @@ class Timeout {
     return this;
   }
 
-  ref(): this {
-    this.#isRef = true;
-    return this;
-  }
-
-  /** Only affects `hasRef`, since a simulated node does not exit when it runs out of timers. */
-  unref(): this {
-    this.#isRef = false;
-    return this;
-  }
-
-  hasRef(): boolean {
-    return this.#isRef;
-  }
-
   [dispose](): void {
     this.close();
   }
@@ -89,24 +88,9 @@ class Timeout {
   }
 }
 
-/** The object that `setImmediate` returns. As with `Timeout`, `ref` and `unref` only affect `hasRef`. */
-class Immediate {
+/** The object that `setImmediate` returns. */
+class Immediate extends Handle {
   isCleared = false;
-  #isRef = true;
-
-  ref(): this {
-    this.#isRef = true;
-    return this;
-  }
-
-  unref(): this {
-    this.#isRef = false;
-    return this;
-  }
-
-  hasRef(): boolean {
-    return this.#isRef;
-  }
 
   [dispose](): void {
     this.isCleared = true;
@@ -115,10 +99,7 @@ class Immediate {
 
 export type Timers = ReturnType<typeof defineTimers>;
 
-/**
- * Creates Node's timer functions for simulated programs. They run in virtual time, where one tick is one
- * millisecond.
- */
+/** Creates Node's timer functions for simulated programs. They run in virtual time: 1 tick is 1 ms. */
 export function defineTimers(loop: TimerLoop) {
   const createSetter = (name: 'setTimeout' | 'setInterval') => {
     return (callback: Callback, ms?: unknown, ...args: unknown[]): Timeout => {
@@ -165,7 +146,7 @@ function defineImmediates(loop: TimerLoop) {
     },
     queueMicrotask: (callback: Callback): void => {
       requireFunction(callback, 'queueMicrotask');
-      loop.addJob(() => callback());
+      loop.queueMicrotask(() => callback());
     },
   };
 }

@@ -1,7 +1,4 @@
-/**
- * The `FinalizationRegistry` of simulated programs. It never calls back, since garbage collection is not
- * deterministic.
- */
+/** The `FinalizationRegistry` of simulated programs. It never calls back, which keeps runs deterministic. */
 export class InertFinalizationRegistry {
   register(): void {}
   unregister(): boolean {

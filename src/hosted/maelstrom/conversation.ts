@@ -5,7 +5,7 @@ import type { MessageBody } from './maelstrom-protocol.ts';
  * Yields the requests for one workload call, and receives each reply as the result of `yield`. Most calls
  * need a single request. The generator is abandoned after a timeout.
  */
-export type Conversation = Generator<CallBody, void, MessageBody | undefined>;
+export type Conversation = Generator<CallBody, void, MessageBody>;
 
 type Offsets = Record<string, number>;
 
@@ -13,10 +13,10 @@ type Offsets = Record<string, number>;
 const MAX_FINAL_POLLS = 1000;
 
 /**
- * The state that a Maelstrom client keeps between calls. Only the `kafka` workload has any: the client's read
- * offset in each log. See `Client` in maelstrom/workload/kafka.clj.
+ * Expands the calls of Maelstrom's `kafka` workload into requests, and keeps one client's read offset in each
+ * log. Calls of other workloads pass through unchanged. See `Client` in maelstrom/workload/kafka.clj.
  */
-export class ClientState {
+export class KafkaClient {
   /** The next offset to read, by log key. */
   #offsets: Offsets = {};
   readonly #logKeys: Set<string>;
@@ -27,30 +27,23 @@ export class ClientState {
   }
 
   *startConversation(body: CallBody): Conversation {
-    switch (body.type) {
-      case 'send':
-        this.#logKeys.add(String(body['key']));
-        yield body;
-        return;
-      case 'assign':
-        return yield* this.#assign(body['keys'] as readonly string[]);
-      case 'poll': {
-        const reply = yield { type: 'poll', offsets: { ...this.#offsets } };
-        const readOffsets = this.#advance(reply);
-        if (Object.keys(readOffsets).length > 0) yield { type: 'commit_offsets', offsets: readOffsets };
-        return;
-      }
-      case 'poll-all':
-        return yield* this.#readAll();
-      default:
-        yield body;
-    }
+    if (body.type === 'assign') return yield* this.#assign(body['keys'] as readonly string[]);
+    if (body.type === 'poll') return yield* this.#pollAndCommit();
+    if (body.type === 'poll-all') return yield* this.#readAll();
+    if (body.type === 'send') this.#logKeys.add(String(body['key']));
+    yield body;
+  }
+
+  /** Reads new messages from the assigned logs, and commits the offsets if there were any. */
+  *#pollAndCommit(): Conversation {
+    const readOffsets = this.#advanceOffsets(yield { type: 'poll', offsets: { ...this.#offsets } });
+    if (Object.keys(readOffsets).length > 0) yield { type: 'commit_offsets', offsets: readOffsets };
   }
 
   /** Subscribes to the given logs. A log that is new to this client starts at its committed offset. */
   *#assign(keys: readonly string[]): Conversation {
     const reply = yield { type: 'list_committed_offsets', keys };
-    if (reply === undefined || reply['type'] === 'error') return;
+    if (reply['type'] === 'error') return;
     const committedOffsets = parseOffsets(reply['offsets']);
     this.#offsets = Object.fromEntries(
       keys.map((key) => [key, this.#offsets[key] ?? committedOffsets[key] ?? 0] as const),
@@ -62,16 +55,14 @@ export class ClientState {
     this.#offsets = Object.fromEntries([...this.#logKeys].map((key) => [key, 0]));
     for (let pollCount = 0; pollCount < MAX_FINAL_POLLS; pollCount += 1) {
       const reply = yield { type: 'poll', offsets: { ...this.#offsets } };
-      if (Object.keys(this.#advance(reply)).length === 0) return;
+      if (Object.keys(this.#advanceOffsets(reply)).length === 0) return;
     }
   }
 
-  /**
-   * Moves the offsets past the messages in a poll reply, and returns the highest offset read from each log.
-   */
-  #advance(reply: MessageBody | undefined): Offsets {
+  /** Moves the offsets past the messages in a poll reply. Returns the highest offset read from each log. */
+  #advanceOffsets(reply: MessageBody): Offsets {
     const readOffsets: Offsets = {};
-    for (const [key, messages] of Object.entries(reply?.['msgs'] ?? {})) {
+    for (const [key, messages] of Object.entries(reply['msgs'] ?? {})) {
       if (!Array.isArray(messages)) continue;
       // Each message is a pair of an offset and a value. Malformed ones are skipped.
       const offsets = messages.flatMap((message) => (Array.isArray(message) ? [Number(message[0])] : []));

@@ -5,10 +5,7 @@ import type { HostPlan } from '../../scenario/scenario.ts';
 import type { World } from '../../sim/world.ts';
 import type { MaelstromNode } from './maelstrom-protocol.ts';
 
-/**
- * Translates between simulated hosts and Maelstrom's node names: `n0` for a program, `lin-kv` for a built-in
- * service.
- */
+/** Translates between hosts and Maelstrom's node names: `n0` for a program, `lin-kv` for a service. */
 export class HostNames {
   /** The names of the program nodes, without the services. */
   readonly nodes: readonly string[];

@@ -1,6 +1,5 @@
 import type { Tick } from '../../lib/numbers.ts';
 import { Dice } from '../../lib/random.ts';
-import type { ProgramCall } from '../../scenario/act.ts';
 import type { ServiceName } from '../../scenario/maelstrom/services.ts';
 import type { CustomProtocol } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -33,8 +32,9 @@ const SERVICES: Readonly<Record<ServiceName, new (dice: Dice) => Service>> = {
  * Maelstrom's built-in services on simulated hosts.
  */
 export class MaelstromHosting implements Hosting<MaelstromNode> {
+  /** The simulator's entry for scripted requests and calls, and for the timers of clients. */
   readonly requests: ExternalRequests<MaelstromNode>;
-  readonly #queue: RequestQueue;
+  readonly #requestQueue: RequestQueue;
   readonly #callers: Callers;
   readonly #runner: ProgramRunner;
   readonly #env: Readonly<Record<string, string>>;
@@ -56,21 +56,23 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     options: { readonly queue: RequestQueue; readonly recorder: Recorder },
   ) {
     if (runner === undefined)
-      throw new CustomProtocolError(`${file} is a program: run the testcase on the command line`);
+      throw new CustomProtocolError(
+        `${file} is an external program, which cannot be started here; run the testcase on the command line`,
+      );
     this.#runner = runner;
     this.#env = env;
     this.#onError = onError;
     this.#hosts = hosts;
     this.#world = world;
     this.#names = new HostNames(hosts, world);
-    this.#queue = options.queue;
+    this.#requestQueue = options.queue;
     this.#callers = new Callers(world, options.recorder);
     this.#preparePrograms();
     this.requests = {
       play: (act, host) => options.queue.play(act, host),
-      call: (call: ProgramCall, host) => this.#callers.call(call, host),
+      call: (call, host) => this.#callers.startCall(call, host),
       onEventDue: (eventKind, client, request) => {
-        if (eventKind === CALL_TIMEOUT_EVENT) this.#callers.onTimeout(client, request);
+        if (eventKind === CALL_TIMEOUT_EVENT) this.#callers.handleTimeout(client, request);
         else options.queue.onEventDue(eventKind, client, request);
       },
     };
@@ -79,15 +81,17 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   #preparePrograms(): void {
     for (const { number, service } of this.#hosts) {
       if (service !== undefined) continue;
-      const program = this.#spawnProgram(this.#names.getName(number), { boots: 1, keepsFolder: false });
+      const program = this.#spawnProgram(this.#names.getName(number), { bootCount: 1, keepsFolder: false });
       this.#preparedPrograms.set(number, program);
     }
     // Programs that start at tick 0 can already run, at virtual time 0.
     for (const { number, startTick } of this.#hosts)
       if (startTick === 0) this.#preparedPrograms.get(number)?.begin?.(0);
   }
-  boot({ number }: Host): MaelstromNode {
-    const host = this.#world.host(number);
+
+  /** Creates the node of a starting host: a built-in service, or a freshly spawned program. */
+  boot(host: Host<MaelstromNode>): MaelstromNode {
+    const { number } = host;
     const name = this.#names.getName(number);
     const service = this.#hosts[number - 1]?.service;
     if (service !== undefined) {
@@ -99,35 +103,38 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     const program =
       this.#preparedPrograms.get(number) ??
       // A restarted node finds its files again. A host that lost its disk starts over at incarnation 1.
-      this.#spawnProgram(name, { boots: host.bootCount, keepsFolder: host.incarnation > 1 });
+      this.#spawnProgram(name, { bootCount: host.bootCount, keepsFolder: host.incarnation > 1 });
     this.#preparedPrograms.delete(number);
     const node: ProgramNode = new ProgramNode(program, {
       name,
       host,
       names: this.#names,
       callers: this.#callers,
-      requests: this.#queue,
+      requestQueue: this.#requestQueue,
       effects: this.#world.effects,
-      runSoon: () => {
-        this.#dueNodes.push(node);
-        this.#world.requestNext(host, (_, now) => {
-          // Start all due programs before waiting for this one, so that they run in parallel.
-          for (const dueNode of this.#dueNodes.splice(0)) dueNode.begin(this.#world.now);
-          node.runNow(now);
-        });
-      },
+      scheduleRun: () => this.#scheduleRun(node, host),
       fail: (problem, now) => this.#handleFailure(host, problem, now),
     });
     this.#nodes.set(number, node);
     return node;
   }
 
+  /** Runs a node later in this tick, when all of its messages have arrived. */
+  #scheduleRun(node: ProgramNode, host: Host<MaelstromNode>): void {
+    this.#dueNodes.push(node);
+    this.#world.requestNext(host, (_, now) => {
+      // Start all due programs before waiting for this one, so that they run in parallel.
+      for (const dueNode of this.#dueNodes.splice(0)) dueNode.startInBackground(this.#world.now);
+      node.runScheduled(now);
+    });
+  }
+
   /** Spawns a node's program, with a 32-bit seed derived from its name and its host's boot count. */
   #spawnProgram(
     name: string,
-    { boots, keepsFolder }: { boots: number; keepsFolder: boolean },
+    { bootCount, keepsFolder }: { bootCount: number; keepsFolder: boolean },
   ): SteppedProgram {
-    const dice = new Dice(this.#world.random.openStream(`program/${name}/${boots}`));
+    const dice = new Dice(this.#world.random.openStream(`program/${name}/${bootCount}`));
     // `Dice` cannot draw 32 bits at once, so combine two 16-bit halves.
     const seed = dice.below(0x1_0000) * 0x1_0000 + dice.below(0x1_0000);
     return this.#runner.start({ node: name, keepsFolder, seed, env: this.#env });
@@ -138,9 +145,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     this.#runner.end();
   }
 
-  /**
-   * Aborts the run, unless the scenario's `onError` says to crash (and possibly restart) the host instead.
-   */
+  /** Aborts the run, unless the scenario's `onError` is `crash` or `{ restart: ticks }`. */
   #handleFailure(host: Host<MaelstromNode>, problem: string, now: Tick): void {
     const name = this.#names.getName(host.number);
     if (this.#onError === undefined) {

@@ -2,7 +2,7 @@ import type { Json } from '../../lib/json.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../lib/long-numbers.ts';
 import type { Tick } from '../../lib/numbers.ts';
 import { shorten } from '../../trace/format/name.ts';
-import type { ServedNode } from '../served-node.ts';
+import type { ServingNode } from '../serving-node.ts';
 
 export type MessageBody = { readonly [name: string]: Json };
 
@@ -18,29 +18,33 @@ const MAX_SHOWN_LENGTH = 300;
 
 /**
  * Parses a line of a program's output. Numbers that `JSON.parse` would round are kept as strings.
- * @returns the message, or an error description if the line is invalid
+ * @returns the message, or a problem to print after the node's name. Its text can enter the trace, so is
+ * fixed.
  */
-export function parseMessage(line: string): ProgramMessage | string {
+export function parseMessage(line: string): ProgramMessage | { readonly problem: string } {
+  const formatLine = () => `${shorten(line, MAX_SHOWN_LENGTH)}; ${EXPECTED_FORM}`;
   let value: unknown;
   try {
     value = JSON.parse(hasLongNumber(line) ? quoteLongNumbers(line) : line);
   } catch {
-    return `it wrote a line that is no JSON to its standard output: ${shorten(line, MAX_SHOWN_LENGTH)}; ${EXPECTED_FORM}, and notes for people go to standard error`;
+    return {
+      problem: `it wrote a line that is no JSON to its standard output: ${formatLine()}, and notes for people go to standard error`,
+    };
   }
   const { src, dest, body } = (value ?? {}) as { readonly [name: string]: unknown };
   if (typeof src === 'string' && typeof dest === 'string' && typeof body === 'object' && body !== null)
     return { src, dest, body: body as MessageBody };
-  return `it wrote a message without src, dest or body: ${shorten(line, MAX_SHOWN_LENGTH)}; ${EXPECTED_FORM}`;
+  return { problem: `it wrote a message without src, dest or body: ${formatLine()}` };
 }
 
 /** Formats the body of a reply for the trace, without `msg_id` and `in_reply_to`. */
-export function formatContent(body: MessageBody): string {
+export function formatReplyBody(body: MessageBody): string {
   const { msg_id: _, in_reply_to: __, ...content } = body;
   return JSON.stringify(content);
 }
 
 /** A simulated node that speaks Maelstrom's protocol: a user's program, or a built-in service. */
-export interface MaelstromNode extends ServedNode {
+export interface MaelstromNode extends ServingNode {
   /** Delivers a message from a client, such as `c1`. */
   call(client: string, body: MessageBody, now: Tick): void;
 }

@@ -7,12 +7,12 @@ import type { Host } from '../../sim/host.ts';
 import type { HostEffects, HostInput, NodeView } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
-import type { ClientInput } from '../served-node.ts';
+import type { ClientInput } from '../serving-node.ts';
 import type { Callers } from './callers.ts';
 import type { HostNames } from './host-names.ts';
 import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
 import { parseMessage } from './maelstrom-protocol.ts';
-import { createRequestBody, getRequestNumber, parseResult, STORE_CLIENT } from './store-client.ts';
+import { createRequestBody, getRequestId, parseResult, STORE_CLIENT } from './store-client.ts';
 
 /** The dependencies of a `ProgramNode`. */
 interface ProgramNodeOptions {
@@ -20,16 +20,16 @@ interface ProgramNodeOptions {
   readonly host: Host;
   readonly names: HostNames;
   readonly callers: Callers;
-  readonly requests: RequestQueue;
+  readonly requestQueue: RequestQueue;
   readonly effects: HostEffects;
-  /** Schedules `runNow` after all messages of this tick have arrived. */
-  readonly runSoon: () => void;
+  /** Schedules `runScheduled` after all messages of this tick have arrived. */
+  readonly scheduleRun: () => void;
   /** Called if the program exits or violates the protocol. */
   readonly fail: (problem: string, now: Tick) => void;
 }
 
 const TIMERS = { wake: 0, loopbackMessages: 1, init: 2 } as const;
-/** The names of `TIMERS` in the trace, indexed by timer. */
+/** The names of `TIMERS`, by timer. They are part of the trace, as are the problems that `fail` gets. */
 const TIMER_LABELS = ['wakes', 'hears itself', 'init is due'];
 /** How long a program has to reply to `init`. See `rpc!` in maelstrom/db.clj. */
 const INIT_TIMEOUT_TICKS = 10_000 as Ticks;
@@ -41,6 +41,9 @@ const MAX_STEPS_PER_TICK = 10_000;
 /**
  * A simulated node that is backed by a Maelstrom program. It writes incoming messages to the program's stdin,
  * runs the program in virtual time until it blocks, and routes the messages from its stdout.
+ *
+ * Input comes from the simulator (`step`), other nodes (`receive`), Maelstrom's clients (`call`) and Orrery's
+ * clients (`request`). A message schedules one run per tick: first `startInBackground`, then `runScheduled`.
  */
 export class ProgramNode implements MaelstromNode {
   readonly #program: SteppedProgram;
@@ -48,10 +51,10 @@ export class ProgramNode implements MaelstromNode {
   /** Unanswered operations of Orrery's own workloads, by request ID. */
   readonly #pendingOperations = new Map<number, Operation>();
   /** Messages that the program sent to itself. They are delivered in the next tick. */
-  #loopbackMessages: string[] = [];
+  readonly #loopbackMessages: string[] = [];
   /** Client messages that are buffered until the program replies to `init`. Undefined after that. */
   #preInitMessages: string[] | undefined = [];
-  /** Whether a `runNow` call is pending. */
+  /** Whether a `runScheduled` call is pending. */
   #isScheduled = false;
   #hasEnded = false;
   /** The program's virtual time. It never goes backward. */
@@ -66,38 +69,36 @@ export class ProgramNode implements MaelstromNode {
     const { effects, name, names } = this.#options;
     if (input.kind === 'started') {
       effects.setTimer(TIMERS.init as Timer, INIT_TIMEOUT_TICKS);
-      this.#write(STORE_CLIENT, {
-        type: 'init',
-        msg_id: INIT_MESSAGE_ID,
-        node_id: name,
-        node_ids: names.nodes,
-      });
-      this.#run(input.now);
+      // `init` must come from some client. That of Orrery's own workloads has reserved a message ID for it.
+      const init = { type: 'init', msg_id: INIT_MESSAGE_ID, node_id: name, node_ids: names.nodes };
+      this.#program.write(this.#formatLine(STORE_CLIENT, init));
+      this.#runUntilBlocked(input.now);
     } else if (input.kind === 'elapsed') this.#handleTimer(input.timer, input.now);
   }
 
   receive(_from: NodeId, message: AnyMessage, now: Tick): void {
-    assert(message.kind === 'guest', 'a program was sent', message.kind);
+    // `guest` is the trace's kind for a message that is not the store's.
+    assert(message.kind === 'guest', 'expected a guest message, got', message.kind);
     this.#deliverLine(message.text, now);
   }
 
   call(client: string, body: MessageBody, now: Tick): void {
-    const line = JSON.stringify({ src: client, dest: this.#options.name, body });
+    const line = this.#formatLine(client, body);
     if (this.#preInitMessages === undefined) this.#deliverLine(line, now);
     else this.#preInitMessages.push(line);
   }
 
   /** Handles a request from one of Orrery's own workloads, by translating it to Maelstrom's `lin-kv` API. */
-  request(request: ClientInput, now: Tick): void {
-    const clientRequests = request.kind === 'requested-many' ? request.requests : [request];
-    const { requests, host } = this.#options;
-    for (const clientRequest of clientRequests) {
+  request(input: ClientInput, now: Tick): void {
+    const { requestQueue, host } = this.#options;
+    for (const item of input.kind === 'requested-many' ? input.requests : [input]) {
       // `lin-kv` has no listings or watches, so those requests are ignored.
-      if (!('operation' in clientRequest)) continue;
-      const body = createRequestBody(clientRequest.request, clientRequest.operation);
-      if (body === undefined) requests.reply(host, clientRequest.request, UNAVAILABLE);
+      if (!('operation' in item)) continue;
+      const { request: requestId, operation } = item;
+      const body = createRequestBody(requestId, operation);
+      if (body === undefined) requestQueue.reply(host, requestId, UNAVAILABLE);
       else {
-        this.#pendingOperations.set(clientRequest.request, clientRequest.operation);
+        this.#pendingOperations.set(requestId, operation);
         this.call(STORE_CLIENT, body, now);
       }
     }
@@ -107,7 +108,7 @@ export class ProgramNode implements MaelstromNode {
    * Lets the program start running without waiting for it, so that programs run in parallel.
    * @param tick the simulation's time, not the host's local time
    */
-  begin(tick: Tick): void {
+  startInBackground(tick: Tick): void {
     const { host } = this.#options;
     if (this.#hasEnded || host.state !== 'up') return;
     this.#programTimeNs = Math.max(this.#programTimeNs, host.clock.read(tick) * NANOSECONDS_PER_TICK);
@@ -115,9 +116,9 @@ export class ProgramNode implements MaelstromNode {
   }
 
   /** Runs the program. Called after all messages of this tick have arrived. */
-  runNow(now: Tick): void {
+  runScheduled(now: Tick): void {
     this.#isScheduled = false;
-    this.#run(now);
+    this.#runUntilBlocked(now);
   }
 
   timerName(timer: Timer): string {
@@ -138,31 +139,29 @@ export class ProgramNode implements MaelstromNode {
       if (this.#preInitMessages === undefined || this.#hasEnded) return;
       const problem =
         'it did not reply to init within 10 seconds; a reply must be written out at once (flush), with in_reply_to';
+      // Unlike `#fail`, this leaves the program to be killed when its host restarts or the run ends.
       return this.#options.fail(problem, now);
     }
-    if (timer === TIMERS.loopbackMessages) {
-      const messages = this.#loopbackMessages;
-      this.#loopbackMessages = [];
-      for (const line of messages) this.#program.write(line);
-    }
-    this.#run(now);
+    if (timer === TIMERS.loopbackMessages)
+      for (const line of this.#loopbackMessages.splice(0)) this.#program.write(line);
+    this.#runUntilBlocked(now);
   }
 
-  #write(client: string, body: MessageBody): void {
-    this.#program.write(JSON.stringify({ src: client, dest: this.#options.name, body }));
+  #formatLine(client: string, body: MessageBody): string {
+    return JSON.stringify({ src: client, dest: this.#options.name, body });
   }
 
   #deliverLine(line: string, now: Tick): void {
     this.#program.write(line);
     if (this.#isScheduled) return;
     // On a slow host the message was already delayed, and scheduling the run would delay it a second time.
-    if (this.#options.host.slowByTicks > 0) return this.#run(now);
+    if (this.#options.host.slowByTicks > 0) return this.#runUntilBlocked(now);
     this.#isScheduled = true;
-    this.#options.runSoon();
+    this.#options.scheduleRun();
   }
 
   /** Runs the program until it blocks on input or sleeps past the end of this tick. */
-  #run(now: Tick): void {
+  #runUntilBlocked(now: Tick): void {
     if (this.#hasEnded) return;
     const tickEndNs = (now + 1) * NANOSECONDS_PER_TICK;
     this.#programTimeNs = Math.max(this.#programTimeNs, now * NANOSECONDS_PER_TICK);
@@ -193,11 +192,11 @@ export class ProgramNode implements MaelstromNode {
   /** Routes a line of output to a client or node. Returns an error description if the line is invalid. */
   #routeOutputLine(line: string, now: Tick): string | undefined {
     const message = parseMessage(line);
-    if (typeof message === 'string') return message;
+    if ('problem' in message) return message.problem;
     const { dest, body } = message;
     const { names, effects, host } = this.#options;
     // Clients are named c0, c1, and so on.
-    if (/^c\d+$/.test(dest)) return this.#replyToClient(dest, body, now);
+    if (/^c\d+$/.test(dest)) return this.#routeReply(dest, body, now);
     const to = names.findNode(dest);
     if (to === undefined) return `it sent a message to ${JSON.stringify(dest)}, which is nobody: ${line}`;
     if (to !== host.nodeId) effects.send(to, { kind: 'guest', text: line });
@@ -208,18 +207,18 @@ export class ProgramNode implements MaelstromNode {
     return undefined;
   }
 
-  /** Returns an error description if the reply to `init` is invalid. */
-  #replyToClient(client: string, body: MessageBody, now: Tick): string | undefined {
+  /** Passes a reply to the waiting client. Returns a problem if it is an invalid reply to `init`. */
+  #routeReply(client: string, body: MessageBody, now: Tick): string | undefined {
     if (client !== STORE_CLIENT) {
-      this.#options.callers.reply(client, body);
+      this.#options.callers.handleReply(client, body);
       return undefined;
     }
     if (body['in_reply_to'] === INIT_MESSAGE_ID) return this.#handleInitReply(body, now);
-    const request = getRequestNumber(body);
-    const operation = this.#pendingOperations.get(request);
-    this.#pendingOperations.delete(request);
+    const requestId = getRequestId(body);
+    const operation = this.#pendingOperations.get(requestId);
+    this.#pendingOperations.delete(requestId);
     if (operation !== undefined)
-      this.#options.requests.reply(this.#options.host, request, parseResult(operation, body));
+      this.#options.requestQueue.reply(this.#options.host, requestId, parseResult(operation, body));
     return undefined;
   }
 

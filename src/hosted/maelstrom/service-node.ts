@@ -1,5 +1,5 @@
 import { assert } from '../../lib/assert.ts';
-import type { NodeId, Tick } from '../../lib/numbers.ts';
+import type { NodeId } from '../../lib/numbers.ts';
 import type { HostEffects } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { MaelstromNode } from './maelstrom-protocol.ts';
@@ -21,10 +21,11 @@ export class ServiceNode implements MaelstromNode {
     this.#effects = effects;
   }
 
-  receive(from: NodeId, message: AnyMessage, _now: Tick): void {
-    assert(message.kind === 'guest', 'a service was sent', message.kind);
+  receive(from: NodeId, message: AnyMessage): void {
+    // `guest` is the trace's kind for a message that is not the store's.
+    assert(message.kind === 'guest', 'expected a guest message, got', message.kind);
     const request = parseMessage(message.text);
-    assert(typeof request === 'object', 'a message was checked when it was sent');
+    assert(!('problem' in request), 'a malformed message passed the check of its sender');
     const { src, body } = request;
     const reply = { ...this.#service.handle(body, src), in_reply_to: body['msg_id'] ?? null };
     const text = JSON.stringify({ src: this.#name, dest: src, body: reply });

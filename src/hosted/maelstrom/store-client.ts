@@ -1,16 +1,11 @@
-/**
- * Translates the operations of Orrery's own workloads to Maelstrom's `lin-kv` messages, and the replies back.
- */
+/** Translates the operations of Orrery's own workloads to Maelstrom's `lin-kv` messages, and replies back. */
 import type { RequestId } from '../../core/ids.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import { UNAVAILABLE, writtenValue } from '../../core/operation.ts';
 import type { MessageBody } from './maelstrom-protocol.ts';
 import { ERROR_CODE } from './services/service.ts';
 
-/**
- * Error codes that guarantee that the operation did not and will not take effect. See Maelstrom's
- * resources/errors.edn.
- */
+/** Codes that guarantee that an operation did not and will not take effect. See Maelstrom's errors.edn. */
 const DEFINITE_ERRORS: ReadonlySet<unknown> = new Set([
   1, // node-not-found
   10, // not-supported
@@ -41,7 +36,7 @@ export function createRequestBody(request: RequestId, operation: Operation): Mes
 }
 
 /** Returns the ID of the request that a reply answers. */
-export function getRequestNumber(body: MessageBody): RequestId {
+export function getRequestId(body: MessageBody): RequestId {
   return (Number(body['in_reply_to']) - MESSAGE_ID_OFFSET) as RequestId;
 }
 

@@ -8,10 +8,7 @@ import { CustomProtocolError } from './custom-protocol-error.ts';
 import { createStandInModule, createTolerantModule } from './stand-in-module.ts';
 import { startProtocol } from './start-protocol.ts';
 
-/**
- * A custom protocol's source files, bundled into one function. Each call evaluates them afresh with `scope`
- * as their globals.
- */
+/** A custom protocol's files, bundled into a function. Each call evaluates them afresh in `scope`. */
 export type Bundle = (scope: Scope) => void;
 
 /** Real modules and globals that are deterministic, so nodes can use them as they are. */
@@ -24,16 +21,14 @@ export interface RealEnvironment {
 /** The global scope of one evaluation of a bundle. */
 interface Scope extends Globals {
   readonly module: { readonly exports: unknown };
+  /** What compiled code calls in place of esbuild's helpers for async generators. */
   readonly helpers: SimulatedEnvironment['helpers'];
   readonly require: Require;
 }
 
 interface Require {
   (name: string): unknown;
-  /**
-   * Like `require`, but returns a stand-in for an unavailable module. Used for protocols that are defined in
-   * test files.
-   */
+  /** Like `require`, but for a protocol in a test file: see `stand-in-module.ts`. Called by bundled code. */
   readonly orPlaceholder: (name: string) => unknown;
 }
 
@@ -91,7 +86,7 @@ export function createProgram(
     start: (node) =>
       startProtocol(
         getProtocol(evaluate(), exportName) as Protocol | ProtocolClass,
-        addPromises(node, promise, loop, realm),
+        adaptContext(node, promise, loop, realm),
       ),
     runStep: (node, callback) => {
       loop.node = node;
@@ -109,7 +104,7 @@ export function createProgram(
 }
 
 /** Adds the promise-returning forms of `sleep` and `save`, and copies arrays into the protocol's realm. */
-function addPromises(
+function adaptContext(
   node: NodeContext,
   promiseClass: SimulatedEnvironment['promise'],
   loop: EventLoop,
@@ -127,6 +122,7 @@ function addPromises(
         : node.save(entry, onDurable)) as PromiseLike<void>,
   };
 }
+
 /** Merges the module tables. For a module that is in both, simulated exports override real ones. */
 function mergeModules(real: Globals, simulated: Globals): Globals {
   const commonNames = Object.keys(simulated).filter((name) => typeof real[name] === 'object');
@@ -141,8 +137,7 @@ function mergeModules(real: Globals, simulated: Globals): Globals {
 const MUTABLE_GLOBALS = ['console', 'crypto', 'performance', 'process'] as const;
 
 /**
- * Creates the scope for one evaluation of a bundle. Mutable globals are copied, so that nodes cannot share
- * state.
+ * Creates the scope for one evaluation of a bundle. Mutable globals are copied, so that nodes share no state.
  * @param globalPrototype the prototype for `globalThis`
  * @param isLoading returns whether the bundle's top-level code is still running
  */
@@ -160,6 +155,7 @@ export function createScope(
   };
   const orPlaceholder = (name: string): unknown => {
     const foundModule = findModule(name);
+    // A missing module becomes a stand-in. One that exists is wrapped to tolerate stand-ins as arguments.
     return typeof foundModule === 'object' && foundModule !== null
       ? createTolerantModule(foundModule, name, isLoading)
       : (foundModule ?? createStandInModule(name, isLoading));

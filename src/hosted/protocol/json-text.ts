@@ -1,10 +1,7 @@
+import { getClassName } from '../globals/format-value.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 
-/**
- * Serializes a value that a custom protocol sends or saves.
- * @throws CustomProtocolError if JSON would silently drop or change part of the value, such as a `Map` or
- * `NaN`
- */
+/** Serializes what a protocol sends or saves. Throws if JSON would change it, as with a `Map` or `NaN`. */
 export function stringify(value: unknown): string {
   // Despite its type, `JSON.stringify` returns undefined for `undefined`.
   const text = JSON.stringify(value, isFlatRecord(value) ? undefined : checkMember) as string | undefined;
@@ -13,10 +10,7 @@ export function stringify(value: unknown): string {
   return text;
 }
 
-/**
- * Whether the value is a plain object of strings, finite numbers and booleans. These can skip the slow
- * replacer.
- */
+/** Whether the value is a plain object of strings, finite numbers and booleans, and so needs no replacer. */
 function isFlatRecord(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype)
     return false;
@@ -31,8 +25,7 @@ function isFlatRecord(value: unknown): boolean {
 
 /** A `JSON.stringify` replacer that throws for values that JSON cannot represent. */
 function checkMember(name: string, value: unknown): unknown {
-  // The tag, as in `[object Map]`, identifies a class across JavaScript contexts, unlike `instanceof`.
-  const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  const className = getClassName(value);
   if (JSON_TYPES.has(className) && (className !== 'Number' || Number.isFinite(value))) return value;
   // The top-level value has an empty name.
   const location = name === '' ? '' : ` at '${name}'`;

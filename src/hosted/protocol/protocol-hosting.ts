@@ -19,8 +19,10 @@ import type { Progress } from './protocol-runtime.ts';
  */
 export class ProtocolHosting implements Hosting<ProtocolNode> {
   readonly requests: RequestQueue;
+  /** Updated by the nodes, and read by the watchdog in `time-limit.ts`. */
   readonly progress: Progress = { steps: 0, host: 0, now: 0 };
   readonly #program: ProtocolProgram;
+  /** What the scenario says about each host, as far as programs can see it. */
   readonly #hostPlans: readonly ServiceHost[];
   readonly #onError: CustomProtocol['onError'];
   readonly #world: World<ProtocolNode>;
@@ -31,9 +33,10 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
     world: World<ProtocolNode>,
     requests: RequestQueue,
   ) {
+    // The dashboard has only the name of the file, unless `orrery play` serves its code.
     if (program === undefined)
       throw new CustomProtocolError(
-        `${file} is not here: run the testcase on the command line, where its protocol is read, or watch it with play`,
+        `${file} is not loaded; run the testcase on the command line, or open it with orrery play`,
       );
     this.#program = program;
     this.#hostPlans = hostPlans;
@@ -51,11 +54,8 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
     this.#world.request(host, (node, now) => node.signal(name, now));
   }
 
-  /**
-   * Crashes a host whose protocol threw, and schedules a restart if the scenario's `onError` asks for one.
-   */
-  #crash({ number }: Host): void {
-    const host = this.#world.host(number);
+  /** Crashes a host whose protocol threw. With `onError: { restart: ticks }`, also schedules its restart. */
+  #crash(host: Host<ProtocolNode>): void {
     this.#world.crash(host);
     if (typeof this.#onError === 'object') this.#world.startLater(host, this.#onError.restart);
   }
@@ -67,12 +67,11 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
     const options = {
       host,
       recovered,
-      nodes: hosts.map((plan) => plan.number),
+      hostNumbers: hosts.map(({ number }) => number),
       hostPlans: this.#hostPlans,
-      getIdentity: (otherHost: number) => this.#world.host(otherHost).nodeId,
-      getHostNumber: (identity: number) => hostNumber(identity, hosts.length),
-      // `guest` is the trace's word for a custom protocol. Renaming the stream would change the runs of all
-      // seeds.
+      getNodeId: (otherHost: number) => this.#world.host(otherHost).nodeId,
+      getHostNumber: (nodeId: number) => hostNumber(nodeId, hosts.length),
+      // `guest` is the trace's word for a custom protocol. Renaming the stream would change all runs.
       dice: new Dice(random.openStream(`guest/n${host.number}/${host.bootCount}`)),
       effects: this.#world.effects,
       requests: this.requests,

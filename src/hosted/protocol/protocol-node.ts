@@ -9,22 +9,22 @@ import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { HostInput, NodeView } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import { formatValue } from '../globals/format-value.ts';
-import type { ClientInput, ServedNode } from '../served-node.ts';
+import type { ClientInput, ServingNode } from '../serving-node.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { stringify } from './json-text.ts';
-import { findMisspelledHandler } from './misspelt-handler.ts';
+import { findMisspelledHandler } from './misspelled-handler.ts';
 import type { ProtocolNodeOptions } from './protocol-runtime.ts';
 import { ASYNC_NOT_EXPORTED_MESSAGE, ProtocolRuntime } from './protocol-runtime.ts';
 
 /** A node that sends itself more messages than this in one step is assumed to be in an infinite loop. */
-const MAX_OWN_MESSAGES = 10_000;
+const MAX_MESSAGES_TO_SELF = 10_000;
 
 /**
  * Runs one node of a custom protocol (the user's own code in place of the store). It dispatches the
  * simulator's inputs to the protocol's handlers, and adds context to their errors. Calls in the other
  * direction go through `ProtocolRuntime`.
  */
-export class ProtocolNode implements ServedNode {
+export class ProtocolNode implements ServingNode {
   readonly #program: ProtocolProgram;
   readonly #options: ProtocolNodeOptions;
   readonly #runtime: ProtocolRuntime;
@@ -45,7 +45,8 @@ export class ProtocolNode implements ServedNode {
   }
 
   receive(from: NodeId, message: AnyMessage, now: Tick): void {
-    assert(message.kind === 'guest', 'a custom protocol was told', message.kind);
+    // `guest` is the trace's word for a custom protocol.
+    assert(message.kind === 'guest', 'expected a guest message, got', message.kind);
     const { text } = message;
     this.#runStep(now, () => this.#receive(this.#options.getHostNumber(from), text));
   }
@@ -59,13 +60,10 @@ export class ProtocolNode implements ServedNode {
     this.#program.discard?.(this.#runtime, isRunOver);
   }
 
-  /**
-   * Called at the end of the run.
-   * @throws CustomProtocolError if an `eventually` condition never became true
-   */
-  end(): void {
+  /** Called at the end of the run. Throws a `CustomProtocolError` if an `eventually` never became true. */
+  checkEventually(): void {
     this.#withErrorContext(() => {
-      const error = this.#runtime.checkExpectations();
+      const error = this.#runtime.pollEventually();
       if (error !== undefined) throw error;
     });
   }
@@ -90,15 +88,16 @@ export class ProtocolNode implements ServedNode {
     this.#runtime.now = now;
     this.#runtime.isStepping = true;
     const { host, progress } = this.#options;
+    // For the watchdog, which reports where a run hangs.
     progress.steps += 1;
     progress.host = host.number;
     progress.now = now;
     try {
       this.#withErrorContext(() => {
         this.#runWithPromises(callback);
-        this.#deliverOwnMessages();
-        // Only polls the conditions. One that is still false is no error until `end`.
-        this.#runtime.checkExpectations();
+        this.#deliverMessagesToSelf();
+        // A condition that is still false is no error until the run ends.
+        this.#runtime.pollEventually();
       });
     } catch (error) {
       this.#crashOrRethrow(error);
@@ -112,8 +111,7 @@ export class ProtocolNode implements ServedNode {
    */
   #crashOrRethrow(error: unknown): void {
     const { crash } = this.#options;
-    // `#withErrorContext` wraps every error. A `CustomProtocolError` as the cause means misuse or a failed
-    // assertion.
+    // `#withErrorContext` wraps all errors. A `CustomProtocolError` inside is misuse or a failed assertion.
     const isProgramError =
       error instanceof CustomProtocolError && !(error.cause instanceof CustomProtocolError);
     if (crash === undefined || !isProgramError) throw error;
@@ -135,12 +133,11 @@ export class ProtocolNode implements ServedNode {
     } catch (error) {
       // A bug in the simulator must not be blamed on the protocol.
       if (error instanceof InvariantError) throw error;
-      const location =
-        [error, ...listCauses(error)].map(this.#program.locateError).find((candidate) => candidate !== '') ??
-        '';
-      const locationText = location === '' ? '' : ` (${location})`;
+      const innerErrors = listInnerErrors(error);
+      const location = [error, ...innerErrors].map(this.#program.locateError).find((text) => text !== '');
+      const locationText = location === undefined ? '' : ` (${location})`;
       const description = isError(error)
-        ? [getMessage(error), ...new Set(listCauses(error).map(getMessage))].join('; ')
+        ? [getMessage(error), ...new Set(innerErrors.map(getMessage))].join('; ')
         : `it threw, or rejected a promise with, ${formatValue(error)}; an Error would name its line`;
       const { host, hostPlans } = this.#options;
       const name = this.#program.getHostName?.(host.number, hostPlans) ?? `node ${host.number}`;
@@ -150,13 +147,12 @@ export class ProtocolNode implements ServedNode {
     }
   }
 
-  /** Delivers the messages that the node sent to itself. */
-  #deliverOwnMessages(): void {
+  #deliverMessagesToSelf(): void {
     for (let deliveredCount = 0; ; deliveredCount += 1) {
-      const text = this.#runtime.takeOwnMessage();
+      const text = this.#runtime.takeMessageToSelf();
       if (text === undefined) return;
-      if (deliveredCount === MAX_OWN_MESSAGES)
-        throw new CustomProtocolError('it answers its own messages without end');
+      if (deliveredCount === MAX_MESSAGES_TO_SELF)
+        throw new CustomProtocolError('the node keeps sending messages to itself in an endless loop');
       this.#runWithPromises(() => this.#receive(this.#options.host.number, text));
     }
   }
@@ -184,10 +180,10 @@ export class ProtocolNode implements ServedNode {
 
   /** Throws if a missing handler seems to be misspelled, which would otherwise disable it silently. */
   #checkSpelling(handler: keyof Handlers): void {
-    const misspelt = findMisspelledHandler(this.#handlers, handler);
-    if (misspelt !== undefined)
+    const misspelling = findMisspelledHandler(this.#handlers, handler);
+    if (misspelling !== undefined)
       throw new CustomProtocolError(
-        `there is no handler ${handler}, but ${misspelt}; did you mean ${handler}?`,
+        `the protocol has a method ${misspelling} but no handler ${handler}; did you mean ${handler}?`,
       );
   }
 
@@ -210,7 +206,7 @@ export class ProtocolNode implements ServedNode {
     const handlers: unknown = this.#program.start(this.#runtime.createContext(), this.#options.hostPlans);
     if (typeof handlers !== 'object' || handlers === null || 'then' in handlers)
       throw new CustomProtocolError(
-        'the protocol returned no handlers; allowed: an object of them at once, or a class that has them',
+        'the protocol returned no handlers; return an object of handlers synchronously, or export a class with handler methods',
       );
     return handlers;
   }
@@ -223,8 +219,7 @@ export class ProtocolNode implements ServedNode {
   #handleOperation({ request, operation }: Request): void {
     this.#runtime.addRequest(request);
     if (this.#handlers.requested !== undefined) {
-      // A copy in the program's own JavaScript context, so that the protocol cannot change the traced
-      // operation.
+      // A copy in the program's own JavaScript context, so that it cannot change the traced operation.
       const parsed = this.#options.parseJson(JSON.stringify(operation)) as Operation;
       this.#requireSynchronous(this.#handlers.requested(request, parsed));
       return;
@@ -246,7 +241,7 @@ function isError(value: unknown): boolean {
 }
 
 /** Returns the inner errors of an `AggregateError`, or an empty array for any other error. */
-function listCauses(error: unknown): readonly unknown[] {
+function listInnerErrors(error: unknown): readonly unknown[] {
   const { errors } = (error ?? {}) as Partial<AggregateError>;
   return Array.isArray(errors) ? errors : [];
 }

@@ -14,9 +14,7 @@ import type { RequestQueue } from '../clients/request-queue.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { formatText, stringify } from './json-text.ts';
 
-/**
- * The position of a run, updated by every node in every step. The watchdog uses it to report infinite loops.
- */
+/** How far a run has got. Nodes update it in every step, and the watchdog uses it to report endless loops. */
 export interface Progress {
   /** Total number of steps of all nodes. */
   steps: number;
@@ -28,12 +26,11 @@ export interface Progress {
 /** The dependencies of a custom protocol node. */
 export interface ProtocolNodeOptions {
   readonly host: Host;
-  /** The numbers of all hosts. */
-  readonly nodes: readonly number[];
+  readonly hostNumbers: readonly number[];
   readonly hostPlans: readonly ServiceHost[];
   /** Returns a host's current node ID, which changes when the host loses its disk. */
-  readonly getIdentity: (host: number) => NodeId;
-  readonly getHostNumber: (identity: NodeId) => number;
+  readonly getNodeId: (host: number) => NodeId;
+  readonly getHostNumber: (nodeId: NodeId) => number;
   /** What the node read from its disk on startup. */
   readonly recovered: Recovery;
   readonly dice: Dice;
@@ -56,7 +53,7 @@ const MAX_RANDOM = 0x20_0000;
 /**
  * The API that one custom protocol node calls into: messages, timers, disk writes, replies and assertions. It
  * also tracks the node's pending timers, writes and requests. Everything that leaves the node is serialized
- * as JSON, so that nodes never share an object.
+ * as JSON, so that nodes never share an object, and has the kind `guest`: the trace's word for user code.
  */
 export class ProtocolRuntime implements NodeRuntime {
   /** The host's local time in the current or last step. */
@@ -76,13 +73,11 @@ export class ProtocolRuntime implements NodeRuntime {
   /** Callbacks that wait for a saved entry to reach the disk, by entry index. */
   readonly #durableCallbacks = new Map<number, () => void>();
   /** The `eventually` conditions that have not become true yet. */
-  #expectations: readonly { readonly condition: () => unknown; readonly error: Error }[] = [];
+  #pendingEventually: readonly { readonly condition: () => unknown; readonly error: Error }[] = [];
   /** The `always` assertions that were already traced as passed. Each is traced only once. */
   readonly #passedAssertions = new Set<string>();
-  readonly #ownMessages: string[] = [];
-  /**
-   * The members that the protocol has reported, as a map from host to the node ID that it had when it joined.
-   */
+  readonly #messagesToSelf: string[] = [];
+  /** The members that the protocol has reported: for each host, the node ID that it had when it joined. */
   readonly #members: Map<number, NodeId>;
 
   /** An object that identifies the host across restarts. */
@@ -132,6 +127,7 @@ export class ProtocolRuntime implements NodeRuntime {
     return this.#options.dice.below(bound);
   }
 
+  /** Records a line of the protocol's output in the trace. */
   note(text: string): void {
     this.#effects.note({ kind: 'said', text: formatText(text) });
   }
@@ -143,22 +139,20 @@ export class ProtocolRuntime implements NodeRuntime {
     this.#effects.note({ kind: 'claim-held', claim: formatText(assertion) });
   }
 
+  /** @param place the assertion's position in the user's files */
   recordFailedAssertion(assertion: string, place: string): void {
     this.#effects.note({ kind: 'claim-failed', claim: formatText(assertion), place });
   }
 
   expectEventually(condition: () => unknown, error: Error): void {
-    this.#expectations = [...this.#expectations, { condition, error }];
+    this.#pendingEventually = [...this.#pendingEventually, { condition, error }];
   }
 
-  /**
-   * Polls the `eventually` conditions, and drops those that are true.
-   * @returns the error of the first condition that is still false
-   */
-  checkExpectations(): Error | undefined {
-    if (this.#expectations.length > 0)
-      this.#expectations = this.#expectations.filter(({ condition }) => !condition());
-    return this.#expectations[0]?.error;
+  /** Drops the `eventually` conditions that are true. Returns the error of the first that is still false. */
+  pollEventually(): Error | undefined {
+    if (this.#pendingEventually.length > 0)
+      this.#pendingEventually = this.#pendingEventually.filter(({ condition }) => !condition());
+    return this.#pendingEventually[0]?.error;
   }
 
   /** The members that the protocol has reported, ascending. */
@@ -166,9 +160,8 @@ export class ProtocolRuntime implements NodeRuntime {
     return [...this.#members.values()].sort((a, b) => a - b);
   }
 
-  /** Returns and removes the next message that the node sent to itself. */
-  takeOwnMessage(): string | undefined {
-    return this.#ownMessages.shift();
+  takeMessageToSelf(): string | undefined {
+    return this.#messagesToSelf.shift();
   }
 
   /** Called when all entries up to `lastIndex` have reached the disk. Runs their callbacks. */
@@ -196,22 +189,24 @@ export class ProtocolRuntime implements NodeRuntime {
 
   /** Creates the `node` object that is passed to the protocol. */
   createContext(): NodeContext {
-    const { host, nodes, getIdentity, recovered, parseJson } = this.#options;
-    const requireNode = (node: number): number => {
-      if (!nodes.includes(node))
-        throw new CustomProtocolError(`there is no node ${node}; allowed: ${nodes.join(', ')}`);
+    const { host, hostNumbers, getNodeId, recovered, parseJson } = this.#options;
+    // What the protocol calls nodes are host numbers.
+    const checkHost = (node: number): number => {
+      if (!hostNumbers.includes(node))
+        throw new CustomProtocolError(`there is no node ${node}; allowed: ${hostNumbers.join(', ')}`);
       return node;
     };
     return {
       id: host.number,
-      nodes,
+      nodes: hostNumbers,
+      // An entry of any other kind was corrupted on the disk.
       saved: recovered.entries.map((entry) => (entry.kind === 'guest' ? parseJson(entry.text) : undefined)),
       now: () => this.now,
       random: (bound) => this.random(bound),
       send: (to, message) => {
         const text = stringify(message);
-        if (requireNode(to) === host.number) this.#ownMessages.push(text);
-        else this.#effects.send(getIdentity(to), { kind: 'guest', text });
+        if (checkHost(to) === host.number) this.#messagesToSelf.push(text);
+        else this.#effects.send(getNodeId(to), { kind: 'guest', text });
       },
       setTimer: (name, delayTicks) =>
         this.#effects.setTimer(this.#getNamedTimer(name), checkTicks(name, delayTicks)),
@@ -223,22 +218,22 @@ export class ProtocolRuntime implements NodeRuntime {
       save: (entry: unknown, onDurable?: () => void) => this.#save(entry, onDurable) as never,
       reply: (request, answer) => this.reply(request, answer),
       note: (text) => this.note(text),
-      decide: (matter, outcome) =>
+      decide: (question, outcome) =>
         this.#effects.note({
           kind: 'decided',
-          matter: formatText(matter),
+          matter: formatText(question),
           outcome: canonicalJson(JSON.parse(stringify(outcome))),
         }),
       joined: (member) => {
-        const identity = getIdentity(requireNode(member));
-        this.#members.set(member, identity);
-        this.#effects.note({ kind: 'member-joined', member: identity });
+        const nodeId = getNodeId(checkHost(member));
+        this.#members.set(member, nodeId);
+        this.#effects.note({ kind: 'member-joined', member: nodeId });
       },
       removed: (member) => {
         // The member may have a new node ID by now. Report the one under which it joined.
-        const identity = this.#members.get(requireNode(member)) ?? getIdentity(member);
+        const nodeId = this.#members.get(checkHost(member)) ?? getNodeId(member);
         this.#members.delete(member);
-        this.#effects.note({ kind: 'member-removed', member: identity });
+        this.#effects.note({ kind: 'member-removed', member: nodeId });
       },
     };
   }
@@ -286,11 +281,7 @@ const VALID_REASONS: Readonly<Record<Exclude<Answer['kind'], 'ok'>, readonly str
 
 /** Validates a protocol's reply to a client. Throws `CustomProtocolError` if it is malformed. */
 function parseAnswer(answer: Answer): OperationResult {
-  const { kind, value, reason } = (answer ?? {}) as {
-    readonly kind?: unknown;
-    readonly value?: unknown;
-    readonly reason?: unknown;
-  };
+  const { kind, value, reason } = (answer ?? {}) as Readonly<Record<string, unknown>>;
   if (kind === 'ok' && (typeof value === 'string' || value === null)) return { kind, value };
   if ((kind === 'failed' || kind === 'unknown') && VALID_REASONS[kind].includes(String(reason)))
     return { kind, reason } as OperationResult;

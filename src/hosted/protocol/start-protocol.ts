@@ -1,9 +1,6 @@
 import type { Handlers, NodeContext, Protocol, ProtocolClass } from '../../scenario/protocol.ts';
 
-/**
- * Instantiates a custom protocol for one node and returns its handlers. The protocol can be a function or a
- * class.
- */
+/** Instantiates a custom protocol, which is a function or a class, for one node. Returns its handlers. */
 export function startProtocol(protocol: Protocol | ProtocolClass, node: NodeContext): Handlers {
   return isClass(protocol) ? new protocol(node) : protocol(node);
 }

@@ -2,7 +2,7 @@ import type { Tick } from '../../lib/numbers.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { Recorder } from '../../trace/recorder.ts';
-import type { ServedNode } from '../served-node.ts';
+import type { ServingNode } from '../serving-node.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { ProtocolHosting } from './protocol-hosting.ts';
 import type { Progress } from './protocol-runtime.ts';
@@ -14,27 +14,23 @@ const EXTRA_MS_PER_NODE = 100;
 /** While no node runs, the wall clock is read only once per this many ticks. */
 const UNCHECKED_IDLE_TICKS = 1_000;
 /** A shorter limit for a tick that is already known to hang. */
-const KNOWN_LOOP_LIMIT_MS = 100;
+const KNOWN_HANG_LIMIT_MS = 100;
 
-/**
- * The error message for a tick that timed out but finished when it was replayed, so the protocol is not at
- * fault.
- */
+/** The message for a tick that timed out but finished when replayed, so that the protocol is not at fault. */
 export const MACHINE_BUSY_MESSAGE =
-  'the machine was too busy for this tick, which ends in time when it is played again; run it again';
+  'the machine was too busy to finish this tick in time, but a replay found no endless loop; run it again';
 
-/** A tick that timed out. It is cached, so that reruns of the same scenario need not wait as long. */
-interface EndlessTick {
+/** A tick that timed out. It is remembered, so that reruns of the same scenario need not wait as long. */
+interface HungTick {
   readonly seed: number;
   readonly tick: Tick;
   /** Total number of node steps before the tick. */
   readonly steps: number;
-  /** The error message. Undefined until the loop has been located. */
+  /** The error message. Undefined until the endless loop has been located. */
   readonly message?: string;
 }
 
-/** The last endless tick of each program. */
-const endlessTicks = new WeakMap<ProtocolProgram, EndlessTick>();
+const lastHungTicks = new WeakMap<ProtocolProgram, HungTick>();
 
 /**
  * Runs a custom protocol's simulation to its last tick, under a watchdog that detects infinite loops.
@@ -42,96 +38,90 @@ const endlessTicks = new WeakMap<ProtocolProgram, EndlessTick>();
  * @throws CustomProtocolError if a tick times out
  */
 export function simulateWithTimeLimit(
-  openSimulation: (recorder?: Recorder) => Simulation<ServedNode>,
+  openSimulation: (recorder?: Recorder) => Simulation<ServingNode>,
   program: ProtocolProgram,
   seed: number,
   recorder: Recorder,
-): Simulation<ServedNode> {
+): Simulation<ServingNode> {
   const simulation = openSimulation(recorder);
   const timedRun = { simulation, program, seed, playTick: () => simulation.playTick() };
-  const endlessTick = findEndlessTick(timedRun, () => simulation.isOver);
-  if (endlessTick === undefined) return simulation;
+  const hungTick = findEndlessTick(timedRun, () => simulation.isOver);
+  if (hungTick === undefined) return simulation;
   const message =
-    endlessTick.message ?? describeLoop(openSimulation(), program, endlessTick, getProgress(simulation));
-  endlessTicks.set(program, { ...endlessTick, message });
+    hungTick.message ?? describeLoop(openSimulation(), program, hungTick, getHosting(simulation).progress);
+  lastHungTicks.set(program, { ...hungTick, message });
   throw new CustomProtocolError(message);
 }
 
 interface TimedRun {
-  readonly simulation: Simulation<ServedNode>;
+  readonly simulation: Simulation<ServingNode>;
   readonly program: ProtocolProgram;
   readonly seed: number;
   readonly playTick: () => void;
 }
 
 /**
- * Plays ticks until `isOver` returns true. The ticks run in time slices, each under its own watchdog.
- * @returns the tick that timed out, if any
+ * Plays ticks until `isOver` returns true or one of them hangs. They run in time slices:
+ * `program.runWithTimeLimit` tells a slice when to stop, and aborts it if it overruns by `limitMs`.
+ * @returns the tick that hung, if any
  */
 export function findEndlessTick(
   { simulation, program, seed, playTick }: TimedRun,
   isOver: () => boolean,
-): EndlessTick | undefined {
+): HungTick | undefined {
   const { runWithTimeLimit = runWithoutTimeLimit } = program;
   const { world } = simulation;
-  const progress = getProgress(simulation);
-  const knownTick = endlessTicks.get(program);
-  const isAtKnownLoop = (): boolean =>
-    knownTick?.tick === world.now && knownTick.steps === progress.steps && knownTick.seed === seed;
+  const { progress } = getHosting(simulation);
+  const knownHang = lastHungTicks.get(program);
+  const isAtKnownHang = (): boolean =>
+    knownHang?.tick === world.now && knownHang.steps === progress.steps && knownHang.seed === seed;
   let stepsBeforeTick = 0;
   // No node ran in the last tick, so it cannot have taken long.
   const isIdle = (): boolean => progress.steps === stepsBeforeTick && world.now % UNCHECKED_IDLE_TICKS !== 0;
-  // Plays one time slice. It stops before a known loop, so that the loop gets a slice with the shorter limit.
+  // Plays one time slice. It stops before a known hang, so that this gets a slice with the shorter limit.
   const playSlice = (isSliceOver: () => boolean): void => {
     do {
       stepsBeforeTick = progress.steps;
       playTick();
-    } while (!isOver() && !isAtKnownLoop() && (isIdle() || !isSliceOver()));
+      // `isSliceOver` reads the wall clock, which costs more than an idle tick.
+    } while (!isOver() && !isAtKnownHang() && (isIdle() || !isSliceOver()));
   };
   while (!isOver()) {
-    const expectsLoop = isAtKnownLoop();
-    const limitMs = expectsLoop
-      ? KNOWN_LOOP_LIMIT_MS
+    const expectsHang = isAtKnownHang();
+    const limitMs = expectsHang
+      ? KNOWN_HANG_LIMIT_MS
       : TICK_LIMIT_MS + EXTRA_MS_PER_NODE * world.hosts.length;
-    const finishedInTime = runWithTimeLimit(playSlice, limitMs);
-    if (finishedInTime) continue;
-    const endlessTick =
-      expectsLoop && knownTick !== undefined ? knownTick : { seed, tick: world.now, steps: stepsBeforeTick };
-    endlessTicks.set(program, endlessTick);
-    return endlessTick;
+    if (runWithTimeLimit(playSlice, limitMs)) continue;
+    const hungTick =
+      expectsHang && knownHang !== undefined ? knownHang : { seed, tick: world.now, steps: stepsBeforeTick };
+    lastHungTicks.set(program, hungTick);
+    return hungTick;
   }
   return undefined;
 }
 
 /** The fallback for programs that cannot be interrupted. */
-function runWithoutTimeLimit(play: (isLate: () => boolean) => void): boolean {
+function runWithoutTimeLimit(play: (isSliceOver: () => boolean) => void): boolean {
   play(() => false);
   return true;
 }
 
-/**
- * Replays a fresh simulation up to the endless tick, and returns an error message with the loop's source
- * location.
- */
+/** Replays a fresh simulation through the hung tick, and returns a message that locates the endless loop. */
 function describeLoop(
-  replay: Simulation<ServedNode>,
+  replay: Simulation<ServingNode>,
   { locateEndlessLoop }: ProtocolProgram,
-  { tick }: EndlessTick,
+  { tick }: HungTick,
   { host, now }: Progress,
 ): string {
   while (replay.world.now < tick) replay.playTick();
   const hostAndTick = `${getHosting(replay).getHostName(host)}, tick ${now}`;
   const location = locateEndlessLoop?.(() => replay.playTick());
-  // The replayed tick finished, so there was no loop.
+  // Undefined means that the replayed tick finished. An empty string is a loop at an unknown location.
   if (location === undefined) return `${hostAndTick}: ${MACHINE_BUSY_MESSAGE}`;
   return `${hostAndTick}: it is in an endless loop${location === '' ? '' : ` (${location})`}`;
 }
 
-function getProgress(simulation: Simulation<ServedNode>): Progress {
-  return getHosting(simulation).progress;
-}
-
-function getHosting({ world: { hosting } }: Simulation<ServedNode>): ProtocolHosting {
+function getHosting({ world: { hosting } }: Simulation<ServingNode>): ProtocolHosting {
   if (!(hosting instanceof ProtocolHosting)) throw new Error('these hosts run no custom protocol');
   return hosting;
 }

@@ -22,9 +22,9 @@ import type { World } from '../../sim/world.ts';
 import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
 import { assignSeats } from './assign-seats.ts';
-import { ConnectedEffects, ConnectedNode } from './connected-node.ts';
-import type { StoreProcess } from './connections.ts';
-import { Connections } from './connections.ts';
+import type { StoreProcess } from './duplicate-arbiter.ts';
+import { DuplicateArbiter } from './duplicate-arbiter.ts';
+import { DuplicateAwareEffects, DuplicateAwareNode } from './duplicate-aware-node.ts';
 import { StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
@@ -32,7 +32,8 @@ type StoreHost = Host<StoreNode>;
 
 /**
  * Runs the built-in store on simulated hosts. It boots the nodes, and plays the operator who requests changes
- * to the ring.
+ * to the ring. A host has a fixed `number`, and a `nodeId` that starts equal to it and changes with a lost
+ * disk.
  */
 export class StoreHosting implements Hosting<StoreNode> {
   readonly requests: RequestQueue;
@@ -40,21 +41,20 @@ export class StoreHosting implements Hosting<StoreNode> {
   readonly #settings: Settings;
   readonly #ringCache: RingCache;
   /** Each host's zone and ring weight. */
-  readonly #seats: ReturnType<typeof assignSeats>;
+  readonly #seats: readonly Seat[];
   /** The hosts that new nodes contact to join the cluster. */
   readonly #introducers: readonly StoreHost[];
   /** Hosts that join later, and so are not part of the initial ring. */
   readonly #joiningHosts: ReadonlySet<number>;
-
   /** Only set if the scenario copies a disk, so that two processes can claim the same node ID. */
-  readonly #connections: Connections | undefined;
+  readonly #arbiter: DuplicateArbiter | undefined;
 
   constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
     this.#world = world;
     this.requests = requests;
     this.#settings = resolveSettings(scenario);
     if (scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'copied'))
-      this.#connections = new Connections(() => world.now, this.#settings.suspectAfterTicks);
+      this.#arbiter = new DuplicateArbiter(() => world.now, this.#settings.suspectAfterTicks);
     this.#ringCache = new RingCache(this.#settings.tokensPerNode);
     this.#seats = assignSeats(scenario.hosts);
     this.#introducers = world.hosts.filter((_, index) => scenario.hosts[index]?.introducer);
@@ -64,59 +64,70 @@ export class StoreHosting implements Hosting<StoreNode> {
   }
 
   boot(host: StoreHost, recovered: Recovery, now: Tick): StoreNode {
+    const { nodeId, incarnation, cluster } = host;
     // A process that runs on a copy of another node's disk claims that node's ID.
-    const { nodeId, incarnation, cluster, copyOf: id = nodeId } = host;
+    const claimedId = host.copyOf ?? nodeId;
     const hosts = this.#world.hosts;
     const settings = this.#settings;
     const options: NodeOptions = {
-      id,
+      id: claimedId,
       ...this.#getProcessIdentity(host),
-      seat: must(this.#seats[hostNumber(id, hosts.length) - 1], 'seat of node', id),
+      seat: must(this.#seats[hostNumber(claimedId, hosts.length) - 1], 'seat of node', claimedId),
       rings: this.#ringCache,
       // The cast is safe because only the store writes to these disks.
       recovered: recovered as RecoveredLog,
       introducers: listIntroducers(host, this.#introducers, hosts),
-      founders: settings.agreedRing ? listFounders(hosts, this.#seats, this.#joiningHosts, cluster) : [],
-      replaces: earlierNodeIds(id, hosts.length),
+      // Founders are needed only if the nodes agree on the ring by consensus.
+      founders: settings.agreedRing ? this.#listFounders(cluster) : [],
+      replaces: earlierNodeIds(claimedId, hosts.length),
       settings: cluster === undefined ? settings : { ...settings, cluster },
       openStream: (name: string) => this.#world.random.openStream(`node/n${nodeId}/${incarnation}/${name}`),
     };
+    // The gate keeps the node from serving until its peers have confirmed its identity.
     const gatedNode = new GatedNode(options, now);
-    if (this.#connections !== undefined)
-      return this.#createConnectedNode(
-        host,
-        gatedNode,
-        { node: id, nonce: options.nonce ?? 0 },
-        this.#connections,
-      );
+    if (this.#arbiter !== undefined)
+      return this.#createDuplicateAwareNode(host, gatedNode, options, this.#arbiter);
     return new StoreNode(gatedNode, new StoreEffects(host, this.#world.effects, this.requests));
   }
 
-  #createConnectedNode(
+  /** Returns the owners of a cluster's initial ring: all of its hosts except those that join later. */
+  #listFounders(cluster: string | undefined): readonly Pick<Owner, 'id' | 'seat'>[] {
+    return this.#world.hosts
+      .filter((host) => host.cluster === cluster && !this.#joiningHosts.has(host.number))
+      .map(({ number }) => ({
+        id: nodeId(number),
+        seat: must(this.#seats[number - 1], 'seat of host', number),
+      }));
+  }
+
+  /** Creates a node that copes with two processes that claim one ID, and registers it with the arbiter. */
+  #createDuplicateAwareNode(
     host: StoreHost,
     gatedNode: GatedNode,
-    identity: Pick<StoreProcess, 'node' | 'nonce'>,
-    connections: Connections,
+    { id, nonce = 0 }: NodeOptions,
+    arbiter: DuplicateArbiter,
   ): StoreNode {
     const { bootCount, number, nodeId: address } = host;
     const world = this.#world;
     const self: StoreProcess = {
-      ...identity,
+      node: id,
+      nonce,
       address,
-      isKnown: (node, nonce) => gatedNode.knowsProcess(node, nonce),
+      isRightfulNode: (node, peerNonce) => gatedNode.knowsProcess(node, peerNonce),
       isUp: () => host.bootCount === bootCount && host.state !== 'crashed',
     };
-    connections.addProcess(self);
-    const effects = new ConnectedEffects({
+    arbiter.addProcess(self);
+    const effects = new DuplicateAwareEffects({
       host,
       world,
       requests: this.requests,
-      connections,
+      arbiter,
       self,
+      // Decides when the process backs off, or yields, to a duplicate.
       random: world.random.openStream(`yield/n${number}/${bootCount}`),
       isTaken: () => gatedNode.isTaken(host.clock.read(world.now)),
     });
-    return new ConnectedNode(gatedNode, effects);
+    return new DuplicateAwareNode(gatedNode, effects);
   }
 
   /**
@@ -124,19 +135,14 @@ export class StoreHosting implements Hosting<StoreNode> {
    * disk, the process instead works as on a real machine: it gets a random nonce, and takes its
    * incarnation from the disk.
    */
-  #getProcessIdentity({
-    number,
-    incarnation,
-    bootCount,
-    disk,
-  }: StoreHost): Pick<NodeOptions, 'incarnation' | 'nonce'> {
-    if (!disk.keepsCopies || !this.#settings.agreedRing) return { incarnation };
-    const random = this.#world.random.openStream(`process/n${number}`);
-    // One draw per boot. Adding 1 avoids 0, which `boot` uses for a process without a nonce.
-    return { incarnation: 1, nonce: 1 + draw(random, bootCount, 0, 0, 0) };
+  #getProcessIdentity(host: StoreHost): Pick<NodeOptions, 'incarnation' | 'nonce'> {
+    if (!host.disk.keepsCopies || !this.#settings.agreedRing) return { incarnation: host.incarnation };
+    const random = this.#world.random.openStream(`process/n${host.number}`);
+    // One draw per boot; the other coordinates are unused. Adding 1 avoids 0, which stands for no nonce.
+    return { incarnation: 1, nonce: 1 + draw(random, host.bootCount, 0, 0, 0) };
   }
 
-  /** Returns the placeholder for an entry that disk damage has destroyed. */
+  /** Returns what is left of a damaged entry: a placeholder that names its key, if it had one. */
   salvageEntry(entry: AnyLogEntry): AnyLogEntry {
     return lostEntry(entry as LogEntry);
   }
@@ -145,9 +151,10 @@ export class StoreHosting implements Hosting<StoreNode> {
     return store?.getReplicas(key) ?? [];
   }
 
-  /** Cancels, pauses or resumes the ring change in progress. Returns false if there is none. */
+  /** Cancels, pauses (`halt`) or resumes (`go-on`) the ring change. Returns false if none is pending. */
   controlRingChange(host: StoreHost, action: 'cancel' | 'halt' | 'go-on'): boolean {
     const epoch = this.#findNewestEpoch();
+    // An epoch has a target ring only while a change is pending.
     if (epoch?.target === undefined) return false;
     const change = { epoch: epoch.number };
     this.#requestRingChange(
@@ -172,9 +179,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     this.#world.call(host, (node, now) => node.requestRingChange(ringChangeRequest, now));
   }
 
-  /**
-   * Returns the newest ring version on any live node. The node that gets the change request may be behind it.
-   */
+  /** Returns the newest ring version on any live node. The node that gets a request may be behind it. */
   #findNewestEpoch(): Epoch | undefined {
     const epochs = this.#world.liveHosts().flatMap(({ node }) => node?.epoch ?? []);
     return epochs.reduce<Epoch | undefined>(
@@ -182,23 +187,6 @@ export class StoreHosting implements Hosting<StoreNode> {
       undefined,
     );
   }
-}
-
-/**
- * Returns the owners of a cluster's initial ring: all of its hosts except those that join later.
- * @param seats the zone and weight of every host, in host order
- */
-function listFounders(
-  hosts: readonly Host[],
-  seats: readonly Seat[],
-  joiningHosts: ReadonlySet<number>,
-  cluster: string | undefined,
-): readonly Pick<Owner, 'id' | 'seat'>[] {
-  const founders = hosts.filter((host) => host.cluster === cluster && !joiningHosts.has(host.number));
-  return founders.map(({ number }) => ({
-    id: nodeId(number),
-    seat: must(seats[number - 1], 'seat of host', number),
-  }));
 }
 
 /**
@@ -210,7 +198,7 @@ function listIntroducers(
   introducerHosts: readonly Host[],
   hosts: readonly Host[],
 ): readonly NodeId[] {
-  const introducers =
-    host.nodeId === host.number ? introducerHosts : hosts.filter((candidate) => candidate !== host);
+  const hasLostDisk = host.nodeId !== host.number;
+  const introducers = hasLostDisk ? hosts.filter((candidate) => candidate !== host) : introducerHosts;
   return introducers.map(({ nodeId }) => nodeId);
 }

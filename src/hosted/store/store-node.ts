@@ -6,16 +6,11 @@ import type { Epoch } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import type { NodeId, Tick } from '../../lib/numbers.ts';
 import type { HostedNode, HostInput, NodeView } from '../../sim/hosted-node.ts';
-import type { ClientInput, ServedNode } from '../served-node.ts';
+import type { ClientInput, ServingNode } from '../serving-node.ts';
 
-/**
- * Adapts a node of the built-in store (`core/`) to the simulator, by forwarding each input along with the
- * simulated effects.
- */
-export class StoreNode implements ServedNode {
-  /**
-   * The store node behind a gate, which stays closed until the peers have confirmed the process's identity.
-   */
+/** Adapts a node of the built-in store (`core/`) to the simulator, passing it each input and the effects. */
+export class StoreNode implements ServingNode {
+  /** The store node behind a gate, which opens once the peers have confirmed the process's identity. */
   readonly #gatedNode: GatedNode;
   readonly #effects: Effects;
 
@@ -24,10 +19,7 @@ export class StoreNode implements ServedNode {
     this.#effects = effects;
   }
 
-  /**
-   * The underlying store node, for inspection. Undefined until the peers have confirmed this process's
-   * identity.
-   */
+  /** The underlying store node, for inspection. Undefined until the gate has opened. */
   get store(): Node | undefined {
     return this.#gatedNode.node;
   }
@@ -69,10 +61,7 @@ export class StoreNode implements ServedNode {
   }
 }
 
-/**
- * Returns the underlying store node, or undefined if the host runs something else or has not confirmed its
- * identity.
- */
+/** Returns the underlying store node, or undefined if the host runs something else or is still gated. */
 export function getStore(node: HostedNode | undefined): Node | undefined {
   return node instanceof StoreNode ? node.store : undefined;
 }

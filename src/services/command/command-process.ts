@@ -1,33 +1,22 @@
 import { StringDecoder } from 'node:string_decoder';
 import { findHosts, getAddress } from '../net/addresses.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { Connection, ConnectionUser } from '../tcp/connection.ts';
+import type { Connection, ConnectionHandler } from '../tcp/connection.ts';
+import { CONNECT_TIMEOUT_MS, IGNORE_EVENTS } from '../tcp/connection.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import type { ProgramInput, ProgramOutput, ServerProgram } from './server-program.ts';
 
 const NANOSECONDS_PER_TICK = 1_000_000;
-/**
- * A program that needs more steps than this within one simulator tick is assumed to be in an endless loop.
- */
+/** A program that needs more steps than this within one tick is assumed to be in an endless loop. */
 const MAX_STEPS_PER_TICK = 10_000;
-/** How long Linux retries a connection attempt before it times out. Source: tcp(7), tcp_syn_retries. */
-const CONNECT_TIMEOUT_MS = 127_000;
-/**
- * With this many unsent bytes the program may be blocked on a write, so it is woken as soon as some are sent.
- */
+/** With this many unsent bytes the program may be blocked on a write, so it is woken once some are sent. */
 const LARGE_BACKLOG_BYTES = 64 * 1024;
 /** Source: errno(3). */
 const ERRNO = { ECONNRESET: 104, ETIMEDOUT: 110, ECONNREFUSED: 111 } as const;
 const NO_BYTES = new Uint8Array();
-/** A placeholder listener for a new connection, until `#register` provides the real one. */
-const IGNORE_EVENTS: ConnectionUser = {
-  onOpen: () => {},
-  onData: () => true,
-  onEnd: () => {},
-  onError: () => {},
-};
 
-interface OpenConnection {
+/** A socket that the program has open. */
+interface ProgramSocket {
   readonly connection: Connection;
   unsentBytes: number;
   isPaused: boolean;
@@ -36,19 +25,20 @@ interface OpenConnection {
 /**
  * Runs a service that is an external program, such as a database server, on a simulated host. It steps the
  * program in virtual time, and bridges the program's sockets to the host's simulated TCP stack.
+ * `ProtocolNode` puts the host's name before the errors thrown here, which can enter the trace.
  */
 export class CommandProcess {
   readonly #process: ServiceProcess;
   readonly #stack: TcpStack;
   readonly #program: ServerProgram;
-  readonly #connections = new Map<number, OpenConnection>();
+  readonly #sockets = new Map<number, ProgramSocket>();
   #pendingInputs: ProgramInput[] = [];
   /** Accepted connections get odd ids. Those that the program opens itself have even ids. */
-  #lastAcceptedId = -1;
+  #nextAcceptedId = 1;
   #isScheduled = false;
   #stopWakeTimer: (() => void) | undefined;
-  /** The virtual time of the program's latest step, in nanoseconds. */
-  #programTime = 0;
+  /** The virtual time of the program's latest step. */
+  #programTimeNs = 0;
   /** Holds back a character that is split between two writes. */
   readonly #outputDecoder = new StringDecoder();
   /** Output after the last line break. */
@@ -78,21 +68,21 @@ export class CommandProcess {
     this.#stopWakeTimer?.();
     this.#stopWakeTimer = undefined;
     const tick = this.#process.now;
-    const tickEnd = (tick + 1) * NANOSECONDS_PER_TICK;
-    this.#programTime = Math.max(this.#programTime, tick * NANOSECONDS_PER_TICK);
-    for (let steps = 0; steps < MAX_STEPS_PER_TICK; steps += 1) {
+    const tickEndNs = (tick + 1) * NANOSECONDS_PER_TICK;
+    this.#programTimeNs = Math.max(this.#programTimeNs, tick * NANOSECONDS_PER_TICK);
+    for (let stepCount = 0; stepCount < MAX_STEPS_PER_TICK; stepCount += 1) {
       const inputs = this.#pendingInputs;
       this.#pendingInputs = [];
-      const { records, wakeAt, ended } = this.#program.run(this.#programTime, inputs);
+      const { records, wakeAt, ended } = this.#program.run(this.#programTimeNs, inputs);
       for (const record of records) this.#handleOutput(record);
       if (ended !== undefined) return this.#handleEnd(ended);
       if (wakeAt === undefined) return;
-      if (wakeAt >= tickEnd) {
+      if (wakeAt >= tickEndNs) {
         const delayTicks = Math.floor(wakeAt / NANOSECONDS_PER_TICK) - tick;
         this.#stopWakeTimer = this.#process.startTimer(delayTicks, () => this.#run());
         return;
       }
-      this.#programTime = Math.max(this.#programTime, wakeAt);
+      this.#programTimeNs = Math.max(this.#programTimeNs, wakeAt);
     }
     throw new Error(`it went on ${MAX_STEPS_PER_TICK} times within one millisecond`);
   }
@@ -105,49 +95,43 @@ export class CommandProcess {
     throw new Error(`it ended: ${reason}${details}`);
   }
 
-  #handleOutput(record: ProgramOutput): void {
-    const { kind, connection: id, number: port, bytes } = record;
-    switch (kind) {
-      case 'listen':
-        this.#stack.listen(port, (connection) => this.#accept(connection, port));
-        return;
-      case 'unlisten':
-        return this.#stack.closeServer(port);
-      case 'connect':
-        return this.#connect(id, Buffer.from(bytes).toString(), port);
-      case 'output':
-        return this.#recordOutput(this.#outputDecoder.write(bytes));
-      default:
-        this.#handleConnectionOutput(record, this.#connections.get(id));
-    }
+  #handleOutput({ kind, connection: id, number, bytes }: ProgramOutput): void {
+    if (kind === 'listen') this.#stack.listen(number, (connection) => this.#accept(connection, number));
+    else if (kind === 'unlisten') this.#stack.closeServer(/* port */ number);
+    else if (kind === 'connect') this.#connect(id, Buffer.from(bytes).toString(), /* port */ number);
+    else if (kind === 'output') this.#logOutputLines(this.#outputDecoder.write(bytes));
+    else if (kind === 'data') this.#write(id, bytes);
+    else if (kind === 'full') this.#setPaused(id, number === 1);
+    else if (kind === 'reset') this.#removeSocket(id)?.reset();
+    // An `end` either closes the socket, or only shuts down its writing side.
+    else if (number === 1) this.#removeSocket(id)?.close();
+    else this.#sockets.get(id)?.connection.end();
   }
 
-  /** Handles the records `data`, `full`, `reset` and `end`. Those of a closed connection are ignored. */
-  #handleConnectionOutput(
-    { kind, connection: id, number: flag, bytes }: ProgramOutput,
-    entry: OpenConnection | undefined,
-  ): void {
-    if (entry === undefined) return;
-    const { connection } = entry;
-    if (kind === 'data') {
-      entry.unsentBytes += bytes.length;
-      connection.write(Buffer.from(bytes), () => this.#handleSent(id, entry, bytes.length));
-    } else if (kind === 'full') {
-      entry.isPaused = flag === 1;
-      if (!entry.isPaused) connection.read();
-    } else if (kind === 'reset') {
-      connection.reset();
-      this.#connections.delete(id);
-    } else if (flag === 1) {
-      // The program closed the socket, rather than only shutting down its writing side.
-      connection.close();
-      this.#connections.delete(id);
-    } else connection.end();
+  #write(id: number, bytes: Uint8Array): void {
+    const socket = this.#sockets.get(id);
+    if (socket === undefined) return;
+    socket.unsentBytes += bytes.length;
+    socket.connection.write(Buffer.from(bytes), () => this.#handleSent(id, socket, bytes.length));
   }
 
-  #handleSent(id: number, entry: OpenConnection, size: number): void {
-    const wasBacklogged = entry.unsentBytes >= LARGE_BACKLOG_BYTES;
-    entry.unsentBytes -= size;
+  #setPaused(id: number, isPaused: boolean): void {
+    const socket = this.#sockets.get(id);
+    if (socket === undefined) return;
+    socket.isPaused = isPaused;
+    if (!isPaused) socket.connection.resume();
+  }
+
+  /** Forgets a socket and returns its connection, or undefined if it was closed already. */
+  #removeSocket(id: number): Connection | undefined {
+    const socket = this.#sockets.get(id);
+    this.#sockets.delete(id);
+    return socket?.connection;
+  }
+
+  #handleSent(id: number, socket: ProgramSocket, size: number): void {
+    const wasBacklogged = socket.unsentBytes >= LARGE_BACKLOG_BYTES;
+    socket.unsentBytes -= size;
     this.#pendingInputs.push({ kind: 'sent', connection: id, number: size, bytes: NO_BYTES });
     if (wasBacklogged) this.#runSoon();
   }
@@ -158,9 +142,9 @@ export class CommandProcess {
     this.#runSoon();
   }
 
-  #accept(connection: Connection, port: number): ConnectionUser {
-    this.#lastAcceptedId += 2;
-    const id = this.#lastAcceptedId;
+  #accept(connection: Connection, port: number): ConnectionHandler {
+    const id = this.#nextAcceptedId;
+    this.#nextAcceptedId += 2;
     const peer = `${this.#peerAddress(connection.remoteHost)} ${connection.remotePort}\n`;
     return this.#register(id, connection, () => this.#sendInput('accept', id, port, Buffer.from(peer)));
   }
@@ -183,27 +167,29 @@ export class CommandProcess {
         this.#sendInput('reset', id, ERRNO.ETIMEDOUT),
       );
     const connection = this.#stack.connect(host, port, IGNORE_EVENTS);
-    connection.user = this.#register(id, connection, () => this.#sendInput('open', id, connection.localPort));
+    connection.handler = this.#register(id, connection, () =>
+      this.#sendInput('open', id, connection.localPort),
+    );
   }
 
-  #register(id: number, connection: Connection, onOpen: () => void): ConnectionUser {
-    const entry: OpenConnection = { connection, unsentBytes: 0, isPaused: false };
-    this.#connections.set(id, entry);
+  #register(id: number, connection: Connection, onOpen: () => void): ConnectionHandler {
+    const socket: ProgramSocket = { connection, unsentBytes: 0, isPaused: false };
+    this.#sockets.set(id, socket);
     return {
       onOpen,
       onData: (bytes) => {
         this.#sendInput('data', id, 0, bytes);
-        return !entry.isPaused;
+        return !socket.isPaused;
       },
       onEnd: () => this.#sendInput('end', id),
       onError: (code) => {
-        this.#connections.delete(id);
+        this.#sockets.delete(id);
         this.#sendInput('reset', id, ERRNO[code]);
       },
     };
   }
 
-  #recordOutput(text: string): void {
+  #logOutputLines(text: string): void {
     const lines = `${this.#partialLine}${text}`.split('\n');
     this.#partialLine = lines.pop() ?? '';
     for (const line of lines) if (line.trim() !== '') this.#process.note(line);

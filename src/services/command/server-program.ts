@@ -1,8 +1,7 @@
-/**
- * A socket event or a piece of output, exchanged with an external program. `connection` is a connection id.
- */
+/** A socket event or a piece of output, exchanged with an external program. It mirrors the pipe's format. */
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
+  /** The ID of the connection. */
   readonly connection: number;
   /** A port, errno, byte count or flag, depending on `kind`. */
   readonly number: number;
@@ -12,33 +11,32 @@ export interface NetworkRecord<Kind extends string> {
 /**
  * Sent to the program.
  *
- * | kind | number | bytes |
- * | --- | --- | --- |
- * | `accept` | port of the server | address and port of the client |
- * | `open` | local port | |
- * | `data`, `end` | | received bytes |
- * | `reset` | error number of errno(3) | |
- * | `sent` | number of bytes that the network has taken | |
+ * | kind | meaning | `number` | `bytes` |
+ * | --- | --- | --- | --- |
+ * | `accept` | a client has connected | the server's port | the client, as a line `10.0.0.2 32768` |
+ * | `open` | a `connect` has succeeded | the local port | |
+ * | `data`, `end` | the peer has written, or stopped writing | | the data |
+ * | `reset` | the connection has failed | an errno(3) | |
+ * | `sent` | the network has taken written data | its byte count | |
  */
 export type ProgramInput = NetworkRecord<'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent'>;
 /**
  * Sent by the program.
  *
- * | kind | number | bytes |
- * | --- | --- | --- |
- * | `listen`, `unlisten` | port | |
- * | `connect` | port | address |
- * | `data`, `output` | | written bytes |
- * | `end` | 1 if the program will not read either | |
- * | `reset` | | |
- * | `full` | 1 to pause incoming data, 0 to continue | |
+ * | kind | meaning | `number` | `bytes` |
+ * | --- | --- | --- | --- |
+ * | `listen`, `unlisten` | a server starts or stops | the port | |
+ * | `connect` | open a connection | the port | the address as text |
+ * | `data`, `output` | a write to a socket, or to the program's log | | the data |
+ * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
+ * | `full` | the receive buffer is full, or no longer | 1 if it is full | |
  */
 export type ProgramOutput = NetworkRecord<
   'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
 >;
 
 /**
- * An external program that runs in virtual time with simulated sockets, and only during calls to `run`.
+ * An external program with simulated sockets and virtual time, which executes only during calls to `run`.
  * Implemented in `programs/server-runner.ts`.
  */
 export interface ServerProgram {
@@ -53,19 +51,19 @@ export interface ServerProgram {
     readonly records: readonly ProgramOutput[];
     /** When the program must run next, in nanoseconds; undefined if it waits only for input. */
     readonly wakeAt: number | undefined;
-    /** Set once the program has ended: a message such as `exit status 1`. */
+    /** Why the program has ended, such as `exit status 1`. Undefined while it is alive. */
     readonly ended?: string;
   };
   /** Returns the last lines of standard error, or an empty string. */
   lastErrorOutput(): string;
   /** Kills the program and all processes that it has started. */
   kill(): void;
-  /** Deletes the files of the program. Called when the run is over. */
+  /** Deletes the files of the program. Called when the simulation is over. */
   removeFiles(): void;
 }
 
 export interface ServerOptions {
-  /** Identifies the host within its run. The same object is passed on every restart. */
+  /** Identifies the host within its simulation. The same object is passed on every restart. */
   readonly hostKey: object;
   /** Whether to keep the files that the program wrote before its host restarted. */
   readonly keepsFiles: boolean;

@@ -7,7 +7,7 @@ export type FileCall = (...args: readonly unknown[]) => unknown;
 export type FileCalls = Readonly<Record<string, FileCall>>;
 
 /** Schedules a callback to run later, imitating Node's thread pool. */
-export type RunInPool = (callback: () => void) => void;
+export type RunAsync = (callback: () => void) => void;
 
 /**
  * Wraps a synchronous function in callback style, as in `readFile(path, callback)`.
@@ -15,12 +15,12 @@ export type RunInPool = (callback: () => void) => void;
  */
 export function withCallback(
   call: FileCall,
-  pool: RunInPool,
+  runAsync: RunAsync,
   toCallbackArguments = (result: unknown): readonly unknown[] => (result === undefined ? [] : [result]),
 ): FileCall {
   return (...args) => {
     const callback = parseCallback(args.at(-1));
-    pool(() => {
+    runAsync(() => {
       let results: readonly unknown[];
       try {
         results = toCallbackArguments(call(...args.slice(0, -1)));
@@ -36,11 +36,11 @@ export function withCallback(
 /** Wraps a synchronous function in promise style, as in `await readFile(path)`. */
 export function withPromise(
   call: FileCall,
-  pool: RunInPool,
+  runAsync: RunAsync,
 ): (...args: readonly unknown[]) => Promise<unknown> {
   return (...args) =>
     new Promise((resolve, reject) => {
-      pool(() => {
+      runAsync(() => {
         try {
           resolve(call(...args));
         } catch (error) {
@@ -60,12 +60,12 @@ function withoutStack(error: unknown): unknown {
 }
 
 /** Creates `fs.exists`, whose callback takes only the result, with no error argument. */
-export function createExists(exists: FileCall, pool: RunInPool): FileCall {
+export function createExists(exists: FileCall, runAsync: RunAsync): FileCall {
   const existsWithCallback: FileCall = (path, callback) => {
     const onDone = parseCallback(callback);
-    pool(() => (onDone as FileCall)(exists(path)));
+    runAsync(() => (onDone as FileCall)(exists(path)));
   };
-  return Object.assign(existsWithCallback, { [promisify.custom]: withPromise(exists, pool) });
+  return Object.assign(existsWithCallback, { [promisify.custom]: withPromise(exists, runAsync) });
 }
 
 /** Applies `convert` to each function in a record. */

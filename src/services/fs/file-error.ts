@@ -12,7 +12,7 @@ const ERRORS = {
   ENOTEMPTY: [-39, 'directory not empty'],
 } as const;
 
-export type FileErrorCode = keyof typeof ERRORS;
+type FileErrorCode = keyof typeof ERRORS;
 
 /** An internal error of the simulated file system. `runSystemCall` converts it to a Node-style error. */
 export class FileSystemError extends Error {
@@ -30,10 +30,7 @@ interface CallPaths {
   readonly dest?: string;
 }
 
-/**
- * Runs `callback`, and rethrows a `FileSystemError` in Node's format, such as
- * `ENOENT: no such file or directory, open 'x'`.
- */
+/** Runs `callback`, and rethrows a `FileSystemError` in Node's format: `ENOENT: …, open 'x'`. */
 export function runSystemCall<T>(syscall: string, paths: CallPaths, callback: () => T): T {
   try {
     return callback();

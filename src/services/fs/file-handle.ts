@@ -21,13 +21,13 @@ export class FileHandle {
   }
 
   async read(...args: readonly unknown[]): Promise<object> {
-    const { count, data } = (await this.#call('read', ...args)) as Transfer;
-    return { bytesRead: count, buffer: data };
+    const { byteCount, data } = (await this.#call('read', ...args)) as Transfer;
+    return { bytesRead: byteCount, buffer: data };
   }
 
   async write(...args: readonly unknown[]): Promise<object> {
-    const { count, data } = (await this.#call('write', ...args)) as Transfer;
-    return { bytesWritten: count, buffer: data };
+    const { byteCount, data } = (await this.#call('write', ...args)) as Transfer;
+    return { bytesWritten: byteCount, buffer: data };
   }
 
   readFile(options?: unknown): Promise<unknown> {

@@ -4,12 +4,12 @@ import { promisify } from 'node:util';
 import type { ModuleContext } from '../modules/module-context.ts';
 import { createUnsupportedModule, withUnsupported } from '../modules/unsupported-module.ts';
 import { parseCallback, parsePath } from './arguments.ts';
-import type { FileCall, FileCalls, RunInPool } from './call-variants.ts';
+import type { FileCall, FileCalls, RunAsync } from './call-variants.ts';
 import { createExists, mapCalls, withCallback, withPromise } from './call-variants.ts';
 import type { HandleModule } from './file-handle.ts';
 import { FileHandle } from './file-handle.ts';
 import { HostFiles } from './host-files.ts';
-import { OpenFiles } from './open-files.ts';
+import { OpenFiles, STDOUT_FD } from './open-files.ts';
 import { createPathCalls } from './path-calls.ts';
 import { Dirent, Stats } from './stats.ts';
 import { createStreams } from './streams.ts';
@@ -25,56 +25,55 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
   const files = new HostFiles(process);
   const openFiles = new OpenFiles(files, (descriptor, bytes) => {
     const { stdout, stderr } = requireBuiltin('process') as Readonly<Record<'stdout' | 'stderr', Writable>>;
-    (descriptor === 1 ? stdout : stderr).write(`${Buffer.from(bytes)}`);
+    (descriptor === STDOUT_FD ? stdout : stderr).write(`${Buffer.from(bytes)}`);
   });
-  const pool: RunInPool = (callback) => runInPool(process, callback);
-  const pathCalls = createPathCalls(files, openFiles, (limit) => process.node.random(limit));
-  const calls = { ...pathCalls, ...createDescriptorCalls(openFiles) };
+  const runAsync: RunAsync = (callback) => runInPool(process, callback);
+  const unsupported = createUnsupportedModule('fs', process) as UnsupportedModule;
+
+  // The synchronous functions. A "transfer" is a read or write, whose result differs between the variants.
+  const pathCalls = createPathCalls(files, openFiles, (limit) => process.randomBelow(limit));
+  const syncCalls = { ...pathCalls, ...createDescriptorCalls(openFiles) };
   const transfers = createTransfers(openFiles);
-  const exists = createExistsSync(pathCalls);
+  const existsSync = createExistsSync(pathCalls);
+
+  // The callback variants, and the streams that use them.
   const fsync = createFsync(process, files, openFiles);
-  const callbacks = {
-    ...mapCalls(calls, (call) => withCallback(call, pool)),
-    read: createTransferWithCallback(transfers.read, pool, 'bytesRead'),
-    write: createTransferWithCallback(transfers.write, pool, 'bytesWritten'),
-    exists: createExists(exists, pool),
+  const callbackCalls = {
+    ...mapCalls(syncCalls, (call) => withCallback(call, runAsync)),
+    read: createTransferWithCallback(transfers.read, runAsync, 'bytesRead'),
+    write: createTransferWithCallback(transfers.write, runAsync, 'bytesWritten'),
+    exists: createExists(existsSync, runAsync),
     fdatasync: fsync,
     fsync,
   };
-  const streams = createStreams(callbacks);
-  const unsupported = createUnsupportedModule('fs', ({ message }) =>
-    process.note(message),
-  ) as UnsupportedModule;
-  const openHandle = createOpenHandle(
-    {
-      calls: mapCalls({ ...calls, ...transfers }, (call) => withPromise(call, pool)),
-      sync: promisify(fsync) as (fd: number) => Promise<void>,
-      streams,
-    },
-    unsupported,
-  );
-  const promises = {
-    ...mapCalls(pathCalls, (call) => withPromise(acceptHandles(call), pool)),
-    open: openHandle,
+  const streams = createStreams(callbackCalls);
+
+  // The promise variants.
+  const handleModule: HandleModule = {
+    calls: mapCalls({ ...syncCalls, ...transfers }, (call) => withPromise(call, runAsync)),
+    sync: promisify(fsync) as (fd: number) => Promise<void>,
+    streams,
+  };
+  const promiseCalls = {
+    ...mapCalls(pathCalls, (call) => withPromise(acceptHandles(call), runAsync)),
+    open: createOpenHandle(handleModule, unsupported),
     constants: fs.constants,
   };
-  const module = withUnsupported(
-    fs,
-    {
-      ...addSyncSuffix(calls),
-      ...addSyncSuffix(mapCalls(transfers, returnCount)),
-      ...callbacks,
-      ...streams,
-      existsSync: exists,
-      createReadStream: (path: string, options?: object) => new streams.ReadStream(path, options),
-      createWriteStream: (path: string, options?: object) => new streams.WriteStream(path, options),
-      Dirent,
-      Stats,
-      constants: fs.constants,
-      promises: withUnsupported(fs.promises, promises, unsupported.promises),
-    },
-    unsupported,
-  );
+
+  const simulated = {
+    ...addSyncSuffix(syncCalls),
+    ...addSyncSuffix(mapCalls(transfers, returnByteCount)),
+    ...callbackCalls,
+    ...streams,
+    existsSync,
+    createReadStream: (path: string, options?: object) => new streams.ReadStream(path, options),
+    createWriteStream: (path: string, options?: object) => new streams.WriteStream(path, options),
+    Dirent,
+    Stats,
+    constants: fs.constants,
+    promises: withUnsupported(fs.promises, promiseCalls, unsupported.promises),
+  };
+  const module = withUnsupported(fs, simulated, unsupported);
   // Node also offers these functions as `realpath.native` and `realpathSync.native`.
   for (const realpath of [module['realpath'], module['realpathSync']])
     Object.assign(realpath as FileCall, { native: realpath });
@@ -85,9 +84,9 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
 function createFsync(process: ModuleContext['process'], files: HostFiles, openFiles: OpenFiles): FileCall {
   return (fd, callback) => {
     const onSynced = parseCallback(callback);
-    const { node } = openFiles.get(fd as number, 'fsync');
-    process.recordWait();
-    files.sync(node, () => {
+    const { inode } = openFiles.get(fd as number, 'fsync');
+    process.traceWait();
+    files.sync(inode, () => {
       if (!process.hasExited) onSynced(null);
     });
   };
@@ -117,15 +116,7 @@ function createExistsSync(pathCalls: FileCalls): FileCall {
 }
 
 /** Methods of Node's file handles that are not simulated. */
-const UNSUPPORTED_HANDLE_METHODS = [
-  'chmod',
-  'chown',
-  'readLines',
-  'readableWebStream',
-  'readv',
-  'utimes',
-  'writev',
-];
+const UNSUPPORTED_HANDLE_METHODS = 'chmod chown readLines readableWebStream readv utimes writev'.split(' ');
 
 interface UnsupportedModule extends Readonly<Record<string, unknown>> {
   readonly FileHandle: Readonly<Record<string, unknown>>;
@@ -137,15 +128,15 @@ function addSyncSuffix(calls: FileCalls): FileCalls {
 }
 
 /** Adapts a read or write to return only the byte count, as `readSync` and `writeSync` do. */
-function returnCount(call: FileCall): FileCall {
-  return (...args) => (call(...args) as Transfer).count;
+function returnByteCount(call: FileCall): FileCall {
+  return (...args) => (call(...args) as Transfer).byteCount;
 }
 
 function createDescriptorCalls(openFiles: OpenFiles): FileCalls {
   return {
     open: (path, flags) => openFiles.open(parsePath(path), flags),
     close: (fd) => openFiles.close(fd as number),
-    fstat: (fd) => new Stats(openFiles.get(fd as number, 'fstat').node),
+    fstat: (fd) => new Stats(openFiles.get(fd as number, 'fstat').inode),
     ftruncate: (fd, size = 0) => openFiles.truncate(fd as number, size as number),
   };
 }
@@ -161,14 +152,14 @@ function createTransfers(openFiles: OpenFiles): Readonly<Record<'read' | 'write'
  * Creates `fs.read` or `fs.write`. The callback gets `(error, count, buffer)`, and the promisified form
  * resolves to `{ [countName]: count, buffer }`.
  */
-function createTransferWithCallback(call: FileCall, pool: RunInPool, countName: string): FileCall {
-  const transfer = withCallback(call, pool, (result) => {
-    const transferred = result as Transfer;
-    return [transferred.count, transferred.data];
+function createTransferWithCallback(call: FileCall, runAsync: RunAsync, countName: string): FileCall {
+  const transfer = withCallback(call, runAsync, (result) => {
+    const { byteCount, data } = result as Transfer;
+    return [byteCount, data];
   });
   const withResultObject = async (...args: readonly unknown[]): Promise<object> => {
-    const transferred = (await withPromise(call, pool)(...args)) as Transfer;
-    return { [countName]: transferred.count, buffer: transferred.data };
+    const { byteCount, data } = (await withPromise(call, runAsync)(...args)) as Transfer;
+    return { [countName]: byteCount, buffer: data };
   };
   return Object.assign(transfer, { [promisify.custom]: withResultObject });
 }

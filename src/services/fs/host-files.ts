@@ -21,9 +21,7 @@ export const WORKING_DIRECTORY = '/srv';
 const METADATA_DELAY_MS = 5000;
 const CONTENTS_DELAY_MS = 30_000;
 
-/**
- * Limits the total bytes that a host may write, since the simulator stores even those that were overwritten.
- */
+/** Limits the total bytes that a host may write, since the simulator stores even overwritten ones. */
 const MAX_WRITTEN_BYTES = 256 * 1024 * 1024;
 
 /** Writes up to this size are atomic. */
@@ -39,8 +37,8 @@ const BLOCK_BYTES = 4096;
 export class HostFiles {
   readonly tree: FileTree;
   readonly #process: ServiceProcess;
-  #unsavedMetadata: DiskEntry[] = [];
-  readonly #unsavedFiles = new Set<StoredFile>();
+  #dirtyMetadata: DiskEntry[] = [];
+  readonly #dirtyFiles = new Set<StoredFile>();
   /** Total bytes written to this disk, including before restarts. */
   #writtenBytes = 0;
   /** Cancel the pending flush timers. Undefined while no flush is scheduled. */
@@ -49,20 +47,23 @@ export class HostFiles {
 
   constructor(process: ServiceProcess) {
     this.#process = process;
-    const { serviceFolder } = process;
     this.tree = new FileTree(EPOCH_MS);
+    this.#mountRealFolders(process.serviceFolder);
+    // After a restart, replay what had reached the disk. An entry that a fault has corrupted is undefined.
+    for (const entry of process.node.saved as readonly (DiskEntry | undefined)[]) {
+      restoreEntry(this.tree, entry);
+      if (entry?.kind === 'written') this.#writtenBytes += Buffer.byteLength(entry.bytes, 'base64');
+    }
+  }
+
+  #mountRealFolders(serviceFolder: ServiceFolder | undefined): void {
     this.tree.root.set(posix.basename(WORKING_DIRECTORY), mirrorRealFolder(serviceFolder));
     // Programs see their real folder in `__dirname`, and may create files next to it.
-    for (const folder of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)])
-      this.#addFolders(folder);
-    for (const packages of serviceFolder?.packages ?? []) {
-      const parent = this.#addFolders(posix.dirname(packages.path));
-      parent.set(posix.basename(packages.path), mirrorRealFolder(packages));
-    }
-    // After a restart, replay what had reached the disk.
-    for (const change of process.node.saved as readonly (DiskEntry | undefined)[]) {
-      restoreEntry(this.tree, change);
-      if (change?.kind === 'written') this.#writtenBytes += Buffer.byteLength(change.bytes, 'base64');
+    for (const path of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)])
+      this.#addFolders(path);
+    for (const packageFolder of serviceFolder?.packages ?? []) {
+      const parent = this.#addFolders(posix.dirname(packageFolder.path));
+      parent.set(posix.basename(packageFolder.path), mirrorRealFolder(packageFolder));
     }
   }
 
@@ -77,9 +78,9 @@ export class HostFiles {
 
   add(path: string, kind: 'file' | 'folder'): TreeNode {
     const time = this.#process.wallClock;
-    const entry = this.tree.add(path, kind, time);
+    const inode = this.tree.add(path, kind, time);
     this.#queueMetadata({ kind, path, time });
-    return entry;
+    return inode;
   }
 
   remove(path: string): void {
@@ -103,59 +104,63 @@ export class HostFiles {
   }
 
   write(file: StoredFile, offset: number, bytes: Uint8Array): void {
-    if (this.#process.loop.node.isDiskFull || this.#writtenBytes + bytes.length > MAX_WRITTEN_BYTES)
+    if (this.#process.runtime.isDiskFull || this.#writtenBytes + bytes.length > MAX_WRITTEN_BYTES)
       throw new FileSystemError('ENOSPC');
     file.write(offset, bytes, this.#process.wallClock);
     this.#writtenBytes += bytes.length;
-    this.#unsavedFiles.add(file);
-    this.#stopContentsTimer ??= this.#process.startSystemTimer(CONTENTS_DELAY_MS, () => this.#saveContents());
+    this.#dirtyFiles.add(file);
+    this.#stopContentsTimer ??= this.#process.startSystemTimer(CONTENTS_DELAY_MS, () =>
+      this.#flushContents(),
+    );
   }
 
   /**
    * Implements `fsync`: calls `callback` once the file's contents and all metadata are durable. More than one
    * block is flushed in two parts, split at a random block, so that a crash in between leaves a torn write.
    */
-  sync(entry: TreeNode, callback: () => void): void {
-    const blockCount = entry instanceof StoredFile ? Math.ceil(entry.unsavedBytes / BLOCK_BYTES) : 0;
-    if (blockCount < 2) return this.#saveFile(entry, callback);
-    const firstPartBytes = BLOCK_BYTES * (1 + this.#process.node.random(blockCount - 1));
-    this.#saveFile(entry, () => this.#saveFile(entry, callback), firstPartBytes);
+  sync(inode: TreeNode, callback: () => void): void {
+    const blockCount = inode instanceof StoredFile ? Math.ceil(inode.dirtyBytes / BLOCK_BYTES) : 0;
+    if (blockCount < 2) return this.#flushFile(inode, callback);
+    const firstPartBytes = BLOCK_BYTES * (1 + this.#process.randomBelow(blockCount - 1));
+    this.#flushFile(inode, () => this.#flushFile(inode, callback), firstPartBytes);
   }
 
-  #queueMetadata(change: DiskEntry): void {
-    this.#unsavedMetadata.push(change);
-    this.#stopMetadataTimer ??= this.#process.startSystemTimer(METADATA_DELAY_MS, () => this.#saveMetadata());
+  #queueMetadata(entry: DiskEntry): void {
+    this.#dirtyMetadata.push(entry);
+    this.#stopMetadataTimer ??= this.#process.startSystemTimer(METADATA_DELAY_MS, () =>
+      this.#flushMetadata(),
+    );
   }
 
-  #saveMetadata(): void {
+  #flushMetadata(): void {
     this.#stopMetadataTimer?.();
     this.#stopMetadataTimer = undefined;
-    for (const change of this.#unsavedMetadata) this.#save(change);
-    this.#unsavedMetadata = [];
+    for (const entry of this.#dirtyMetadata) this.#appendToDisk(entry);
+    this.#dirtyMetadata = [];
   }
 
-  #saveContents(): void {
+  #flushContents(): void {
     this.#stopContentsTimer = undefined;
-    for (const file of this.#unsavedFiles) this.sync(file, () => {});
+    for (const file of this.#dirtyFiles) this.sync(file, () => {});
   }
 
-  /** Flushes all metadata, then up to `maxBytes` of the file's unsaved contents under its current path. */
-  #saveFile(entry: TreeNode, callback: () => void, maxBytes?: number): void {
-    this.#saveMetadata();
-    const path = this.tree.getPath(entry);
-    const unsaved = entry instanceof StoredFile ? entry.takeUnsaved(maxBytes) : undefined;
-    if (entry instanceof StoredFile && entry.unsavedBytes === 0) this.#unsavedFiles.delete(entry);
-    if (path !== undefined && unsaved !== undefined) {
-      const bytes = unsaved.bytes.toString('base64');
-      this.#save({ kind: 'written', path, at: unsaved.offset, bytes, time: entry.changedAt });
+  /** Flushes all metadata, then up to `maxBytes` of the file's dirty contents under its current path. */
+  #flushFile(inode: TreeNode, callback: () => void, maxBytes?: number): void {
+    this.#flushMetadata();
+    const path = this.tree.getPath(inode);
+    const dirty = inode instanceof StoredFile ? inode.takeDirty(maxBytes) : undefined;
+    if (inode instanceof StoredFile && inode.dirtyBytes === 0) this.#dirtyFiles.delete(inode);
+    if (path !== undefined && dirty !== undefined) {
+      const bytes = dirty.bytes.toString('base64');
+      this.#appendToDisk({ kind: 'written', path, at: dirty.offset, bytes, time: inode.changedAt });
     }
     // Entries become durable in order, so this barrier completes after all of the above.
     this.#process.node.save({ kind: 'synced' }, callback);
   }
 
   /** Appends to the simulated disk, without waiting for it. */
-  #save(change: DiskEntry): void {
-    this.#process.node.save(change, undefined);
+  #appendToDisk(entry: DiskEntry): void {
+    this.#process.node.save(entry, undefined);
   }
 
   /** Creates a folder and any missing parents, in memory only. */
@@ -176,12 +181,8 @@ function mirrorRealFolder(serviceFolder: ServiceFolder | undefined, path = ''): 
   return new Folder(EPOCH_MS, () =>
     (serviceFolder?.list(path) ?? []).map(({ name, isFolder }) => {
       const innerPath = posix.join(path, name);
-      return [
-        name,
-        isFolder
-          ? mirrorRealFolder(serviceFolder, innerPath)
-          : new StoredFile(EPOCH_MS, () => serviceFolder?.read(innerPath) ?? Buffer.alloc(0)),
-      ];
+      const load = () => serviceFolder?.read(innerPath) ?? Buffer.alloc(0);
+      return [name, isFolder ? mirrorRealFolder(serviceFolder, innerPath) : new StoredFile(EPOCH_MS, load)];
     }),
   );
 }

@@ -7,9 +7,10 @@ import type { HostFiles } from './host-files.ts';
 
 /** Descriptors 0 to 2 are standard input, output and error. */
 const FIRST_DESCRIPTOR = 3;
+export const STDOUT_FD = 1;
 /** Paths of standard output and standard error, with their descriptors. */
 const OUTPUT_DESCRIPTORS = new Map([
-  ['/dev/stdout', 1],
+  ['/dev/stdout', STDOUT_FD],
   ['/dev/stderr', 2],
 ]);
 const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
@@ -17,7 +18,7 @@ const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
 const O_ACCMODE = 3;
 
 interface OpenFile {
-  readonly node: TreeNode;
+  readonly inode: TreeNode;
   readonly canRead: boolean;
   readonly canWrite: boolean;
   readonly appends: boolean;
@@ -41,13 +42,13 @@ export class OpenFiles {
     const flags = parseFlags(flagsArgument);
     const output = OUTPUT_DESCRIPTORS.get(path);
     if (output !== undefined) return output;
-    const node = runSystemCall('open', { path }, () => this.#findOrCreate(this.#files.resolve(path), flags));
+    const inode = runSystemCall('open', { path }, () => this.#findOrCreate(this.#files.resolve(path), flags));
     const access = flags & O_ACCMODE;
     // As in POSIX, take the lowest free descriptor.
     let descriptor = FIRST_DESCRIPTOR;
     while (this.#byDescriptor.has(descriptor)) descriptor += 1;
     this.#byDescriptor.set(descriptor, {
-      node,
+      inode,
       canRead: access !== O_WRONLY,
       canWrite: access !== O_RDONLY,
       appends: (flags & O_APPEND) !== 0,
@@ -72,17 +73,14 @@ export class OpenFiles {
     });
   }
 
-  /**
-   * Reads up to `length` bytes.
-   * @param position null to read from the current position and advance it
-   */
+  /** Reads up to `length` bytes. If `position` is null, reads from the current position and advances it. */
   read(descriptor: number, length: number, position: number | null): Buffer {
     const file = this.get(descriptor, 'read');
     return runSystemCall('read', {}, () => {
       if (!file.canRead) throw new FileSystemError('EBADF');
-      if (file.node instanceof Folder) throw new FileSystemError('EISDIR');
+      if (file.inode instanceof Folder) throw new FileSystemError('EISDIR');
       const from = position ?? file.position;
-      const bytes = file.node.read(from, from + length);
+      const bytes = file.inode.read(from, from + length);
       if (position === null) file.position += bytes.length;
       return bytes;
     });
@@ -92,33 +90,33 @@ export class OpenFiles {
     if (isOutput(descriptor)) return this.#print(descriptor, bytes);
     const file = this.get(descriptor, 'write');
     runSystemCall('write', {}, () => {
-      if (!file.canWrite || file.node instanceof Folder) throw new FileSystemError('EBADF');
+      if (!file.canWrite || file.inode instanceof Folder) throw new FileSystemError('EBADF');
       // As in Linux, a file that was opened for appending ignores `position`.
-      const offset = file.appends ? file.node.size : (position ?? file.position);
-      this.#files.write(file.node, offset, bytes);
+      const offset = file.appends ? file.inode.size : (position ?? file.position);
+      this.#files.write(file.inode, offset, bytes);
       if (position === null) file.position = offset + bytes.length;
     });
   }
 
   truncate(descriptor: number, size: number): void {
-    const { node, canWrite } = this.get(descriptor, 'ftruncate');
+    const { inode, canWrite } = this.get(descriptor, 'ftruncate');
     runSystemCall('ftruncate', {}, () => {
-      if (!canWrite || node instanceof Folder) throw new FileSystemError('EINVAL');
-      this.#files.resize(node, size);
+      if (!canWrite || inode instanceof Folder) throw new FileSystemError('EINVAL');
+      this.#files.resize(inode, size);
     });
   }
 
   #findOrCreate(path: string, flags: number): TreeNode {
-    const existingNode = this.#files.tree.findIfPresent(path);
-    if (existingNode === undefined) {
+    const existing = this.#files.tree.findIfPresent(path);
+    if (existing === undefined) {
       if ((flags & O_CREAT) === 0) throw new FileSystemError('ENOENT');
       return this.#files.add(path, 'file');
     }
     if ((flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0) throw new FileSystemError('EEXIST');
-    if (existingNode instanceof Folder) {
+    if (existing instanceof Folder) {
       if ((flags & O_ACCMODE) !== O_RDONLY) throw new FileSystemError('EISDIR');
-    } else if ((flags & O_TRUNC) !== 0 && existingNode.size > 0) this.#files.resize(existingNode, 0);
-    return existingNode;
+    } else if ((flags & O_TRUNC) !== 0 && existing.size > 0) this.#files.resize(existing, 0);
+    return existing;
   }
 }
 

@@ -79,10 +79,7 @@ function readStats(
   return runSystemCall(syscall, { path }, throwIfNoEntry === false ? () => unlessMissing(read) : read);
 }
 
-/**
- * The error for `rm` on a folder without `recursive`. Source: `validateRmOptions` in Node's
- * lib/internal/fs/utils.js.
- */
+/** The error for `rm` on a folder without `recursive`. Source: Node's `validateRmOptions`. */
 function createFolderError(path: string): Error {
   const message = `Path is a directory: rm returned EISDIR (is a directory) ${path}`;
   return Object.assign(new Error(message), { code: 'ERR_FS_EISDIR', errno: 21, syscall: 'rm', path });
@@ -132,10 +129,7 @@ function createContentCalls(openFiles: OpenFiles): FileCalls {
   };
 }
 
-/**
- * Runs a nested call and turns its error back into a `FileSystemError`, so the outer call can report its own
- * paths.
- */
+/** Turns a nested call's error back into a `FileSystemError`, so the outer call can report its own paths. */
 function unwrapErrors<T>(callback: () => T): T {
   try {
     return callback();

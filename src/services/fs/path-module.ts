@@ -1,10 +1,7 @@
 import { posix } from 'node:path';
 import { WORKING_DIRECTORY } from './host-files.ts';
 
-/**
- * Creates the `path` module, resolving relative paths against the service's working directory, not the
- * simulator's.
- */
+/** Creates the `path` module, which resolves against the service's working directory, not the simulator's. */
 export function createPath(): object {
   const resolve = (...parts: readonly string[]): string => posix.resolve(WORKING_DIRECTORY, ...parts);
   const path = {

@@ -9,6 +9,7 @@ interface FolderEntry {
 }
 
 interface CodeLocation {
+  /** The absolute path of the service's entry file. Absent for the folder of a package. */
   readonly program?: string | undefined;
   readonly packages?: readonly string[] | undefined;
 }
@@ -20,35 +21,35 @@ interface CodeLocation {
  */
 export class ServiceFolder {
   readonly path: string;
-  /** The absolute path of the service's entry file. */
-  readonly program: string;
+  /** What the service sees as `process.argv[1]`. */
+  readonly entryFile: string;
   /** Package folders outside this folder. They are exposed too, since packages may read their own files. */
   readonly packages: readonly ServiceFolder[];
   readonly #createdAt = Date.now();
-  readonly #folders = new Map<string, readonly FolderEntry[]>();
-  readonly #files = new Map<string, Buffer>();
+  readonly #listingCache = new Map<string, readonly FolderEntry[]>();
+  readonly #fileCache = new Map<string, Buffer>();
 
   constructor(path: string, { program = path, packages = [] }: CodeLocation = {}) {
     this.path = path;
-    this.program = program;
+    this.entryFile = program;
     this.packages = packages.map((folder) => new ServiceFolder(folder));
   }
 
-  /**
-   * Lists a subfolder, sorted by name so that the order is the same on every machine.
-   * @param folder a relative path, such as `views/mail`
-   */
+  /** Lists a subfolder, such as `views/mail`. Sorted, so that the order is the same on every machine. */
   list(folder: string): readonly FolderEntry[] {
-    const cached = this.#folders.get(folder);
+    const cached = this.#listingCache.get(folder);
     if (cached !== undefined) return cached;
     const path = join(this.path, folder);
+    // A sweep can send a service's code to another machine, but not its folder.
     if (!existsSync(path))
-      throw new Error(`${path} is not on this machine: simulate a service that reads files where they lie`);
+      throw new Error(
+        `${path} is not on this machine; a service that reads its own files must be simulated where they are`,
+      );
     const entries = readdirSync(path, { withFileTypes: true })
       .filter((entry) => entry.isFile() || entry.isDirectory())
       .map((entry) => ({ name: entry.name, isFolder: entry.isDirectory() }))
       .sort((a, b) => (a.name < b.name ? -1 : 1));
-    this.#folders.set(folder, entries);
+    this.#listingCache.set(folder, entries);
     return entries;
   }
 
@@ -57,15 +58,15 @@ export class ServiceFolder {
    * @throws Error if the file changed on disk between the start of the run and its first read
    */
   read(file: string): Buffer {
-    const cached = this.#files.get(file);
+    const cached = this.#fileCache.get(file);
     if (cached !== undefined) return cached;
     const path = join(this.path, file);
     const stats = lstatSync(path, { throwIfNoEntry: false });
     if (stats === undefined || !stats.isFile() || stats.ctimeMs > this.#createdAt)
-      throw new Error(`${path} has changed since the run began: start it again`);
+      throw new Error(`${path} has changed since the run began; start the run again`);
     if (stats.size > MAX_FILE_BYTES) throw new FileSystemError('EFBIG');
     const bytes = readFileSync(path);
-    this.#files.set(file, bytes);
+    this.#fileCache.set(file, bytes);
     return bytes;
   }
 }

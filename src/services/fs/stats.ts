@@ -38,10 +38,7 @@ class EntryType {
 /** The simulated `fs.Stats`. All four timestamps are the time of the last change. */
 export class Stats extends EntryType {
   readonly dev = 1;
-  /**
-   * 0 means unknown. With any other constant, programs that compare inodes would take all files for the same
-   * one.
-   */
+  /** 0 means unknown. With any other constant, programs would take all files for the same one. */
   readonly ino = 0;
   readonly mode: number;
   readonly nlink = 1;

@@ -7,7 +7,7 @@ export const MAX_FILE_BYTES = 64 * 1024 * 1024;
 /** A file in the simulated file system: its contents, and the dirty range that a crash would lose. */
 export class StoredFile extends TreeEntry {
   /** A single range that covers all bytes not yet flushed to the simulated disk. */
-  #unsavedRange: { readonly from: number; readonly to: number } | undefined;
+  #dirtyRange: { readonly from: number; readonly to: number } | undefined;
   #load: (() => Buffer) | undefined;
   /** May be longer than the file, to leave room for growth. */
   #bytes: Buffer = Buffer.alloc(0);
@@ -39,8 +39,8 @@ export class StoredFile extends TreeEntry {
     if (end > size) this.#grow(end);
     this.#ensureCapacity(Math.max(end, size));
     this.#bytes.set(bytes, offset);
-    const { from, to } = this.#unsavedRange ?? { from: offset, to: end };
-    this.#unsavedRange = { from: Math.min(from, offset), to: Math.max(to, end) };
+    const { from, to } = this.#dirtyRange ?? { from: offset, to: end };
+    this.#dirtyRange = { from: Math.min(from, offset), to: Math.max(to, end) };
     this.changedAt = now;
   }
 
@@ -49,25 +49,28 @@ export class StoredFile extends TreeEntry {
     if (size > this.#size) this.#grow(size);
     this.#size = size;
     // Cut the dirty range off at the new size.
-    const { from, to } = this.#unsavedRange ?? { from: 0, to: 0 };
-    this.#unsavedRange = from < Math.min(to, size) ? { from, to: Math.min(to, size) } : undefined;
+    const { from, to } = this.#dirtyRange ?? { from: 0, to: 0 };
+    this.#dirtyRange = from < Math.min(to, size) ? { from, to: Math.min(to, size) } : undefined;
     this.changedAt = now;
   }
 
   /** The length of the dirty range. */
-  get unsavedBytes(): number {
-    return this.#unsavedRange === undefined ? 0 : this.#unsavedRange.to - this.#unsavedRange.from;
+  get dirtyBytes(): number {
+    return this.#dirtyRange === undefined ? 0 : this.#dirtyRange.to - this.#dirtyRange.from;
   }
 
-  /**
-   * Returns up to `maxBytes` from the start of the dirty range, with their offset, and marks them as saved.
-   */
-  takeUnsaved(maxBytes = this.unsavedBytes): { readonly offset: number; readonly bytes: Buffer } | undefined {
-    if (this.#unsavedRange === undefined) return undefined;
-    const { from, to } = this.#unsavedRange;
+  /** Returns up to `maxBytes` from the start of the dirty range, with their offset, and marks them clean. */
+  takeDirty(maxBytes = this.dirtyBytes): { readonly offset: number; readonly bytes: Buffer } | undefined {
+    if (this.#dirtyRange === undefined) return undefined;
+    const { from, to } = this.#dirtyRange;
     const end = Math.min(to, from + maxBytes);
-    this.#unsavedRange = end < to ? { from: end, to } : undefined;
+    this.#dirtyRange = end < to ? { from: end, to } : undefined;
     return { offset: from, bytes: this.read(from, end) };
+  }
+
+  /** Marks the whole file as clean. */
+  markFlushed(): void {
+    this.#dirtyRange = undefined;
   }
 
   #loadContent(): void {
@@ -87,9 +90,7 @@ export class StoredFile extends TreeEntry {
     this.#size = size;
   }
 
-  /**
-   * Makes `#bytes` writable and at least `size` long. It grows by doubling, so that appending stays cheap.
-   */
+  /** Makes `#bytes` writable and at least `size` long. It grows by doubling, so appending stays cheap. */
   #ensureCapacity(size: number): void {
     if (!this.#isSharedBuffer && size <= this.#bytes.length) return;
     const newBuffer = Buffer.alloc(Math.max(size, Math.min(2 * this.#size, MAX_FILE_BYTES)));

@@ -8,9 +8,7 @@ interface ParentFolder {
 
 /** The base class of files and folders in the simulated file system. */
 export class TreeEntry {
-  /**
-   * The parent folder. Undefined for the root, and for a deleted entry, which may still be open in a process.
-   */
+  /** The parent folder. Undefined for the root, and for a deleted entry, which may still be open. */
   folder: ParentFolder | undefined;
   name = '';
   /** The time of the last change, in milliseconds since 1970. */

@@ -32,10 +32,7 @@ interface HttpRequest {
   readonly body: Buffer;
 }
 
-/**
- * Encodes an HTTP request as a `put` operation: the key holds the method, path and headers, and the value the
- * body.
- */
+/** Encodes an HTTP request as a `put`. The key holds the method, path and headers, and the value the body. */
 export function encodeHttpRequest({ method, path, headers, body }: HttpRequest): ClientRequest {
   const [boundary] = headers['content-type']?.match(FORM_BOUNDARY) ?? [];
   // Zero the random digits of a multipart boundary, so that the request is the same in every run.
@@ -59,7 +56,7 @@ interface RequestTarget {
   readonly process: ServiceProcess;
   readonly stack: TcpStack;
   /** `http.request` of the service's own process. */
-  readonly request: typeof requestOverHttp;
+  readonly startRequest: typeof requestOverHttp;
 }
 
 /**
@@ -68,7 +65,7 @@ interface RequestTarget {
  * @param reply may be called more than once; only the first call counts
  */
 export function sendExternalRequest(
-  { process, stack, request }: RequestTarget,
+  { process, stack, startRequest }: RequestTarget,
   operation: ClientRequest,
   reply: (answer: Answer) => void,
 ): void {
@@ -90,23 +87,26 @@ export function sendExternalRequest(
     // `agent: false` opens a connection per request. The notes below replace the socket's own tracing.
     const options = { port, method, path, headers, agent: false, isTraced: false };
     process.note(`gets ${requestLine}`);
-    const clientRequest = request(options, (response) => {
+    const outgoing = startRequest(options, (response) => {
       process.note(`replies to ${requestLine} → ${response.statusCode}`);
       response.on('error', () => finish(OUTCOME_UNKNOWN));
-      readBody(response, (text) => finish(toAnswer(operation, response, text)));
+      readBody(response, (latin1Body) => finish(toAnswer(operation, response, latin1Body)));
     });
-    // A refused connection means that the request had no effect. After any other error, the outcome is
-    // unknown.
-    clientRequest.on('error', ({ code }: NodeJS.ErrnoException) => {
+    // A refused connection means that the request had no effect. After other errors, that is unknown.
+    outgoing.on('error', ({ code }: NodeJS.ErrnoException) => {
       process.note(`replies to ${requestLine} → ${code}`);
       finish(code === 'ECONNREFUSED' ? UNAVAILABLE : OUTCOME_UNKNOWN);
     });
-    clientRequest.end(body);
+    outgoing.end(body);
   };
   process.exitListeners.add(onExit);
   // Only whole HTTP requests wait for the server. Workload clients have their own timeouts and retries.
-  if (HTTP_KEY.test(operation.key)) stack.waitForServer(port, START_TIMEOUT_MS, send);
+  if (carriesHttpRequest(operation)) stack.waitForServer(port, START_TIMEOUT_MS, send);
   else send();
+}
+
+function carriesHttpRequest({ key }: ClientRequest): boolean {
+  return HTTP_KEY.test(key);
 }
 
 /**
@@ -123,6 +123,7 @@ function toHttpRequest(operation: ClientRequest): HttpRequest | undefined {
       return name === '' ? [] : [[name.toLowerCase(), value] as const];
     });
     const { [ENCODING_HEADER]: encoding, ...headers } = Object.fromEntries(pairs);
+    // A scenario can script a request with a body but no headers. Most services expect JSON.
     const defaultHeaders = text === '' ? {} : { 'content-type': 'application/json' };
     const body = Buffer.from(text, encoding === 'base64' ? encoding : 'utf8');
     return { method, path, headers: { ...defaultHeaders, ...headers }, body };
@@ -133,26 +134,26 @@ function toHttpRequest(operation: ClientRequest): HttpRequest | undefined {
   return kind === 'cas' ? undefined : { ...common, method: 'PUT', headers: { 'content-type': 'text/plain' } };
 }
 
-function readBody(response: IncomingMessage, callback: (text: string) => void): void {
+function readBody(response: IncomingMessage, callback: (latin1Body: string) => void): void {
   const chunks: Buffer[] = [];
   response.on('data', (chunk: Buffer) => chunks.push(chunk));
   response.on('end', () => callback(Buffer.concat(chunks).toString('latin1')));
 }
 
-/** Converts a response to the result of the operation. `text` has one Latin-1 character per byte. */
+/** Converts a response to the result of the operation. `latin1Body` has one character per byte. */
 function toAnswer(
   operation: ClientRequest,
   { statusCode = 0, rawHeaders }: IncomingMessage,
-  text: string,
+  latin1Body: string,
 ): Answer {
-  if (HTTP_KEY.test(operation.key)) {
-    const response: ExternalResponse = { status: statusCode, headers: rawHeaders, body: text };
+  if (carriesHttpRequest(operation)) {
+    const response: ExternalResponse = { status: statusCode, headers: rawHeaders, body: latin1Body };
     return { kind: 'ok', value: JSON.stringify(response) };
   }
   if (statusCode === 404) return { kind: 'failed', reason: 'not-found' };
   // A server error may come after the effect, whereas a client error means that the request was rejected.
   if (statusCode >= 500) return OUTCOME_UNKNOWN;
   if (statusCode >= 400) return UNAVAILABLE;
-  if (operation.kind === 'read') return { kind: 'ok', value: Buffer.from(text, 'latin1').toString() };
+  if (operation.kind === 'read') return { kind: 'ok', value: Buffer.from(latin1Body, 'latin1').toString() };
   return { kind: 'ok', value: 'value' in operation ? operation.value : null };
 }

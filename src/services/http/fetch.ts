@@ -14,7 +14,7 @@ interface DispatchOptions {
 interface DispatchHandler {
   onConnect(abort: (reason?: Error) => void): void;
   /** @returns false to pause the response until `resume` is called */
-  onHeaders(status: number, headers: readonly Buffer[], resume: () => void, text: string): boolean;
+  onHeaders(status: number, headers: readonly Buffer[], resume: () => void, statusText: string): boolean;
   onData(chunk: Buffer): boolean;
   onComplete(trailers: readonly Buffer[]): void;
   onError(error: Error): void;
@@ -29,33 +29,26 @@ export const DECOMPRESSORS: Readonly<Record<string, (bytes: Buffer) => Buffer>> 
   gzip: gunzipSync,
 };
 
-/**
- * Matches the multipart boundary that `fetch` generates. It comes from real randomness, so it must be
- * replaced.
- */
+/** Matches the multipart boundary that `fetch` generates from real randomness, and that must be replaced. */
 export const FORM_BOUNDARY = /----formdata-undici-\d+/g;
+/** How many different boundaries a seed can choose from. */
+const BOUNDARY_COUNT = 1 << 20;
 
-/**
- * Creates `fetch` for a simulated process: Node's own, with a dispatcher that sends over the simulated
- * network.
- */
+/** Creates `fetch` for a simulated process: Node's own, with a dispatcher that uses the simulated network. */
 export function createFetch(
   process: ServiceProcess,
-  http: RequestFunction,
-  https: RequestFunction,
+  httpRequest: RequestFunction,
+  httpsRequest: RequestFunction,
 ): typeof fetch {
   const dispatch = (options: DispatchOptions, handler: DispatchHandler): boolean => {
     const url = new URL(options.path, options.origin);
-    const boundary = `----formdata-undici-0${process.node.random(1 << 20)}`;
-    const replaceBoundary = (text: string): string => text.replace(FORM_BOUNDARY, boundary);
-    // Replacing the boundary of a form changes the length of its body, so the header is dropped for forms.
-    const { 'content-length': _, ...headers } = options.headers;
-    const isForm = options.headers['content-type']?.match(FORM_BOUNDARY) != null;
-    const request = (url.protocol === 'https:' ? https : http)(url, {
+    const { headers, convertChunk } = withSeededBoundary(
+      options.headers,
+      process.randomBelow(BOUNDARY_COUNT),
+    );
+    const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, {
       method: options.method,
-      headers: isForm
-        ? { ...headers, 'content-type': replaceBoundary(headers['content-type'] ?? '') }
-        : { ...options.headers },
+      headers,
     });
     let isFinished = false;
     const fail = (error: Error): void => {
@@ -72,16 +65,28 @@ export function createFetch(
         isFinished = true;
       });
     });
-    const convertChunk = (chunk: Uint8Array): Buffer =>
-      isForm
-        ? Buffer.from(replaceBoundary(Buffer.from(chunk).toString('latin1')), 'latin1')
-        : Buffer.from(chunk);
     writeBody(request, options.body, convertChunk).catch(fail);
     // Tells undici that the dispatcher can take more requests.
     return true;
   };
   // `dispatcher` is undici's extension of the standard options.
   return (input, init) => fetch(input, { ...init, dispatcher: { dispatch } } as object);
+}
+
+/** Returns a request's headers and a converter for its body, in which any form boundary ends in `number`. */
+function withSeededBoundary(headers: DispatchOptions['headers'], number: number) {
+  const contentType = headers['content-type'];
+  if (!contentType?.match(FORM_BOUNDARY))
+    return { headers: { ...headers }, convertChunk: (chunk: Uint8Array) => Buffer.from(chunk) };
+  // The digits begin with 0, as undici's do.
+  const replace = (text: string): string => text.replace(FORM_BOUNDARY, `----formdata-undici-0${number}`);
+  // The new boundary changes the length of the body.
+  const { 'content-length': _, ...headersWithoutLength } = headers;
+  return {
+    headers: { ...headersWithoutLength, 'content-type': replace(contentType) },
+    convertChunk: (chunk: Uint8Array) =>
+      Buffer.from(replace(Buffer.from(chunk).toString('latin1')), 'latin1'),
+  };
 }
 
 async function writeBody(

@@ -9,7 +9,7 @@ import { ServiceProcess } from '../process/service-process.ts';
 
 type Arguments = readonly unknown[];
 /** `_httpMessage` is Node's internal reference to the response in progress. Source: lib/_http_server.js. */
-interface BusySocket {
+interface HttpSocket {
   readonly _httpMessage?: object | null;
 }
 
@@ -50,6 +50,7 @@ export class HttpsAgent extends HttpAgent {
 
 /** Node's `http.Server`, with the methods of `SimulatedServer` in place of those of `net.Server`. */
 class HttpServer extends http.Server {
+  // The methods that are copied from `SimulatedServer` below need these fields.
   readonly sockets = new Set<SimulatedSocket>();
   port: number | undefined = undefined;
   allowHalfOpen = true;
@@ -82,7 +83,7 @@ Object.assign(HttpServer.prototype, {
 /** Closes the keep-alive connections that are between two requests. */
 function closeIdleConnections(this: HttpServer): void {
   for (const socket of this.sockets)
-    if (!(socket as BusySocket)._httpMessage && socket.bytesRead > 0) socket.destroy();
+    if (!(socket as HttpSocket)._httpMessage && socket.bytesRead > 0) socket.destroy();
 }
 
 /** Adds a process's `ServerResponse` class to the arguments of a server constructor. */
@@ -93,15 +94,18 @@ function withResponseClass(args: Arguments, ServerResponse: typeof SimulatedResp
     : [{ ServerResponse, ...(first as object | undefined) }, ...rest];
 }
 
-/** Creates the exported classes of one process. `ProcessClass` explains why each process has its own. */
-function createClasses(SchemeAgent: typeof HttpAgent, globalAgent: HttpAgent) {
+/**
+ * Creates the classes of one process. Each `.current` is a shared class until the service reads `.exported`,
+ * and from then on the subclass given here, which the service can safely patch. See `ProcessClass`.
+ */
+function createClasses(AgentClass: typeof HttpAgent, globalAgent: HttpAgent) {
   const ServerResponse = new ProcessClass(
     SimulatedResponse,
     () => class ServerResponse extends SimulatedResponse {},
   );
   return {
-    Agent: new ProcessClass(SchemeAgent, () => {
-      class Agent extends SchemeAgent {}
+    Agent: new ProcessClass(AgentClass, () => {
+      class Agent extends AgentClass {}
       // Keeps `globalAgent instanceof http.Agent` true.
       Object.setPrototypeOf(globalAgent, Agent.prototype);
       return Agent;
@@ -129,10 +133,11 @@ function createClasses(SchemeAgent: typeof HttpAgent, globalAgent: HttpAgent) {
 }
 
 /** Creates the `http` or `https` module of a simulated process: Node's own, running on simulated sockets. */
-export function createHttp(SchemeAgent: typeof HttpAgent): object {
+export function createHttp(AgentClass: typeof HttpAgent): object {
   // The same options as Node's global agent.
-  const globalAgent = new SchemeAgent({ keepAlive: true, timeout: 5_000 });
-  const classes = createClasses(SchemeAgent, globalAgent);
+  const globalAgent = new AgentClass({ keepAlive: true, timeout: 5_000 });
+  const classes = createClasses(AgentClass, globalAgent);
+  // The shared classes lack this process's agent and response class, so the functions below add them too.
   const request = (...args: Arguments): http.ClientRequest =>
     new classes.ClientRequest.current(...(withAgent(args, globalAgent) as [string]));
   const get = (...args: Arguments): http.ClientRequest => {
@@ -155,9 +160,7 @@ export function createHttp(SchemeAgent: typeof HttpAgent): object {
   return module;
 }
 
-/**
- * Adds `agent` as the default agent to a request's arguments. Source: `_defaultAgent` in lib/_http_client.js.
- */
+/** Adds a default agent to a request's arguments. Source: `_defaultAgent` in lib/_http_client.js. */
 function withAgent(args: Arguments, agent: http.Agent): Arguments {
   const isUrl = typeof args[0] === 'string' || args[0] instanceof URL;
   const otherArguments = isUrl ? args.slice(1) : args;

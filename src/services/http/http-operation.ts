@@ -1,12 +1,9 @@
 /**
- * The format in which a client operation carries a whole HTTP request, and how such requests appear in the
- * trace.
+ * The format in which an "external" HTTP request, one from a test or a workload rather than from another
+ * service, travels in a client's operation and appears in the trace.
  */
 
-/**
- * Matches a key that holds an HTTP request: `POST /buy`, then one line per header. Captures these three
- * parts.
- */
+/** Matches a key such as `POST /buy`, followed by a line per header. Captures method, path and headers. */
 export const HTTP_KEY = /^([A-Z-]+) (\/[^\n]*)(?:\n([\s\S]*))?$/;
 /** Matches the trace lines about external requests: `gets GET /` and `replies to GET / → 200`. */
 export const EXTERNAL_NOTE = /^(?:gets|replies to) [A-Z-]+ \//;

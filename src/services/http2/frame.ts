@@ -20,9 +20,7 @@ export interface Frame {
 
 const LENGTH_BYTES = 4;
 
-/**
- * Converts headers to their received form: lowercase names and string values, except for a numeric `:status`.
- */
+/** Converts headers to their received form: lowercase names, and string values except for `:status`. */
 export function normalizeHeaders(headers: Headers): Headers {
   return Object.fromEntries(
     Object.entries(headers)

@@ -15,13 +15,11 @@ interface ConnectOptions {
  * not the request/response compatibility API.
  */
 export function createHttp2({ process }: ModuleContext): object {
-  const connect = (authority: string | URL, ...otherArguments: readonly unknown[]): Session => {
-    const options = otherArguments.find((argument) => typeof argument === 'object' && argument !== null) as
-      | ConnectOptions
-      | undefined;
-    const callback = otherArguments.find((argument) => typeof argument === 'function') as
-      | (() => void)
-      | undefined;
+  const connect = (authority: string | URL, ...rest: readonly (ConnectOptions | (() => void))[]): Session => {
+    const options = rest.find(
+      (argument): argument is ConnectOptions => typeof argument === 'object' && argument !== null,
+    );
+    const callback = rest.find((argument) => typeof argument === 'function');
     const url = new URL(authority);
     const defaultPort = url.protocol === 'https:' ? 443 : 80;
     const port = url.port === '' ? defaultPort : Number(url.port);

@@ -11,7 +11,7 @@ interface RespondOptions {
 }
 
 /** The part of `Session` that its streams use. */
-export interface StreamSession {
+interface StreamSession {
   readonly connecting: boolean;
   send(frame: Frame, done?: () => void): void;
   /** Called when the stream is closed. */
@@ -78,9 +78,7 @@ export class SessionStream extends Duplex {
     this.destroy();
   }
 
-  /**
-   * Handles a frame from the peer. Request headers never get here, since they make the session open a stream.
-   */
+  /** Handles a frame from the peer. Request headers never get here: they make the session open a stream. */
   receive({ kind, headers = {}, data = '', code = NGHTTP2_CANCEL, isLast }: Frame): void {
     const receivedHeaders = normalizeHeaders(headers);
     if (kind === 'headers') this.emit('response', receivedHeaders, isLast ? NGHTTP2_FLAG_END_STREAM : 0);

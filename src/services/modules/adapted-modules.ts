@@ -1,7 +1,4 @@
-/**
- * Built-in modules for services that are mostly Node's own, minus the parts that would expose the real
- * process.
- */
+/** Built-in modules for services that are Node's own, minus the parts that would expose the real process. */
 import { posix } from 'node:path';
 import tty from 'node:tty';
 import url from 'node:url';
@@ -17,8 +14,7 @@ const HEAP_LIMIT_BYTES = 2e9;
 
 /** Returns a module with the same exports as `realModule`. Those not in `supported` throw when used. */
 function restrict({ process }: ModuleContext, name: string, realModule: object, supported: object): object {
-  const unsupported = createUnsupportedModule(name, ({ message }) => process.note(message));
-  return withUnsupported(realModule, supported, unsupported);
+  return withUnsupported(realModule, supported, createUnsupportedModule(name, process));
 }
 
 /** Creates `tty`. A service never has a terminal. */

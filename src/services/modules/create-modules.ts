@@ -1,11 +1,10 @@
 import { isBuiltin } from 'node:module';
-import { createSocketClass } from '../net/net-module.ts';
-import type { SimulatedSocket } from '../net/socket.ts';
-import { registerNetwork } from '../net/socket.ts';
+import { registerNetwork, SimulatedSocket } from '../net/socket.ts';
 import { createServiceGlobals } from '../process/globals.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import type { ModuleContext } from './module-context.ts';
+import { ProcessClass } from './process-class.ts';
 import { SIMULATED_MODULES } from './simulated-modules.ts';
 import { requireUnchanged } from './unchanged-modules.ts';
 import { createUnsupportedModule } from './unsupported-module.ts';
@@ -25,7 +24,9 @@ export function createModules(serviceProcess: ServiceProcess, stack: TcpStack): 
   serviceProcess.onDiscard = () => {
     for (const { parser } of sockets) parser?.close();
   };
-  registerNetwork({ process: serviceProcess, stack, sockets, Socket: createSocketClass() });
+  // Unlike `net.Server`, this class is needed even if `net` is never required, for example by `http`.
+  const Socket = new ProcessClass(SimulatedSocket, () => class Socket extends SimulatedSocket {});
+  registerNetwork({ process: serviceProcess, stack, sockets, Socket });
   const requireBuiltin = (name: string): unknown => {
     const shortName = name.replace(/^node:/, '');
     if (!modules.has(shortName)) modules.set(shortName, createModule(shortName));
@@ -36,7 +37,7 @@ export function createModules(serviceProcess: ServiceProcess, stack: TcpStack): 
     if (factory !== undefined) return factory(context);
     const unchanged = requireUnchanged(name);
     if (unchanged !== undefined) return unchanged;
-    if (isBuiltin(name)) return createUnsupportedModule(name, ({ message }) => serviceProcess.note(message));
+    if (isBuiltin(name)) return createUnsupportedModule(name, serviceProcess);
     throw Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
   };
   const context: ModuleContext = {

@@ -25,10 +25,7 @@ export class ProcessClass<T extends Class> {
   }
 }
 
-/**
- * Makes a class callable without `new`, like Node's function-style classes. This also supports old-style
- * inheritance, as in `Server.call(this)`.
- */
+/** Makes a class callable without `new`, as Node's are. That includes `Server.call(this)` in a subclass. */
 export function makeCallable<T extends Class>(targetClass: T): T {
   return new Proxy(targetClass, {
     apply: (_, self: unknown, args: unknown[]) => {

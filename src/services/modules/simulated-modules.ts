@@ -61,8 +61,8 @@ export const SIMULATED_MODULES: Readonly<Record<string, ModuleFactory>> = {
 function createAssertionsModule({ process }: ModuleContext): object {
   const { sometimes, eventually } = defineAssertions(process.loop);
   const always = (name: string, condition: unknown): void => {
-    if (evaluateAlways(name, condition)) process.loop.node.recordPassedAssertion(name);
-    else process.loop.node.recordFailedAssertion(name, process.findUserPosition());
+    if (evaluateAlways(name, condition)) process.runtime.recordPassedAssertion(name);
+    else process.runtime.recordFailedAssertion(name, process.findUserPosition());
   };
   return { always, sometimes, eventually };
 }

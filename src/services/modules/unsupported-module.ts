@@ -1,4 +1,5 @@
 import { createStandIn } from '../../hosted/globals/stand-in.ts';
+import type { ServiceProcess } from '../process/service-process.ts';
 
 /** The advice to include in the error message, by module or function. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {
@@ -18,16 +19,16 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
 
 /**
  * Creates a stub for a built-in module that is not simulated. Services can require it, access any member and
- * extend its classes. Calling or constructing a member throws an error that suggests an alternative.
- * @param onUse called with the error before it is thrown
+ * extend its classes. Calling or constructing a member traces and throws an error that suggests an
+ * alternative.
  */
-export function createUnsupportedModule(name: string, onUse: (error: Error) => void): object {
+export function createUnsupportedModule(name: string, process: ServiceProcess): object {
   const [moduleName = name] = name.split('/');
   const defaultAdvice = ALTERNATIVES[moduleName] ?? 'leave it out where NODE_ENV is test';
   const createStub = (path: string): object => {
     const throwUnsupported = (): never => {
       const error = new Error(`${path} is not simulated: ${ALTERNATIVES[path] ?? defaultAdvice}`);
-      onUse(error);
+      process.note(error.message);
       throw error;
     };
     const members = new Map<string, object>();

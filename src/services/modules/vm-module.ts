@@ -9,10 +9,7 @@ import type { ModuleContext } from './module-context.ts';
 
 type Options = object | string | undefined;
 
-/**
- * Creates the `vm` module of a simulated process. Scripts see the process's virtual clock and seeded
- * randomness.
- */
+/** Creates the `vm` module of a simulated process. Scripts see its virtual clock and seeded randomness. */
 export function createVm({ process: { loop }, globals }: ModuleContext): object {
   const createContext = (sandbox: object = {}, options?: vm.CreateContextOptions): vm.Context =>
     vm.isContext(sandbox) ? sandbox : createSimulatedContext(loop, globals, sandbox, options);

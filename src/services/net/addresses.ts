@@ -9,10 +9,7 @@ export function getAddress(host: number): string {
   return `10.${(host >> 16) & 0xff}.${(host >> 8) & 0xff}.${host & 0xff}`;
 }
 
-/**
- * Returns the hosts that match a host name (`shop2`), a service name (`shop`, all its hosts) or an IP
- * address.
- */
+/** Returns the hosts that match a host name (`shop2`), a service name (`shop`) or an IP address. */
 export function findHosts({ hostNames, hosts, node }: ServiceProcess, name: string): readonly number[] {
   if (LOOPBACK.has(name) || name === '') return [node.id];
   const requested = name.toLowerCase();
@@ -34,7 +31,7 @@ export function resolveName(process: ServiceProcess, name: string): readonly str
   if (isIP(name) !== 0) return [name];
   if (name === 'localhost') return ['127.0.0.1'];
   const addresses = findHosts(process, name).map(getAddress);
-  const rotation = addresses.length > 1 ? process.node.random(addresses.length) : 0;
+  const rotation = addresses.length > 1 ? process.randomBelow(addresses.length) : 0;
   return [...addresses.slice(rotation), ...addresses.slice(0, rotation)];
 }
 

@@ -1,16 +1,12 @@
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { Connection } from '../tcp/connection.ts';
+import { CONNECT_TIMEOUT_MS, IGNORE_EVENTS } from '../tcp/connection.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { findHosts } from './addresses.ts';
 import type { ErrorCode } from './system-error.ts';
 import { createSystemError } from './system-error.ts';
 
-/** How long Linux retries a connection attempt before it times out. Source: tcp(7), tcp_syn_retries. */
-const CONNECT_TIMEOUT_MS = 127_000;
-/**
- * How long Node waits before it tries the next address. Source: `autoSelectFamilyAttemptTimeout` in Node's
- * docs.
- */
+/** How long Node waits before it tries the next address. Source: its `autoSelectFamilyAttemptTimeout`. */
 export const ATTEMPT_TIMEOUT_MS = 250;
 
 export interface ConnectTarget {
@@ -58,8 +54,7 @@ export function connectToAny(
     };
     const [host] = findHosts(process, address);
     // If no host has this address, its packets are lost, and only the timer below ends the attempt.
-    if (host !== undefined)
-      connection = stack.connect(host, port, { onOpen, onError, onData: () => true, onEnd: () => {} });
+    if (host !== undefined) connection = stack.connect(host, port, { ...IGNORE_EVENTS, onOpen, onError });
     const timeoutMs = nextAddress === undefined ? CONNECT_TIMEOUT_MS : attemptTimeoutMs;
     // The last attempt on an existing host needs no timer, since TCP gives up by itself.
     if (host === undefined || nextAddress !== undefined)

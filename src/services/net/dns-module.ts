@@ -11,9 +11,7 @@ interface LookupOptions {
   readonly all?: boolean;
 }
 
-/**
- * Creates the `dns` module of a simulated process. It resolves only the scenario's host and service names.
- */
+/** Creates the `dns` module of a simulated process. It resolves only the names of hosts and services. */
 export function createDns(process: ServiceProcess): object {
   const resolveOrThrow = (name: string, syscall: string): readonly string[] => {
     const addresses = resolveName(process, name);

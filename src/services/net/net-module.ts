@@ -3,8 +3,8 @@ import { ProcessClass } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
 import { ATTEMPT_TIMEOUT_MS } from './connect-attempts.ts';
 import { SimulatedServer } from './server.ts';
-import type { ConnectOptions } from './socket.ts';
-import { currentNetwork, SimulatedSocket } from './socket.ts';
+import type { ConnectOptions, SimulatedSocket } from './socket.ts';
+import { currentNetwork } from './socket.ts';
 
 /** The part of the module that other simulated modules use. */
 export interface NetModule {
@@ -15,11 +15,10 @@ export interface NetModule {
 
 /** Creates the `net` module of a simulated process, whose sockets and servers use the simulated network. */
 export function createNet(): NetModule {
-  // The empty subclass gives this process its own prototype, so that a service's patches to it do not reach
-  // other processes.
-  const Server = new ProcessClass(SimulatedServer, () => class Server extends SimulatedServer {});
+  const serverClass = new ProcessClass(SimulatedServer, () => class Server extends SimulatedServer {});
   const module = {
-    createServer: (...args: ConstructorParameters<typeof SimulatedServer>) => new Server.current(...args),
+    createServer: (...args: ConstructorParameters<typeof SimulatedServer>) =>
+      new serverClass.current(...args),
     connect,
     createConnection: connect,
     isIP,
@@ -27,24 +26,19 @@ export function createNet(): NetModule {
     isIPv6,
     BlockList,
     SocketAddress,
+    // These defaults cannot be changed, so the setters have no effect.
     getDefaultAutoSelectFamily: () => true,
     setDefaultAutoSelectFamily: () => {},
     getDefaultAutoSelectFamilyAttemptTimeout: () => ATTEMPT_TIMEOUT_MS,
     setDefaultAutoSelectFamilyAttemptTimeout: () => {},
   };
-  const { Socket } = currentNetwork();
-  defineLazily(module, 'Socket', () => Socket.exported);
+  // Reading `exported` gives this process a subclass that it can patch, so put that off. See `ProcessClass`.
+  const { Socket: socketClass } = currentNetwork();
+  defineLazily(module, 'Socket', () => socketClass.exported);
   // `Stream` is Node's old name for `Socket`.
-  defineLazily(module, 'Stream', () => Socket.exported);
-  defineLazily(module, 'Server', () => Server.exported);
+  defineLazily(module, 'Stream', () => socketClass.exported);
+  defineLazily(module, 'Server', () => serverClass.exported);
   return module as typeof module & NetModule;
-}
-
-/**
- * Creates one process's `net.Socket` class. The subclass is empty for the same reason as that of `Server`.
- */
-export function createSocketClass(): ProcessClass<typeof SimulatedSocket> {
-  return new ProcessClass(SimulatedSocket, () => class Socket extends SimulatedSocket {});
 }
 
 /** Implements `net.connect` for the process that is currently running. */

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
-import type { Connection, ConnectionUser } from '../tcp/connection.ts';
+import type { Connection, ConnectionHandler } from '../tcp/connection.ts';
+import { IGNORE_EVENTS } from '../tcp/connection.ts';
 import type { SocketOptions } from './socket.ts';
 import { currentNetwork, SimulatedSocket } from './socket.ts';
 import { createSystemError } from './system-error.ts';
@@ -52,10 +53,8 @@ export class SimulatedServer extends EventEmitter {
     return this;
   }
 
-  /**
-   * Handles an incoming connection: creates its socket and emits `connection` once the handshake completes.
-   */
-  accept(connection: Connection): ConnectionUser {
+  /** Handles an incoming connection. Once the handshake completes, emits `connection` with a new socket. */
+  accept(connection: Connection): ConnectionHandler {
     const onOpen = (): void => {
       const socket = SimulatedSocket.accept(connection, { allowHalfOpen: this.allowHalfOpen });
       Object.assign(socket, { server: this });
@@ -66,8 +65,8 @@ export class SimulatedServer extends EventEmitter {
       });
       this.emit('connection', socket);
     };
-    // Once the connection opens, its socket replaces this listener.
-    return { onOpen, onData: () => true, onEnd: () => {}, onError: () => {} };
+    // Once the connection opens, its socket replaces this handler.
+    return { ...IGNORE_EVENTS, onOpen };
   }
 
   close(callback?: Callback): this {

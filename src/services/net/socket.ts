@@ -2,13 +2,18 @@ import { Duplex } from 'node:stream';
 import { must } from '../../lib/assert.ts';
 import type { ProcessClass } from '../modules/process-class.ts';
 import { ServiceProcess } from '../process/service-process.ts';
-import type { Connection, ConnectionUser } from '../tcp/connection.ts';
+import type { Connection, ConnectionHandler } from '../tcp/connection.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { getAddress, resolveName } from './addresses.ts';
+import type { ConnectTarget } from './connect-attempts.ts';
 import { ATTEMPT_TIMEOUT_MS, connectToAny } from './connect-attempts.ts';
 import { HttpTrace } from './http-trace.ts';
 import type { ErrorCode } from './system-error.ts';
 import { createSystemError } from './system-error.ts';
+
+/** Source: tcp(7), tcp_keepalive_time. */
+const DEFAULT_KEEP_ALIVE_MS = 7_200_000;
+const MAX_PORT = 65_535;
 
 export interface SocketOptions {
   readonly allowHalfOpen?: boolean;
@@ -25,10 +30,7 @@ export interface ConnectOptions extends SocketOptions {
   readonly autoSelectFamilyAttemptTimeout?: number;
   readonly keepAlive?: boolean;
   readonly keepAliveInitialDelay?: number;
-  /**
-   * Not a Node option. False keeps HTTP requests out of the trace, for those sent on behalf of external
-   * clients.
-   */
+  /** Not a Node option. False keeps the HTTP requests on this socket out of the trace. */
   readonly isTraced?: boolean;
 }
 
@@ -40,6 +42,7 @@ export interface Network {
   readonly sockets: Set<SimulatedSocket>;
   readonly process: ServiceProcess;
   readonly stack: TcpStack;
+  /** The process's `net.Socket`. `Socket.current` is the class to instantiate; see `ProcessClass`. */
   readonly Socket: ProcessClass<typeof SimulatedSocket>;
 }
 
@@ -58,7 +61,7 @@ export function currentNetwork(): Network {
  * `net.Socket` on the simulated network: a duplex stream over a simulated TCP `Connection`. Node's real
  * `http` module and third-party clients run on top of it.
  */
-export class SimulatedSocket extends Duplex implements ConnectionUser {
+export class SimulatedSocket extends Duplex implements ConnectionHandler {
   // The public fields are Node's API.
   connecting = false;
   pending = true;
@@ -106,41 +109,45 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
 
   connect(...args: unknown[]): this {
     const { options, callback } = parseConnectArguments(args);
-    if (callback !== undefined) this.once('connect', callback);
+    if (callback !== undefined) this.once('connect', callback as Callback);
+    // A path names a Unix domain socket.
     if (typeof options.path === 'string')
       throw new Error('sockets of files are not simulated; connect to a port of a service');
-    const { process, stack } = this.#network;
-    const hostname = options.host ?? 'localhost';
     const port = Number(options.port);
     if (!Number.isInteger(port) || port < 0 || port > MAX_PORT) throw createBadPortError(options.port);
     this.connecting = true;
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
-    const allAddresses = resolveName(process, hostname);
+    const hostname = options.host ?? 'localhost';
+    const allAddresses = resolveName(this.#network.process, hostname);
     const addresses = options.autoSelectFamily === false ? allAddresses.slice(0, 1) : allAddresses;
     const { autoSelectFamilyAttemptTimeout: attemptTimeoutMs = ATTEMPT_TIMEOUT_MS } = options;
     // Node resolves names in its thread pool, so connecting is always asynchronous.
-    process.addImmediate(() => {
-      if (this.destroyed) return;
-      if (addresses.length === 0)
-        return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname }));
-      // As in Node, there is no lookup for a host that is given as an IP address.
-      if (addresses[0] !== hostname) this.emit('lookup', null, addresses[0], /* family */ 4, hostname);
-      this.#stopConnecting = connectToAny(process, stack, { addresses, port, attemptTimeoutMs }, (result) => {
-        if (result instanceof Error) return void this.destroy(result);
-        if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remoteHost);
-        this.#attach(result);
-        this.emit('connect');
-        this.emit('ready');
-        this.#continueWriting();
-      });
-    });
+    this.#network.process.addImmediate(() =>
+      this.#dial(hostname, { addresses, port, attemptTimeoutMs }, options),
+    );
     return this;
   }
 
-  /**
-   * Takes over another socket's connection and unread data, for a TLS upgrade. `source` gets no more data.
-   */
+  #dial(hostname: string, target: ConnectTarget, options: ConnectOptions): void {
+    if (this.destroyed) return;
+    const { process, stack } = this.#network;
+    const [firstAddress] = target.addresses;
+    if (firstAddress === undefined)
+      return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname }));
+    // As in Node, there is no lookup for a host that is given as an IP address.
+    if (firstAddress !== hostname) this.emit('lookup', null, firstAddress, /* family */ 4, hostname);
+    this.#stopConnecting = connectToAny(process, stack, target, (result) => {
+      if (result instanceof Error) return void this.destroy(result);
+      if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remoteHost);
+      this.#attach(result);
+      this.emit('connect');
+      this.emit('ready');
+      this.#continueWriting();
+    });
+  }
+
+  /** Takes over the connection and unread data of `source`, for a TLS upgrade. It gets no more data. */
   takeOver(source: SimulatedSocket): void {
     const connection = source.#connection;
     if (connection === undefined || source.destroyed) return void this.destroy();
@@ -179,7 +186,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   }
 
   override _read(): void {
-    this.#connection?.read();
+    this.#connection?.resume();
   }
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: () => void): void {
@@ -199,7 +206,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     const buffers = chunks.map(({ chunk, encoding }) =>
       typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk,
     );
-    this._write(Buffer.concat(buffers), 'latin1', done);
+    this._write(Buffer.concat(buffers), /* ignored for a buffer */ 'latin1', done);
   }
 
   override _final(done: () => void): void {
@@ -244,12 +251,10 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     return this;
   }
 
-  /**
-   * `delayMs` is rounded down to whole seconds. If that gives 0, the previous value or the system default
-   * applies.
-   */
+  /** As in Node, the delay counts in whole seconds, and 0 keeps the previous value or the default. */
   setKeepAlive(isEnabled = false, delayMs = 0): this {
-    const idleMs = 1_000 * Math.floor(delayMs / 1_000) || (this.#keepAliveMs ?? DEFAULT_KEEP_ALIVE_MS);
+    const wholeSecondsMs = 1_000 * Math.floor(delayMs / 1_000);
+    const idleMs = wholeSecondsMs || (this.#keepAliveMs ?? DEFAULT_KEEP_ALIVE_MS);
     this.#keepAliveMs = isEnabled ? idleMs : undefined;
     this.#connection?.setKeepAlive(this.#keepAliveMs);
     return this;
@@ -269,7 +274,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   #attach(connection: Connection): void {
     const { remoteHost, remotePort, localPort } = connection;
     this.#connection = connection;
-    connection.user = this;
+    connection.handler = this;
     connection.setKeepAlive(this.#keepAliveMs);
     this.connecting = false;
     this.pending = false;
@@ -311,32 +316,18 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   }
 }
 
-/** Source: tcp(7), tcp_keepalive_time. */
-const DEFAULT_KEEP_ALIVE_MS = 7_200_000;
-const MAX_PORT = 65_535;
-
 function createBadPortError(port: unknown): Error {
   const message = `Port should be >= 0 and < 65536. Received ${String(port)}.`;
   return Object.assign(new RangeError(message), { code: 'ERR_SOCKET_BAD_PORT' });
 }
 
-/**
- * Parses the arguments of `connect`: options, or a port and an optional host, followed by an optional callback.
- */
-function parseConnectArguments(args: readonly unknown[]): {
-  readonly options: ConnectOptions;
-  readonly callback: Callback | undefined;
-} {
+/** Parses the arguments of `connect`: options, or a port and an optional host, then an optional callback. */
+function parseConnectArguments(args: readonly unknown[]): { options: ConnectOptions; callback: unknown } {
   // Node's internals sometimes pass the arguments as a single array.
   const argumentList = Array.isArray(args[0]) ? (args[0] as unknown[]) : args;
   const [first, second] = argumentList;
-  const callback = argumentList.findLast((argument) => typeof argument === 'function') as
-    | Callback
-    | undefined;
+  const callback = argumentList.findLast((argument) => typeof argument === 'function');
   if (typeof first === 'object' && first !== null) return { options: first, callback };
   if (typeof first === 'string' && Number.isNaN(Number(first))) return { options: { path: first }, callback };
-  return {
-    options: { port: first as number, ...(typeof second === 'string' ? { host: second } : {}) },
-    callback,
-  };
+  return { options: { port: first as number, host: typeof second === 'string' ? second : null }, callback };
 }

@@ -1,7 +1,4 @@
-/**
- * The simulated `tls` module. There is no handshake or encryption: secure sockets are plain sockets in
- * disguise.
- */
+/** The simulated `tls` module. There is no handshake or encryption: secure sockets are plain sockets. */
 import { PassThrough } from 'node:stream';
 import { makeCallable } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
@@ -22,10 +19,7 @@ const SECURE_MEMBERS = {
   isSessionReused: () => false,
 };
 
-/**
- * Implements `tls.connect`. Opens a new connection, or upgrades the one in the `socket` option, as for
- * STARTTLS.
- */
+/** Implements `tls.connect`. Opens a connection, or upgrades the one in `options.socket`, as for STARTTLS. */
 export function connectSecurely(...args: unknown[]): SimulatedSocket {
   const { socket: plainSocket } = (args.find((argument) => typeof argument === 'object') ?? {}) as {
     readonly socket?: unknown;

@@ -1,10 +1,7 @@
 import { format } from 'node:util';
 import type { ServiceProcess } from './service-process.ts';
 
-/**
- * Creates the `console` of a simulated process. Its output goes to the simulation's trace, not to the
- * terminal.
- */
+/** Creates the `console` of a simulated process. Its output goes to the trace, not to the terminal. */
 export function createConsole(process: ServiceProcess): object {
   const counts = new Map<string, number>();
   const print = (...args: unknown[]): void => process.note(format(...args));

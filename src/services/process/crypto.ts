@@ -6,17 +6,10 @@ import { createSubtleCrypto } from './subtle-crypto.ts';
 type Callback = (error: unknown, ...results: unknown[]) => void;
 type Compute = (...args: unknown[]) => unknown;
 
-/** Maps functions that Node runs in its thread pool to their synchronous variants. */
-const SYNC_VARIANTS = {
-  hkdf: 'hkdfSync',
-  pbkdf2: 'pbkdf2Sync',
-  scrypt: 'scryptSync',
-} as const;
+/** The functions that Node runs in its thread pool. Each has a variant whose name ends in `Sync`. */
+const THREAD_POOL_FUNCTIONS = ['hkdf', 'pbkdf2', 'scrypt'];
 
-/**
- * Creates the `crypto` module of a simulated process: Node's own, with seeded random bytes and no thread
- * pool.
- */
+/** Creates the `crypto` module of a simulated process: Node's own, with seeded bytes and no thread pool. */
 export function createCrypto(process: ServiceProcess): object {
   const { getRandomValues, randomUUID } = defineCrypto(process.loop);
   /** Wraps `compute` so that, given a trailing callback, it passes the result to that in an immediate. */
@@ -43,9 +36,9 @@ export function createCrypto(process: ServiceProcess): object {
     return from + Math.floor(fraction * (to - from));
   };
   const nodeCrypto = crypto as object as Readonly<Record<string, Compute>>;
-  const asyncFunctions = Object.entries(SYNC_VARIANTS).map(([name, syncName]) => [
+  const asyncFunctions = THREAD_POOL_FUNCTIONS.map((name) => [
     name,
-    withOptionalCallback((...args) => nodeCrypto[syncName]?.(...args)),
+    withOptionalCallback((...args) => nodeCrypto[`${name}Sync`]?.(...args)),
   ]);
   const webCrypto = Object.create(crypto.webcrypto, {
     getRandomValues: { value: getRandomValues },

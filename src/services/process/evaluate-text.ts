@@ -48,9 +48,7 @@ const evaluate = new Function('with (arguments[0]) return eval(arguments[1])') a
   code: string,
 ) => unknown;
 
-/**
- * Runs a script like an indirect `eval`, but with a process's globals. Declarations stay local to the script.
- */
+/** Runs a script like an indirect `eval`, but with a process's globals. Its declarations stay local. */
 export function evaluateWithGlobals(globals: Globals, code: unknown): unknown {
   return typeof code === 'string' ? Reflect.apply(evaluate, globals, [globals, code]) : code;
 }

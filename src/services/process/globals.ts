@@ -16,7 +16,7 @@ type RequireBuiltin = (name: string) => unknown;
  * The prototype of every service's global object. It forwards to the globals that existed when this module
  * was loaded. Later additions stay hidden, as do symbol keys such as the real dispatcher of `fetch`.
  */
-const STANDARD_GLOBALS = Object.defineProperties(
+const GLOBAL_PROTOTYPE = Object.defineProperties(
   {},
   Object.fromEntries(
     Object.getOwnPropertyNames(globalThis).map((name) => [
@@ -32,12 +32,10 @@ const STANDARD_GLOBALS = Object.defineProperties(
   ),
 );
 
-// Hide `eval` from `with`, so that a direct `eval` can still see its caller's local variables.
-Object.defineProperty(STANDARD_GLOBALS, Symbol.unscopables, { value: { eval: true } });
+// Hide `eval` from the `with` in `evaluate-text.ts`, so that a direct `eval` still sees local variables.
+Object.defineProperty(GLOBAL_PROTOTYPE, Symbol.unscopables, { value: { eval: true } });
 
-/**
- * Globals that need the real event loop, network or disk. They are undefined, so feature checks fall back.
- */
+/** Globals that need the real event loop, network or disk. Code that checks for them falls back. */
 const UNDEFINED_GLOBALS = {
   BroadcastChannel: undefined,
   CompressionStream: undefined,
@@ -58,10 +56,11 @@ const fromTimers =
     (requireBuiltin('timers') as TimersModule)[name];
 
 /** Factories for the globals that services get in place of Node's. The real globals are never patched. */
-const SIMULATED_GLOBALS: Readonly<Record<string, CreateGlobal>> = {
+const GLOBAL_FACTORIES: Readonly<Record<string, CreateGlobal>> = {
   AbortSignal: (_, requireBuiltin) =>
     createAbortSignal((requireBuiltin('timers') as TimersModule).setTimeout),
   Date: ({ loop }) => localizeDate(defineDate(loop, globalThis)),
+  // This and `WeakRef` are replaced because garbage collection is not deterministic.
   FinalizationRegistry: () => InertFinalizationRegistry,
   Intl: (process) => createIntl(() => process.wallClock),
   Math: ({ loop }) => Object.create(Math, { random: { value: () => randomFraction(loop) } }),
@@ -72,12 +71,8 @@ const SIMULATED_GLOBALS: Readonly<Record<string, CreateGlobal>> = {
   clearTimeout: fromTimers('clearTimeout'),
   console: (_, requireBuiltin) => requireBuiltin('console'),
   crypto: (_, requireBuiltin) => (requireBuiltin('crypto') as { readonly webcrypto: object }).webcrypto,
-  fetch: (process, requireBuiltin) =>
-    createFetch(
-      process,
-      createLazyRequest(requireBuiltin, 'http'),
-      createLazyRequest(requireBuiltin, 'https'),
-    ),
+  fetch: (process, require) =>
+    createFetch(process, createLazyRequest(require, 'http'), createLazyRequest(require, 'https')),
   performance: (_, requireBuiltin) =>
     (requireBuiltin('perf_hooks') as { readonly performance: object }).performance,
   process: (_, requireBuiltin) => requireBuiltin('process'),
@@ -88,9 +83,9 @@ const SIMULATED_GLOBALS: Readonly<Record<string, CreateGlobal>> = {
 };
 
 /** The names of all globals that differ from Node's. */
-const SERVICE_GLOBALS: readonly string[] = [
+const REPLACED_GLOBAL_NAMES: readonly string[] = [
   ...Object.keys(UNDEFINED_GLOBALS),
-  ...Object.keys(SIMULATED_GLOBALS),
+  ...Object.keys(GLOBAL_FACTORIES),
   'Function',
   'global',
   'globalThis',
@@ -103,18 +98,15 @@ const CALLS_EVAL = /\beval\(/;
  */
 export function findGlobals(source: string): readonly string[] {
   // Evaluated code could use any of them.
-  if (CALLS_EVAL.test(source)) return SERVICE_GLOBALS;
+  if (CALLS_EVAL.test(source)) return REPLACED_GLOBAL_NAMES;
   const identifiers = new Set(source.match(/[\w$]+/g));
-  return SERVICE_GLOBALS.filter((name) => identifiers.has(name));
+  return REPLACED_GLOBAL_NAMES.filter((name) => identifiers.has(name));
 }
 
-/**
- * Creates the `globalThis` of a simulated process, with virtual time, seeded randomness and the simulated
- * network.
- */
+/** Creates the `globalThis` of a process, with virtual time, seeded randomness and the simulated network. */
 export function createServiceGlobals(process: ServiceProcess, requireBuiltin: RequireBuiltin): Globals {
-  const globals = Object.create(STANDARD_GLOBALS) as Globals;
-  for (const [name, createGlobal] of Object.entries(SIMULATED_GLOBALS))
+  const globals = Object.create(GLOBAL_PROTOTYPE) as Globals;
+  for (const [name, createGlobal] of Object.entries(GLOBAL_FACTORIES))
     defineLazily(globals, name, () => createGlobal(process, requireBuiltin));
   defineLazily(globals, 'eval', () => (code: unknown) => evaluateWithGlobals(globals, code));
   defineLazily(globals, 'Function', () => createFunctionConstructor(globals, findGlobals));
@@ -146,10 +138,7 @@ interface Wasm {
   readonly Instance: new (module: object, imports: unknown) => object;
 }
 
-/**
- * Creates a `WebAssembly` that compiles synchronously. The real one uses threads, with nondeterministic
- * timing.
- */
+/** Creates a `WebAssembly` that compiles synchronously. The timing of the real one depends on threads. */
 function createWebAssembly(): object {
   const nodeWasm = (globalThis as object as { readonly WebAssembly: Wasm }).WebAssembly;
   const compile = async (bytes: unknown): Promise<object> => new nodeWasm.Module(bytes);

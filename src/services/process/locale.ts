@@ -62,9 +62,7 @@ export function localizeDate(DateClass: Realm['Date']): Realm['Date'] {
   return DateClass;
 }
 
-/**
- * Creates an `Intl` that defaults to the fixed locale and time zone, and takes the current time from `now`.
- */
+/** Creates an `Intl` that defaults to the fixed locale and time zone, and takes the time from `now`. */
 export function createIntl(now: () => number): object {
   class DateTimeFormat extends Intl.DateTimeFormat {
     constructor(locales?: string, options?: object) {
@@ -77,12 +75,8 @@ export function createIntl(now: () => number): object {
   // `format` is a getter that returns a bound function, so it cannot be overridden as a method.
   Object.defineProperty(DateTimeFormat.prototype, 'format', {
     configurable: true,
-    get(): Intl.DateTimeFormat['format'] {
-      const format = Reflect.get(
-        Intl.DateTimeFormat.prototype,
-        'format',
-        this,
-      ) as Intl.DateTimeFormat['format'];
+    get(): (date?: Date | number) => string {
+      const format = Reflect.get(Intl.DateTimeFormat.prototype, 'format', this);
       return (date = now()) => format(date);
     },
   });

@@ -1,10 +1,7 @@
 import { EPOCH_MS } from '../../hosted/globals/define-date.ts';
 import type { ServiceProcess } from './service-process.ts';
 
-/**
- * Creates the `perf_hooks` module of a simulated process. `performance.now()` follows the host's virtual
- * clock; marks, observers and histograms are stubs.
- */
+/** Creates `perf_hooks`. `performance.now()` follows the host's virtual clock, and the rest are stubs. */
 export function createPerfHooks(process: ServiceProcess): object {
   const noop = (): void => {};
   const performance = {

@@ -24,7 +24,7 @@ export function createProcessObject(process: ServiceProcess): object {
   const pid = FIRST_PID + node.id;
   const exit = (code?: number | string): never => process.exit(Number(code ?? processObject.exitCode ?? 0));
   const processObject = Object.assign(emitter, {
-    argv: ['/usr/bin/node', process.serviceFolder?.program ?? '/srv/server', ...(plan.args ?? [])],
+    argv: ['/usr/bin/node', process.serviceFolder?.entryFile ?? '/srv/server', ...(plan.args ?? [])],
     argv0: 'node',
     arch: 'x64',
     config: realProcess.config,

@@ -10,20 +10,17 @@ import type { NodeRuntime } from '../../scenario/protocol-program.ts';
 import type { ProcessPlan, ServiceHost } from '../../scenario/services.ts';
 import { formatHostNames } from '../../scenario/services.ts';
 import type { ServiceFolder } from '../fs/service-folder.ts';
+import { runAndDrainJobs, withRejectionHandler } from './drain-jobs.ts';
 import { withServiceLocale } from './locale.ts';
 import { withServiceStacks } from './stack.ts';
-import { runWithJobs, withRejectionHandler } from './turn.ts';
 
 /**
- * The maximum rounds of `setImmediate` per step. The rest are deferred to the next tick, so that an endless
- * chain of immediates lets simulated time advance.
+ * The maximum rounds of `setImmediate` per step. The rest wait for 1 ms, so that an endless chain of
+ * immediates lets simulated time advance.
  */
 const MAX_IMMEDIATE_ROUNDS = 100;
 
-/**
- * Signals that do not terminate a Node process by default. Source: signal(7), and "Signal events" in Node's
- * docs.
- */
+/** Signals that do not terminate a Node process by default. Source: signal(7), and Node's "Signal events". */
 const HARMLESS_SIGNALS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 'SIGWINCH'];
 
 /** Thrown by `process.exit` to stop the running code. */
@@ -42,27 +39,31 @@ interface ProcessOptions {
 
 /**
  * A simulated Node process, from its start until it exits or its host crashes. The simulator drives it in
- * steps: each step handles one event, such as a packet or a timer, and then drains the ticks, promise jobs
- * and immediates that follow. The simulated built-in modules use it for time, timers, packets and the trace.
+ * steps: each step handles one event, such as a packet or a timer, and then runs the `nextTick` callbacks,
+ * promise jobs and immediates that follow. The simulated built-in modules use it for time, timers, packets
+ * and the trace.
  */
 export class ServiceProcess {
-  /** The simulator's interface to the host: its id, network, disk and random numbers. */
+  /** The host's ID, network and disk. */
   readonly node: NodeContext;
+  /** The host's clock, timers and assertions. */
+  readonly runtime: NodeRuntime;
   /** What the scenario says about this process: service, port, arguments and environment. */
   readonly plan: ProcessPlan;
   /** The names of all hosts, indexed by host number minus 1. */
   readonly hostNames: readonly string[];
   readonly hosts: readonly ServiceHost[];
   readonly serviceFolder: ServiceFolder | undefined;
-  /** Gives the shared simulated globals access to the host's clock, timers and random numbers. */
+  /** Hands `runtime` to the simulated globals that services share with custom protocols. */
   readonly loop = new EventLoop();
   /** The base of the service's `process` global. Emits `exit`, signals and uncaught errors. */
   readonly emitter = new EventEmitter();
+  /** The async context of all steps. With one per process, no `AsyncLocalStorage` leaks between them. */
   readonly #asyncContext = new AsyncResource('ServiceProcess');
   #isExiting = false;
   #immediates: (() => void)[] = [];
   /** The uncaught error of the current step. Boxed, since any value can be thrown, even undefined. */
-  #failure: { readonly error: unknown } | undefined;
+  #uncaught: { readonly error: unknown } | undefined;
   /** Undefined while the process runs. */
   exitCode: number | undefined;
   /** Called at the end of each step. The TCP stack sends its acknowledgements then. */
@@ -71,7 +72,6 @@ export class ServiceProcess {
   onDiscard: () => void = () => {};
   /** Called when the process exits, for example to close its connections. */
   readonly exitListeners = new Set<() => void>();
-
   readonly #locateError: (error: Error) => string;
 
   constructor(
@@ -85,6 +85,7 @@ export class ServiceProcess {
     this.hosts = hosts;
     this.hostNames = formatHostNames(hosts);
     this.plan = must(hosts[node.id - 1]?.process, 'process of host', node.id);
+    this.runtime = runtime;
     this.loop.node = runtime;
   }
 
@@ -94,7 +95,7 @@ export class ServiceProcess {
 
   /** The host's clock, in milliseconds since the start of the run. */
   get now(): number {
-    return this.loop.node.now;
+    return this.runtime.now;
   }
 
   /** The host's wall-clock time, in milliseconds since 1970. */
@@ -106,10 +107,7 @@ export class ServiceProcess {
     return this.exitCode !== undefined;
   }
 
-  /**
-   * Runs `callback`, then all ticks, promise jobs and immediates that follow from it.
-   * @throws any uncaught error that the service has no listener for
-   */
+  /** Runs `callback` and all that it queues. Throws any uncaught error that the service does not handle. */
   step(callback: () => void): void {
     const previousProcess = currentProcess;
     currentProcess = this;
@@ -119,20 +117,20 @@ export class ServiceProcess {
     } finally {
       currentProcess = previousProcess;
     }
-    const failure = this.#failure;
-    this.#failure = undefined;
-    if (failure !== undefined) throw failure.error;
+    const uncaught = this.#uncaught;
+    this.#uncaught = undefined;
+    if (uncaught !== undefined) throw uncaught.error;
   }
 
   #runJobs(callback: () => void): void {
     const onError = (error: unknown): void => this.#handleUncaught(error);
-    runWithJobs(callback, onError);
+    runAndDrainJobs(callback, onError);
     for (let round = 0; this.#immediates.length > 0 && !this.hasExited; round += 1) {
-      // An empty timer triggers a step in the next tick, which runs the remaining immediates.
+      // An empty timer triggers another step, which runs the remaining immediates.
       if (round === MAX_IMMEDIATE_ROUNDS) return void this.startTimer(1, () => {});
       const dueImmediates = this.#immediates;
       this.#immediates = [];
-      for (const immediate of dueImmediates) runWithJobs(immediate, onError);
+      for (const immediate of dueImmediates) runAndDrainJobs(immediate, onError);
     }
   }
 
@@ -150,15 +148,19 @@ export class ServiceProcess {
   /** Like `startTimer`, but for the simulated kernel: the timer fires even after the process has exited. */
   startSystemTimer(ms: number, callback: () => void): () => void {
     if (this.#isOutsideStep) return () => {};
-    const { node } = this.loop;
-    let timer: number | undefined = node.startTimer('system', ms, () => {
+    let timer: number | undefined = this.runtime.startTimer('system', ms, () => {
       timer = undefined;
       callback();
     });
     return () => {
-      if (timer !== undefined) node.stopTimer(timer);
+      if (timer !== undefined) this.runtime.stopTimer(timer);
       timer = undefined;
     };
+  }
+
+  /** Returns a seeded random integer in [0, bound). */
+  randomBelow(bound: number): number {
+    return this.node.random(bound);
   }
 
   /** Writes a line to the simulation's trace. */
@@ -170,7 +172,7 @@ export class ServiceProcess {
     if (!this.#isOutsideStep) this.node.send(to, message);
   }
 
-  /** True when promises of the process settle after the run has ended. They must then have no effect. */
+  /** Whether no step of this process is executing, as when its promises settle after the run has ended. */
   get #isOutsideStep(): boolean {
     return currentProcess !== this;
   }
@@ -180,14 +182,13 @@ export class ServiceProcess {
     return this.#locateError(new Error());
   }
 
-  /**
-   * Notes in the trace where the user's code starts to wait, since other events may interleave at that point.
-   */
-  recordWait(): void {
+  /** Traces where the user's code starts to wait. Explanations show there how other events interleaved. */
+  traceWait(): void {
     const position = this.findUserPosition();
     if (position !== '') this.note(`waits (${position})`);
   }
 
+  /** Emits `exit`, ends the process, and throws `EXIT_SENTINEL` to unwind the service's code. */
   exit(code: number): never {
     const isFirstCall = !this.#isExiting && !this.hasExited;
     // A listener may call `exit` again, with another code.
@@ -196,7 +197,7 @@ export class ServiceProcess {
     return this.#end(code, `exits with code ${code}`);
   }
 
-  /** Delivers a signal. Without a listener, a fatal signal ends the process and emits no `exit` event. */
+  /** Delivers a signal. Without a listener, a fatal one ends the process like `exit`, but emits no event. */
   signal(name: NodeJS.Signals): void {
     const signalNumber = constants.signals[name];
     if (name !== 'SIGKILL' && this.emitter.emit(name, name, signalNumber)) return;
@@ -215,19 +216,17 @@ export class ServiceProcess {
     throw EXIT_SENTINEL;
   }
 
-  /**
-   * Emits an uncaught error on the service's `process`. If nothing listens, the current step fails with it.
-   */
+  /** Emits an uncaught error on the service's `process`. If nothing listens, the step fails with it. */
   #handleUncaught(
     error: unknown,
     event: 'uncaughtException' | 'unhandledRejection' = 'uncaughtException',
   ): void {
-    if (error === EXIT_SENTINEL || this.hasExited || this.#failure !== undefined) return;
+    if (error === EXIT_SENTINEL || this.hasExited || this.#uncaught !== undefined) return;
     // `emit` returns whether there was a listener. As in Node, an unhandled rejection without one becomes an
     // uncaught exception.
     if (this.emitter.emit(event, error, event)) return;
     if (event === 'unhandledRejection' && this.emitter.emit('uncaughtException', error, event)) return;
-    this.#failure = { error };
+    this.#uncaught = { error };
   }
 
   /**

@@ -5,6 +5,7 @@ import type { ServiceProcess } from './service-process.ts';
 /** `SHA-256` or `{ name: 'SHA-256' }` */
 type Algorithm = string | { readonly name: string };
 type Bytes = ArrayBuffer | ArrayBufferView;
+type AnyFunction = (...args: readonly unknown[]) => unknown;
 
 interface Pbkdf2Parameters {
   readonly name: string;
@@ -43,9 +44,7 @@ class SecretKey {
  * This one computes digests, HMAC and PBKDF2 synchronously, and throws for everything else.
  */
 export function createSubtleCrypto(process: ServiceProcess): object {
-  const unsupported = createUnsupportedModule('crypto.subtle', ({ message }) =>
-    process.note(message),
-  ) as Record<string, (...args: readonly unknown[]) => unknown>;
+  const unsupported = createUnsupportedModule('crypto.subtle', process) as Record<string, AnyFunction>;
   const supported = {
     digest: async (algorithm: Algorithm, data: Bytes) =>
       toArrayBuffer(createHash(toNodeName(algorithm)).update(toBytes(data)).digest()),
@@ -79,14 +78,8 @@ export function createSubtleCrypto(process: ServiceProcess): object {
     deriveBits: async (parameters: Pbkdf2Parameters, key: unknown, length: number) => {
       if (!(key instanceof SecretKey)) return unsupported['deriveBits']?.(parameters, key, length);
       const { salt, iterations, hash } = parameters;
-      const bytes = pbkdf2Sync(
-        SecretKey.bytesOf(key),
-        toBytes(salt),
-        iterations,
-        length / 8,
-        toNodeName(hash),
-      );
-      return toArrayBuffer(bytes);
+      const password = SecretKey.bytesOf(key);
+      return toArrayBuffer(pbkdf2Sync(password, toBytes(salt), iterations, length / 8, toNodeName(hash)));
     },
   };
   return new Proxy(unsupported, {

@@ -3,8 +3,8 @@ import type { NodePromise } from '../../hosted/globals/node-promise.ts';
 import { defineTimerPromises } from '../../hosted/globals/timer-promises.ts';
 import type { TimerLoop, Timers } from '../../hosted/globals/timers.ts';
 import { defineTimers } from '../../hosted/globals/timers.ts';
+import { keepContext } from './drain-jobs.ts';
 import type { ServiceProcess } from './service-process.ts';
-import { keepContext } from './turn.ts';
 
 export interface TimersModule extends Timers {
   readonly promises: ReturnType<typeof defineTimerPromises>;
@@ -15,7 +15,7 @@ export interface TimersModule extends Timers {
  * context that scheduled them, so `AsyncLocalStorage` works.
  */
 export function createTimers(process: ServiceProcess): TimersModule {
-  const stopFunctions = new Map<number, () => void>();
+  const cancelByTimerId = new Map<number, () => void>();
   let lastTimerId = 0;
   // Adapts the process to the timer implementation that is shared with custom protocols.
   const loop: TimerLoop = {
@@ -25,31 +25,31 @@ export function createTimers(process: ServiceProcess): TimersModule {
         const timerId = lastTimerId;
         const run = keepContext(callback, name);
         const stopTimer = process.startTimer(delayMs, () => {
-          stopFunctions.delete(timerId);
+          cancelByTimerId.delete(timerId);
           run();
         });
-        stopFunctions.set(timerId, stopTimer);
+        cancelByTimerId.set(timerId, stopTimer);
         return timerId;
       },
       stopTimer: (timerId) => {
-        stopFunctions.get(timerId)?.();
-        stopFunctions.delete(timerId);
+        cancelByTimerId.get(timerId)?.();
+        cancelByTimerId.delete(timerId);
       },
     },
     addImmediate: (callback) => process.addImmediate(keepContext(callback, 'Immediate')),
-    addJob: (callback) => void Promise.resolve().then(callback),
+    queueMicrotask: (callback) => void Promise.resolve().then(callback),
   };
   const baseTimers = defineTimers(loop);
-  // Only a timeout is noted as a wait, since it is how code sleeps. An immediate lets no virtual time pass,
-  // and an interval repeats in the background.
+  // For explanations of a run, the trace shows where code waits. Only a timeout counts: an immediate lets no
+  // virtual time pass, and an interval repeats in the background.
   const timers: Timers = {
     ...baseTimers,
     setTimeout: (...args) => {
-      process.recordWait();
+      process.traceWait();
       return baseTimers.setTimeout(...args);
     },
   };
-  // That implementation is typed for the promise class of custom protocols. Services use the native one.
+  // `defineTimerPromises` is typed for the promises of custom protocols. Services use the native ones.
   const promises = defineTimerPromises(globalThis, Promise as object as typeof NodePromise, timers);
   Object.assign(timers.setTimeout, { [promisify.custom]: promises.setTimeout });
   Object.assign(timers.setImmediate, { [promisify.custom]: promises.setImmediate });

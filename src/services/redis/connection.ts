@@ -8,9 +8,7 @@ import type { Redis } from './redis.ts';
 /** Buffered replies are flushed before they exceed this many bytes. */
 const MAX_OUTPUT_LENGTH = 1024 * 1024;
 
-/**
- * Connects a client's socket to the Redis server: parses and executes its requests, and writes the replies.
- */
+/** Connects a client's socket to the Redis server: parses and executes requests, and writes the replies. */
 export class Connection implements ClientConnection {
   readonly address: string;
   readonly #redis: Redis;
@@ -79,10 +77,8 @@ export class Connection implements ClientConnection {
     if (this.#output === '') return;
     this.#socket.write(Buffer.from(this.#output, 'latin1'));
     this.#output = '';
-    if (
-      this.#client.subscriptionCount > 0 &&
-      this.#outputLimit.isExceeded(this.#socket.writableLength, Date.now())
-    )
+    const isSubscriber = this.#client.subscriptionCount > 0;
+    if (isSubscriber && this.#outputLimit.isExceeded(this.#socket.writableLength, Date.now()))
       this.#socket.destroy();
   }
 }

@@ -4,7 +4,7 @@ import { Connection } from './connection.ts';
 import type { CommandListener } from './redis.ts';
 import { Redis } from './redis.ts';
 
-export type RedisOptions = {
+type RedisOptions = {
   /** The password that clients must send, like `requirepass`. */
   readonly password?: string;
   readonly onCommand?: CommandListener;

@@ -41,12 +41,8 @@ export class Redis implements ServerState {
 
   connect(connection: ClientConnection): Client {
     this.#lastClientId += 1;
-    const client = new Client(
-      this.#lastClientId,
-      connection,
-      this.keyspace.select(0),
-      this.password === undefined,
-    );
+    const isAuthenticated = this.password === undefined;
+    const client = new Client(this.#lastClientId, connection, this.keyspace.select(0), isAuthenticated);
     this.clients.set(client.id, client);
     return client;
   }
@@ -104,7 +100,7 @@ export class Redis implements ServerState {
     const { name, command } = request;
     if (!client.isAuthenticated && !command.flags.includes('no_auth'))
       return new ErrorReply('NOAUTH Authentication required.');
-    if (client.subscriptionCount > 0 && client.version === 2 && !command.flags.includes('pubsub'))
+    if (client.subscriptionCount > 0 && client.respVersion === 2 && !command.flags.includes('pubsub'))
       return new ErrorReply(
         `ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
       );

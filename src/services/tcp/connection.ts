@@ -1,15 +1,20 @@
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { Segment } from './segment.ts';
 
-/** The listener for a connection's events, usually a socket. */
-export interface ConnectionUser {
+/** Receives the events of a connection. Usually a socket. */
+export interface ConnectionHandler {
   onOpen?(): void;
-  /** @returns false to pause the connection until `read` is called */
+  /** @returns false to pause the connection until `resume` is called */
   onData(bytes: Buffer): boolean;
   onEnd(): void;
   onError(code: 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT'): void;
 }
 
+/** The handler of a connection that has no socket yet. */
+export const IGNORE_EVENTS: ConnectionHandler = { onData: () => true, onEnd: () => {}, onError: () => {} };
+
+/** How long Linux retries a connection attempt before it times out: the sum of the delays below. */
+export const CONNECT_TIMEOUT_MS = 127_000;
 /**
  * Retransmission limits as in Linux: 6 retries for the handshake and 15 for data, with exponential backoff.
  * Source: tcp(7), tcp_syn_retries and tcp_retries2.
@@ -17,17 +22,17 @@ export interface ConnectionUser {
 const OPENING_RETRIES = { firstDelayMs: 1_000, attempts: 7 };
 const DATA_RETRIES = { firstDelayMs: 200, attempts: 16 };
 const MAX_RETRY_DELAY_MS = 120_000;
-/**
- * How many keep-alive probes may go unanswered, and their spacing. Source: Node's `socket.setKeepAlive` docs.
- */
+/** How many keep-alive probes may go unanswered, and their spacing. Source: Node's `socket.setKeepAlive`. */
 const KEEP_ALIVE = { probes: 10, intervalMs: 1_000 };
 /** The send window, in segments. */
 const MAX_UNACKNOWLEDGED = 32;
 /** The size of the receive buffer, in segments. */
 const MAX_UNREAD_SEGMENTS = 32;
 
-/** The fields that identify a connection in every segment that one of its ends sends. */
-export type ConnectionIdentity = Pick<Segment, 'id' | 'fromClient' | 'port'>;
+/** Identifies one end of a connection. */
+export interface ConnectionIdentity extends Pick<Segment, 'id' | 'port'> {
+  readonly isClient: boolean;
+}
 
 interface OutgoingSegment {
   readonly seq: number;
@@ -42,7 +47,7 @@ interface OutgoingSegment {
  */
 export class Connection {
   /** Undefined after the process has closed the socket. */
-  user: ConnectionUser | undefined;
+  handler: ConnectionHandler | undefined;
   /** The number of the remote host. */
   readonly remoteHost: number;
   readonly remotePort: number;
@@ -57,14 +62,15 @@ export class Connection {
   #nextExpectedSeq = 0;
   /** Segments that arrived before their predecessors, by sequence number. */
   readonly #outOfOrder = new Map<number, Segment>();
-  /** Segments that are in order, but that the paused user has not taken yet. */
+  /** Segments that are in order, but that the paused handler has not taken yet. */
   #unreadSegments: Segment[] = [];
   #isReading = true;
   #isPeerFull = false;
   #isOpen = false;
   /** Whether the `end` segment has been queued. */
   #isEndQueued = false;
-  #isClosed = false;
+  /** Whether the connection has failed or was reset. After a mere `close`, it still sends its queued data. */
+  #isDisposed = false;
   #mustAcknowledge = false;
   #retryCount = 0;
   #stopRetryTimer: (() => void) | undefined;
@@ -83,7 +89,7 @@ export class Connection {
     this.remotePort = options.remotePort;
     this.localPort = options.localPort;
     // The server side is created in response to the client's `open` segment, which has number 0.
-    this.#nextExpectedSeq = options.identity.fromClient ? 0 : 1;
+    this.#nextExpectedSeq = options.identity.isClient ? 0 : 1;
     this.#queue('open');
   }
 
@@ -92,12 +98,13 @@ export class Connection {
     this.#queue('data', onSent, bytes.toString('latin1'));
   }
 
+  /** Shuts down the writing side, after all queued data. */
   end(onSent?: () => void): void {
     this.#queue('end', onSent);
   }
 
   /** Resumes delivery after `onData` returned false. */
-  read(): void {
+  resume(): void {
     if (this.#isReading) return;
     this.#isReading = true;
     const unreadSegments = this.#unreadSegments;
@@ -109,23 +116,25 @@ export class Connection {
 
   /** Called when the process closes its socket. As in real TCP, unread data turns the close into a reset. */
   close(): void {
-    this.user = undefined;
-    if (this.#isClosed) return;
+    this.handler = undefined;
+    if (this.#isDisposed) return;
     this.setKeepAlive(undefined);
     // A client that is still connecting just gives up.
-    if (!this.#isOpen && this.#identity.fromClient) this.#dispose();
+    if (!this.#isOpen && this.#identity.isClient) this.#dispose();
     else if (this.#unreadSegments.length > 0) this.reset();
     else this.end();
   }
 
+  /** Aborts the connection at once. The peer gets ECONNRESET. */
   reset(): void {
-    if (this.#isClosed) return;
+    if (this.#isDisposed) return;
     this.#send('reset');
     this.#dispose();
   }
 
+  /** Handles a segment from the peer. Called by `TcpStack`. */
   receive(segment: Segment): void {
-    if (this.#isClosed) {
+    if (this.#isDisposed) {
       // The first reset may have been lost. Source: RFC 9293, 3.5.2.
       if (segment.kind !== 'reset') this.#send('reset');
       return;
@@ -152,7 +161,7 @@ export class Connection {
     if (idleMs === this.#keepAliveMs) return;
     this.#keepAliveMs = idleMs;
     this.#stopKeepAliveTimer?.();
-    if (idleMs !== undefined && !this.#isClosed) this.#startKeepAliveTimer(idleMs, 0);
+    if (idleMs !== undefined && !this.#isDisposed) this.#startKeepAliveTimer(idleMs, 0);
   }
 
   #startKeepAliveTimer(idleMs: number, sentProbeCount: number): void {
@@ -171,43 +180,40 @@ export class Connection {
     );
   }
 
-  /** Sends a bare acknowledgement, unless one was already piggybacked on another segment in this step. */
-  sendAcknowledgement(): void {
+  /** Called at the end of a step. Sends a bare acknowledgement, unless another segment has carried one. */
+  flushAcknowledgement(): void {
     if (this.#mustAcknowledge) this.#send('ack');
   }
 
   #handleSegment(segment: Segment): void {
     if (segment.kind === 'open') this.#open();
-    else if (this.user !== undefined) this.#deliver(segment);
+    else if (this.handler !== undefined) this.#deliver(segment);
     // The socket is closed, so nothing can read the data.
     else if (segment.kind === 'data') this.reset();
   }
 
   #deliver(segment: Segment): void {
     if (!this.#isReading) this.#unreadSegments.push(segment);
-    else if (segment.kind === 'end') this.user?.onEnd();
-    else this.#isReading = this.user?.onData(Buffer.from(segment.data ?? '', 'latin1')) ?? true;
+    else if (segment.kind === 'end') this.handler?.onEnd();
+    else this.#isReading = this.handler?.onData(Buffer.from(segment.data ?? '', 'latin1')) ?? true;
   }
 
   #open(): void {
     this.#isOpen = true;
-    this.user?.onOpen?.();
+    this.handler?.onOpen?.();
   }
 
   #queue(kind: OutgoingSegment['kind'], onSent?: () => void, data?: string): void {
-    if (this.#isClosed || this.#isEndQueued) return;
+    if (this.#isDisposed || this.#isEndQueued) return;
     this.#isEndQueued = kind === 'end';
     this.#outbox.push({ seq: this.#nextSeq, kind, data, onSent });
     this.#nextSeq += 1;
     this.#sendQueued();
   }
 
-  /**
-   * Sends as many queued segments as the window allows. A client holds back data until the handshake
-   * completes.
-   */
+  /** Sends as many queued segments as the window allows. A client holds back data during the handshake. */
   #sendQueued(): void {
-    const windowSize = this.#isOpen || !this.#identity.fromClient ? MAX_UNACKNOWLEDGED : 1;
+    const windowSize = this.#isOpen || !this.#identity.isClient ? MAX_UNACKNOWLEDGED : 1;
     while (this.#inFlightCount < Math.min(windowSize, this.#outbox.length) && !this.#isPeerFull) {
       const next = this.#outbox[this.#inFlightCount];
       this.#inFlightCount += 1;
@@ -229,7 +235,7 @@ export class Connection {
       this.#inFlightCount -= 1;
     }
     // The server side opens once the client has acknowledged its `open` segment.
-    if (!this.#isOpen && !this.#identity.fromClient && ack > 0) this.#open();
+    if (!this.#isOpen && !this.#identity.isClient && ack > 0) this.#open();
     const wasFull = this.#isPeerFull;
     this.#isPeerFull = isFull === true;
     // Restart the backoff only if something has changed, so that duplicates do not delay a retransmission.
@@ -242,6 +248,7 @@ export class Connection {
 
   #startRetryTimer(): void {
     const { firstDelayMs } = this.#isOpen ? DATA_RETRIES : OPENING_RETRIES;
+    // A timer of the kernel, which keeps retransmitting after the process has exited.
     this.#stopRetryTimer = this.#process.startSystemTimer(
       Math.min(firstDelayMs * 2 ** this.#retryCount, MAX_RETRY_DELAY_MS),
       () => this.#retry(),
@@ -251,7 +258,7 @@ export class Connection {
   #retry(): void {
     this.#stopRetryTimer = undefined;
     const [first] = this.#outbox;
-    if (this.#isClosed || first === undefined) return;
+    if (this.#isDisposed || first === undefined) return;
     // A peer with a full buffer is still alive, so these retries do not count toward the limit.
     if (!this.#isPeerFull) this.#retryCount += 1;
     if (this.#retryCount >= (this.#isOpen ? DATA_RETRIES : OPENING_RETRIES).attempts)
@@ -267,20 +274,20 @@ export class Connection {
 
   #send(kind: Segment['kind'], seq?: number, data?: string): void {
     this.#mustAcknowledge = false;
-    const { id, fromClient, port } = this.#identity;
+    const { id, isClient: fromClient, port } = this.#identity;
     // Undefined instead of false keeps the flag out of the serialized segment.
     const isFull = this.#unreadSegments.length >= MAX_UNREAD_SEGMENTS ? true : undefined;
     const segment: Segment = { id, fromClient, port, kind, seq, ack: this.#nextExpectedSeq, data, isFull };
     this.#process.send(this.remoteHost, segment);
   }
 
-  #fail(code: Parameters<ConnectionUser['onError']>[0]): void {
+  #fail(code: Parameters<ConnectionHandler['onError']>[0]): void {
     this.#dispose();
-    this.user?.onError(code);
+    this.handler?.onError(code);
   }
 
   #dispose(): void {
-    this.#isClosed = true;
+    this.#isDisposed = true;
     this.#mustAcknowledge = false;
     this.#outbox = [];
     this.setKeepAlive(undefined);

@@ -3,9 +3,7 @@
  * write takes one number, as do opening and ending the connection.
  */
 export interface Segment {
-  /**
-   * The connection id, `clientPort.nonce`. The nonce tells it apart from connections made before a restart.
-   */
+  /** The connection ID, `clientPort.nonce`. The nonce tells it apart from those made before a restart. */
   readonly id: string;
   /** Whether the client has sent this segment. */
   readonly fromClient: boolean;
@@ -18,8 +16,6 @@ export interface Segment {
   readonly kind: 'open' | 'data' | 'end' | 'ack' | 'reset';
   /** The payload, one Latin-1 character per byte. */
   readonly data?: string | undefined;
-  /**
-   * Set while the sender's receive buffer is full. The peer pauses until it gets a segment without this flag.
-   */
+  /** Set while the sender's receive buffer is full. The peer pauses until it gets a segment without it. */
   readonly isFull?: true | undefined;
 }

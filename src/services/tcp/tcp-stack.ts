@@ -1,10 +1,10 @@
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { ConnectionIdentity, ConnectionUser } from './connection.ts';
+import type { ConnectionHandler, ConnectionIdentity } from './connection.ts';
 import { Connection } from './connection.ts';
 import type { Segment } from './segment.ts';
 
-/** Called for each incoming connection. Returns the listener for the connection's events. */
-export type Accept = (connection: Connection) => ConnectionUser;
+/** Called for each incoming connection. Returns the handler for the connection's events. */
+export type Accept = (connection: Connection) => ConnectionHandler;
 
 /** The range of ephemeral ports. Source: Linux, ip_local_port_range. */
 const FIRST_CLIENT_PORT = 32_768;
@@ -19,8 +19,8 @@ const MAX_NONCE = 0x20_0000;
 export class TcpStack {
   readonly #process: ServiceProcess;
   readonly #connections = new Map<string, Connection>();
-  readonly #listeners = new Map<number, Accept>();
-  /** Connections that may have to send an acknowledgement at the end of the current step. */
+  readonly #acceptByPort = new Map<number, Accept>();
+  /** Connections that may owe an acknowledgement when the process finishes its step, or current event. */
   readonly #receivedInStep = new Set<Connection>();
   readonly #everListenedPorts = new Set<number>();
   /** Maps each pending `waitForServer` callback to its port. */
@@ -29,29 +29,23 @@ export class TcpStack {
 
   constructor(process: ServiceProcess) {
     this.#process = process;
-    this.#portOffset = process.node.random(CLIENT_PORT_COUNT);
+    this.#portOffset = process.randomBelow(CLIENT_PORT_COUNT);
     process.onStepEnd = () => this.#endStep();
     process.exitListeners.add(() => this.#closeAll());
   }
 
-  /**
-   * Starts listening on `port`, or on an ephemeral port if it is 0.
-   * @returns the bound port, or undefined if it is already in use
-   */
+  /** Listens on `port`, or on an ephemeral one for 0. Returns the port, or undefined if it is in use. */
   listen(port: number, accept: Accept): number | undefined {
     const boundPort = port === 0 ? this.#nextPort() : port;
-    if (this.#listeners.has(boundPort)) return undefined;
-    this.#listeners.set(boundPort, accept);
+    if (this.#acceptByPort.has(boundPort)) return undefined;
+    this.#acceptByPort.set(boundPort, accept);
     this.#everListenedPorts.add(boundPort);
     for (const [callback, awaitedPort] of this.#awaitedPorts)
       if (awaitedPort === boundPort) this.#process.addImmediate(callback);
     return boundPort;
   }
 
-  /**
-   * Calls `callback` once a server has listened on `port` (even if it has since closed), or after the
-   * timeout.
-   */
+  /** Calls `callback` once a server has listened on `port`, even if it has since closed, or on timeout. */
   waitForServer(port: number, timeoutMs: number, callback: () => void): void {
     if (this.#everListenedPorts.has(port)) return callback();
     const finish = (): void => {
@@ -63,46 +57,40 @@ export class TcpStack {
   }
 
   closeServer(port: number): void {
-    this.#listeners.delete(port);
+    this.#acceptByPort.delete(port);
   }
 
-  connect(remoteHost: number, port: number, user: ConnectionUser): Connection {
+  connect(remoteHost: number, port: number, handler: ConnectionHandler): Connection {
     const localPort = this.#nextPort();
-    const identity = { id: `${localPort}.${this.#process.node.random(MAX_NONCE)}`, fromClient: true, port };
+    const identity = { id: `${localPort}.${this.#process.randomBelow(MAX_NONCE)}`, isClient: true, port };
     const connection = new Connection(this.#process, { identity, remoteHost, remotePort: port, localPort });
-    connection.user = user;
+    connection.handler = handler;
     this.#connections.set(connectionKey(remoteHost, identity), connection);
     return connection;
   }
 
   receive(from: number, segment: Segment): void {
-    // This end's identity has the opposite role of the sender's.
-    const identity = { id: segment.id, fromClient: !segment.fromClient, port: segment.port };
+    const { id, port } = segment;
+    const identity = { id, isClient: !segment.fromClient, port };
     const connection = this.#connections.get(connectionKey(from, identity));
     if (connection === undefined) {
       if (segment.kind !== 'reset' && !this.#accept(from, segment, identity))
-        this.#process.send(from, { ...identity, kind: 'reset', ack: 0 });
+        this.#process.send(from, { id, fromClient: identity.isClient, port, kind: 'reset', ack: 0 });
       return;
     }
     this.#receivedInStep.add(connection);
     connection.receive(segment);
   }
 
-  /**
-   * Accepts a connection. Returns false if the segment is not an `open` from a client, or nothing listens.
-   */
+  /** Accepts a connection. Returns false if the segment is no `open` from a client, or nothing listens. */
   #accept(from: number, { kind, id }: Segment, identity: ConnectionIdentity): boolean {
-    const accept = this.#listeners.get(identity.port);
-    if (kind !== 'open' || identity.fromClient || accept === undefined) return false;
+    const accept = this.#acceptByPort.get(identity.port);
+    if (kind !== 'open' || identity.isClient || accept === undefined) return false;
     // The id starts with the client's port.
     const remotePort = Number.parseInt(id, 10);
-    const connection = new Connection(this.#process, {
-      identity,
-      remoteHost: from,
-      remotePort,
-      localPort: identity.port,
-    });
-    connection.user = accept(connection);
+    const options = { identity, remoteHost: from, remotePort, localPort: identity.port };
+    const connection = new Connection(this.#process, options);
+    connection.handler = accept(connection);
     this.#connections.set(connectionKey(from, identity), connection);
     return true;
   }
@@ -113,16 +101,16 @@ export class TcpStack {
   }
 
   #endStep(): void {
-    for (const connection of this.#receivedInStep) connection.sendAcknowledgement();
+    for (const connection of this.#receivedInStep) connection.flushAcknowledgement();
     this.#receivedInStep.clear();
   }
 
   #closeAll(): void {
-    this.#listeners.clear();
+    this.#acceptByPort.clear();
     for (const connection of this.#connections.values()) connection.close();
   }
 }
 
-function connectionKey(remoteHost: number, { id, fromClient }: ConnectionIdentity): string {
-  return `${remoteHost} ${id} ${fromClient}`;
+function connectionKey(remoteHost: number, { id, isClient }: ConnectionIdentity): string {
+  return `${remoteHost} ${id} ${isClient}`;
 }

@@ -164,7 +164,7 @@ const MISTAKES: readonly (readonly [string, Protocol, RegExp])[] = [
   [
     'to answer itself without end',
     (node) => ({ requested: () => node.send(node.id, 1), received: () => node.send(node.id, 1) }),
-    /it answers its own messages without end/,
+    /keeps sending messages to itself in an endless loop/,
   ],
   [
     'to send what JSON has not',
@@ -195,7 +195,7 @@ const MISTAKES: readonly (readonly [string, Protocol, RegExp])[] = [
   [
     'to misspell a handler',
     () => ({ requestd: () => {} }) as Handlers,
-    /there is no handler requested, but requestd; did you mean requested\?/,
+    /has a method requestd but no handler requested; did you mean requested\?/,
   ],
   ['to return no handlers', () => undefined as unknown as Handlers, /returned no handlers/],
 ];

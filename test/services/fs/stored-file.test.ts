@@ -18,7 +18,7 @@ test('a disk that gets lengths first, and contents in parts, ends with the bytes
     const save = (most?: number): void => {
       for (const length of lengths) disk.resize(length, 0);
       lengths = [];
-      const dirty = file.takeUnsaved(most);
+      const dirty = file.takeDirty(most);
       if (dirty !== undefined) disk.write(dirty.offset, dirty.bytes, 0);
     };
     for (const [index, { kind, offset, size }] of steps.entries()) {

@@ -3,10 +3,7 @@ import type { MessageBody } from '../maelstrom-protocol.ts';
 import type { Service } from './service.ts';
 import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
 
-/**
- * Maelstrom's `lin-kv` service, a linearizable key-value store: every request sees the effects of all earlier
- * ones.
- */
+/** Maelstrom's `lin-kv` service, a key-value store in which every request sees all earlier ones. */
 export class LinearizableStore implements Service {
   readonly #values = new Map<string, Json>();
 

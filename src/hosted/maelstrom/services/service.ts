@@ -5,10 +5,7 @@ import type { MessageBody } from '../maelstrom-protocol.ts';
 /** Maelstrom's error codes, from its resources/errors.edn. */
 export const ERROR_CODE = { notSupported: 10, keyDoesNotExist: 20, preconditionFailed: 22 } as const;
 
-/**
- * A built-in Maelstrom service, such as `lin-kv`, that programs can send requests to. See
- * maelstrom/service.clj.
- */
+/** A built-in service, such as `lin-kv`, that programs send requests to. See maelstrom/service.clj. */
 export interface Service {
   /** Returns the body of the reply. `client` is the name of the requesting node. */
   handle(request: MessageBody, client: string): MessageBody;

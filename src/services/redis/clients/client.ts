@@ -27,8 +27,8 @@ export class Client {
   readonly connection: ClientConnection;
   db: Database;
   isAuthenticated: boolean;
-  /** The RESP version, chosen with HELLO. */
-  version: ProtocolVersion = 2;
+  /** The version of RESP, the wire protocol, chosen with HELLO. */
+  respVersion: ProtocolVersion = 2;
   name = '';
   libraryName = '';
   libraryVersion = '';
@@ -58,14 +58,12 @@ export class Client {
 
   #encode(reply: Reply): string {
     try {
-      return encodeReply(reply, this.version);
+      return encodeReply(reply, this.respVersion);
     } catch (error) {
       // The reply exceeds V8's maximum string length.
       if (!(error instanceof RangeError)) throw error;
-      return encodeReply(
-        new ErrorReply('ERR the reply is longer than 512 MB: ask for less at once'),
-        this.version,
-      );
+      const errorReply = new ErrorReply('ERR the reply is longer than 512 MB: ask for less at once');
+      return encodeReply(errorReply, this.respVersion);
     }
   }
 }

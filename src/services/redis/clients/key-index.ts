@@ -2,10 +2,7 @@ import type { Database } from '../data/database.ts';
 
 const NO_MEMBERS: ReadonlySet<never> = new Set<never>();
 
-/**
- * A multimap from a Redis key (in a given database) to a set, in insertion order. Used to find the clients
- * that watch a key or are blocked on it.
- */
+/** Maps each Redis key to a set in insertion order: the clients that watch it, or are blocked on it. */
 export class KeyIndex<T> {
   readonly #members = new Map<Database, Map<string, Set<T>>>();
 

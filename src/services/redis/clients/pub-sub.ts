@@ -4,10 +4,7 @@ import type { Client } from './client.ts';
 
 type Pattern = { readonly matches: (channel: string) => boolean; readonly clients: Set<Client> };
 
-/**
- * Tracks which Redis clients subscribe to which channels and patterns, and delivers published messages to
- * them.
- */
+/** Tracks which Redis clients subscribe to which channels and patterns, and delivers messages to them. */
 export class PubSub {
   readonly #channels = new Map<string, Set<Client>>();
   readonly #patterns = new Map<string, Pattern>();
@@ -59,10 +56,7 @@ export class PubSub {
     for (const pattern of [...client.patterns]) this.unsubscribePattern(client, pattern);
   }
 
-  /**
-   * Sends a message to all subscribers of the channel or of a matching pattern. Returns the number of
-   * deliveries.
-   */
+  /** Sends a message to the subscribers of the channel and of matching patterns. Returns their number. */
   publish(channel: string, message: string): number {
     let sentCount = 0;
     const send = (client: Client, items: readonly string[]): void => {

@@ -55,9 +55,7 @@ export class WaitingClients {
     if (this.#waitersByKey.get(db, key).size > 0) this.#changedKeys.push({ db, key });
   }
 
-  /**
-   * Retries blocked commands whose keys have changed. Called after each top-level command, never within EXEC.
-   */
+  /** Retries blocked commands whose keys have changed. Called after each command, but never within EXEC. */
   serve(): void {
     // An unblocked client's next command may unblock others. Loop instead of recursing, to bound the stack.
     if (this.#isServing) return;

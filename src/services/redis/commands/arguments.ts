@@ -1,5 +1,5 @@
 /** Parses the arguments of Redis commands. Invalid input throws a `CommandError` with Redis's message. */
-import { CommandError, notInteger, syntaxError } from '../data/command-error.ts';
+import { CommandError, notInteger, syntaxError, wrongArity } from '../data/command-error.ts';
 import { parseDouble, parseInteger } from '../data/numbers.ts';
 
 export function readInteger(text: string, message?: string): number {
@@ -21,9 +21,7 @@ export function readDouble(text: string, message = 'ERR value is not a valid flo
   return value;
 }
 
-/**
- * A cursor over a command's trailing options, such as `NX EX 10`. Reading past the end throws a syntax error.
- */
+/** A cursor over a command's trailing options, such as `NX EX 10`. Reading past the end is a syntax error. */
 export class OptionReader {
   readonly #args: readonly string[];
   #index = 0;
@@ -55,8 +53,7 @@ export function readPairs(
   args: readonly string[],
   commandName: string,
 ): readonly (readonly [string, string])[] {
-  if (args.length % 2 !== 0)
-    throw new CommandError(`ERR wrong number of arguments for '${commandName}' command`);
+  if (args.length % 2 !== 0) throw wrongArity(commandName);
   const pairs: (readonly [string, string])[] = [];
   for (let index = 0; index < args.length; index += 2) pairs.push([args[index] ?? '', args[index + 1] ?? '']);
   return pairs;

@@ -3,18 +3,18 @@ import { parseInteger } from '../data/numbers.ts';
 import { MAX_BULK_LENGTH } from '../protocol/request-parser.ts';
 import { readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 import { readByteRange } from './index-range.ts';
 
 const MAX_BITS = MAX_BULK_LENGTH * 8;
 
 /** The Redis commands that treat a string as a bitmap. */
 export const BIT_COMMANDS: CommandTable = {
-  getbit: exactly(2, READ, ({ db }, [key, offset]) => {
+  getbit: exactArgs(2, READ, ({ db }, [key, offset]) => {
     const index = readOffset(offset);
     return bitAt(db.getString(key) ?? '', index);
   }),
-  setbit: exactly(3, WRITE, ({ db }, [key, offset, bit]) => {
+  setbit: exactArgs(3, WRITE, ({ db }, [key, offset, bit]) => {
     const index = readOffset(offset);
     if (bit !== '0' && bit !== '1') throw new CommandError('ERR bit is not an integer or out of range');
     const oldValue = db.getString(key) ?? '';
@@ -32,7 +32,7 @@ export const BIT_COMMANDS: CommandTable = {
     );
     return previousBit;
   }),
-  bitcount: atLeast(1, READ, ({ db }, [key, ...args]) => {
+  bitcount: minArgs(1, READ, ({ db }, [key, ...args]) => {
     if (args.length === 1) throw syntaxError();
     const resolveRange = readBitRange(args);
     const text = db.getString(key) ?? '';
@@ -41,8 +41,8 @@ export const BIT_COMMANDS: CommandTable = {
     for (let index = from; index <= to; index += 1) count += bitAt(text, index);
     return count;
   }),
-  bitpos: atLeast(2, READ, findBit),
-  bitop: atLeast(3, WRITE, combineBits),
+  bitpos: minArgs(2, READ, findBit),
+  bitop: minArgs(3, WRITE, combineBits),
 };
 
 function readOffset(text: string): number {
@@ -58,9 +58,7 @@ function bitAt(text: string, index: number): number {
   return byteIndex < text.length ? (text.charCodeAt(byteIndex) >> (7 - (index % 8))) & 1 : 0;
 }
 
-/**
- * Parses `[start end [BYTE | BIT]]`. Returns a function that resolves it to inclusive bit indexes in a string.
- */
+/** Parses `[start end [BYTE | BIT]]`. Returns a function that resolves it to inclusive bit indexes. */
 function readBitRange([first = '0', last = '-1', unit = 'BYTE', ...more]: readonly string[]) {
   const resolveRange = readByteRange(first, last);
   if (more.length > 0 || !/^(byte|bit)$/i.test(unit)) throw syntaxError();

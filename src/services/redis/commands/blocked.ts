@@ -1,5 +1,6 @@
 import type { ValueType } from '../data/database.ts';
 import type { Reply } from '../protocol/reply.ts';
+import { NULL_ARRAY } from '../protocol/reply.ts';
 
 /**
  * Returned instead of a reply when a Redis command such as BLPOP must wait. The server then blocks the
@@ -14,7 +15,12 @@ export class Blocked {
   /** The reply to use inside a transaction, where commands never block. */
   readonly transactionReply: Reply;
 
-  constructor(keys: readonly string[], type: ValueType, timeoutMs: number, transactionReply: Reply) {
+  constructor(
+    keys: readonly string[],
+    type: ValueType,
+    timeoutMs: number,
+    transactionReply: Reply = NULL_ARRAY,
+  ) {
     this.keys = keys;
     this.type = type;
     this.timeoutMs = timeoutMs;

@@ -2,36 +2,32 @@ import type { Client } from '../clients/client.ts';
 import { CommandError, syntaxError } from '../data/command-error.ts';
 import { OK, VerbatimText } from '../protocol/reply.ts';
 import type { CommandTable } from './command.ts';
-import { atLeast, exactly, NO_FLAGS } from './define-command.ts';
+import { exactArgs, minArgs, NO_FLAGS } from './define-command.ts';
 
 /** The subcommands of Redis's CLIENT command. */
 export const CLIENT_COMMANDS: CommandTable = {
-  'client|id': exactly(0, NO_FLAGS, ({ client }) => client.id),
-  'client|getname': exactly(0, NO_FLAGS, ({ client }) => (client.name === '' ? null : client.name)),
-  'client|setname': exactly(1, NO_FLAGS, ({ client }, [name]) => {
-    client.name = checkClientName(name);
+  'client|id': exactArgs(0, NO_FLAGS, ({ client }) => client.id),
+  'client|getname': exactArgs(0, NO_FLAGS, ({ client }) => (client.name === '' ? null : client.name)),
+  'client|setname': exactArgs(1, NO_FLAGS, ({ client }, [name]) => {
+    client.name = checkPrintable(name);
     return OK;
   }),
-  'client|setinfo': exactly(2, NO_FLAGS, ({ client }, [attribute, value]) => {
-    const name = attribute.toLowerCase();
-    if (name === 'lib-name') client.libraryName = checkClientName(value, name);
-    else if (name === 'lib-ver') client.libraryVersion = checkClientName(value, name);
+  'client|setinfo': exactArgs(2, NO_FLAGS, ({ client }, [attribute, value]) => {
+    const field = attribute.toLowerCase();
+    if (field === 'lib-name') client.libraryName = checkPrintable(value, field);
+    else if (field === 'lib-ver') client.libraryVersion = checkPrintable(value, field);
     else throw new CommandError(`ERR Unrecognized option '${attribute}'`);
     return OK;
   }),
-  'client|info': exactly(0, NO_FLAGS, ({ client }) => new VerbatimText(`${formatClient(client)}\n`)),
-  'client|list': exactly(
-    0,
-    NO_FLAGS,
-    ({ server }) =>
-      new VerbatimText([...server.clients.values()].map((client) => `${formatClient(client)}\n`).join('')),
-  ),
+  'client|info': exactArgs(0, NO_FLAGS, ({ client }) => formatClients([client])),
+  'client|list': exactArgs(0, NO_FLAGS, ({ server }) => formatClients([...server.clients.values()])),
   // Accepted without effect: the simulated server never evicts clients.
-  'client|no-evict': exactly(1, NO_FLAGS, (_context, [mode]) => {
+  'client|no-evict': exactArgs(1, NO_FLAGS, (_context, [mode]) => {
     if (!/^(on|off)$/i.test(mode)) throw syntaxError();
     return OK;
   }),
-  'client|kill': atLeast(2, NO_FLAGS, ({ server, client }, [filter, value, ...more]) => {
+  // Only the filters ID and ADDR are simulated. As with Redis's default, SKIPME, the caller is spared.
+  'client|kill': minArgs(2, NO_FLAGS, ({ server, client }, [filter, value, ...more]) => {
     if (more.length > 0 || !/^(id|addr)$/i.test(filter)) throw syntaxError();
     const matchesFilter = ({ id, connection }: Client): boolean =>
       filter.toLowerCase() === 'id' ? `${id}` === value : connection.address === value;
@@ -40,6 +36,10 @@ export const CLIENT_COMMANDS: CommandTable = {
     return targets.length;
   }),
 };
+
+function formatClients(clients: readonly Client[]): VerbatimText {
+  return new VerbatimText(clients.map((client) => `${formatClient(client)}\n`).join(''));
+}
 
 function formatClient(client: Client): string {
   const fields = {
@@ -51,7 +51,7 @@ function formatClient(client: Client): string {
     psub: client.patterns.size,
     multi: client.transaction?.commands.length ?? -1,
     user: 'default',
-    resp: client.version,
+    resp: client.respVersion,
     'lib-name': client.libraryName,
     'lib-ver': client.libraryVersion,
   };
@@ -60,12 +60,9 @@ function formatClient(client: Client): string {
     .join(' ');
 }
 
-/**
- * Returns `name` if it has only visible ASCII characters, and throws otherwise. CLIENT LIST is
- * space-separated.
- */
-export function checkClientName(name: string, subject = 'Client names'): string {
-  if (!/^[!-~]*$/.test(name))
+/** Returns `text` if it has only visible ASCII characters, as CLIENT LIST needs, and throws otherwise. */
+export function checkPrintable(text: string, subject = 'Client names'): string {
+  if (!/^[!-~]*$/.test(text))
     throw new CommandError(`ERR ${subject} cannot contain spaces, newlines or special characters.`);
-  return name;
+  return text;
 }

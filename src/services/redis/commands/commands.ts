@@ -1,11 +1,11 @@
 import { BIT_COMMANDS } from './bits.ts';
 import { CLIENT_COMMANDS } from './clients.ts';
 import type { Command } from './command.ts';
-import { COMMAND_COMMANDS } from './command-table.ts';
 import { CONNECTION_COMMANDS } from './connection.ts';
 import { COUNTER_COMMANDS } from './counters.ts';
 import { EXPIRY_COMMANDS } from './expiry.ts';
 import { HASH_COMMANDS } from './hashes.ts';
+import { INTROSPECTION_COMMANDS } from './introspection.ts';
 import { KEY_COMMANDS } from './keys.ts';
 import { LIST_MOVE_COMMANDS } from './list-moves.ts';
 import { LIST_COMMANDS } from './lists.ts';
@@ -42,6 +42,6 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map(
     ...CONNECTION_COMMANDS,
     ...CLIENT_COMMANDS,
     ...SERVER_COMMANDS,
-    ...COMMAND_COMMANDS,
+    ...INTROSPECTION_COMMANDS,
   }),
 );

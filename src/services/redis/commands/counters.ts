@@ -2,19 +2,19 @@ import { CommandError, notInteger } from '../data/command-error.ts';
 import { addDecimals, readDecimal } from '../data/long-double.ts';
 import { isInteger64, parseBigInteger } from '../data/numbers.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { exactly, WRITE } from './define-command.ts';
+import { exactArgs, WRITE } from './define-command.ts';
 
 /** The Redis commands that increment or decrement a number stored as a string. */
 export const COUNTER_COMMANDS: CommandTable = {
-  incr: exactly(1, WRITE, (context, [key]) => increment(context, key, 1n)),
-  decr: exactly(1, WRITE, (context, [key]) => increment(context, key, -1n)),
-  incrby: exactly(2, WRITE, (context, [key, amount]) => increment(context, key, readBigInteger(amount))),
-  decrby: exactly(2, WRITE, (context, [key, amount]) => {
+  incr: exactArgs(1, WRITE, (context, [key]) => increment(context, key, 1n)),
+  decr: exactArgs(1, WRITE, (context, [key]) => increment(context, key, -1n)),
+  incrby: exactArgs(2, WRITE, (context, [key, amount]) => increment(context, key, readBigInteger(amount))),
+  decrby: exactArgs(2, WRITE, (context, [key, amount]) => {
     const decrement = readBigInteger(amount);
     if (!isInteger64(-decrement)) throw new CommandError('ERR decrement would overflow');
     return increment(context, key, -decrement);
   }),
-  incrbyfloat: exactly(2, WRITE, ({ db }, [key, amount]) => {
+  incrbyfloat: exactArgs(2, WRITE, ({ db }, [key, amount]) => {
     const errorMessage = 'ERR value is not a valid float';
     const sum = addDecimals(
       readDecimal(db.getString(key) ?? '0', errorMessage),

@@ -1,4 +1,8 @@
-/** Helpers for defining Redis commands. The server checks the argument count, so handlers get a typed tuple. */
+/**
+ * Defines Redis commands by their number of arguments. The server checks it, so handlers get a typed tuple.
+ *
+ * `arity` follows Redis's convention: it counts the command's name too, and is negative for a minimum.
+ */
 import type { Reply } from '../protocol/reply.ts';
 import type { Blocked } from './blocked.ts';
 import type { Command, CommandContext, CommandFlag } from './command.ts';
@@ -15,7 +19,7 @@ type ArgumentTuples = {
 type ArgumentCount = keyof ArgumentTuples;
 
 /** Defines a command that takes exactly `count` arguments after its name. */
-export function exactly<const N extends ArgumentCount>(
+export function exactArgs<const N extends ArgumentCount>(
   count: N,
   flags: readonly CommandFlag[],
   run: (context: CommandContext, args: ArgumentTuples[N]) => Reply | Blocked,
@@ -24,7 +28,7 @@ export function exactly<const N extends ArgumentCount>(
 }
 
 /** Defines a command that takes at least `count` arguments after its name. */
-export function atLeast<const N extends ArgumentCount>(
+export function minArgs<const N extends ArgumentCount>(
   count: N,
   flags: readonly CommandFlag[],
   run: (context: CommandContext, args: readonly [...ArgumentTuples[N], ...string[]]) => Reply | Blocked,
@@ -32,6 +36,7 @@ export function atLeast<const N extends ArgumentCount>(
   return { arity: -count - 1, flags, run: run as Command['run'] };
 }
 
+// The most common flags: of commands that access no keys, only read keys, or change them.
 export const NO_FLAGS: readonly CommandFlag[] = [];
 export const READ: readonly CommandFlag[] = ['readonly'];
 export const WRITE: readonly CommandFlag[] = ['write'];

@@ -9,10 +9,7 @@ const MAX_INTSET_SIZE = 512;
 const MAX_COMPACT_ITEM_LENGTH = 64;
 const MAX_COMPACT_BYTES = 8192;
 
-/**
- * Returns the encoding that real Redis would report in OBJECT ENCODING. It does not affect how values are
- * stored here.
- */
+/** Returns what real Redis would report in OBJECT ENCODING. It does not affect how values are stored here. */
 export function getEncoding(value: Value): string {
   if (typeof value === 'string') {
     if (parseBigInteger(value) !== undefined) return 'int';

@@ -1,33 +1,33 @@
 import { CommandError } from '../data/command-error.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 import type { TimeUnit } from './expiry-time.ts';
 import { readExpiry } from './expiry-time.ts';
 
 /** The Redis commands that set, remove or query a key's time to live. */
 export const EXPIRY_COMMANDS: CommandTable = {
-  expire: atLeast(2, WRITE, (context, args) => expire(context, args, 'EX')),
-  pexpire: atLeast(2, WRITE, (context, args) => expire(context, args, 'PX')),
-  expireat: atLeast(2, WRITE, (context, args) => expire(context, args, 'EXAT')),
-  pexpireat: atLeast(2, WRITE, (context, args) => expire(context, args, 'PXAT')),
-  persist: exactly(1, WRITE, ({ db }, [key]) => {
+  expire: minArgs(2, WRITE, (context, args) => expire(context, args, 'EX')),
+  pexpire: minArgs(2, WRITE, (context, args) => expire(context, args, 'PX')),
+  expireat: minArgs(2, WRITE, (context, args) => expire(context, args, 'EXAT')),
+  pexpireat: minArgs(2, WRITE, (context, args) => expire(context, args, 'PXAT')),
+  persist: exactArgs(1, WRITE, ({ db }, [key]) => {
     if (db.get(key) === undefined || db.expiryOf(key) === undefined) return 0;
     db.setExpiry(key, undefined);
     return 1;
   }),
-  ttl: exactly(1, READ, (context, [key]) =>
+  ttl: exactArgs(1, READ, (context, [key]) =>
     queryExpiry(context, key, (expiresAtMs) => roundToSeconds(expiresAtMs - context.now)),
   ),
-  pttl: exactly(1, READ, (context, [key]) =>
+  pttl: exactArgs(1, READ, (context, [key]) =>
     queryExpiry(context, key, (expiresAtMs) => expiresAtMs - context.now),
   ),
-  expiretime: exactly(1, READ, (context, [key]) => queryExpiry(context, key, roundToSeconds)),
-  pexpiretime: exactly(1, READ, (context, [key]) => queryExpiry(context, key, (expiresAtMs) => expiresAtMs)),
+  expiretime: exactArgs(1, READ, (context, [key]) => queryExpiry(context, key, roundToSeconds)),
+  pexpiretime: exactArgs(1, READ, (context, [key]) =>
+    queryExpiry(context, key, (expiresAtMs) => expiresAtMs),
+  ),
 };
 
-/**
- * EXPIRE key time [NX | XX | GT | LT], and its variants. Returns 1 if the expiry was applied, and 0 otherwise.
- */
+/** EXPIRE key time [NX | XX | GT | LT], and its variants. Returns 1 if the expiry was applied, or else 0. */
 function expire(
   context: CommandContext,
   [key, time, ...options]: readonly [string, string, ...string[]],
@@ -60,9 +60,7 @@ function readConditions(options: readonly string[]): ReadonlySet<string> {
   return conditions;
 }
 
-/**
- * Returns the converted expiry time, or, as in Redis, -2 for a missing key and -1 for a key without a TTL.
- */
+/** Returns the converted expiry time or, as in Redis, -2 for a missing key and -1 for one without a TTL. */
 function queryExpiry({ db }: CommandContext, key: string, convert: (expiresAtMs: number) => number): number {
   if (db.get(key) === undefined) return -2;
   const expiresAtMs = db.expiryOf(key);

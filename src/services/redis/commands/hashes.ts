@@ -6,39 +6,39 @@ import { Collection, OK } from '../protocol/reply.ts';
 import { readInteger, readPairs } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { addInteger, readBigInteger } from './counters.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 
 /** The Redis commands for hashes. */
 export const HASH_COMMANDS: CommandTable = {
-  hset: atLeast(3, WRITE, setFields),
-  hmset: atLeast(3, WRITE, (context, args) => {
+  hset: minArgs(3, WRITE, setFields),
+  hmset: minArgs(3, WRITE, (context, args) => {
     setFields(context, args);
     return OK;
   }),
-  hsetnx: exactly(3, WRITE, ({ db }, [key, field, value]) => {
+  hsetnx: exactArgs(3, WRITE, ({ db }, [key, field, value]) => {
     const hash = db.getHash(key) ?? new Map<string, string>();
     if (hash.has(field)) return 0;
     db.setKeepingTtl(key, hash.set(field, value));
     return 1;
   }),
-  hget: exactly(2, READ, ({ db }, [key, field]) => db.getHash(key)?.get(field) ?? null),
-  hmget: atLeast(2, READ, ({ db }, [key, ...fields]) => {
+  hget: exactArgs(2, READ, ({ db }, [key, field]) => db.getHash(key)?.get(field) ?? null),
+  hmget: minArgs(2, READ, ({ db }, [key, ...fields]) => {
     const hash = db.getHash(key);
     return fields.map((field) => hash?.get(field) ?? null);
   }),
-  hgetall: exactly(1, READ, ({ db }, [key]) => new Collection('map', [...(db.getHash(key) ?? [])].flat())),
-  hkeys: exactly(1, READ, ({ db }, [key]) => [...(db.getHash(key)?.keys() ?? [])]),
-  hvals: exactly(1, READ, ({ db }, [key]) => [...(db.getHash(key)?.values() ?? [])]),
-  hlen: exactly(1, READ, ({ db }, [key]) => db.getHash(key)?.size ?? 0),
-  hexists: exactly(2, READ, ({ db }, [key, field]) => (db.getHash(key)?.has(field) ? 1 : 0)),
-  hstrlen: exactly(2, READ, ({ db }, [key, field]) => db.getHash(key)?.get(field)?.length ?? 0),
-  hdel: atLeast(2, WRITE, ({ db }, [key, ...fields]) => {
+  hgetall: exactArgs(1, READ, ({ db }, [key]) => new Collection('map', [...(db.getHash(key) ?? [])].flat())),
+  hkeys: exactArgs(1, READ, ({ db }, [key]) => [...(db.getHash(key)?.keys() ?? [])]),
+  hvals: exactArgs(1, READ, ({ db }, [key]) => [...(db.getHash(key)?.values() ?? [])]),
+  hlen: exactArgs(1, READ, ({ db }, [key]) => db.getHash(key)?.size ?? 0),
+  hexists: exactArgs(2, READ, ({ db }, [key, field]) => (db.getHash(key)?.has(field) ? 1 : 0)),
+  hstrlen: exactArgs(2, READ, ({ db }, [key, field]) => db.getHash(key)?.get(field)?.length ?? 0),
+  hdel: minArgs(2, WRITE, ({ db }, [key, ...fields]) => {
     const hash = db.getHash(key);
     const deletedCount = fields.filter((field) => hash?.delete(field)).length;
     if (hash !== undefined && deletedCount > 0) db.setKeepingTtl(key, hash);
     return deletedCount;
   }),
-  hincrby: exactly(3, WRITE, ({ db }, [key, field, amount]) => {
+  hincrby: exactArgs(3, WRITE, ({ db }, [key, field, amount]) => {
     const increment = readBigInteger(amount);
     const hash = db.getHash(key) ?? new Map<string, string>();
     const sum = addInteger(
@@ -49,7 +49,7 @@ export const HASH_COMMANDS: CommandTable = {
     db.setKeepingTtl(key, hash.set(field, `${sum}`));
     return sum;
   }),
-  hincrbyfloat: exactly(3, WRITE, ({ db }, [key, field, amount]) => {
+  hincrbyfloat: exactArgs(3, WRITE, ({ db }, [key, field, amount]) => {
     const increment = readDecimal(amount, 'ERR value is not a valid float');
     if (increment === 'infinity') throw new CommandError('ERR value is NaN or Infinity');
     const hash = db.getHash(key) ?? new Map<string, string>();
@@ -57,7 +57,7 @@ export const HASH_COMMANDS: CommandTable = {
     db.setKeepingTtl(key, hash.set(field, sum));
     return sum;
   }),
-  hrandfield: atLeast(1, READ, pickFields),
+  hrandfield: minArgs(1, READ, pickFields),
 };
 
 /** HSET key field value [field value ...]. Returns the number of new fields. */
@@ -85,5 +85,5 @@ function pickFields(
   const fields = pickSeveral(db.getHash(key) ?? [], sampleSize);
   if (option === undefined) return fields.map(([field]) => field);
   // RESP3 has pairs of field and value, and RESP2 a flat list.
-  return client.version === 3 ? fields : fields.flat();
+  return client.respVersion === 3 ? fields : fields.flat();
 }

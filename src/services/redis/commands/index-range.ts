@@ -5,8 +5,7 @@ type IndexRange = { readonly from: number; readonly to: number };
 
 /**
  * Parses a Redis index range such as `0 -1`, in which negative indexes count from the end. Returns a function
- * that resolves and clamps the range for a given size, so that arguments can be validated before the key is
- * read.
+ * that resolves it for a given size, so that arguments are validated before the key is read.
  */
 export function readRange(first: string, last: string): (size: number) => IndexRange {
   const [start, stop] = [readInteger(first), readInteger(last)];
@@ -16,9 +15,7 @@ export function readRange(first: string, last: string): (size: number) => IndexR
   });
 }
 
-/**
- * Like `readRange`, with the quirk of GETRANGE: an end before the start of the string is clamped to index 0.
- */
+/** Like `readRange`, with the quirk of GETRANGE: an end before the start of the string is clamped to 0. */
 export function readByteRange(first: string, last: string): (size: number) => IndexRange {
   const [start, stop] = [readInteger(first), readInteger(last)];
   return (size) => {

@@ -1,8 +1,6 @@
 import type { ServerState } from './command.ts';
 
-/**
- * Formats the reply to Redis's INFO command. It has only the fields that client libraries check on startup.
- */
+/** Formats the reply to Redis's INFO command, with only the fields that client libraries check on startup. */
 export function formatInfo(server: ServerState, requestedSections: readonly string[]): string {
   const { keyspace, clients, startedAt } = server;
   const sections: Readonly<Record<string, Readonly<Record<string, string | number>>>> = {

@@ -7,40 +7,40 @@ import { SortedSet } from '../data/sorted-set.ts';
 import { OK, Status } from '../protocol/reply.ts';
 import { OptionReader, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 
 /** The Redis commands that work on keys of any type. */
 export const KEY_COMMANDS: CommandTable = {
-  del: atLeast(1, WRITE, deleteKeys),
-  unlink: atLeast(1, WRITE, deleteKeys),
-  exists: atLeast(1, READ, countKeys),
-  touch: atLeast(1, READ, countKeys),
-  type: exactly(1, READ, ({ db }, [key]) => {
+  del: minArgs(1, WRITE, deleteKeys),
+  unlink: minArgs(1, WRITE, deleteKeys),
+  exists: minArgs(1, READ, countKeys),
+  touch: minArgs(1, READ, countKeys),
+  type: exactArgs(1, READ, ({ db }, [key]) => {
     const value = db.get(key);
     return new Status(value === undefined ? 'none' : getType(value));
   }),
-  keys: exactly(1, READ, ({ db }, [pattern]) => [...db.keys()].filter(createGlob(pattern))),
-  randomkey: exactly(0, READ, ({ db }) => {
+  keys: exactArgs(1, READ, ({ db }, [pattern]) => [...db.keys()].filter(createGlob(pattern))),
+  randomkey: exactArgs(0, READ, ({ db }) => {
     const keys = [...db.keys()];
     return keys[Math.floor(Math.random() * keys.length)] ?? null;
   }),
-  rename: exactly(2, WRITE, ({ db }, [from, to]) => {
+  rename: exactArgs(2, WRITE, ({ db }, [from, to]) => {
     rename(db, from, to);
     return OK;
   }),
-  renamenx: exactly(2, WRITE, ({ db }, [from, to]) => {
+  renamenx: exactArgs(2, WRITE, ({ db }, [from, to]) => {
     if (db.get(from) === undefined) throw noSuchKey();
     if (db.get(to) !== undefined) return 0;
     rename(db, from, to);
     return 1;
   }),
-  copy: atLeast(2, WRITE, copy),
-  move: exactly(2, WRITE, ({ db, server }, [key, index]) => {
+  copy: minArgs(2, WRITE, copy),
+  move: exactArgs(2, WRITE, ({ db, server }, [key, index]) => {
     const target = server.keyspace.select(readInteger(index));
     if (target === db) throw new CommandError('ERR source and destination objects are the same');
     const value = db.get(key);
     if (value === undefined || target.get(key) !== undefined) return 0;
-    storeWithExpiry(target, key, value, db.expiryOf(key));
+    target.setWithExpiry(key, value, db.expiryOf(key));
     db.delete(key);
     return 1;
   }),
@@ -61,7 +61,7 @@ function rename(db: Database, from: string, to: string): void {
   if (from === to) return;
   const expiresAtMs = db.expiryOf(from);
   db.delete(from);
-  storeWithExpiry(db, to, value, expiresAtMs);
+  db.setWithExpiry(to, value, expiresAtMs);
 }
 
 /** COPY source destination [DB index] [REPLACE] */
@@ -81,13 +81,8 @@ function copy(
   if (target === db && from === to) throw new CommandError('ERR source and destination objects are the same');
   const value = db.get(from);
   if (value === undefined || (target.get(to) !== undefined && !isReplacing)) return 0;
-  storeWithExpiry(target, to, cloneValue(value), db.expiryOf(from));
+  target.setWithExpiry(to, cloneValue(value), db.expiryOf(from));
   return 1;
-}
-
-function storeWithExpiry(db: Database, key: string, value: Value, expiresAtMs: number | undefined): void {
-  db.setClearingTtl(key, value);
-  if (expiresAtMs !== undefined) db.setExpiry(key, expiresAtMs);
 }
 
 function cloneValue(value: Value): Value {

@@ -1,30 +1,30 @@
-import { CommandError, syntaxError } from '../data/command-error.ts';
+import { CommandError, syntaxError, wrongArity } from '../data/command-error.ts';
 import type { ListEnd } from '../data/list.ts';
 import { List } from '../data/list.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { NULL_ARRAY, OK } from '../protocol/reply.ts';
 import { OptionReader, readCount, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 import { readRange } from './index-range.ts';
 import { noSuchKey } from './keys.ts';
 
 /** The Redis commands that work on a single list. Blocking and multi-key ones are in `list-moves.ts`. */
 export const LIST_COMMANDS: CommandTable = {
-  lpush: atLeast(2, WRITE, (context, args) => push(context, args, 'left')),
-  rpush: atLeast(2, WRITE, (context, args) => push(context, args, 'right')),
-  lpushx: atLeast(2, WRITE, (context, args) => pushIfExists(context, args, 'left')),
-  rpushx: atLeast(2, WRITE, (context, args) => pushIfExists(context, args, 'right')),
-  lpop: atLeast(1, WRITE, (context, args) => pop(context, args, 'left')),
-  rpop: atLeast(1, WRITE, (context, args) => pop(context, args, 'right')),
-  llen: exactly(1, READ, ({ db }, [key]) => db.getList(key)?.size ?? 0),
-  lindex: exactly(2, READ, ({ db }, [key, index]) => {
+  lpush: minArgs(2, WRITE, (context, args) => push(context, args, 'left')),
+  rpush: minArgs(2, WRITE, (context, args) => push(context, args, 'right')),
+  lpushx: minArgs(2, WRITE, (context, args) => pushIfExists(context, args, 'left')),
+  rpushx: minArgs(2, WRITE, (context, args) => pushIfExists(context, args, 'right')),
+  lpop: minArgs(1, WRITE, (context, args) => pop(context, args, 'left')),
+  rpop: minArgs(1, WRITE, (context, args) => pop(context, args, 'right')),
+  llen: exactArgs(1, READ, ({ db }, [key]) => db.getList(key)?.size ?? 0),
+  lindex: exactArgs(2, READ, ({ db }, [key, index]) => {
     const list = db.getList(key);
     if (list === undefined) return null;
     const signedIndex = readInteger(index);
     return list.at(signedIndex < 0 ? list.size + signedIndex : signedIndex) ?? null;
   }),
-  lset: exactly(3, WRITE, ({ db }, [key, index, item]) => {
+  lset: exactArgs(3, WRITE, ({ db }, [key, index, item]) => {
     const list = db.getList(key);
     if (list === undefined) throw noSuchKey();
     const signedIndex = readInteger(index);
@@ -34,13 +34,13 @@ export const LIST_COMMANDS: CommandTable = {
     db.setKeepingTtl(key, list);
     return OK;
   }),
-  lrange: exactly(3, READ, ({ db }, [key, first, last]) => {
+  lrange: exactArgs(3, READ, ({ db }, [key, first, last]) => {
     const resolveRange = readRange(first, last);
     const list = db.getList(key);
     const { from, to } = resolveRange(list?.size ?? 0);
     return list?.slice(from, to) ?? [];
   }),
-  ltrim: exactly(3, WRITE, ({ db }, [key, first, last]) => {
+  ltrim: exactArgs(3, WRITE, ({ db }, [key, first, last]) => {
     const resolveRange = readRange(first, last);
     const list = db.getList(key);
     if (list === undefined) return OK;
@@ -48,7 +48,7 @@ export const LIST_COMMANDS: CommandTable = {
     db.setKeepingTtl(key, new List(list.slice(from, to)));
     return OK;
   }),
-  linsert: exactly(4, WRITE, ({ db }, [key, sideOption, pivot, item]) => {
+  linsert: exactArgs(4, WRITE, ({ db }, [key, sideOption, pivot, item]) => {
     const side = sideOption.toUpperCase();
     if (side !== 'BEFORE' && side !== 'AFTER') throw syntaxError();
     const items = db.getList(key)?.toArray();
@@ -59,7 +59,7 @@ export const LIST_COMMANDS: CommandTable = {
     db.setKeepingTtl(key, new List(items));
     return items.length;
   }),
-  lrem: exactly(3, WRITE, ({ db }, [key, count, item]) => {
+  lrem: exactArgs(3, WRITE, ({ db }, [key, count, item]) => {
     // A positive count removes matches from the head, a negative one from the tail, and 0 removes all.
     const limit = readInteger(count);
     const items = db.getList(key)?.toArray() ?? [];
@@ -71,7 +71,7 @@ export const LIST_COMMANDS: CommandTable = {
       db.setKeepingTtl(key, new List(items.filter((_item, index) => !removedIndexes.has(index))));
     return removedIndexes.size;
   }),
-  lpos: atLeast(2, READ, findPositions),
+  lpos: minArgs(2, READ, findPositions),
 };
 
 function push({ db }: CommandContext, [key, ...items]: readonly [string, ...string[]], end: ListEnd): number {
@@ -91,7 +91,7 @@ function pop(
   [key, count, ...more]: readonly [string, ...string[]],
   end: ListEnd,
 ): Reply {
-  if (more.length > 0) throw new CommandError(`ERR wrong number of arguments for '${name}' command`);
+  if (more.length > 0) throw wrongArity(name);
   const popCount = count === undefined ? undefined : readCount(count);
   const list = db.getList(key);
   if (list === undefined) return popCount === undefined ? null : NULL_ARRAY;

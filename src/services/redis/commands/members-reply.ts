@@ -3,10 +3,13 @@ import type { Member } from '../data/sorted-set.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { Double } from '../protocol/reply.ts';
 
+export function toPair({ member, score }: Member): Reply[] {
+  return [member, new Double(score)];
+}
+
 /** Builds a reply of sorted set members with their scores: a flat list in RESP2, and pairs in RESP3. */
-export function createScoresReply({ version }: Client, members: readonly Member[]): Reply {
-  const pairs = members.map(({ member, score }) => [member, new Double(score)]);
-  return version === 3 ? pairs : pairs.flat();
+export function createScoresReply({ respVersion }: Client, members: readonly Member[]): Reply {
+  return respVersion === 3 ? members.map(toPair) : members.flatMap(toPair);
 }
 
 /** Builds a reply of sorted set members, for a command that has a WITHSCORES option. */

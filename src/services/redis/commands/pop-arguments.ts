@@ -12,15 +12,24 @@ export function readTimeout(text: string): number {
   return Math.ceil(seconds * 1000);
 }
 
+/** A request to pop up to `count` items from one side of the first non-empty key. */
+export type MultiPop<Side> = {
+  readonly keys: readonly string[];
+  readonly side: Side;
+  readonly count: number;
+};
+
 /** Parses `numkeys key [key ...] side [COUNT count]`, the arguments of LMPOP and ZMPOP. */
 export function readMultiPop<Side extends string>(
   [numkeys, ...args]: readonly [string, ...string[]],
   sides: readonly Side[],
-): { readonly keys: readonly string[]; readonly side: Side; readonly count: number } {
-  const { keys, rest } = readKeys(numkeys, args);
-  const options = new OptionReader(rest);
+): MultiPop<Side> {
+  const keyCount = parseInteger(numkeys) ?? 0;
+  if (keyCount <= 0) throw new CommandError('ERR numkeys should be greater than 0');
+  // With too few keys, no side is left to read, which is a syntax error.
+  const options = new OptionReader(args.slice(keyCount));
   const keyword = options.nextKeyword();
-  const side = sides.find((candidate) => candidate === keyword);
+  const side = sides.find((candidate) => candidate.toUpperCase() === keyword);
   if (side === undefined) throw syntaxError();
   let count: number | undefined;
   while (options.remaining > 0) {
@@ -28,16 +37,5 @@ export function readMultiPop<Side extends string>(
     count = parseInteger(options.nextValue()) ?? 0;
     if (count <= 0) throw new CommandError('ERR count should be greater than 0');
   }
-  return { keys, side, count: count ?? 1 };
-}
-
-/** Splits `args` into the first `numkeys` keys and the rest. */
-function readKeys(
-  numkeys: string,
-  args: readonly string[],
-): { readonly keys: readonly string[]; readonly rest: readonly string[] } {
-  const count = parseInteger(numkeys) ?? 0;
-  if (count <= 0) throw new CommandError('ERR numkeys should be greater than 0');
-  if (count > args.length) throw syntaxError();
-  return { keys: args.slice(0, count), rest: args.slice(count) };
+  return { keys: args.slice(0, keyCount), side, count: count ?? 1 };
 }

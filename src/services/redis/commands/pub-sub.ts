@@ -1,61 +1,53 @@
-import type { Client } from '../clients/client.ts';
 import { createGlob } from '../data/glob.ts';
-import type { Reply } from '../protocol/reply.ts';
 import { Collection } from '../protocol/reply.ts';
-import type { CommandFlag, CommandTable } from './command.ts';
-import { atLeast, exactly, NO_FLAGS } from './define-command.ts';
+import type { CommandContext, CommandFlag, CommandTable } from './command.ts';
+import { exactArgs, minArgs, NO_FLAGS } from './define-command.ts';
 
-const PUBSUB_FLAGS: readonly CommandFlag[] = ['pubsub'];
+/** A RESP2 client that has subscribed may use only commands with this flag. As in Redis, PUBLISH lacks it. */
+const WHILE_SUBSCRIBED: readonly CommandFlag[] = ['pubsub'];
 
 /** The Redis commands for publish/subscribe. */
 export const PUB_SUB_COMMANDS: CommandTable = {
-  subscribe: atLeast(1, PUBSUB_FLAGS, ({ client, server }, channels) =>
-    applyAndConfirm(client, 'subscribe', channels, (channel) => server.pubSub.subscribe(client, channel)),
+  subscribe: minArgs(1, WHILE_SUBSCRIBED, (context, channels) =>
+    applyAndConfirm(context, 'subscribe', channels),
   ),
-  unsubscribe: atLeast(0, PUBSUB_FLAGS, ({ client, server }, channels) =>
-    applyAndConfirm(client, 'unsubscribe', channels.length > 0 ? channels : [...client.channels], (channel) =>
-      server.pubSub.unsubscribe(client, channel),
-    ),
+  unsubscribe: minArgs(0, WHILE_SUBSCRIBED, (context, channels) =>
+    applyAndConfirm(context, 'unsubscribe', channels.length > 0 ? channels : [...context.client.channels]),
   ),
-  psubscribe: atLeast(1, PUBSUB_FLAGS, ({ client, server }, patterns) =>
-    applyAndConfirm(client, 'psubscribe', patterns, (pattern) =>
-      server.pubSub.subscribePattern(client, pattern),
-    ),
+  psubscribe: minArgs(1, WHILE_SUBSCRIBED, (context, patterns) =>
+    applyAndConfirm(context, 'subscribePattern', patterns),
   ),
-  punsubscribe: atLeast(0, PUBSUB_FLAGS, ({ client, server }, patterns) =>
+  punsubscribe: minArgs(0, WHILE_SUBSCRIBED, (context, patterns) =>
     applyAndConfirm(
-      client,
-      'punsubscribe',
-      patterns.length > 0 ? patterns : [...client.patterns],
-      (pattern) => server.pubSub.unsubscribePattern(client, pattern),
+      context,
+      'unsubscribePattern',
+      patterns.length > 0 ? patterns : [...context.client.patterns],
     ),
   ),
-  publish: exactly(2, NO_FLAGS, ({ server }, [channel, message]) => server.pubSub.publish(channel, message)),
-  'pubsub|channels': atLeast(0, NO_FLAGS, ({ server }, [pattern = '*']) =>
+  publish: exactArgs(2, NO_FLAGS, ({ server }, [channel, message]) =>
+    server.pubSub.publish(channel, message),
+  ),
+  'pubsub|channels': minArgs(0, NO_FLAGS, ({ server }, [pattern = '*']) =>
     server.pubSub.channels().filter(createGlob(pattern)),
   ),
-  'pubsub|numsub': atLeast(0, NO_FLAGS, ({ server }, channels) =>
+  'pubsub|numsub': minArgs(0, NO_FLAGS, ({ server }, channels) =>
     channels.flatMap((channel) => [channel, server.pubSub.subscriberCount(channel)]),
   ),
-  'pubsub|numpat': exactly(0, NO_FLAGS, ({ server }) => server.pubSub.patternCount),
+  'pubsub|numpat': exactArgs(0, NO_FLAGS, ({ server }) => server.pubSub.patternCount),
 };
 
-/**
- * Applies `change` to each channel, and confirms each with its own reply, which includes the client's
- * subscription count. With no channels, sends a single confirmation for a null channel.
- */
+/** Calls a method of `PubSub` for each channel or pattern, and confirms each with the subscription count. */
 function applyAndConfirm(
-  client: Client,
-  kind: string,
-  channels: readonly string[],
-  change: (channel: string) => void,
-): Reply {
-  if (channels.length === 0) return new Collection('push', [kind, null, client.subscriptionCount]);
-  return new Collection(
-    'separate',
-    channels.map((channel) => {
-      change(channel);
-      return new Collection('push', [kind, channel, client.subscriptionCount]);
-    }),
-  );
+  { client, server, name }: CommandContext,
+  method: 'subscribe' | 'unsubscribe' | 'subscribePattern' | 'unsubscribePattern',
+  targets: readonly string[],
+): Collection {
+  const confirm = (target: string | null) => new Collection('push', [name, target, client.subscriptionCount]);
+  if (targets.length === 0) return confirm(null);
+  const confirmations = targets.map((target) => {
+    server.pubSub[method](client, target);
+    return confirm(target);
+  });
+  // Each is sent as a reply of its own, not as an item of an array.
+  return new Collection('separate', confirmations);
 }

@@ -5,7 +5,7 @@ import { createGlob } from '../data/glob.ts';
 import { formatDouble } from '../data/numbers.ts';
 import { OptionReader, readInteger } from './arguments.ts';
 import type { CommandTable } from './command.ts';
-import { atLeast, READ } from './define-command.ts';
+import { minArgs, READ } from './define-command.ts';
 
 const DEFAULT_COUNT = 10;
 
@@ -14,7 +14,7 @@ const DEFAULT_COUNT = 10;
  * once, as Redis does for small values.
  */
 export const SCAN_COMMANDS: CommandTable = {
-  scan: atLeast(1, READ, ({ db }, [cursor, ...args]) => {
+  scan: minArgs(1, READ, ({ db }, [cursor, ...args]) => {
     const from = readCursor(cursor);
     const { matches, count, type } = readScanOptions(args, { allowsType: true });
     const page = db.scan(from, count);
@@ -38,7 +38,7 @@ export const SCAN_COMMANDS: CommandTable = {
 function defineValueScan(
   getEntries: (db: Database, key: string) => Iterable<readonly [string, ...string[]]> | undefined,
 ) {
-  return atLeast(2, READ, ({ db }, [key, cursor, ...args]) => {
+  return minArgs(2, READ, ({ db }, [key, cursor, ...args]) => {
     // The cursor is only validated. The reply has the cursor 0, which ends the scan.
     readCursor(cursor);
     const items = getEntries(db, key);
@@ -53,14 +53,7 @@ function readCursor(text: string): number {
   return Number(text);
 }
 
-function readScanOptions(
-  args: readonly string[],
-  { allowsType }: { readonly allowsType: boolean },
-): {
-  readonly matches: (text: string) => boolean;
-  readonly count: number;
-  readonly type: string | undefined;
-} {
+function readScanOptions(args: readonly string[], { allowsType }: { readonly allowsType: boolean }) {
   const options = new OptionReader(args);
   let matches = (_text: string): boolean => true;
   let count = DEFAULT_COUNT;

@@ -5,7 +5,7 @@ import { Collection, OK, VerbatimText } from '../protocol/reply.ts';
 import { MAX_BULK_LENGTH } from '../protocol/request-parser.ts';
 import { readInteger } from './arguments.ts';
 import type { CommandTable } from './command.ts';
-import { atLeast, exactly, NO_FLAGS, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, NO_FLAGS, READ, WRITE } from './define-command.ts';
 import { getEncoding } from './encoding.ts';
 import { formatInfo } from './info.ts';
 
@@ -23,10 +23,10 @@ const CONFIGURATION: Readonly<Record<string, string>> = {
 
 /** The Redis commands for administration and introspection. */
 export const SERVER_COMMANDS: CommandTable = {
-  dbsize: exactly(0, READ, ({ db }) => db.size),
-  flushdb: atLeast(0, WRITE, ({ db }, options) => flush([db], options)),
-  flushall: atLeast(0, WRITE, ({ server }, options) => flush(server.keyspace.databases, options)),
-  swapdb: exactly(2, WRITE, ({ server }, [first, second]) => {
+  dbsize: exactArgs(0, READ, ({ db }) => db.size),
+  flushdb: minArgs(0, WRITE, ({ db }, options) => flush([db], options)),
+  flushall: minArgs(0, WRITE, ({ server }, options) => flush(server.keyspace.databases, options)),
+  swapdb: exactArgs(2, WRITE, ({ server }, [first, second]) => {
     const firstIndex = readInteger(first, 'ERR invalid first DB index');
     const secondIndex = readInteger(second, 'ERR invalid second DB index');
     const firstDb = server.keyspace.select(firstIndex);
@@ -34,21 +34,21 @@ export const SERVER_COMMANDS: CommandTable = {
     if (firstDb !== secondDb) firstDb.swap(secondDb);
     return OK;
   }),
-  time: exactly(0, NO_FLAGS, ({ now }) => [`${Math.floor(now / 1000)}`, `${(now % 1000) * 1000}`]),
-  info: atLeast(0, NO_FLAGS, ({ server }, sections) => new VerbatimText(formatInfo(server, sections))),
-  'config|get': atLeast(1, NO_FLAGS, (_context, patterns) => {
+  time: exactArgs(0, NO_FLAGS, ({ now }) => [`${Math.floor(now / 1000)}`, `${(now % 1000) * 1000}`]),
+  info: minArgs(0, NO_FLAGS, ({ server }, sections) => new VerbatimText(formatInfo(server, sections))),
+  'config|get': minArgs(1, NO_FLAGS, (_context, patterns) => {
     const globs = patterns.map((pattern) => createGlob(pattern.toLowerCase()));
     const matchingEntries = Object.entries(CONFIGURATION).filter(([name]) =>
       globs.some((matches) => matches(name)),
     );
     return new Collection('map', matchingEntries.flat());
   }),
-  'config|resetstat': exactly(0, NO_FLAGS, () => OK),
-  'object|encoding': exactly(1, READ, ({ db }, [key]) => {
+  'config|resetstat': exactArgs(0, NO_FLAGS, () => OK),
+  'object|encoding': exactArgs(1, READ, ({ db }, [key]) => {
     const value = db.get(key);
     return value === undefined ? null : getEncoding(value);
   }),
-  'object|refcount': exactly(1, READ, ({ db }, [key]) => (db.get(key) === undefined ? null : 1)),
+  'object|refcount': exactArgs(1, READ, ({ db }, [key]) => (db.get(key) === undefined ? null : 1)),
 };
 
 /** FLUSHDB or FLUSHALL. The options SYNC and ASYNC are accepted and ignored. */

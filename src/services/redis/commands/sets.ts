@@ -6,31 +6,31 @@ import type { Reply } from '../protocol/reply.ts';
 import { Collection } from '../protocol/reply.ts';
 import { OptionReader, readCount, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 
 /** The Redis commands for sets. */
 export const SET_COMMANDS: CommandTable = {
-  sadd: atLeast(2, WRITE, ({ db }, [key, ...members]) => {
+  sadd: minArgs(2, WRITE, ({ db }, [key, ...members]) => {
     const set = db.getSet(key) ?? new Set<string>();
     const previousSize = set.size;
     for (const member of members) set.add(member);
     if (set.size > previousSize) db.setKeepingTtl(key, set);
     return set.size - previousSize;
   }),
-  srem: atLeast(2, WRITE, ({ db }, [key, ...members]) => {
+  srem: minArgs(2, WRITE, ({ db }, [key, ...members]) => {
     const set = db.getSet(key);
     const removedCount = members.filter((member) => set?.delete(member)).length;
     if (set !== undefined && removedCount > 0) db.setKeepingTtl(key, set);
     return removedCount;
   }),
-  scard: exactly(1, READ, ({ db }, [key]) => db.getSet(key)?.size ?? 0),
-  sismember: exactly(2, READ, ({ db }, [key, member]) => (db.getSet(key)?.has(member) ? 1 : 0)),
-  smismember: atLeast(2, READ, ({ db }, [key, ...members]) => {
+  scard: exactArgs(1, READ, ({ db }, [key]) => db.getSet(key)?.size ?? 0),
+  sismember: exactArgs(2, READ, ({ db }, [key, member]) => (db.getSet(key)?.has(member) ? 1 : 0)),
+  smismember: minArgs(2, READ, ({ db }, [key, ...members]) => {
     const set = db.getSet(key);
     return members.map((member) => (set?.has(member) ? 1 : 0));
   }),
-  smembers: exactly(1, READ, ({ db }, [key]) => new Collection('set', [...(db.getSet(key) ?? [])])),
-  smove: exactly(3, WRITE, ({ db }, [from, to, member]) => {
+  smembers: exactArgs(1, READ, ({ db }, [key]) => new Collection('set', [...(db.getSet(key) ?? [])])),
+  smove: exactArgs(3, WRITE, ({ db }, [from, to, member]) => {
     // As in Redis, a missing source gives 0 before the type of the target is checked.
     if (db.get(from) === undefined) return 0;
     const [source, target] = [db.getSet(from), db.getSet(to) ?? new Set<string>()];
@@ -40,20 +40,20 @@ export const SET_COMMANDS: CommandTable = {
     db.setKeepingTtl(to, target.add(member));
     return 1;
   }),
-  spop: atLeast(1, WRITE, pop),
-  srandmember: atLeast(1, READ, ({ db }, [key, count, ...more]) => {
+  spop: minArgs(1, WRITE, pop),
+  srandmember: minArgs(1, READ, ({ db }, [key, count, ...more]) => {
     if (more.length > 0) throw syntaxError();
     const sampleSize = count === undefined ? undefined : readInteger(count);
     const set = db.getSet(key) ?? new Set<string>();
     return sampleSize === undefined ? (pickOne(set, set.size) ?? null) : pickSeveral(set, sampleSize);
   }),
-  sinter: atLeast(1, READ, ({ db }, keys) => new Collection('set', [...intersect(db, keys)])),
-  sunion: atLeast(1, READ, ({ db }, keys) => new Collection('set', [...union(db, keys)])),
-  sdiff: atLeast(1, READ, ({ db }, keys) => new Collection('set', [...subtract(db, keys)])),
-  sinterstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, intersect(db, keys))),
-  sunionstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, union(db, keys))),
-  sdiffstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, subtract(db, keys))),
-  sintercard: atLeast(2, READ, ({ db }, [numkeys, ...args]) => {
+  sinter: minArgs(1, READ, ({ db }, keys) => new Collection('set', [...intersect(db, keys)])),
+  sunion: minArgs(1, READ, ({ db }, keys) => new Collection('set', [...union(db, keys)])),
+  sdiff: minArgs(1, READ, ({ db }, keys) => new Collection('set', [...subtract(db, keys)])),
+  sinterstore: minArgs(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, intersect(db, keys))),
+  sunionstore: minArgs(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, union(db, keys))),
+  sdiffstore: minArgs(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, subtract(db, keys))),
+  sintercard: minArgs(2, READ, ({ db }, [numkeys, ...args]) => {
     const keyCount = parseInteger(numkeys) ?? 0;
     if (keyCount <= 0) throw new CommandError('ERR numkeys should be greater than 0');
     if (keyCount > args.length)

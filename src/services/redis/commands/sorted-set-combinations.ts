@@ -4,7 +4,7 @@ import { SortedSet } from '../data/sorted-set.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { OptionReader, readDouble, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, READ, WRITE } from './define-command.ts';
+import { minArgs, READ, WRITE } from './define-command.ts';
 import { createMembersReply } from './members-reply.ts';
 import { readLimit } from './sets.ts';
 
@@ -18,18 +18,15 @@ const AGGREGATES: ReadonlyMap<string, Aggregate> = new Map([
   ['MAX', (a, b) => Math.max(a, b)],
 ]);
 
-/**
- * The Redis commands for the union, intersection and difference of sorted sets. Inputs may also be plain
- * sets.
- */
+/** The Redis commands for the union, intersection and difference of sorted sets, or of plain sets. */
 export const SORTED_SET_COMBINATION_COMMANDS: CommandTable = {
-  zunion: atLeast(2, READ, (context, args) => combineAndReply(context, args, 'union')),
-  zinter: atLeast(2, READ, (context, args) => combineAndReply(context, args, 'intersection')),
-  zdiff: atLeast(2, READ, (context, args) => combineAndReply(context, args, 'difference')),
-  zunionstore: atLeast(3, WRITE, (context, args) => combineAndStore(context, args, 'union')),
-  zinterstore: atLeast(3, WRITE, (context, args) => combineAndStore(context, args, 'intersection')),
-  zdiffstore: atLeast(3, WRITE, (context, args) => combineAndStore(context, args, 'difference')),
-  zintercard: atLeast(2, READ, ({ db, name }, [numkeys, ...args]) => {
+  zunion: minArgs(2, READ, (context, args) => combineAndReply(context, args, 'union')),
+  zinter: minArgs(2, READ, (context, args) => combineAndReply(context, args, 'intersection')),
+  zdiff: minArgs(2, READ, (context, args) => combineAndReply(context, args, 'difference')),
+  zunionstore: minArgs(3, WRITE, (context, args) => combineAndStore(context, args, 'union')),
+  zinterstore: minArgs(3, WRITE, (context, args) => combineAndStore(context, args, 'intersection')),
+  zdiffstore: minArgs(3, WRITE, (context, args) => combineAndStore(context, args, 'difference')),
+  zintercard: minArgs(2, READ, ({ db, name }, [numkeys, ...args]) => {
     const keyCount = readKeyCount(numkeys, args, name);
     const scoresByKey = args.slice(0, keyCount).map((key) => getScores(db, key));
     const limit = readLimit(args.slice(keyCount));
@@ -58,9 +55,7 @@ function combineAndStore(
   return set.size;
 }
 
-/**
- * Parses `numkeys key [key ...] [WEIGHTS ...] [AGGREGATE ...] [WITHSCORES]`, and computes the resulting set.
- */
+/** Parses `numkeys key [key ...] [WEIGHTS ...] [AGGREGATE ...] [WITHSCORES]`, and computes the result. */
 function combine(
   { db, name }: CommandContext,
   [numkeys, ...args]: readonly [string, ...string[]],

@@ -2,10 +2,9 @@ import { CommandError, syntaxError } from '../data/command-error.ts';
 import type { Database } from '../data/database.ts';
 import type { Member } from '../data/sorted-set.ts';
 import { SortedSet } from '../data/sorted-set.ts';
-import type { Reply } from '../protocol/reply.ts';
 import { OptionReader, readInteger } from './arguments.ts';
-import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import type { Command, CommandTable } from './command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 import type { RangeKind, Ranks } from './member-range.ts';
 import { readMemberRange } from './member-range.ts';
 import { createMembersReply } from './members-reply.ts';
@@ -16,45 +15,34 @@ type PresetOptions = {
   readonly isReversed?: boolean;
   readonly allowsScores?: boolean;
 };
+type KeyAndRange = readonly [key: string, first: string, last: string];
 type RangeResult = { readonly members: readonly Member[]; readonly withScores: boolean };
 
 /** The Redis commands that read, count or remove a range of a sorted set, by rank, score or member text. */
 export const SORTED_SET_RANGE_COMMANDS: CommandTable = {
-  zrange: atLeast(3, READ, (context, args) => replyWithRange(context, args, {})),
-  zrevrange: atLeast(3, READ, (context, args) =>
-    replyWithRange(context, args, { kind: 'rank', isReversed: true }),
-  ),
-  zrangebyscore: atLeast(3, READ, (context, args) =>
-    replyWithRange(context, args, { kind: 'score', isReversed: false }),
-  ),
-  zrevrangebyscore: atLeast(3, READ, (context, args) =>
-    replyWithRange(context, args, { kind: 'score', isReversed: true }),
-  ),
-  zrangebylex: atLeast(3, READ, (context, args) =>
-    replyWithRange(context, args, { kind: 'lex', isReversed: false }),
-  ),
-  zrevrangebylex: atLeast(3, READ, (context, args) =>
-    replyWithRange(context, args, { kind: 'lex', isReversed: true }),
-  ),
-  zrangestore: atLeast(4, WRITE, ({ db }, [key, ...args]) => {
+  zrange: defineRangeCommand({}),
+  zrevrange: defineRangeCommand({ kind: 'rank', isReversed: true }),
+  zrangebyscore: defineRangeCommand({ kind: 'score', isReversed: false }),
+  zrevrangebyscore: defineRangeCommand({ kind: 'score', isReversed: true }),
+  zrangebylex: defineRangeCommand({ kind: 'lex', isReversed: false }),
+  zrevrangebylex: defineRangeCommand({ kind: 'lex', isReversed: true }),
+  zrangestore: minArgs(4, WRITE, ({ db }, [key, ...args]) => {
     const { members } = selectRange(db, args, { allowsScores: false });
     db.setClearingTtl(key, SortedSet.from(new Map(members.map(({ member, score }) => [member, score]))));
     return members.length;
   }),
-  zcount: exactly(3, READ, ({ db }, args) => countRange(db, args, 'score')),
-  zlexcount: exactly(3, READ, ({ db }, args) => countRange(db, args, 'lex')),
-  zremrangebyrank: exactly(3, WRITE, ({ db }, args) => removeRange(db, args, 'rank')),
-  zremrangebyscore: exactly(3, WRITE, ({ db }, args) => removeRange(db, args, 'score')),
-  zremrangebylex: exactly(3, WRITE, ({ db }, args) => removeRange(db, args, 'lex')),
+  zcount: exactArgs(3, READ, ({ db }, args) => countRange(db, args, 'score')),
+  zlexcount: exactArgs(3, READ, ({ db }, args) => countRange(db, args, 'lex')),
+  zremrangebyrank: exactArgs(3, WRITE, ({ db }, args) => removeRange(db, args, 'rank')),
+  zremrangebyscore: exactArgs(3, WRITE, ({ db }, args) => removeRange(db, args, 'score')),
+  zremrangebylex: exactArgs(3, WRITE, ({ db }, args) => removeRange(db, args, 'lex')),
 };
 
-function replyWithRange(
-  { db, client }: CommandContext,
-  args: readonly [string, string, string, ...string[]],
-  preset: PresetOptions,
-): Reply {
-  const { members, withScores } = selectRange(db, args, preset);
-  return createMembersReply(client, members, withScores);
+function defineRangeCommand(preset: PresetOptions): Command {
+  return minArgs(3, READ, ({ db, client }, args) => {
+    const { members, withScores } = selectRange(db, args, preset);
+    return createMembersReply(client, members, withScores);
+  });
 }
 
 /** Parses `key start stop [BYSCORE | BYLEX] [REV] [LIMIT offset count] [WITHSCORES]`, and selects members. */
@@ -100,21 +88,13 @@ function applyLimit(members: readonly Member[], offset: number, count: number): 
   return members.slice(offset, count < 0 ? undefined : offset + count);
 }
 
-function countRange(
-  db: Database,
-  [key, first, last]: readonly [string, string, string],
-  kind: RangeKind,
-): number {
+function countRange(db: Database, [key, first, last]: KeyAndRange, kind: RangeKind): number {
   const findRanks = readMemberRange(kind, first, last, /* isReversed */ false);
   const set = db.getSortedSet(key);
   return set === undefined ? 0 : countRanks(findRanks(set));
 }
 
-function removeRange(
-  db: Database,
-  [key, first, last]: readonly [string, string, string],
-  kind: RangeKind,
-): number {
+function removeRange(db: Database, [key, first, last]: KeyAndRange, kind: RangeKind): number {
   const findRanks = readMemberRange(kind, first, last, /* isReversed */ false);
   const set = db.getSortedSet(key);
   if (set === undefined) return 0;

@@ -5,17 +5,14 @@ import type { Reply } from '../protocol/reply.ts';
 import { Double, NULL_ARRAY } from '../protocol/reply.ts';
 import { readDouble, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 import { createMembersReply } from './members-reply.ts';
 import { readZaddOptions } from './zadd-options.ts';
 
-/**
- * The basic Redis commands for sorted sets. Ranges, pops and set operations are in the `sorted-set-*.ts`
- * files.
- */
+/** The basic Redis commands for sorted sets. Ranges, pops and set operations are in `sorted-set-*.ts`. */
 export const SORTED_SET_COMMANDS: CommandTable = {
-  zadd: atLeast(3, WRITE, add),
-  zincrby: exactly(3, WRITE, ({ db }, [key, amount, member]) => {
+  zadd: minArgs(3, WRITE, add),
+  zincrby: exactArgs(3, WRITE, ({ db }, [key, amount, member]) => {
     const increment = readDouble(amount);
     const set = db.getSortedSet(key) ?? new SortedSet();
     const oldScore = set.scoreOf(member);
@@ -25,21 +22,21 @@ export const SORTED_SET_COMMANDS: CommandTable = {
     db.setKeepingTtl(key, set);
     return new Double(score);
   }),
-  zrem: atLeast(2, WRITE, ({ db }, [key, ...members]) => {
+  zrem: minArgs(2, WRITE, ({ db }, [key, ...members]) => {
     const set = db.getSortedSet(key);
     const removedCount = members.filter((member) => set?.delete(member)).length;
     if (set !== undefined && removedCount > 0) db.setKeepingTtl(key, set);
     return removedCount;
   }),
-  zcard: exactly(1, READ, ({ db }, [key]) => db.getSortedSet(key)?.size ?? 0),
-  zscore: exactly(2, READ, ({ db }, [key, member]) => toScoreReply(db.getSortedSet(key)?.scoreOf(member))),
-  zmscore: atLeast(2, READ, ({ db }, [key, ...members]) => {
+  zcard: exactArgs(1, READ, ({ db }, [key]) => db.getSortedSet(key)?.size ?? 0),
+  zscore: exactArgs(2, READ, ({ db }, [key, member]) => toScoreReply(db.getSortedSet(key)?.scoreOf(member))),
+  zmscore: minArgs(2, READ, ({ db }, [key, ...members]) => {
     const set = db.getSortedSet(key);
     return members.map((member) => toScoreReply(set?.scoreOf(member)));
   }),
-  zrank: atLeast(2, READ, (context, args) => rank(context, args, 'ascending')),
-  zrevrank: atLeast(2, READ, (context, args) => rank(context, args, 'descending')),
-  zrandmember: atLeast(1, READ, ({ db, client }, [key, count, ...args]) => {
+  zrank: minArgs(2, READ, (context, args) => rank(context, args, 'ascending')),
+  zrevrank: minArgs(2, READ, (context, args) => rank(context, args, 'descending')),
+  zrandmember: minArgs(1, READ, ({ db, client }, [key, count, ...args]) => {
     const sampleSize = count === undefined ? undefined : readInteger(count);
     const [option, ...more] = args;
     if (more.length > 0 || (option !== undefined && option.toUpperCase() !== 'WITHSCORES'))

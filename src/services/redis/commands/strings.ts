@@ -1,67 +1,66 @@
 import { CommandError, syntaxError } from '../data/command-error.ts';
-import type { Database } from '../data/database.ts';
 import { OK } from '../protocol/reply.ts';
 import { MAX_BULK_LENGTH } from '../protocol/request-parser.ts';
 import { OptionReader, readInteger, readPairs } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
-import { atLeast, exactly, READ, WRITE } from './define-command.ts';
+import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
 import { isTimeUnit, readPositiveExpiry } from './expiry-time.ts';
 import { readByteRange } from './index-range.ts';
 
 /** The Redis commands for strings. Counters and bitmaps are in `counters.ts` and `bits.ts`. */
 export const STRING_COMMANDS: CommandTable = {
-  get: exactly(1, READ, ({ db }, [key]) => db.getString(key) ?? null),
-  set: atLeast(2, WRITE, set),
-  setnx: exactly(2, WRITE, ({ db }, [key, value]) => {
+  get: exactArgs(1, READ, ({ db }, [key]) => db.getString(key) ?? null),
+  set: minArgs(2, WRITE, set),
+  setnx: exactArgs(2, WRITE, ({ db }, [key, value]) => {
     if (db.get(key) !== undefined) return 0;
     db.setClearingTtl(key, value);
     return 1;
   }),
-  setex: exactly(3, WRITE, (context, [key, seconds, value]) => {
-    store(context.db, key, value, readPositiveExpiry(context, seconds, 'EX'));
+  setex: exactArgs(3, WRITE, (context, [key, seconds, value]) => {
+    context.db.setWithExpiry(key, value, readPositiveExpiry(context, seconds, 'EX'));
     return OK;
   }),
-  psetex: exactly(3, WRITE, (context, [key, milliseconds, value]) => {
-    store(context.db, key, value, readPositiveExpiry(context, milliseconds, 'PX'));
+  psetex: exactArgs(3, WRITE, (context, [key, milliseconds, value]) => {
+    context.db.setWithExpiry(key, value, readPositiveExpiry(context, milliseconds, 'PX'));
     return OK;
   }),
-  getset: exactly(2, WRITE, ({ db }, [key, value]) => {
+  getset: exactArgs(2, WRITE, ({ db }, [key, value]) => {
     const oldValue = db.getString(key);
     db.setClearingTtl(key, value);
     return oldValue ?? null;
   }),
-  getdel: exactly(1, WRITE, ({ db }, [key]) => {
+  getdel: exactArgs(1, WRITE, ({ db }, [key]) => {
     const oldValue = db.getString(key);
     db.delete(key);
     return oldValue ?? null;
   }),
-  getex: atLeast(1, WRITE, getAndExpire),
-  mget: atLeast(1, READ, ({ db }, keys) =>
+  getex: minArgs(1, WRITE, getAndExpire),
+  mget: minArgs(1, READ, ({ db }, keys) =>
     keys.map((key) => {
       const value = db.get(key);
       return typeof value === 'string' ? value : null;
     }),
   ),
-  mset: atLeast(2, WRITE, ({ db, name }, args) => {
+  mset: minArgs(2, WRITE, ({ db, name }, args) => {
     for (const [key, value] of readPairs(args, name)) db.setClearingTtl(key, value);
     return OK;
   }),
-  msetnx: atLeast(2, WRITE, ({ db, name }, args) => {
+  msetnx: minArgs(2, WRITE, ({ db, name }, args) => {
     const pairs = readPairs(args, name);
     if (pairs.some(([key]) => db.get(key) !== undefined)) return 0;
     for (const [key, value] of pairs) db.setClearingTtl(key, value);
     return 1;
   }),
-  append: exactly(2, WRITE, ({ db }, [key, tail]) => {
+  append: exactArgs(2, WRITE, ({ db }, [key, tail]) => {
     const value = (db.getString(key) ?? '') + tail;
     checkLength(value.length);
     db.setKeepingTtl(key, value);
     return value.length;
   }),
-  strlen: exactly(1, READ, ({ db }, [key]) => db.getString(key)?.length ?? 0),
-  getrange: exactly(3, READ, getRange),
-  substr: exactly(3, READ, getRange),
-  setrange: exactly(3, WRITE, ({ db }, [key, offset, part]) => {
+  strlen: exactArgs(1, READ, ({ db }, [key]) => db.getString(key)?.length ?? 0),
+  getrange: exactArgs(3, READ, getRange),
+  substr: exactArgs(3, READ, getRange),
+  setrange: exactArgs(3, WRITE, ({ db }, [key, offset, part]) => {
     const start = readInteger(offset);
     if (start < 0) throw new CommandError('ERR offset is out of range');
     const oldValue = db.getString(key) ?? '';
@@ -98,7 +97,7 @@ function set(context: CommandContext, [key, value, ...args]: readonly [string, s
   if (condition === 'NX' && db.get(key) !== undefined) return oldValue;
   if (condition === 'XX' && db.get(key) === undefined) return oldValue;
   if (keepsExpiry) db.setKeepingTtl(key, value);
-  else store(db, key, value, expiresAtMs);
+  else db.setWithExpiry(key, value, expiresAtMs);
   return returnsOld ? oldValue : OK;
 }
 
@@ -120,11 +119,6 @@ function getAndExpire(context: CommandContext, [key, ...args]: readonly [string,
     else db.setExpiry(key, expiresAtMs);
   }
   return value;
-}
-
-function store(db: Database, key: string, value: string, expiresAtMs: number | undefined): void {
-  db.setClearingTtl(key, value);
-  if (expiresAtMs !== undefined) db.setExpiry(key, expiresAtMs);
 }
 
 function getRange({ db }: CommandContext, [key, first, last]: readonly [string, string, string]): string {

@@ -3,24 +3,22 @@ import { CommandError } from '../data/command-error.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { NULL_ARRAY, OK } from '../protocol/reply.ts';
 import type { CommandContext, CommandTable, ServerState } from './command.ts';
-import { atLeast, exactly, NO_FLAGS } from './define-command.ts';
+import { exactArgs, minArgs, NO_FLAGS } from './define-command.ts';
 
-/**
- * Redis transactions: MULTI queues commands, EXEC runs them atomically, and WATCH adds optimistic locking.
- */
+/** Redis transactions: MULTI queues commands, EXEC runs them atomically, and WATCH locks optimistically. */
 export const TRANSACTION_COMMANDS: CommandTable = {
-  multi: exactly(0, ['no_queue'], ({ client }) => {
+  multi: exactArgs(0, ['no_queue'], ({ client }) => {
     if (client.transaction !== undefined) throw new CommandError('ERR MULTI calls can not be nested');
     client.transaction = { commands: [], isAborted: false };
     return OK;
   }),
-  exec: exactly(0, ['no_queue'], execute),
-  discard: exactly(0, ['no_queue'], ({ client, server }) => {
+  exec: exactArgs(0, ['no_queue'], execute),
+  discard: exactArgs(0, ['no_queue'], ({ client, server }) => {
     if (client.transaction === undefined) throw new CommandError('ERR DISCARD without MULTI');
     endTransaction(client, server);
     return OK;
   }),
-  watch: atLeast(1, ['no_queue'], ({ db, client, server }, keys) => {
+  watch: minArgs(1, ['no_queue'], ({ db, client, server }, keys) => {
     if (client.transaction !== undefined) throw new CommandError('ERR WATCH inside MULTI is not allowed');
     for (const key of keys) {
       // Reading the key deletes it if it has already expired, so that this does not count as a change later.
@@ -30,7 +28,7 @@ export const TRANSACTION_COMMANDS: CommandTable = {
     }
     return OK;
   }),
-  unwatch: exactly(0, NO_FLAGS, ({ client, server }) => {
+  unwatch: exactArgs(0, NO_FLAGS, ({ client, server }) => {
     unwatch(client, server);
     return OK;
   }),

@@ -1,7 +1,4 @@
-/**
- * Real Redis commands that are not simulated: scripting, streams, geo, cluster, administration and a few
- * others.
- */
+/** Real Redis commands that are not simulated: scripting, streams, geo, cluster, administration and more. */
 const UNSUPPORTED_COMMANDS = new Set(
   [
     'eval eval_ro evalsha evalsha_ro script fcall fcall_ro function',
@@ -13,24 +10,12 @@ const UNSUPPORTED_COMMANDS = new Set(
   ].flatMap((line) => line.split(' ')),
 );
 
-const UNSUPPORTED_SUBCOMMANDS = new Set([
-  'client|caching',
-  'client|getredir',
-  'client|no-touch',
-  'client|pause',
-  'client|reply',
-  'client|tracking',
-  'client|trackinginfo',
-  'client|unblock',
-  'client|unpause',
-  'command|getkeys',
-  'command|getkeysandflags',
-  'config|rewrite',
-  'config|set',
-  'object|freq',
-  'object|idletime',
-  'pubsub|shardchannels',
-  'pubsub|shardnumsub',
+const UNSUPPORTED_SUBCOMMANDS = new Map([
+  ['client', 'caching getredir no-touch pause reply tracking trackinginfo unblock unpause'.split(' ')],
+  ['command', ['getkeys', 'getkeysandflags']],
+  ['config', ['rewrite', 'set']],
+  ['object', ['freq', 'idletime']],
+  ['pubsub', ['shardchannels', 'shardnumsub']],
 ]);
 
 /** Matches the commands of Redis modules, such as `json.get`. */
@@ -40,7 +25,7 @@ const MODULE_COMMAND = /^[a-z]+\.[a-z.]+$/;
 export function isUnsupported(name: string, subcommand: string): boolean {
   return (
     UNSUPPORTED_COMMANDS.has(name) ||
-    UNSUPPORTED_SUBCOMMANDS.has(`${name}|${subcommand}`) ||
+    UNSUPPORTED_SUBCOMMANDS.get(name)?.includes(subcommand) === true ||
     MODULE_COMMAND.test(name)
   );
 }

@@ -2,12 +2,9 @@ import { CommandError, syntaxError } from '../data/command-error.ts';
 import type { Member } from '../data/sorted-set.ts';
 import { readDouble, readPairs } from './arguments.ts';
 
-export type ZaddOption = 'NX' | 'XX' | 'GT' | 'LT' | 'CH' | 'INCR';
+type ZaddOption = 'NX' | 'XX' | 'GT' | 'LT' | 'CH' | 'INCR';
 
-/**
- * Parses the arguments of ZADD after the key:
- * `[NX | XX] [GT | LT] [CH] [INCR] score member [score member ...]`.
- */
+/** Parses ZADD's `[NX | XX] [GT | LT] [CH] [INCR] score member [score member ...]`, which follows the key. */
 export function readZaddOptions(args: readonly string[]): {
   readonly options: ReadonlySet<ZaddOption>;
   readonly elements: readonly Member[];

@@ -8,9 +8,7 @@ export type Value = string | List | Map<string, string> | Set<string> | SortedSe
 export type ValueType = 'string' | 'list' | 'hash' | 'set' | 'zset';
 type Entry = { readonly key: string; readonly value: Value; readonly expiry: number | undefined };
 
-/**
- * The start time of the current command, in milliseconds since 1970. Frozen, so no key expires mid-command.
- */
+/** The start of the current command, in milliseconds since 1970. Frozen, so no key expires mid-command. */
 export type CommandClock = { now: number };
 
 /** Expired keys are swept whenever the number of keys with a TTL has doubled, but not below this count. */
@@ -88,10 +86,7 @@ export class Database {
    * changing a collection in place, to notify watching and blocked clients.
    */
   setKeepingTtl(key: string, value: Value): void {
-    if (typeof value !== 'string' && value.size === 0) {
-      this.delete(key);
-      return;
-    }
+    if (typeof value !== 'string' && value.size === 0) return void this.delete(key);
     if (!this.#values.has(key)) this.#scanOrder.invalidate();
     this.#values.set(key, value);
     this.#onChange(this, key);
@@ -101,6 +96,12 @@ export class Database {
   setClearingTtl(key: string, value: Value): void {
     this.#expiries.delete(key);
     this.setKeepingTtl(key, value);
+  }
+
+  /** Stores a value with the given expiry time, or with none. */
+  setWithExpiry(key: string, value: Value, expiry: number | undefined): void {
+    this.setClearingTtl(key, value);
+    if (expiry !== undefined) this.setExpiry(key, expiry);
   }
 
   delete(key: string): boolean {
@@ -152,10 +153,7 @@ export class Database {
   }
 
   #addAll(entries: readonly Entry[]): void {
-    for (const { key, value, expiry } of entries) {
-      this.setKeepingTtl(key, value);
-      if (expiry !== undefined) this.setExpiry(key, expiry);
-    }
+    for (const { key, value, expiry } of entries) this.setWithExpiry(key, value, expiry);
   }
 
   #takeAll(): readonly Entry[] {

@@ -49,10 +49,7 @@ function tokenize(pattern: string): readonly Token[] {
   return tokens;
 }
 
-/**
- * Parses a class such as `[a-z]`, starting after the `[`. `end` is the index of the `]`, or the pattern's
- * length.
- */
+/** Parses a class such as `[a-z]` from after the `[`. `end` is the index of the `]`, or the text's length. */
 function parseCharacterClass(
   pattern: string,
   start: number,

@@ -16,10 +16,7 @@ export class List {
     return this.#front.length + this.#back.length;
   }
 
-  /**
-   * Returns the item at `index`, or undefined if it is out of range. Negative indexes do not count from the
-   * end.
-   */
+  /** Returns the item at `index`, or undefined if it is out of range, as any negative index is. */
   at(index: number): string | undefined {
     const { length } = this.#front;
     return index < length ? this.#front[length - 1 - index] : this.#back[index - length];

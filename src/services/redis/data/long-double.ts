@@ -40,8 +40,7 @@ export function addDecimals(a: Decimal, b: Decimal): string {
 function round({ numerator, denominator }: Fraction): Fraction {
   if (numerator === 0n) return { numerator, denominator: 1n };
   const magnitude = numerator < 0n ? -numerator : numerator;
-  // Find the power of two that scales the value to exactly MANTISSA_BITS bits. The estimate may be 1 too
-  // high.
+  // Find the power of two that scales the value to MANTISSA_BITS bits. The estimate may be 1 too high.
   let shift = MANTISSA_BITS - countBits(magnitude) + countBits(denominator);
   if (shiftLeft(magnitude, shift) / shiftLeft(denominator, -shift) >= 2n ** BigInt(MANTISSA_BITS)) shift -= 1;
   const mantissa = divideRounded(shiftLeft(numerator, shift), shiftLeft(denominator, -shift));

@@ -16,10 +16,7 @@ export class ScanOrder {
     this.#isValid = false;
   }
 
-  /**
-   * Returns about `count` keys whose hashes are at least `cursor`, and the next cursor, which is 0 at the
-   * end.
-   */
+  /** Returns about `count` keys whose hashes are at least `cursor`, and the next cursor, or 0 at the end. */
   page(
     keys: ReadonlyMap<string, unknown>,
     cursor: number,

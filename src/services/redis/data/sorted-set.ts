@@ -3,9 +3,8 @@ import { compareText } from '../../../lib/order.ts';
 export type Member = { readonly member: string; readonly score: number };
 
 /**
- * The value of a Redis sorted set: an array ordered by score and then by member, plus a map for score
- * lookups. A member's rank is its index in the array. Searches take logarithmic time, and changes linear
- * time.
+ * The value of a Redis sorted set: an array ordered by score and then by member, plus a map of scores. A
+ * member's rank is its index in the array. Searches take logarithmic time, and changes linear time.
  */
 export class SortedSet {
   readonly #scores: Map<string, number>;
@@ -67,11 +66,8 @@ export class SortedSet {
     return deleted.length;
   }
 
-  /**
-   * Binary search: returns the first rank at which `isBelow` is false. It must be true for a prefix of the
-   * members.
-   */
-  firstRank(isBelow: (member: Member) => boolean): number {
+  /** Counts the members for which `isBelow` holds, by binary search. They must all precede the others. */
+  countWhile(isBelow: (member: Member) => boolean): number {
     let low = 0;
     let high = this.#members.length;
     while (low < high) {
@@ -85,7 +81,7 @@ export class SortedSet {
 
   /** Returns the index at which `entry` is, or would be inserted. */
   #findIndex(entry: Member): number {
-    return this.firstRank((other) => compareMembers(other, entry) < 0);
+    return this.countWhile((other) => compareMembers(other, entry) < 0);
   }
 }
 

@@ -24,21 +24,16 @@ export function encodeReply(reply: Reply, version: ProtocolVersion): string {
     return `=${payload.length}\r\n${payload}\r\n`;
   }
   if (reply instanceof Collection) {
-    if (reply.kind === 'separate') return reply.items.map((item) => encodeReply(item, version)).join('');
-    if (version === 2) return encodeItems('*', reply.items.length, reply.items, version);
+    if (reply.kind === 'separate') return encodeItems(reply.items, version);
     const count = reply.kind === 'map' ? reply.items.length / 2 : reply.items.length;
-    return encodeItems(RESP3_PREFIXES[reply.kind], count, reply.items, version);
+    if (version === 3) return `${RESP3_PREFIXES[reply.kind]}${count}\r\n${encodeItems(reply.items, version)}`;
+    return encodeReply(reply.items, version);
   }
-  return encodeItems('*', reply.length, reply, version);
+  return `*${reply.length}\r\n${encodeItems(reply, version)}`;
 }
 
-function encodeItems(
-  prefix: string,
-  count: number,
-  items: readonly Reply[],
-  version: ProtocolVersion,
-): string {
-  let text = `${prefix}${count}\r\n`;
+function encodeItems(items: readonly Reply[], version: ProtocolVersion): string {
+  let text = '';
   for (const item of items) text += encodeReply(item, version);
   return text;
 }

@@ -3,10 +3,7 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b
 /** Matches one argument, capturing it as "double-quoted", 'single-quoted' or bare. */
 const WORD = /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s"']+))(?=\s|$)/sy;
 
-/**
- * Splits an inline Redis command (a plain line of text, as typed in telnet) into arguments. Returns undefined
- * if the quotes are unbalanced.
- */
+/** Splits an inline Redis command, as typed in telnet, into arguments. Undefined for unbalanced quotes. */
 export function splitInline(line: string): readonly string[] | undefined {
   const args: string[] = [];
   const text = line.trimEnd();

@@ -58,8 +58,7 @@ export class VerbatimText {
 
 /**
  * A RESP3 map, set or push message, sent as a plain array in RESP2. A map's items alternate keys and values.
- * The kind `separate` is not a RESP type: each item is sent as its own reply, as SUBSCRIBE does for each
- * channel.
+ * `separate` is not a RESP type: each item is sent as its own reply, as by SUBSCRIBE.
  */
 export class Collection {
   readonly kind: 'map' | 'set' | 'push' | 'separate';

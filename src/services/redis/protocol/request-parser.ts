@@ -30,10 +30,7 @@ export class RequestParser {
   #position = 0;
   /** Number of bytes that have not been parsed, including those in `#chunks`. */
   #unparsedBytes = 0;
-  /**
-   * Parsing resumes only when this many bytes are available, so a long bulk string is not recopied for each
-   * chunk.
-   */
+  /** Parsing resumes only at this many bytes, so that a long bulk string is not recopied for each chunk. */
   #neededBytes = 1;
   #arguments: string[] = [];
   #missingArgumentCount = 0;
@@ -45,10 +42,7 @@ export class RequestParser {
     this.#unparsedBytes += chunk.length;
   }
 
-  /**
-   * Returns the next request as a command name followed by its arguments, or undefined if more input is
-   * needed.
-   */
+  /** Returns the next request as a command name and its arguments, or undefined if more input is needed. */
   next(): readonly string[] | undefined {
     if (this.#unparsedBytes < this.#neededBytes) return undefined;
     this.#mergeChunks();
@@ -100,15 +94,13 @@ export class RequestParser {
     return text;
   }
 
-  /**
-   * Returns the next line without its line break, or undefined if it is incomplete. `lineKind` is for errors.
-   */
-  #readLine(lineKind: string): string | undefined {
+  /** Returns the next line without its line break, or undefined if it is incomplete. Errors name `kind`. */
+  #readLine(kind: string): string | undefined {
     const end = this.#buffer.indexOf(LINE_FEED, this.#position);
     if (end === -1) {
       if (this.#unparsedBytes > MAX_LINE_LENGTH)
         throw new ProtocolError(
-          `too big ${this.#buffer[this.#position] === ASTERISK ? 'mbulk count string' : lineKind}`,
+          `too big ${this.#buffer[this.#position] === ASTERISK ? 'mbulk count string' : kind}`,
         );
       this.#neededBytes = this.#unparsedBytes + 1;
       return undefined;

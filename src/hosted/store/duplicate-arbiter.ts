@@ -1,24 +1,18 @@
 import type { NodeId } from '../../lib/numbers.ts';
 
-/**
- * After an address changes its node ID, its packets are dropped for this long, since they may be from the old
- * process.
- */
+/** After an address changes its node ID, its packets are dropped for this long: they may be stale. */
 const STALE_PACKET_TICKS = 100;
 
 /** A process on a host, as other processes see it. */
 export interface StoreProcess {
-  /** The address of its host. */
+  /** Where the simulated network reaches the process: the node ID that its host would normally run. */
   readonly address: NodeId;
-  /**
-   * The node ID that the process claims. It differs from `address` if the process runs on a copy of another
-   * node's disk.
-   */
+  /** The node ID that the process claims. It differs from `address` on a copy of another node's disk. */
   readonly node: NodeId;
   /** Tells processes with the same node ID apart. See `NodeOptions.nonce`. */
   readonly nonce: number;
   /** Whether this process has recorded the process with this nonce as the rightful `node`. */
-  readonly isKnown: (node: NodeId, nonce: number) => boolean;
+  readonly isRightfulNode: (node: NodeId, nonce: number) => boolean;
   readonly isUp: () => boolean;
 }
 
@@ -33,23 +27,20 @@ interface Peer {
  * the same node ID) a peer talks to. As in `src/live/grpc/mesh.ts`, the peer keeps the first one until that
  * process exits or goes silent, or until the other one is recorded as the rightful node.
  */
-export class Connections {
+export class DuplicateArbiter {
   readonly #now: () => number;
-  readonly #silenceTicks: number;
+  readonly #peerTimeoutTicks: number;
   /** The current process at each address, and the tick at which the address last changed its node ID. */
-  readonly #processByAddress = new Map<
-    NodeId,
-    { readonly process: StoreProcess; readonly changedAt: number }
-  >();
+  readonly #processByAddress = new Map<NodeId, { process: StoreProcess; changedAt: number }>();
   /** For each process, the peer that it accepts for each node ID. */
   readonly #peers = new Map<StoreProcess, Map<NodeId, Peer>>();
   /** Processes that have backed off in favor of a duplicate, with the tick at which they may speak again. */
-  readonly #silentUntil = new Map<StoreProcess, number>();
+  readonly #backOffUntil = new Map<StoreProcess, number>();
 
-  /** @param silenceTicks time after which a silent process is considered gone */
-  constructor(now: () => number, silenceTicks: number) {
+  /** @param peerTimeoutTicks time after which a silent process is considered gone */
+  constructor(now: () => number, peerTimeoutTicks: number) {
     this.#now = now;
-    this.#silenceTicks = silenceTicks;
+    this.#peerTimeoutTicks = peerTimeoutTicks;
   }
 
   addProcess(process: StoreProcess): void {
@@ -63,23 +54,21 @@ export class Connections {
     this.#peers.set(process, new Map());
   }
 
-  /**
-   * Returns the address at which `observer` reaches a node, or undefined if another node has taken over its
-   * address.
-   */
+  /** Returns the address at which `observer` reaches a node, or undefined if another node is there now. */
   findAddress(observer: StoreProcess, node: NodeId): NodeId | undefined {
     const peer = this.#peers.get(observer)?.get(node)?.process;
     if (peer !== undefined && this.#processByAddress.get(peer.address)?.process === peer) return peer.address;
+    // Without an accepted peer, try the node's usual address, which equals its ID.
     const processAtAddress = this.#processByAddress.get(node)?.process;
     return processAtAddress === undefined || processAtAddress.node === node ? node : undefined;
   }
 
   /**
-   * Decides who sent a packet that `observer` received from `address`.
+   * Decides who sent a packet that `observer` received from `address`, and accepts that process as a peer.
    * @returns the sender's node ID; `duplicate` if `observer` accepts another process for that ID; undefined
    * if the packet must be dropped
    */
-  identifySender(observer: StoreProcess, address: NodeId): NodeId | 'duplicate' | undefined {
+  acceptPacket(observer: StoreProcess, address: NodeId): NodeId | 'duplicate' | undefined {
     const now = this.#now();
     const senderEntry = this.#processByAddress.get(address);
     const observerEntry = this.#processByAddress.get(observer.address);
@@ -88,22 +77,18 @@ export class Connections {
     if (now - Math.max(senderEntry.changedAt, observerEntry.changedAt) < STALE_PACKET_TICKS) return undefined;
     const { process } = senderEntry;
     // Duplicates do not talk to each other, and a process that has backed off talks to nobody.
-    if (process.node === observer.node || (this.#silentUntil.get(process) ?? 0) > now) return undefined;
+    if (process.node === observer.node || (this.#backOffUntil.get(process) ?? 0) > now) return undefined;
     const peers = this.#peers.get(observer);
     const knownPeer = peers?.get(process.node);
-    if (
-      knownPeer !== undefined &&
-      knownPeer.process !== process &&
-      !this.#canReplace(observer, knownPeer, process)
-    )
-      return 'duplicate';
+    const isRival = knownPeer !== undefined && knownPeer.process !== process;
+    if (isRival && !this.#canReplace(observer, knownPeer, process)) return 'duplicate';
     peers?.set(process.node, { process, heardAt: now });
     return process.node;
   }
 
   /** Closes a process's connections and silences it for `ticks`, so that peers can accept its duplicate. */
-  closeAll(process: StoreProcess, ticks: number): void {
-    this.#silentUntil.set(process, this.#now() + ticks);
+  backOff(process: StoreProcess, ticks: number): void {
+    this.#backOffUntil.set(process, this.#now() + ticks);
     for (const peers of this.#peers.values())
       if (peers.get(process.node)?.process === process) peers.delete(process.node);
   }
@@ -113,8 +98,8 @@ export class Connections {
     const isGone = this.#processByAddress.get(process.address)?.process !== process || !process.isUp();
     return (
       isGone ||
-      this.#now() - heardAt >= this.#silenceTicks ||
-      observer.isKnown(candidate.node, candidate.nonce)
+      this.#now() - heardAt >= this.#peerTimeoutTicks ||
+      observer.isRightfulNode(candidate.node, candidate.nonce)
     );
   }
 }

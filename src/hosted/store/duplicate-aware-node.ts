@@ -3,29 +3,30 @@ import type { Message } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
 import type { NodeId, Tick } from '../../lib/numbers.ts';
 import type { RandomStream } from '../../lib/random.ts';
-import { draw, scale } from '../../lib/random.ts';
+import { drawBelow } from '../../lib/random.ts';
 import type { Host } from '../../sim/host.ts';
 import type { World } from '../../sim/world.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
-import type { Connections, StoreProcess } from './connections.ts';
+import type { DuplicateArbiter, StoreProcess } from './duplicate-arbiter.ts';
 import { StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
 /**
- * A store node for scenarios that copy a disk, after which two processes ("duplicates") can claim the same
- * node ID. It accepts messages from only one of them, and rejects the other's claim.
+ * A store node for scenarios that copy a disk, after which two processes ("duplicates") can have the same
+ * node ID. A starting process sends its peers a `claim` for its ID, and its `GatedNode` serves only once they
+ * agree. This node accepts messages from one duplicate, and refuses the other's claim.
  */
-export class ConnectedNode extends StoreNode {
-  readonly #connectedEffects: ConnectedEffects;
+export class DuplicateAwareNode extends StoreNode {
+  readonly #duplicateEffects: DuplicateAwareEffects;
 
-  constructor(gatedNode: GatedNode, effects: ConnectedEffects) {
+  constructor(gatedNode: GatedNode, effects: DuplicateAwareEffects) {
     super(gatedNode, effects);
-    this.#connectedEffects = effects;
+    this.#duplicateEffects = effects;
   }
 
   override receive(from: NodeId, message: Message, now: Tick): void {
-    const sender = this.#connectedEffects.identifySender(from);
-    if (sender === 'duplicate') this.#connectedEffects.refuse(from, message);
+    const sender = this.#duplicateEffects.acceptPacket(from);
+    if (sender === 'duplicate') this.#duplicateEffects.refuse(from, message);
     else if (sender !== undefined) super.receive(sender, message, now);
   }
 }
@@ -33,18 +34,18 @@ export class ConnectedNode extends StoreNode {
 /** How long the simulated supervisor waits before restarting a process that exited. */
 const RESTART_DELAY_TICKS = 200;
 /**
- * If the peers are split between two duplicates, one has to back off. After a random delay below this limit,
- * it closes its connections and stays silent for this long.
+ * If the peers are split between two duplicates, one has to back off: it closes its connections and stays
+ * silent for this long. It first waits a random part of this time, so that both do not back off at once.
  */
-const MAX_BACKOFF_TICKS = 150;
+const BACKOFF_TICKS = 150;
 
 /**
- * The effects of a `ConnectedNode`, which mimic a real process (see `src/live/notes.ts`). It sends to
+ * The effects of a `DuplicateAwareNode`, which mimic a real process (see `src/live/notes.ts`). It sends to
  * whichever process it has accepted for a node ID, backs off if a duplicate holds its own ID, and exits when
- * it is superseded.
+ * it is `superseded`: when a later process has taken over its ID.
  */
-export class ConnectedEffects extends StoreEffects {
-  readonly #connections: Connections;
+export class DuplicateAwareEffects extends StoreEffects {
+  readonly #arbiter: DuplicateArbiter;
   readonly #self: StoreProcess;
   readonly #host: Host<StoreNode>;
   readonly #world: World<StoreNode>;
@@ -58,14 +59,14 @@ export class ConnectedEffects extends StoreEffects {
     readonly host: Host<StoreNode>;
     readonly world: World<StoreNode>;
     readonly requests: RequestQueue;
-    readonly connections: Connections;
+    readonly arbiter: DuplicateArbiter;
     readonly self: StoreProcess;
     readonly random: RandomStream;
     /** Whether the peers have accepted another process for this node ID. */
     readonly isTaken: () => boolean;
   }) {
     super(options.host, options.world.effects, options.requests);
-    this.#connections = options.connections;
+    this.#arbiter = options.arbiter;
     this.#self = options.self;
     this.#host = options.host;
     this.#world = options.world;
@@ -73,8 +74,9 @@ export class ConnectedEffects extends StoreEffects {
     this.#isTaken = options.isTaken;
   }
 
-  identifySender(address: NodeId): NodeId | 'duplicate' | undefined {
-    return this.#connections.identifySender(this.#self, address);
+  /** See `DuplicateArbiter.acceptPacket`. An address names a host, and may differ from the node ID. */
+  acceptPacket(address: NodeId): NodeId | 'duplicate' | undefined {
+    return this.#arbiter.acceptPacket(this.#self, address);
   }
 
   /** Tells a duplicate that the node ID it claims is taken. Its other messages are ignored. */
@@ -91,7 +93,7 @@ export class ConnectedEffects extends StoreEffects {
 
   override send(to: NodeId, message: Message): void {
     this.#backOffIfDue();
-    const address = this.#connections.findAddress(this.#self, to);
+    const address = this.#arbiter.findAddress(this.#self, to);
     if (address !== undefined && address !== this.#self.address) super.send(address, message);
   }
 
@@ -106,22 +108,20 @@ export class ConnectedEffects extends StoreEffects {
     if (note.kind !== 'claim-refused' || note.because !== 'taken') return;
     this.#refusalCount += 1;
     this.#backoffTick ??=
-      this.#world.now + scale(draw(this.#random, this.#refusalCount, 0, 0, 0), MAX_BACKOFF_TICKS);
+      this.#world.now + drawBelow(BACKOFF_TICKS, this.#random, { round: this.#refusalCount });
   }
 
   #backOffIfDue(): void {
     if (this.#backoffTick === undefined || this.#world.now < this.#backoffTick) return;
     this.#backoffTick = undefined;
-    if (this.#isTaken()) this.#connections.closeAll(this.#self, MAX_BACKOFF_TICKS);
+    if (this.#isTaken()) this.#arbiter.backOff(this.#self, BACKOFF_TICKS);
   }
 
-  /**
-   * Simulates the process's exit and its restart by a supervisor. The crash waits until the current step is
-   * over.
-   */
+  /** Simulates the process's exit, and its restart by a supervisor. */
   #restartProcess(): void {
     const [host, world] = [this.#host, this.#world];
     const { bootCount } = host;
+    // The simulator runs this callback later in the tick, since a host cannot crash in the middle of a step.
     world.requestNext(host, () => {
       // The host has restarted in the meantime.
       if (host.bootCount !== bootCount) return;

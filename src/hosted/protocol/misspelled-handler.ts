@@ -11,10 +11,7 @@ const HANDLER_NAMES: readonly string[] = [
 /** Kept low, since a method such as `request` may well be unrelated to the handler `requested`. */
 const MAX_EDIT_DISTANCE = 1;
 
-/**
- * Returns the method of a custom protocol that looks like a misspelling of a missing handler, if there is
- * one.
- */
+/** Returns the method of a custom protocol that looks like a misspelling of a missing handler, if any. */
 export function findMisspelledHandler(handlers: object, missing: keyof Handlers): string | undefined {
   const otherMethods = listMethods(handlers).filter((name) => !HANDLER_NAMES.includes(name));
   return findSimilarName(missing, otherMethods, MAX_EDIT_DISTANCE);

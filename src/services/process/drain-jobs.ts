@@ -1,24 +1,21 @@
-/** Drains Node's tick and promise queues synchronously, which lets the simulator run async service code in steps. */
+/** Drains Node's jobs (`nextTick` and promise callbacks) synchronously, so that services can run in steps. */
 import { AsyncResource, executionAsyncId } from 'node:async_hooks';
 
-/**
- * Runs all pending `nextTick` callbacks and promise jobs, as Node does after each event loop callback.
- * Source: `runNextTicks` in Node's lib/internal/process/task_queues.js.
- */
-const runTicks = (process as object as { readonly _tickCallback: () => void })._tickCallback;
+/** Runs all pending jobs, as Node does after each event. Source: `runNextTicks` in its task_queues.js. */
+const drainJobs = (process as object as { readonly _tickCallback: () => void })._tickCallback;
 
-/** Calls `work`, then drains the ticks and promise jobs. Errors go to `onError`, and draining continues. */
-export function runWithJobs(work: () => void, onError: (error: unknown) => void): void {
+/** Calls `work`, then runs all jobs. Errors go to `onError`, and draining continues. */
+export function runAndDrainJobs(work: () => void, onError: (error: unknown) => void): void {
   let pendingWork = work;
   // An error aborts the draining, so repeat until the queues have drained without one.
   for (;;) {
     const asyncId = executionAsyncId();
     try {
       pendingWork();
-      runTicks();
+      drainJobs();
       return;
     } catch (error) {
-      // A tick that threw has left its async context behind.
+      // A `nextTick` callback that threw has left its async context behind.
       if (executionAsyncId() !== asyncId) clearContexts(error);
       onError(error);
       pendingWork = () => {};
@@ -26,19 +23,15 @@ export function runWithJobs(work: () => void, onError: (error: unknown) => void)
   }
 }
 
-/**
- * Binds a callback to the current async context. Equivalent to `AsyncResource.bind`, but several times
- * faster.
- * @param type the resource type reported to `async_hooks`
- */
+/** A faster `AsyncResource.bind`. `type` is the resource type that is reported to `async_hooks`. */
 export function keepContext(callback: () => void, type: string): () => void {
   const resource = new AsyncResource(type);
   return () => resource.runInAsyncScope(callback);
 }
 
 /**
- * Resets Node's async context stack. A tick that throws leaves its context on that stack, and Node aborts on
- * the mismatch. The only way to clear it is Node's own uncaught exception handler. Source:
+ * Resets Node's async context stack. A job that throws leaves its context there, and Node aborts on the
+ * mismatch. The only way to clear it is Node's own uncaught exception handler. Source:
  * `createOnGlobalUncaughtException` in Node's lib/internal/process/execution.js.
  */
 function clearContexts(error: unknown): void {
@@ -50,18 +43,20 @@ function clearContexts(error: unknown): void {
   withListener('uncaughtException', ignoreError, () => handleUncaught(error, /* isRejection */ false));
 }
 
-/**
- * Runs `callback`, sending unhandled rejections to `onRejection` instead of the real process's listeners.
- * @throws Error if called from a promise job, where the job queue cannot be drained
- */
-export function withRejectionHandler<T>(callback: () => T, onRejection: (reason: unknown) => void): T {
-  // Test with a job of our own whether `runTicks` drains the queue here.
+/** Throws if called from a promise job, where the job queue cannot be drained. */
+function assertCanDrainJobs(): void {
   let didJobRun = false;
   void Promise.resolve().then(() => {
     didJobRun = true;
   });
-  runTicks();
-  if (!didJobRun) throw new Error('services are simulated from within a promise');
+  drainJobs();
+  if (!didJobRun)
+    throw new Error('services cannot be simulated from a promise callback; start the run with setImmediate');
+}
+
+/** Runs a simulation, sending unhandled rejections to `onRejection` instead of the real listeners. */
+export function withRejectionHandler<T>(callback: () => T, onRejection: (reason: unknown) => void): T {
+  assertCanDrainJobs();
   const asyncId = executionAsyncId();
   const result = withListener('unhandledRejection', onRejection, callback);
   // Code that was terminated in an endless loop also leaves its contexts behind.
