@@ -5,7 +5,7 @@ import { NOT_ADMITTING } from './grpc/frame.ts';
 import type { Mesh } from './grpc/mesh.ts';
 import type { HttpClient } from './http-client.ts';
 import type { Log } from './log.ts';
-import { formatOtherCluster, getRingIdentity, isOtherCluster } from './other-cluster.ts';
+import { formatRejoinInstructions, getRingIdentity, isOtherCluster } from './other-cluster.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { scanForNodes } from './scan.ts';
 import type { DataFolder } from './storage/folder.ts';
@@ -15,15 +15,12 @@ import { StorageError } from './storage/storage-error.ts';
 const FOUNDING_RETRY_MS = 1_000;
 /** Replication factor of a new cluster if none is given. */
 export const DEFAULT_REPLICAS = 3;
-/**
- * A node that is listed first in its own `--join` waits this long for other seeds before it founds the
- * cluster.
- */
+/** A node that is first in its own `--join` waits this long for other seeds before it founds the cluster. */
 const FIRST_SEED_WAIT_MS = 1_500;
 
 export interface ClusterJoinerOptions {
   readonly configuration: Configuration;
-  readonly folder: Pick<DataFolder, 'isFounder' | 'node' | 'updateIdentity' | 'replicas'>;
+  readonly folder: Pick<DataFolder, 'isFounder' | 'nodeId' | 'updateIdentity' | 'replicationFactor'>;
   /** The node's advertised `host:port`. */
   readonly address: string;
   readonly log: Log;
@@ -56,12 +53,9 @@ export class ClusterJoiner {
   readonly #node: JoiningNode;
   #foundingTimer: NodeJS.Timeout | undefined;
   #stopScan: () => void = () => {};
-  /** The latest connection failure per peer address. */
-  readonly refusals = new Map<string, string>();
-  /**
-   * An error message, set if this node founded its own cluster, stored keys in it, and then found another
-   * cluster.
-   */
+  /** Why the latest connection to each peer address failed. */
+  readonly lastFailureByAddress = new Map<string, string>();
+  /** Instructions for the operator, if this node stored keys in its own cluster and then found another. */
   conflict: string | undefined;
 
   constructor(options: ClusterJoinerOptions, node: JoiningNode) {
@@ -69,10 +63,7 @@ export class ClusterJoiner {
     this.#node = node;
   }
 
-  /**
-   * Starts looking for a cluster. `remembersMembers` is true if the node's log lists members from an earlier
-   * run.
-   */
+  /** Starts looking for a cluster. `remembersMembers`: whether the log lists members of an earlier run. */
   start(remembersMembers: boolean): void {
     const { configuration, folder, log, address, httpClient } = this.#options;
     const { join, scan = [] } = configuration;
@@ -81,9 +72,9 @@ export class ClusterJoiner {
     if (scanAddresses.length > 0)
       this.#stopScan = scanForNodes(scanAddresses, httpClient, (seed) => this.#node.mesh.dial(seed));
     // A founder without a replication factor was restored from a backup, and has not founded its cluster yet.
-    if (folder.isFounder && folder.replicas === undefined) return this.#foundCluster();
+    if (folder.isFounder && folder.replicationFactor === undefined) return this.#foundCluster();
     // A restarted founder introduces itself; any other restarted node finds the members in its log.
-    if (folder.isFounder) return this.#node.boot([folder.node]);
+    if (folder.isFounder) return this.#node.boot([folder.nodeId]);
     if (remembersMembers) return this.#node.boot([]);
     const [firstSeed] = this.#seeds;
     if (firstSeed === undefined) return this.#foundCluster();
@@ -99,22 +90,21 @@ export class ClusterJoiner {
   }
 
   /**
-   * Validates a peer's handshake, and joins the peer's cluster if this node has none yet.
+   * Validates a peer's handshake. If this node has no cluster yet, it adopts the peer's and boots.
    * @returns the reason to refuse the peer, or undefined to accept it
    */
-  checkPeer(peer: Hello): string | undefined {
-    const { replicas } = peer;
-    const { node: peerId, address } = peer.self;
+  handleHello(hello: Hello): string | undefined {
+    const { replicas } = hello;
+    const { node: peerId, address } = hello.self;
     const { folder, log } = this.#options;
     const { runtime, isClosing } = this.#node;
-    if (isOtherCluster(getRingIdentity(runtime?.gatedNode.epoch), peer))
-      return this.#refuseOtherCluster(peer);
-    const ownReplicas = folder.replicas;
+    if (isOtherCluster(getRingIdentity(runtime?.epoch), hello)) return this.#resolveClusterConflict(hello);
+    const ownReplicas = folder.replicationFactor;
     if (replicas !== NOT_ADMITTING && ownReplicas !== undefined && ownReplicas !== replicas)
       return `its cluster has replication factor ${replicas}, and this one ${ownReplicas}: leave --replicas out`;
     // The first accepted peer ends the search for a cluster, so failures at the other seeds no longer matter.
-    if (runtime === undefined) this.refusals.clear();
-    else this.refusals.delete(address);
+    if (runtime === undefined) this.lastFailureByAddress.clear();
+    else this.lastFailureByAddress.delete(address);
     if (replicas === NOT_ADMITTING || isClosing || runtime !== undefined) return undefined;
     clearTimeout(this.#foundingTimer);
     // If saving fails, refuse the peer. The connection is retried later.
@@ -127,10 +117,11 @@ export class ClusterJoiner {
   }
 
   /** Records a failed connection to a peer, and logs it unless the reason is the same as last time. */
-  addRefusal(address: string, reason: string): void {
-    if (this.refusals.get(address) === reason) return;
-    this.refusals.set(address, reason);
-    const problem = this.#node.runtime === undefined ? 'cannot join there' : 'cannot connect to a peer';
+  recordFailure(address: string, reason: string): void {
+    if (this.lastFailureByAddress.get(address) === reason) return;
+    this.lastFailureByAddress.set(address, reason);
+    const problem =
+      this.#node.runtime === undefined ? 'cannot join through a seed' : 'cannot connect to a peer';
     this.#options.log.warn({ address, why: reason }, `${problem}; retrying`);
   }
 
@@ -144,22 +135,23 @@ export class ClusterJoiner {
    * merged. If this node's cluster is still in its first epoch, the node switches to the other cluster, or
    * stops serving if switching would lose keys.
    */
-  #refuseOtherCluster({ self: { address }, epoch: peerEpoch = 0 }: Hello): string {
+  #resolveClusterConflict({ self: { address }, epoch: peerEpoch = 0 }: Hello): string {
     const { configuration, log, address: ownAddress } = this.#options;
     const { runtime } = this.#node;
     const reason = `it belongs to another cluster named '${configuration.cluster}': the two were founded separately`;
-    this.addRefusal(address, reason);
-    const isInFirstEpoch = runtime?.gatedNode.epoch?.number === 1;
+    this.recordFailure(address, reason);
+    const isInFirstEpoch = runtime?.epoch?.number === 1;
     const [firstSeed = ownAddress] = this.#seeds;
     const wasToldToJoin = firstSeed !== ownAddress;
     // If both clusters are new, the node that is its own first seed (or has no seeds) keeps its cluster.
     const keepsOwnCluster = !isInFirstEpoch || (peerEpoch === 1 && !wasToldToJoin);
     if (this.conflict !== undefined || keepsOwnCluster) return reason;
     this.#node.stopServing();
-    const keyCount = runtime.node?.storageSize.keyCount;
+    // Undefined while the core node has not started. It may then have keys, so they are not discarded.
+    const keyCount = runtime.core?.storageSize.keyCount;
     if (keyCount === 0) this.#leaveOwnCluster(address);
     else {
-      this.conflict = formatOtherCluster(address, keyCount ?? 0, configuration.data);
+      this.conflict = formatRejoinInstructions(address, keyCount ?? 0, configuration.data);
       log.error({ why: this.conflict }, 'the node refuses all requests');
     }
     return reason;
@@ -176,14 +168,14 @@ export class ClusterJoiner {
 
   #foundCluster(): void {
     const { folder, log } = this.#options;
-    const replicas = folder.replicas ?? DEFAULT_REPLICAS;
+    const replicas = folder.replicationFactor ?? DEFAULT_REPLICAS;
     const saveError = this.#saveIdentity({ replicas, founder: true });
     if (saveError !== undefined) {
       this.#foundingTimer = setTimeout(() => this.#foundCluster(), FOUNDING_RETRY_MS);
       return;
     }
     log.info({ replicas }, 'founding a cluster');
-    this.#node.boot([folder.node]);
+    this.#node.boot([folder.nodeId]);
     // Peers that are already connected need a new handshake to learn that they can now join.
     this.#node.mesh.reconnect();
   }

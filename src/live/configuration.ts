@@ -6,10 +6,7 @@ import { ServeError } from './serve-error.ts';
 
 type Settings = typeof SETTINGS;
 
-/**
- * A node's validated settings, with defaults applied. Derived from `SETTINGS`; those without a default may be
- * undefined.
- */
+/** A node's validated settings, with defaults applied. Those without a default may be undefined. */
 export type Configuration = {
   readonly [Name in keyof Settings]:
     | v.InferOutput<Settings[Name]['type']['schema']>
@@ -71,10 +68,7 @@ export function toKebabCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-/**
- * Throws `ServeError` if the tokens are inconsistent, or if the node would be open to other machines without
- * one.
- */
+/** Throws `ServeError` if the tokens are inconsistent, or other machines would have access without one. */
 export function checkAccess(configuration: Configuration, isLoopback: boolean): void {
   const { listen, token, readToken, insecure } = configuration;
   if (readToken !== undefined && token === undefined)

@@ -42,10 +42,7 @@ export class HttpClient {
     return reply?.status === 200 ? reply.body : undefined;
   }
 
-  /**
-   * Resolves with undefined on a network error or timeout. In that case the server may still have run the
-   * request.
-   */
+  /** Resolves with undefined on a network error or timeout. The server may still have run the request. */
   request(
     method: string,
     address: string,

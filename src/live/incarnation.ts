@@ -4,13 +4,14 @@ import type { NodeId } from '../core/ids.ts';
 import type { RecoveredLog } from '../core/log-entry.ts';
 import { PLAIN_SEAT } from '../core/membership/seat.ts';
 import type { Note } from '../core/note.ts';
+import type { Tick } from '../core/time.ts';
 import { DEFAULT_REPLICAS } from './cluster-joiner.ts';
 import type { Configuration } from './configuration.ts';
 import type { FaultInjection } from './fault-injection/fault-injection.ts';
-import type { FlightHead } from './flight/flight-file.ts';
+import type { FlightHeader } from './flight/flight-file.ts';
 import type { FlightRecorder } from './flight/flight-recorder.ts';
 import { startFlightRecorder } from './flight/flight-recorder.ts';
-import { openRandomStreams } from './flight/replay-flight.ts';
+import { createNodeOptions } from './flight/replay-flight.ts';
 import type { Log } from './log.ts';
 import { nowMicros } from './runtime/clock.ts';
 import type { RuntimeEnvironment } from './runtime/runtime.ts';
@@ -56,36 +57,21 @@ export class Incarnation {
 
   /** @throws ServeError if the flight record cannot be written */
   constructor(options: IncarnationOptions, boot: BootParameters, environment: RuntimeEnvironment) {
-    const { configuration, folder, log, faultInjection, onLeft } = options;
-    const { processNonce, introducers, recovered } = boot;
-    const bootedAt = environment.clock.now();
-    // The head is written to the flight record as JSON, so `name` and `begun` are names of that format.
-    const head: FlightHead = {
-      id: folder.node,
-      incarnation: folder.incarnation,
-      name: processNonce,
-      introducers,
-      founders: folder.isFounder ? [{ id: folder.node, seat: PLAIN_SEAT }] : [],
-      settings: {
-        ...createCoreSettings(folder.replicas ?? DEFAULT_REPLICAS, configuration),
-        ...faultInjection?.settings,
-      },
-      seed: randomInt(MAX_RANDOM),
-      begun: bootedAt,
-      nextIndex: recovered.nextIndex,
-    };
+    const { configuration, log, faultInjection, onLeft } = options;
+    const { recovered } = boot;
+    const header = createHeader(options, boot, environment.clock.now());
     const getTimeMicros = faultInjection === undefined ? nowMicros : () => faultInjection.nowMicros();
     const handleNote = (note: Note): void => {
       // Deferred: notes are emitted inside a step of the node, which must finish first.
-      if (note.kind === 'epoch-adopted') setImmediate(() => void this.#finishLeaving());
+      if (note.kind === 'epoch-adopted') setImmediate(() => void this.#finishIfLeft());
       environment.note(note);
     };
     this.#onLeft = onLeft;
-    this.#flightRecorder = startFlightRecorder(configuration, head, recovered.entries, log, getTimeMicros);
+    this.#flightRecorder = startFlightRecorder(configuration, header, recovered.entries, log, getTimeMicros);
     this.runtime = new Runtime(
-      { ...head, nonce: processNonce, openStream: openRandomStreams(head), recovered },
-      { ...environment, note: handleNote, flight: this.#flightRecorder },
-      { now: bootedAt, firstRequest: faultInjection?.firstRequest },
+      createNodeOptions(header, recovered),
+      { ...environment, note: handleNote, flightRecorder: this.#flightRecorder },
+      { bootedAt: header.begun, requestIdBase: faultInjection?.requestIdBase ?? 0 },
     );
   }
 
@@ -94,16 +80,36 @@ export class Incarnation {
     this.#flightRecorder?.close();
   }
 
-  /**
-   * If the node has left the ring, waits (with a timeout) until it has handed over all records, then calls
-   * `onLeft`.
-   */
-  async #finishLeaving(): Promise<void> {
-    if (this.#isLeaving || this.runtime.node?.hasLeft !== true) return;
+  /** If the node has left the ring, waits a while for it to hand over its records, then calls `onLeft`. */
+  async #finishIfLeft(): Promise<void> {
+    if (this.#isLeaving || this.runtime.core?.hasLeft !== true) return;
     this.#isLeaving = true;
     const deadline = performance.now() + HAND_OVER_TIMEOUT_MS;
-    while ((this.runtime.node?.storageSize.keyCount ?? 0) > 0 && performance.now() < deadline)
+    while ((this.runtime.core?.storageSize.keyCount ?? 0) > 0 && performance.now() < deadline)
       await sleep(HAND_OVER_CHECK_INTERVAL_MS);
     this.#onLeft();
   }
+}
+
+/** Returns what determines the node's run besides its log and inputs. A flight record begins with it. */
+function createHeader(
+  { configuration, folder, faultInjection }: IncarnationOptions,
+  boot: BootParameters,
+  now: Tick,
+): FlightHeader {
+  return {
+    id: folder.nodeId,
+    incarnation: folder.incarnation,
+    nonce: boot.processNonce,
+    introducers: boot.introducers,
+    // Real nodes all have the default seat: no zone, and weight 1.
+    founders: folder.isFounder ? [{ id: folder.nodeId, seat: PLAIN_SEAT }] : [],
+    settings: {
+      ...createCoreSettings(folder.replicationFactor ?? DEFAULT_REPLICAS, configuration),
+      ...faultInjection?.settings,
+    },
+    seed: randomInt(MAX_RANDOM),
+    begun: now,
+    nextIndex: boot.recovered.nextIndex,
+  };
 }

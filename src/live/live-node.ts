@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
-import type { ServerDuplexStream } from '@grpc/grpc-js';
 import type { NodeId } from '../core/ids.ts';
 import type { RecoveredLog } from '../core/log-entry.ts';
+import type { Node } from '../core/node.ts';
 import type { Note } from '../core/note.ts';
 import type { Epoch } from '../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../core/ownership/ring-change-request.ts';
@@ -9,12 +9,12 @@ import { warnOfAbsentOwners } from './absent-owners.ts';
 import type { ClusterJoinerOptions } from './cluster-joiner.ts';
 import { ClusterJoiner } from './cluster-joiner.ts';
 import { AddressBook } from './grpc/address-book.ts';
-import type { Frame } from './grpc/frame.ts';
-import { loadTalkMethod, NOT_ADMITTING } from './grpc/frame.ts';
+import { loadTalkMethod } from './grpc/frame.ts';
 import { Mesh } from './grpc/mesh.ts';
 import type { IncarnationOptions } from './incarnation.ts';
 import { Incarnation, MAX_RANDOM } from './incarnation.ts';
-import { handleClaimNote, logNote, MemberHealth } from './notes.ts';
+import { MemberHealth } from './member-health.ts';
+import { handleClaimNote, logNote } from './notes.ts';
 import { getRingIdentity, withoutFoundingEpoch } from './other-cluster.ts';
 import { findUnreadyReason } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
@@ -22,7 +22,7 @@ import type { Clock } from './runtime/clock.ts';
 import { createClock } from './runtime/clock.ts';
 import { RequestQueue } from './runtime/request-queue.ts';
 import type { Runtime } from './runtime/runtime.ts';
-import { Watchers } from './runtime/watchers.ts';
+import { WatchRegistry } from './runtime/watchers.ts';
 import type { Recovery } from './storage/engine.ts';
 import type { DataFolder } from './storage/folder.ts';
 import { GroupCommit } from './storage/group-commit.ts';
@@ -53,7 +53,7 @@ export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOption
  */
 export class LiveNode {
   readonly requestQueue: RequestQueue;
-  readonly watchers = new Watchers(() => this.#servingRuntime);
+  readonly watchers = new WatchRegistry(() => this.#servingRuntime);
   readonly memberHealth: MemberHealth;
   readonly addressBook: AddressBook;
   readonly mesh: Mesh;
@@ -70,6 +70,7 @@ export class LiveNode {
   readonly #joiner: ClusterJoiner;
   readonly #groupCommit: GroupCommit;
   readonly #clock: Clock;
+  /** Lets peers tell this process from another one that uses the same node ID. */
   readonly #processNonce = randomInt(1, MAX_RANDOM);
   #incarnation: Incarnation | undefined;
   /** The runtime while it accepts client requests and joining nodes; otherwise undefined. */
@@ -85,7 +86,7 @@ export class LiveNode {
     // Hold the entries only in `#recoveredLog`, so that they can be garbage collected after boot.
     this.#options = { ...options, recovery: { ...recovery, entries: [] } };
     // A node that has abandoned the cluster it founded still has that cluster's first epoch in its log.
-    this.#recoveredLog = { ...(folder.isFounder ? recovery : withoutFoundingEpoch(recovery, folder.node)) };
+    this.#recoveredLog = { ...(folder.isFounder ? recovery : withoutFoundingEpoch(recovery, folder.nodeId)) };
     this.#joiner = new ClusterJoiner(this.#options, this);
     this.#clock = faultInjection?.wrapClock(createClock()) ?? createClock();
     this.address = address;
@@ -94,16 +95,17 @@ export class LiveNode {
       configuration.operationTimeoutMs,
       tracing?.bind,
     );
-    this.memberHealth = new MemberHealth(folder.node);
-    this.addressBook = new AddressBook(folder.peers.filter((peer) => peer.node !== folder.node));
+    this.memberHealth = new MemberHealth(folder.nodeId);
+    this.addressBook = new AddressBook(folder.peers.filter((peer) => peer.node !== folder.nodeId));
     this.mesh = this.#createMesh();
     this.#groupCommit = this.#createGroupCommit();
   }
 
+  /** Connects to peers and looks for a cluster. The core runs only after `boot`. */
   start(): void {
     const { folder, recovery, log } = this.#options;
     const { tornCount, corruptCount } = recovery;
-    folder.watch((error) => this.fail(error));
+    folder.watchLock((error) => this.fail(error));
     if (tornCount + corruptCount > 0)
       log.warn({ torn: tornCount, corrupt: corruptCount }, 'part of the log is unreadable');
     this.mesh.start();
@@ -113,15 +115,20 @@ export class LiveNode {
   }
 
   get id(): NodeId {
-    return this.#options.folder.node;
+    return this.#options.folder.nodeId;
   }
 
   get runtime(): Runtime | undefined {
     return this.#incarnation?.runtime;
   }
 
-  get replicas(): number | undefined {
-    return this.#options.folder.replicas;
+  /** The core state machine. Undefined until the other nodes have granted this process its node ID. */
+  get core(): Node | undefined {
+    return this.runtime?.core;
+  }
+
+  get replicationFactor(): number | undefined {
+    return this.#options.folder.replicationFactor;
   }
 
   get storage(): DataFolder['storage'] {
@@ -142,7 +149,7 @@ export class LiveNode {
         unreachableOwners: this.unreachableOwners,
         lastDisconnectAt: this.mesh.lastDisconnectAt,
         duplicateAddress: this.mesh.duplicateAddress,
-        refusals: this.#joiner.refusals,
+        lastFailureByAddress: this.#joiner.lastFailureByAddress,
       })
     );
   }
@@ -150,13 +157,13 @@ export class LiveNode {
   /** The ring owners that this node has no connection to. */
   get unreachableOwners(): readonly NodeId[] {
     const reachableNodes = new Set([this.id, ...this.mesh.connected()]);
-    const owners = this.runtime?.gatedNode.epoch?.owners ?? [];
+    const owners = this.runtime?.epoch?.owners ?? [];
     return owners.flatMap(({ id }) => (reachableNodes.has(id) ? [] : [id]));
   }
 
   /** The current epoch (version of the ring). Throws a 503 `Problem` if the node does not know it yet. */
   get epoch(): Epoch {
-    const epoch = this.runtime?.gatedNode.epoch;
+    const epoch = this.runtime?.epoch;
     if (epoch === undefined)
       throw new Problem(503, 'Not ready', this.unreadyReason ?? 'it does not know the ring yet');
     return epoch;
@@ -174,14 +181,9 @@ export class LiveNode {
     this.runtime?.requestRingChange(request);
   }
 
-  /** Accepts an incoming peer stream. */
-  accept(call: ServerDuplexStream<Frame, Frame>): void {
-    this.mesh.accept(call);
-  }
-
   /**
-   * Starts the core state machine from the recovered log. No-op if it is already running or the node is
-   * closing.
+   * For `ClusterJoiner`: starts the core from the recovered log, unless it is running or the node is closing.
+   * @param introducers the peers to ask for the member list
    */
   boot(introducers: readonly NodeId[]): void {
     if (this.runtime !== undefined || this.isClosing) return;
@@ -198,20 +200,19 @@ export class LiveNode {
         onFailure: (error) => this.fail(error),
       },
     );
-    // The core holds on to this object. Clear the entries, or overwritten values would stay in memory
-    // forever.
+    // The core holds on to this object, so overwritten values would otherwise stay in memory forever.
     this.#recoveredLog.entries = [];
     this.#servingRuntime = this.#incarnation.runtime;
     this.#servingRuntime.start();
   }
 
-  /** Refuses requests of clients and joining nodes from now on. */
+  /** Refuses clients and joining nodes from now on: after a failure, or a conflict with another cluster. */
   stopServing(): void {
     this.#servingRuntime = undefined;
     this.watchers.close();
   }
 
-  /** Discards the runtime and its data, as if the node had never been in a cluster. */
+  /** For `ClusterJoiner`: discards the runtime and its data, as if the node had never been in a cluster. */
   reset(): void {
     this.#incarnation?.close();
     this.#incarnation = undefined;
@@ -244,23 +245,23 @@ export class LiveNode {
   #createMesh(): Mesh {
     const { configuration, folder, address, log, tls, tracing, faultInjection } = this.#options;
     return new Mesh({
-      self: { node: folder.node, address },
+      self: { node: folder.nodeId, address },
+      // `gatedNode` holds the core back until its node ID is granted, but can answer these before.
       incarnation: () => this.runtime?.gatedNode.incarnation ?? folder.incarnation,
       nonce: this.#processNonce,
-      isKnownProcess: (node, nonce) => this.runtime?.gatedNode.knowsProcess(node, nonce) === true,
+      isKnownProcess: (nodeId, nonce) => this.runtime?.gatedNode.knowsProcess(nodeId, nonce) === true,
       cluster: configuration.cluster,
       token: configuration.token,
-      method: loadTalkMethod(),
+      talkMethod: loadTalkMethod(),
       tls: () => tls?.current,
       route: (to) => faultInjection?.route(to) ?? to,
       addressBook: this.addressBook,
       // A node that has not entered a cluster cannot admit others, even if its replication factor is known.
-      replicas: () =>
-        this.#servingRuntime === undefined ? NOT_ADMITTING : (folder.replicas ?? NOT_ADMITTING),
-      ringIdentity: () => getRingIdentity(this.runtime?.gatedNode.epoch),
+      replicasIfAdmitting: () => (this.#servingRuntime === undefined ? undefined : folder.replicationFactor),
+      ringIdentity: () => getRingIdentity(this.runtime?.epoch),
       receive: (from, message) => this.runtime?.receive(from, message),
-      checkPeer: (peer) => this.#joiner.checkPeer(peer),
-      onRefused: (peerAddress, reason) => this.#joiner.addRefusal(peerAddress, reason),
+      onHello: (hello) => this.#joiner.handleHello(hello),
+      onRefused: (peerAddress, reason) => this.#joiner.recordFailure(peerAddress, reason),
       onAddressesChanged: () => this.#saveAddresses(),
       log,
       tracing,
@@ -274,16 +275,16 @@ export class LiveNode {
       configuration.data ?? 'memory',
       recovery.nextIndex,
       {
-        onAppended: (index) => this.runtime?.appended(index),
-        onSnapshotted: (upTo) => this.runtime?.snapshotted(upTo),
+        onAppended: (index) => this.runtime?.onAppendDurable(index),
+        onSnapshotted: (upTo) => this.runtime?.onSnapshotDurable(upTo),
         onWritesDelayed: (error) => {
           this.#writeDelayReason = error?.message;
-          if (error === undefined) log.info({}, 'writes continue');
-          else log.error({ why: error.message }, 'writes wait');
+          if (error === undefined) log.info({}, 'the disk accepts writes again');
+          else log.error({ why: error.message }, 'cannot write to the disk; retrying');
         },
         onSnapshotDelayed: (error) => {
           this.warning = error && `the log grows, because no snapshot of it can be written: ${error.message}`;
-          if (error === undefined) log.info({}, 'a snapshot of the log is written again');
+          if (error === undefined) log.info({}, 'snapshots of the log succeed again');
           else log.warn({ why: error.message }, 'the log grows, because no snapshot of it can be written');
         },
         onFailure: (error) => this.fail(error),
@@ -291,10 +292,7 @@ export class LiveNode {
     );
   }
 
-  /**
-   * Persists the address book. A failure is only logged, because the node can relearn the addresses after a
-   * restart.
-   */
+  /** Persists the address book. A failure is only logged, because addresses can be relearned. */
   #saveAddresses(): void {
     try {
       this.#options.folder.updateIdentity({ peers: this.addressBook.all() });
@@ -304,6 +302,7 @@ export class LiveNode {
     }
   }
 
+  /** Handles a note, a diagnostic event of the core. */
   #handleNote(note: Note): void {
     handleClaimNote(note, this, this.#options.folder.incarnation);
     this.noteCounts[note.kind] = (this.noteCounts[note.kind] ?? 0) + 1;

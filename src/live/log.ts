@@ -11,9 +11,7 @@ export interface Log {
   readonly error: (fields: object, message: string) => void;
 }
 
-/**
- * Creates a logger that writes to stderr synchronously, so that the last lines before a crash are not lost.
- */
+/** Creates a logger that writes to stderr synchronously, so that a crash does not lose the last lines. */
 export function createLogger(level: Configuration['logLevel']): Log {
   const stream = destination({ dest: STANDARD_ERROR, sync: true });
   // Keep the server running if the process that reads stderr exits (EPIPE).

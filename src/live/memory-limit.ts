@@ -3,6 +3,7 @@ import type { NodeId } from '../core/ids.ts';
 import type { Message, SingleMessage } from '../core/message.ts';
 import type { Operation } from '../core/operation.ts';
 import { writtenValue } from '../core/operation.ts';
+import { LAN } from '../core/profiles.ts';
 import type { StoredRecord } from '../core/record.ts';
 import type { LiveNode } from './live-node.ts';
 import type { Log } from './log.ts';
@@ -11,7 +12,7 @@ import { ServeError } from './serve-error.ts';
 
 const MEGABYTE = 1024 * 1024;
 /** The heap that an empty node needs. */
-const PROGRAM_BYTES = 64 * MEGABYTE;
+const BASE_HEAP_BYTES = 64 * MEGABYTE;
 /**
  * The fraction of the remaining heap available for data. The rest is for snapshots, listings, pending
  * requests and uncollected garbage.
@@ -24,13 +25,12 @@ const MIN_LIMIT_BYTES = MEGABYTE;
  * grow forever.
  */
 const BACKLOG_SHARE = 0.25;
-/**
- * Client writes are refused at this fraction of the limit, so that replicas still have room for writes in
- * flight.
- */
+/** Client writes are refused at this fraction of the limit, to leave room for writes in flight. */
 const REFUSAL_SHARE = 0.95;
-/** How often the node checks whether it is full, and tells its peers about a change. */
+/** How often the node checks whether it is near the limit, and tells its peers about a change. */
 const CHECK_INTERVAL_MS = 200;
+/** How long a deleted key is remembered. One tick is one millisecond. */
+const TOMBSTONE_HOURS = LAN.hintLifeTicks / 3_600_000;
 
 /**
  * Returns the memory limit for a node's data: `--max-memory` if given, otherwise the most that the heap
@@ -39,9 +39,9 @@ const CHECK_INTERVAL_MS = 200;
  */
 export function getMemoryLimit(requestedBytes: number | undefined): number {
   const heapBytes = getHeapStatistics().heap_size_limit;
-  const maxBytes = Math.max(MIN_LIMIT_BYTES, Math.floor(DATA_SHARE * (heapBytes - PROGRAM_BYTES)));
+  const maxBytes = Math.max(MIN_LIMIT_BYTES, Math.floor(DATA_SHARE * (heapBytes - BASE_HEAP_BYTES)));
   if (requestedBytes === undefined || requestedBytes <= maxBytes) return requestedBytes ?? maxBytes;
-  const neededMegabytes = Math.ceil((requestedBytes / DATA_SHARE + PROGRAM_BYTES) / MEGABYTE);
+  const neededMegabytes = Math.ceil((requestedBytes / DATA_SHARE + BASE_HEAP_BYTES) / MEGABYTE);
   throw new ServeError(
     `--max-memory exceeds the ${formatMegabytes(maxBytes)} that the heap of Node allows: lower it, or set NODE_OPTIONS=--max-old-space-size=${neededMegabytes}`,
   );
@@ -49,34 +49,35 @@ export function getMemoryLimit(requestedBytes: number | undefined): number {
 
 /**
  * Keeps a node from running out of memory, by hooking into its request queue and its incoming peer messages.
+ * It limits two things:
  *
- * A client write that would add data to a full replica is refused. Records that reach a full replica anyway
- * are dropped, as if the network had lost them. Reads and deletes keep working.
+ * The data. A client write that would add data to a replica near its limit is refused. Records that reach a
+ * replica at its limit anyway are dropped, as if the network had lost them. Reads and deletes keep working.
  *
- * If too many writes are waiting for the disk, the node accepts no writes at all. The other replicas still
- * do, and send it the records later.
+ * The backlog of writes that wait for the disk. If it is full, the node accepts no writes at all. The other
+ * replicas still do, and send it the records later.
  */
 export class MemoryLimit {
   readonly #node: LiveNode;
   readonly limitBytes: number;
   readonly #log: Log;
   readonly #timer: NodeJS.Timeout;
-  #wasFull = false;
+  #wasNearLimit = false;
 
   constructor(node: LiveNode, limitBytes: number, log: Log) {
     this.#node = node;
     this.limitBytes = limitBytes;
     this.#log = log;
     node.requestQueue.checkOperation = (operation) => this.#checkOperation(operation);
-    // Peer messages are filtered only at the full limit, above the share at which client writes are refused.
+    // Peer messages are filtered only at 100% of the limit, later than client writes are refused.
     node.mesh.filterMessage = (message) =>
       this.#usedBytes < limitBytes && !this.#isBacklogFull ? message : this.#dropWrites(message);
-    this.#timer = setInterval(() => this.#update(), CHECK_INTERVAL_MS).unref();
+    this.#timer = setInterval(() => this.#announceState(), CHECK_INTERVAL_MS).unref();
   }
 
   /** A warning for the operator while writes are being refused; otherwise undefined. */
   get warning(): string | undefined {
-    if (this.#isFull)
+    if (this.#isNearLimit)
       return `the data takes ${formatMegabytes(this.#usedBytes)} of the ${formatMegabytes(this.limitBytes)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit`;
     if (this.#isBacklogFull)
       return 'too many writes wait for the disk, so further ones are refused: check that disk';
@@ -88,33 +89,30 @@ export class MemoryLimit {
   }
 
   get #usedBytes(): number {
-    return this.#node.runtime?.node?.storageSize.bytes ?? 0;
+    return this.#node.core?.storageSize.bytes ?? 0;
   }
 
-  get #isFull(): boolean {
+  get #isNearLimit(): boolean {
     return this.#usedBytes >= REFUSAL_SHARE * this.limitBytes;
   }
 
   get #isBacklogFull(): boolean {
-    return (this.#node.runtime?.node?.storageSize.unsyncedBytes ?? 0) >= BACKLOG_SHARE * this.limitBytes;
+    return (this.#node.core?.storageSize.unsyncedBytes ?? 0) >= BACKLOG_SHARE * this.limitBytes;
   }
 
-  #update(): void {
-    const isFull = this.#isFull;
-    this.#node.mesh.sendMemoryState(isFull);
-    if (isFull === this.#wasFull) return;
-    this.#wasFull = isFull;
-    if (isFull) this.#log.warn({ why: this.warning }, 'no memory left for more data');
+  #announceState(): void {
+    const isNearLimit = this.#isNearLimit;
+    this.#node.mesh.sendMemoryState(isNearLimit);
+    if (isNearLimit === this.#wasNearLimit) return;
+    this.#wasNearLimit = isNearLimit;
+    if (isNearLimit) this.#log.warn({ why: this.warning }, 'no memory left for more data');
     else this.#log.info({}, 'memory is available again');
   }
 
-  /**
-   * Throws `Problem` if a replica of the key has no memory for the value, or if this replica's disk backlog
-   * is full.
-   */
+  /** Throws `Problem` if a replica of the key has no memory for the value, or this one's backlog is full. */
   #checkOperation(operation: Operation): void {
     const value = writtenValue(operation);
-    const core = this.#node.runtime?.node;
+    const { core } = this.#node;
     const isWrite = operation.kind !== 'read';
     if (isWrite && this.#isBacklogFull && core?.getReplicas(operation.key).includes(this.#node.id) === true)
       throw new Problem(
@@ -124,30 +122,27 @@ export class MemoryLimit {
       );
     // Reads, deletes and writes that do not grow a value need no memory.
     if (value === null || core === undefined || !this.#growsValue(operation.key, value)) return;
-    const isFull = (replica: NodeId) =>
-      replica === this.#node.id ? this.#isFull : this.#node.mesh.isFull(replica);
-    const fullReplica = core.getReplicas(operation.key).find(isFull);
+    const isOutOfMemory = (replica: NodeId) =>
+      replica === this.#node.id ? this.#isNearLimit : this.#node.mesh.isPeerOutOfMemory(replica);
+    const fullReplica = core.getReplicas(operation.key).find(isOutOfMemory);
     if (fullReplica === undefined) return;
     throw new Problem(
       507,
       'No memory left',
-      `node ${fullReplica}, a replica of ${operation.key}, has no memory left; nothing was changed: delete keys, add nodes, or restart that node with a higher --max-memory. A deleted key still takes some memory for 3 hours, so deleting small values frees little`,
+      `node ${fullReplica}, a replica of ${operation.key}, has no memory left; nothing was changed: delete keys, add nodes, or restart that node with a higher --max-memory. A deleted key still takes some memory for ${TOMBSTONE_HOURS} hours, so deleting small values frees little`,
     );
   }
 
-  /**
-   * Returns the message without the writes that this node has no room for, or undefined if nothing is left.
-   */
+  /** Returns the message without the writes for which there is no room; undefined if nothing is left. */
   #dropWrites(message: Message): Message | undefined {
-    if (message.kind !== 'bundle') return this.#dropWritesOfMessage(message);
-    const remaining = message.messages.flatMap((inner) => this.#dropWritesOfMessage(inner) ?? []);
+    if (message.kind !== 'bundle') return this.#dropWritesOfSingle(message);
+    const remaining = message.messages.flatMap((inner) => this.#dropWritesOfSingle(inner) ?? []);
     return remaining.length === 0 ? undefined : { ...message, messages: remaining };
   }
 
-  #dropWritesOfMessage(message: SingleMessage): SingleMessage | undefined {
+  #dropWritesOfSingle(message: SingleMessage): SingleMessage | undefined {
     switch (message.kind) {
-      // `prepare` appends a Paxos promise to the log, and the reply to `offer` would request records that get
-      // dropped.
+      // `prepare` appends a Paxos promise to the log, and `offer` leads to records that would be dropped.
       case 'prepare':
       case 'offer':
         return this.#isBacklogFull ? undefined : message;
@@ -173,7 +168,7 @@ export class MemoryLimit {
 
   /** Whether storing `value` would take more memory: the key is new, or its current value is shorter. */
   #growsValue(key: StoredRecord['key'], value: string): boolean {
-    const currentValue = this.#node.runtime?.node?.getRecord(key)?.value ?? null;
+    const currentValue = this.#node.core?.getRecord(key)?.value ?? null;
     return currentValue === null || value.length > currentValue.length;
   }
 }

@@ -41,11 +41,11 @@ export class Metrics {
   }
 
   #addClusterGauges(node: LiveNode): void {
-    const getEpoch = () => node.runtime?.node?.epoch;
+    const getEpoch = () => node.core?.epoch;
     this.#addGauge('orrery_ready', '1 if the node can serve requests, as /ready says.', () =>
       node.unreadyReason === undefined ? 1 : 0,
     );
-    this.#addGauge('orrery_members', 'Members known to this node.', () => node.memberHealth.all().length);
+    this.#addGauge('orrery_members', 'Members known to this node.', () => node.memberHealth.byNode.size);
     this.#addGauge('orrery_peers_connected', 'Connected peers.', () => node.mesh.connected().length);
     this.#addGauge('orrery_ring_owners', 'Owners of the ring.', () => getEpoch()?.owners.length ?? 0);
     this.#addGauge(
@@ -59,7 +59,7 @@ export class Metrics {
   }
 
   #addLoadGauges(node: LiveNode, memory: Pick<MemoryLimit, 'limitBytes'>): void {
-    const getSize = () => node.runtime?.node?.storageSize;
+    const getSize = () => node.core?.storageSize;
     this.#addGauge('orrery_open_requests', 'Pending requests.', () => node.runtime?.openRequestCount ?? 0);
     this.#addGauge('orrery_watches', 'Clients that watch keys.', () => node.watchers.count);
     this.#addGauge(
@@ -73,7 +73,7 @@ export class Metrics {
       () => getSize()?.bytes ?? 0,
     );
     this.#addGauge('orrery_data_limit_bytes', 'Limit of that memory.', () => memory.limitBytes);
-    this.#addGauge('orrery_copies', 'Cached records.', () => node.runtime?.node?.copyCount ?? 0);
+    this.#addGauge('orrery_copies', 'Cached records.', () => node.core?.copyCount ?? 0);
     this.#addGauge(
       'orrery_hints',
       'Hints: records kept for unresponsive replicas.',

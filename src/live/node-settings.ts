@@ -5,32 +5,27 @@ import { DEFAULT_STORAGE, STORAGES } from './storage/engine.ts';
 import type { ValueType } from './value-types.ts';
 import { BOOLEAN_TYPE, enumType, FILE_TYPE, integerType, textType } from './value-types.ts';
 
-/**
- * Defines one setting of a node. Its flag, environment variable and configuration file key are all derived
- * from this.
- */
+/** Defines one setting of a node. Its flag, environment variable and file key are derived from it. */
 export interface NodeSetting {
   readonly type: ValueType<v.GenericSchema<unknown, unknown>>;
   /** Value if the setting is not given. */
   readonly defaultValue?: string | number | boolean | readonly string[];
   /** Describes the default in `--help`, for a setting without a fixed `defaultValue`. */
   readonly defaultText?: string;
-  /**
-   * The `--help` text. It starts with a noun or verb and fits in 80 columns. The allowed choices are
-   * appended.
-   */
+  /** The `--help` text, without the choices. It starts with a noun or verb and fits in 80 columns. */
   readonly help: string;
   /** Set if the value is or may contain a credential. It is then kept out of messages and command lines. */
   readonly isSecret?: true;
   /**
-   * Which commands accept the flag. By default, both `serve` and `cluster` do, and `cluster` forwards it to
-   * its nodes.
-   * - `own`: both commands, but `cluster` derives a separate value for each node.
+   * Which commands accept the flag. By default both `serve` and `cluster`, which forwards it to its nodes.
+   * - `own`: both commands, but `cluster` gives each node a value of its own.
    * - `serve`: only `serve`.
    * - `test`: neither. Torture tests set it through the environment.
    */
   readonly scope?: 'own' | 'serve' | 'test';
 }
+
+export const MAX_REPLICAS = 7;
 
 /** All settings of a node, in `--help` order. `readConfiguration` validates user input against this table. */
 export const SETTINGS = {
@@ -51,8 +46,8 @@ export const SETTINGS = {
   },
   /** Only the founding node uses this. Nodes that join adopt the cluster's value. */
   replicas: {
-    type: integerType(1, 7),
-    help: 'replication factor of a new cluster, 1 to 7',
+    type: integerType(1, MAX_REPLICAS),
+    help: `replication factor of a new cluster, 1 to ${MAX_REPLICAS}`,
     scope: 'own',
   },
   /** Only the founding node uses this. */
@@ -64,12 +59,12 @@ export const SETTINGS = {
   },
   /** Authenticates both client requests and connections between nodes. */
   token: {
-    type: textType('a text'),
+    type: textType('any nonempty string'),
     help: 'access token of clients and nodes; required beyond loopback',
     isSecret: true,
   },
   readToken: {
-    type: textType('a text'),
+    type: textType('any nonempty string'),
     help: 'access token of read-only clients',
     isSecret: true,
   },
@@ -97,6 +92,7 @@ export const SETTINGS = {
     defaultValue: 1_000,
     help: 'time to wait for replicas to reply',
   },
+  /** `docs/consistency.md#copies-at-coordinators` explains these modes and the prefetch strategies. */
   cache: {
     type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
     defaultValue: 'off',
@@ -114,7 +110,7 @@ export const SETTINGS = {
   },
   capacity: {
     type: CAPACITY_TYPE,
-    help: 'limit of values, such as 1000, 64MB or 1000,64MB; evicts the least recently used',
+    help: 'maximum number or size of values, as 1000, 64MB or 1000,64MB; evicts by LRU',
   },
   compat: {
     type: BOOLEAN_TYPE,
@@ -133,7 +129,7 @@ export const SETTINGS = {
   },
   maxMemory: {
     type: SIZE_TYPE,
-    defaultText: 'by the heap limit of Node',
+    defaultText: 'about half of the Node.js heap',
     help: 'memory limit for data; writes that exceed it are refused',
   },
   otlpEndpoint: {
@@ -141,7 +137,7 @@ export const SETTINGS = {
     help: 'URL of a collector for traces, OTLP over HTTP',
     isSecret: true,
   },
-  /** Each start begins a new file. The previous one is kept, as `NAME.before.EXT`. */
+  /** The path of the flight record. Each start begins a new one, and keeps the last as `NAME.before.EXT`. */
   flight: {
     type: FILE_TYPE,
     help: 'file that records every input of the node, for replay',

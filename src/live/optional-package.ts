@@ -1,3 +1,4 @@
+import { getErrorCode } from './error-details.ts';
 import { ServeError } from './serve-error.ts';
 
 /**
@@ -14,7 +15,7 @@ export async function importOptional<Module>(
   try {
     return await load();
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    const code = getErrorCode(error);
     if (code !== 'MODULE_NOT_FOUND' && code !== 'ERR_MODULE_NOT_FOUND') throw error;
     throw new ServeError(`${feature} needs packages that are not installed: npm install ${packages}`, {
       cause: error,

@@ -1,45 +1,39 @@
+/** Helps `ClusterJoiner` detect a separately founded cluster, and switch to it. Clusters are never merged. */
 import type { RecoveredLog } from '../core/log-entry.ts';
 import type { Epoch } from '../core/ownership/epoch.ts';
 import type { RingIdentity } from './grpc/frame.ts';
 
-/** Returns the ring identity that a node sends in its handshake. */
+/** Returns the cluster ID (`ring`) and the epoch that a node sends in its handshake. */
 export function getRingIdentity(epoch: Epoch | undefined): RingIdentity {
   return epoch === undefined ? {} : { ring: epoch.cluster, epoch: epoch.number };
 }
 
-/**
- * Whether two nodes belong to separately founded clusters, which are never merged. False if either has no
- * cluster.
- */
-export function isOtherCluster({ ring: ownRing }: RingIdentity, { ring: peerRing }: RingIdentity): boolean {
+/** Whether two nodes belong to separately founded clusters. False if either has no cluster. */
+export function isOtherCluster({ ring: ownId }: RingIdentity, { ring: peerId }: RingIdentity): boolean {
   // `Boolean` covers both a missing and an empty ID.
-  return Boolean(ownRing) && Boolean(peerRing) && ownRing !== peerRing;
+  return Boolean(ownId) && Boolean(peerId) && ownId !== peerId;
 }
 
-/**
- * Returns the log without the first epoch (ring version), if this node created that epoch. Used for a node
- * that founded a cluster and then abandoned it to join another.
- */
+/** Returns the log without the first epoch (ring version), if it is of a cluster that this node founded. */
 export function withoutFoundingEpoch<Log extends RecoveredLog>(log: Log, nodeId: number): Log {
+  // The founder is the only owner in a cluster's first epoch.
   const isFoundingEpoch = ({ number, owners: [owner] }: Epoch) => number === 1 && owner?.id === nodeId;
   const entries = log.entries.filter((entry) => entry.kind !== 'epoch' || !isFoundingEpoch(entry.epoch));
   return { ...log, entries };
 }
 
-/**
- * Formats recovery instructions for a node that founded its own cluster but should have joined an existing
- * one.
- */
-export function formatOtherCluster(
+/** Tells the operator how a node that founded its own cluster can join the existing one with its keys. */
+export function formatRejoinInstructions(
   otherAddress: string,
   keyCount: number,
   dataPath: string | undefined,
 ): string {
-  const howToSave = dataPath === undefined ? 'GET /debug/dump' : `the command snapshot, from ${dataPath}`;
-  const howToRestart = dataPath === undefined ? 'start it again' : `delete ${dataPath}, start it again`;
+  const firstSteps =
+    dataPath === undefined
+      ? `1. save its keys (${keyCount}) with GET /debug/dump; 2. stop it`
+      : `1. stop it, and save its keys (${keyCount}) with orrery snapshot FILE --data ${dataPath}; 2. delete ${dataPath}`;
   return (
-    `it founded a cluster of its own, and ${otherAddress} belongs to another one: to join that one, stop this node, ${howToRestart} with ` +
-    `--join ${otherAddress}. Its keys (${keyCount}) are lost then: save them before with ${howToSave}, and write them to the other cluster ` +
-    'with the command restore'
+    `it founded its own cluster, and ${otherAddress} belongs to another one. To join that one: ${firstSteps}; ` +
+    `3. start it again with --join ${otherAddress}; 4. write the keys back with orrery restore`
   );
 }

@@ -1,6 +1,7 @@
 import type { Server, Socket } from 'node:net';
 import { createServer } from 'node:net';
 import { createServer as createSecureServer } from 'node:tls';
+import { getErrorCode } from './error-details.ts';
 import { SECRET_BYTES } from './grpc/pipe.ts';
 import { ServeError } from './serve-error.ts';
 import type { Tls, TlsFiles } from './tls.ts';
@@ -12,7 +13,7 @@ const KEEP_ALIVE_MS = 30_000;
 /** How many connections may wait to be accepted. Node's default is 511. */
 const ACCEPT_BACKLOG = 4_096;
 
-/** One connection handler per protocol. */
+/** One connection handler per protocol. `Port` looks them up anew for each connection. */
 export interface ConnectionHandlers {
   readonly http: (socket: Socket) => void;
   /** HTTP/2 connections that are allowed to act as peers. */
@@ -68,9 +69,7 @@ export class Port {
     });
   }
 
-  /**
-   * Starts listening and resolves with the actual port (useful if `port` is 0). Rejects with `ServeError`.
-   */
+  /** Starts listening and resolves with the actual port, as `port` may be 0. Rejects with `ServeError`. */
   listen(host: string, port: number): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#server.once('error', (error) => reject(toListenError(error, host, port)));
@@ -96,8 +95,7 @@ function createTlsOptions(tls: Tls, firstByteTimeoutMs: number) {
   return {
     ...tls,
     handshakeTimeout: firstByteTimeoutMs,
-    // Ask for a certificate but do not require one, because clients have none. Only peer access depends on
-    // it.
+    // Ask for a certificate but do not require one: clients have none, and only peer access depends on it.
     requestCert: tls.ca !== undefined,
     rejectUnauthorized: false,
     // The server's order wins. Browsers offer both and get HTTP/1.1; gRPC clients offer only h2.
@@ -136,7 +134,7 @@ function toListenError(error: Error, host: string, port: number): ServeError {
 }
 
 function explainListenError(error: Error): string {
-  switch ('code' in error ? error.code : undefined) {
+  switch (getErrorCode(error)) {
     case 'EADDRINUSE':
       return 'it is in use: stop the other process, or choose another port with --listen';
     case 'EACCES':

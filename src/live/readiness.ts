@@ -18,27 +18,24 @@ export interface ReadinessState {
   readonly lastDisconnectAt: number;
   /** A different address that peers advertise for this node's ID, if any. */
   readonly duplicateAddress: string | undefined;
-  /** The latest connection failure per peer address. */
-  readonly refusals: ReadonlyMap<string, string>;
+  /** Why the latest connection to each peer address failed. */
+  readonly lastFailureByAddress: ReadonlyMap<string, string>;
 }
 
-/**
- * Implements `GET /ready`: returns why the node cannot serve, with advice for the operator, or undefined if
- * it can.
- */
+/** For `GET /ready`: returns why the node cannot serve, with advice, or undefined if it can. */
 export function findUnreadyReason(state: ReadinessState): string | undefined {
   const { node, runtime, expectedNodes, unreachableOwners, lastDisconnectAt, duplicateAddress } = state;
-  const refusals = [...state.refusals].map(([address, reason]) => `${address}: ${reason}`);
-  const refusalSuffix = refusals.length === 0 ? '' : ` (${refusals.join('; ')})`;
-  if (runtime === undefined) return `it is waiting to join${refusalSuffix}`;
-  if (runtime.isReplaced) return formatDuplicateNode(node, duplicateAddress);
+  const failures = [...state.lastFailureByAddress].map(([address, reason]) => `${address}: ${reason}`);
+  const failureSuffix = failures.length === 0 ? '' : ` (${failures.join('; ')})`;
+  if (runtime === undefined) return `it is waiting to join${failureSuffix}`;
+  if (runtime.isIdTaken) return formatDuplicateNode(node, duplicateAddress);
   // The core node only exists once the other owners have granted this process its node ID.
-  if (runtime.node === undefined)
-    return `it is waiting for replies of most other owners of the ring${refusalSuffix}`;
+  if (runtime.core === undefined)
+    return `it is waiting for replies of most other owners of the ring${failureSuffix}`;
   if (runtime.gatedNode.isRelearning) return formatOutdatedDisk(node);
-  if (runtime.gatedNode.hasLosses) return formatDataLoss(runtime.node.epoch?.owners.length === 1);
-  if (!runtime.node.isOwner) return 'it is waiting for a part of the ring, on which the owners must agree';
-  const { epoch } = runtime.node;
+  if (runtime.gatedNode.hasLosses) return formatDataLoss(runtime.core.epoch?.owners.length === 1);
+  if (!runtime.core.isOwner) return 'it is waiting for a part of the ring, on which the owners must agree';
+  const { epoch } = runtime.core;
   const ownerCount = epoch?.owners.length ?? 0;
   if (epoch !== undefined && lacksExpectedOwners(epoch, expectedNodes))
     return `it accepts no writes before the cluster has ${expectedNodes} nodes: start the others with --join`;
@@ -46,12 +43,10 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   const hasMajority = reachableCount > ownerCount / 2;
   if (hasMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS) return undefined;
   // The message counts only the other owners, so subtract this node.
-  return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${refusalSuffix}`;
+  return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${failureSuffix}`;
 }
 
-/**
- * Formats the message for a node whose disk is older than its peers expect, as after restoring an old copy.
- */
+/** The message for a node whose disk is older than its peers expect, as after restoring an old copy. */
 export function formatOutdatedDisk(node: NodeId): string {
   return `its data is older than other nodes remember of node ${node}: it serves again once they have sent it the missing records`;
 }

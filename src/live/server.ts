@@ -4,7 +4,7 @@ import { networkInterfaces } from 'node:os';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
-import { handleNodePage } from './compat/node-pages.ts';
+import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
 import type { Configuration } from './configuration.ts';
 import { checkAccess } from './configuration.ts';
 import { FaultInjection } from './fault-injection/fault-injection.ts';
@@ -19,11 +19,13 @@ import type { Log } from './log.ts';
 import { getMemoryLimit, MemoryLimit } from './memory-limit.ts';
 import { Metrics } from './metrics.ts';
 import { importOptional } from './optional-package.ts';
+import type { ConnectionHandlers } from './port.ts';
 import { Port } from './port.ts';
 import { AccessControl } from './rest/access-control.ts';
 import { createFastPath } from './rest/fast-path.ts';
 import { createHttpServer, IDLE_TIMEOUT_MS } from './rest/http-server.ts';
 import { KvRoutes } from './rest/kv.ts';
+import type { NodeContext } from './rest/node-routes.ts';
 import { NODE_ROUTES } from './rest/node-routes.ts';
 import { RingChanges } from './rest/ring-changes.ts';
 import { RouteTable } from './rest/route-table.ts';
@@ -59,111 +61,128 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   checkAccess(configuration, isLoopback(host));
   const tls = TlsFiles.open(configuration, log);
   const maxMemoryBytes = getMemoryLimit(configuration.maxMemory);
-  const { drill, requestTimeoutMs, token } = configuration;
-  const faultInjection = drill === undefined ? undefined : FaultInjection.parse(drill);
+  const { drill: faultOptionsJson, token } = configuration;
+  const faultInjection = faultOptionsJson === undefined ? undefined : FaultInjection.parse(faultOptionsJson);
   const httpClient = new HttpClient({ token, tls });
+
   const folder = await DataFolder.open({ ...configuration, path: configuration.data });
   const tracing = await openTracing(configuration, folder);
-  const http = createHttpServer(requestTimeoutMs);
-  const peerServer = new GrpcServer(CHANNEL_OPTIONS);
-  const clientServer = new GrpcServer({
-    'grpc.max_receive_message_length': configuration.maxValueBytes + GRPC_ENVELOPE_BYTES,
-  });
-  const { port, handlers } = createPort({ http, peerServer, clientServer }, tls, requestTimeoutMs);
+  const services: Services = { configuration, log, tls, httpClient, tracing };
+  const servers = createServers(services);
+  const { port } = servers;
   // Set as soon as the node exists, because from then on it owns the folder.
   let nodeToClose: LiveNode | undefined;
   try {
     const recovery = await folder.engine.recover();
-    const portNumber = await port.listen(host, requestedPort);
-    const address = configuration.advertise ?? getAdvertisedAddress(host, portNumber, networkInterfaces());
+    const boundPort = await port.listen(host, requestedPort);
+    const address = configuration.advertise ?? getAdvertisedAddress(host, boundPort, networkInterfaces());
     tls?.checkHost(splitAddress(address).host);
-    const [failed, onFailure] = createDeferred<Error>();
-    const [left, onLeft] = createDeferred<void>();
-    const dependencies = { configuration, log, tls, httpClient, tracing };
-    const node = new LiveNode({
-      ...dependencies,
-      folder,
-      recovery,
-      address,
-      faultInjection,
-      onFailure,
-      onLeft,
-    });
+
+    const [failure, onFailure] = createDeferred<Error>();
+    const [departure, onLeft] = createDeferred<void>();
+    const node = new LiveNode({ ...services, folder, recovery, address, faultInjection, onFailure, onLeft });
     nodeToClose = node;
-    const memory = new MemoryLimit(node, maxMemoryBytes, log);
-    peerServer.addService(
-      { Talk: loadTalkMethod() },
-      { Talk: (call: ServerDuplexStream<Frame, Frame>) => node.accept(call) },
-    );
-    const clientHandlers = createClientHandlers(node, { ...dependencies, memory });
-    const storeHandlers = createStoreHandlers(clientHandlers);
-    // Both serve the client API, because without a CA, `Port` hands clients to `peerServer` too.
-    for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
-    handlers.http = createHttpHandler(http, clientHandlers);
-    handlers.pipes = (socket) => node.mesh.acceptPipe(socket);
+    const memoryLimit = new MemoryLimit(node, maxMemoryBytes, log);
+    routePeers(servers, node);
+    routeClients(servers, createNodeContext(node, memoryLimit, services), services);
     node.start();
+
     const close = async (): Promise<void> => {
       port.close();
-      http.close();
-      memory.close();
-      // The node drains its requests first, so the servers and connections that carry the replies close after
-      // it.
+      servers.httpServer.close();
+      memoryLimit.close();
+      // The node drains its requests first, while the connections that carry the replies are still open.
       await node.close();
-      peerServer.forceShutdown();
-      clientServer.forceShutdown();
+      servers.peerServer.forceShutdown();
+      servers.clientServer.forceShutdown();
       await tracing?.close();
       port.destroyConnections();
     };
-    return { address, node, faultInjection, failed, left, close };
+    return { address, node, faultInjection, failed: failure, left: departure, close };
   } catch (error) {
-    await cleanUpFailedStart(port, folder, nodeToClose);
+    // Close whatever is open. Otherwise the process would stay alive and keep accepting connections.
+    port.close();
+    port.destroyConnections();
+    const closing = nodeToClose?.close() ?? folder.engine.close().finally(() => folder.release());
+    // The startup error matters more than an error in the cleanup.
+    await closing.catch(() => {});
     throw error;
   }
 }
 
+/** What the node and its APIs both depend on. */
+type Services = Pick<LiveNodeOptions, 'configuration' | 'log' | 'tls' | 'httpClient' | 'tracing'>;
+
+/** The node's one port, and the servers to which it hands connections. */
 interface Servers {
-  readonly http: HttpServer;
+  readonly port: Port;
+  /** Those for HTTP and pipes are replaced once the node exists. Until then, nothing is answered. */
+  readonly handlers: { -readonly [Protocol in keyof ConnectionHandlers]: ConnectionHandlers[Protocol] };
+  readonly httpServer: HttpServer;
   readonly peerServer: GrpcServer;
   readonly clientServer: GrpcServer;
 }
 
-/**
- * Creates the port, and returns it with its mutable `handlers`. The caller replaces the handlers once the
- * node exists; until then, HTTP connections get no replies and pipes are closed.
- */
-function createPort(
-  { http, peerServer, clientServer }: Servers,
-  tls: TlsFiles | undefined,
-  timeoutMs: number,
-) {
-  const handlers = {
-    http: (socket: Socket): void => void http.emit('connection', socket),
-    pipes: (socket: Socket): void => void socket.destroy(),
+function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls }: Services): Servers {
+  const httpServer = createHttpServer(requestTimeoutMs);
+  const peerServer = new GrpcServer(CHANNEL_OPTIONS);
+  const clientServer = new GrpcServer({
+    'grpc.max_receive_message_length': maxValueBytes + GRPC_ENVELOPE_BYTES,
+  });
+  const handlers: Servers['handlers'] = {
+    grpcPeers: createConnectionInjector(peerServer),
+    grpcClients: createConnectionInjector(clientServer),
+    http: (socket) => httpServer.emit('connection', socket),
+    pipes: (socket) => socket.destroy(),
   };
-  const port = new Port(
-    {
-      grpcPeers: createConnectionInjector(peerServer),
-      grpcClients: createConnectionInjector(clientServer),
-      // Look these up on every connection, because they are replaced later.
-      http: (socket) => handlers.http(socket),
-      pipes: (socket) => handlers.pipes(socket),
-    },
-    tls,
-    timeoutMs,
-  );
-  return { port, handlers };
+  return { port: new Port(handlers, tls, requestTimeoutMs), handlers, httpServer, peerServer, clientServer };
 }
 
-/**
- * Closes whatever a failed start left open. Otherwise the process would stay alive and keep accepting
- * connections.
- */
-async function cleanUpFailedStart(port: Port, folder: DataFolder, node: LiveNode | undefined): Promise<void> {
-  port.close();
-  port.destroyConnections();
-  const closing = node?.close() ?? folder.engine.close().finally(() => folder.release());
-  // The caller reports the startup error, which matters more than an error in the cleanup.
-  await closing.catch(() => {});
+/** Hands the connections of other nodes to the mesh: streams of the RPC `Talk`, and their pipes. */
+function routePeers({ peerServer, handlers }: Servers, { mesh }: LiveNode): void {
+  const acceptStream = (call: ServerDuplexStream<Frame, Frame>) => mesh.accept(call);
+  peerServer.addService({ Talk: loadTalkMethod() }, { Talk: acceptStream });
+  handlers.pipes = (socket) => mesh.acceptPipe(socket);
+}
+
+/** Serves the client API over gRPC and HTTP. */
+function routeClients(
+  servers: Servers,
+  context: NodeContext,
+  { configuration, log, tracing }: Services,
+): void {
+  const { handlers, httpServer, peerServer, clientServer } = servers;
+  const { kv, watchers, metrics } = context;
+  const accessControl = new AccessControl(configuration);
+  const reportError = (error: unknown) =>
+    log.error({ err: error }, 'internal error while handling a request');
+  const storeHandlers = createStoreHandlers({ kv, watchers, accessControl, tracing, reportError });
+  // Both serve the client API, because without a CA, `Port` hands clients to `peerServer` too.
+  for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
+
+  const httpOptions = { accessControl, reportError, recordRequest: metrics.recordRequest.bind(metrics) };
+  const handleLegacy = configuration.compat ? handleLegacyNodeRoute.bind(undefined, context) : undefined;
+  const routes = new RouteTable(NODE_ROUTES);
+  httpServer.on('request', createRouter({ ...httpOptions, routes, context, handleLegacy, tracing }));
+  // The fast path answers the commonest requests itself. It does not parse the headers that tracing needs.
+  if (tracing === undefined)
+    handlers.http = createFastPath({ ...httpOptions, kv, idleMs: IDLE_TIMEOUT_MS, handOff: handlers.http });
+}
+
+function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: Services): NodeContext {
+  const { configuration, tls, httpClient } = services;
+  const { requestQueue, watchers } = node;
+  return {
+    node,
+    configuration,
+    httpClient,
+    requestQueue,
+    watchers,
+    kv: new KvRoutes({ requestQueue, getNodeId: () => node.id, maxValueBytes: configuration.maxValueBytes }),
+    metrics: new Metrics(node, memoryLimit, tls),
+    ringChanges: new RingChanges(node, httpClient),
+    warningSources: tls === undefined ? [node, memoryLimit] : [node, memoryLimit, tls],
+  };
 }
 
 /** Returns a promise and its resolve function, like `Promise.withResolvers` in Node 22. */
@@ -176,13 +195,10 @@ const OPEN_TELEMETRY_PACKAGES = ['exporter-trace-otlp-http', 'resources', 'sdk-t
   .map((name) => `@opentelemetry/${name}`)
   .join(' ');
 
-/**
- * Sets up tracing if `--otlp-endpoint` is set. The OpenTelemetry packages are optional, so they are loaded
- * lazily.
- */
+/** Sets up tracing if `--otlp-endpoint` is set. Its packages are optional, so they are loaded lazily. */
 async function openTracing(
   { otlpEndpoint }: Configuration,
-  { node }: DataFolder,
+  folder: DataFolder,
 ): Promise<Tracing | undefined> {
   if (otlpEndpoint === undefined) return undefined;
   const { openTelemetry } = await importOptional(
@@ -190,57 +206,11 @@ async function openTracing(
     '--otlp-endpoint',
     OPEN_TELEMETRY_PACKAGES,
   );
-  return openTelemetry(otlpEndpoint, node);
+  return openTelemetry(otlpEndpoint, folder.nodeId);
 }
 
 /** Returns a function that hands a socket to a gRPC server that has no port of its own. */
 function createConnectionInjector(server: GrpcServer): (socket: Socket) => void {
   const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
   return (socket) => injector.injectConnection(socket);
-}
-
-/** Creates the request handlers and their dependencies, shared by the HTTP and gRPC client APIs. */
-function createClientHandlers(
-  node: LiveNode,
-  options: Pick<LiveNodeOptions, 'configuration' | 'log' | 'tls' | 'httpClient' | 'tracing'> & {
-    readonly memory: MemoryLimit;
-  },
-) {
-  const { configuration, log, tls, httpClient, tracing, memory } = options;
-  const { requestQueue, watchers } = node;
-  const metrics = new Metrics(node, memory, tls);
-  const ringChanges = new RingChanges(node, httpClient);
-  const accessControl = new AccessControl(configuration);
-  const warningSources = tls === undefined ? [node, memory] : [node, memory, tls];
-  const kv = new KvRoutes({ requestQueue, node: () => node.id, maxValueBytes: configuration.maxValueBytes });
-  const keyContext = { kv, requestQueue, watchers };
-  const context = { ...keyContext, node, configuration, metrics, httpClient, warningSources, ringChanges };
-  return {
-    ...keyContext,
-    routes: new RouteTable(NODE_ROUTES),
-    context,
-    handleLegacy: configuration.compat
-      ? (path: string, query: string) => handleNodePage(context, path, query)
-      : undefined,
-    accessControl,
-    tracing,
-    recordRequest: (method: string, status: number, seconds: number) =>
-      metrics.recordRequest(method, status, seconds),
-    reportError: (error: unknown) => log.error({ err: error }, 'internal error while handling a request'),
-  };
-}
-
-/** Returns the handler for HTTP/1 connections: the fast path, which falls back to node:http. */
-function createHttpHandler(
-  http: HttpServer,
-  options: ReturnType<typeof createClientHandlers>,
-): (socket: Socket) => void {
-  http.on('request', createRouter(options));
-  // Tracing needs headers that the fast path does not parse.
-  if (options.tracing !== undefined) return (socket) => void http.emit('connection', socket);
-  return createFastPath({
-    ...options,
-    idleMs: IDLE_TIMEOUT_MS,
-    handOff: (socket) => http.emit('connection', socket),
-  });
 }

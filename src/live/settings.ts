@@ -4,11 +4,13 @@ import { ticks } from '../core/time.ts';
 import type { Configuration } from './configuration.ts';
 import { parseBytes } from './size-types.ts';
 
-/** Ring tokens per unit of node weight. It must be the same on all nodes. */
+/** Ring tokens per real node, all of which have weight 1. It must be the same on all nodes. */
 export const TOKENS_PER_NODE = LAN.tokensPerNode;
 
 /** The longest a read waits for a slow replica before it also asks a spare one. */
 const MAX_HEDGE_DELAY_MS = 50;
+/** A write may have to wait out a cache lease, and must still have most of its timeout left after that. */
+const MAX_LEASE_PERCENT_OF_TIMEOUT = 40;
 
 /**
  * Translates a node's configuration into settings for the core state machine. They are based on the `lan`
@@ -20,11 +22,9 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
   const { operationTimeoutMs, cache, prefetch, cacheTtlMs, capacity, expectNodes } = configuration;
   const operationTimeoutTicks = ticks(operationTimeoutMs);
   const quorum = Math.floor(replicas / 2) + 1;
-  // On a LAN replicas answer quickly, so a read asks only a quorum at first, and a spare replica after this
-  // delay.
-  const hedgeDelayMs = Math.min(MAX_HEDGE_DELAY_MS, Math.floor(operationTimeoutMs / 2));
-  // A write may have to wait out a cache lease and still finish in time, so cap leases at 2/5 of the timeout.
-  const leaseTicks = ticks(Math.min(LAN.leaseTicks, Math.floor((operationTimeoutMs * 2) / 5)));
+  // On a LAN replicas answer quickly, so a read asks only a quorum at first, and the next replica after this.
+  const nextReplicaTicks = ticks(Math.min(MAX_HEDGE_DELAY_MS, Math.floor(operationTimeoutMs / 2)));
+  const maxLeaseMs = Math.floor((operationTimeoutMs * MAX_LEASE_PERCENT_OF_TIMEOUT) / 100);
   return resolveSettings({
     profile: 'lan',
     settings: {
@@ -32,20 +32,18 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
       quorum,
       operationTimeoutTicks,
       readAsksAll: false,
-      nextReplicaTicks: ticks(hedgeDelayMs),
+      nextReplicaTicks,
       expectedOwners: expectNodes,
       cacheCoherence: cache,
       cachePrefetch: prefetch,
       cacheTtlTicks: ticks(cacheTtlMs),
-      leaseTicks,
+      leaseTicks: ticks(Math.min(LAN.leaseTicks, maxLeaseMs)),
       ...(capacity === undefined ? {} : { ...parseCapacity(capacity), antiEntropyIntervalTicks: ticks(0) }),
     },
   });
 }
 
-/**
- * Parses a limit on entries, bytes or both: `1000`, `64MB` or `1000,64MB`. A limit that is not given is 0.
- */
+/** Parses a limit on entries, bytes or both: `1000`, `64MB` or `1000,64MB`. In the result, 0 is no limit. */
 function parseCapacity(text: string): Pick<Settings, 'capacityEntries' | 'capacityBytes'> {
   const limits = { capacityEntries: 0, capacityBytes: 0 };
   for (const part of text.split(',')) {

@@ -27,10 +27,7 @@ export const SIZE_TYPE = {
   ),
 };
 
-/**
- * The type of a capacity setting: a maximum number of values, a maximum size, or both (`1000`, `64MB`,
- * `1000,64MB`).
- */
+/** The type of a capacity: a maximum number of values, a size, or both (`1000`, `64MB`, `1000,64MB`). */
 export const CAPACITY_TYPE = {
   allowed: 'a number of values, or of bytes as 64KB, 512MB, 2GB, or both with a comma',
   schema: v.pipe(

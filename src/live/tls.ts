@@ -3,6 +3,7 @@ import { checkServerIdentity, createSecureContext } from 'node:tls';
 import type { Certificate } from './certificate-chain.ts';
 import { findChain, findFirstToExpire, parseCertificates } from './certificate-chain.ts';
 import type { Configuration } from './configuration.ts';
+import { getErrorMessage } from './error-details.ts';
 import type { Log } from './log.ts';
 import { ServeError } from './serve-error.ts';
 
@@ -52,10 +53,7 @@ export class TlsFiles {
       watchFile(path, { interval: CHECK_INTERVAL_MS, persistent: false }, this.#reload);
   }
 
-  /**
-   * Loads the files named in the configuration. Returns undefined if TLS is off; throws `ServeError` if it is
-   * misconfigured.
-   */
+  /** Loads the configured files. Undefined if TLS is off; throws `ServeError` if it is misconfigured. */
   static open(
     { tlsCert: cert, tlsKey: key, tlsCa: ca }: Configuration,
     log?: Pick<Log, 'info' | 'warn'>,
@@ -201,10 +199,7 @@ function hasSameFiles(a: Tls, b: Tls): boolean {
   return isEqual(a.cert, b.cert) && isEqual(a.key, b.key) && isEqual(a.ca, b.ca);
 }
 
-/**
- * Reads the PEM files. Throws `ServeError` if one is unreadable, or if the key does not match the
- * certificate.
- */
+/** Reads the PEM files. Throws `ServeError` if one is unreadable, or key and certificate do not match. */
 function readTls(paths: TlsPaths): Tls {
   const ca = paths.ca === undefined ? {} : { ca: readPem('--tls-ca', paths.ca) };
   const tls = { cert: readPem('--tls-cert', paths.cert), key: readPem('--tls-key', paths.key), ...ca };
@@ -212,10 +207,8 @@ function readTls(paths: TlsPaths): Tls {
     // Called only to validate the files.
     createSecureContext(tls);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ServeError(`--tls-cert and --tls-key are not a matching pair of PEM files: ${reason}`, {
-      cause: error,
-    });
+    const message = `--tls-cert and --tls-key are not a matching pair of PEM files: ${getErrorMessage(error)}`;
+    throw new ServeError(message, { cause: error });
   }
   return tls;
 }
@@ -224,7 +217,6 @@ function readPem(flag: string, path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ServeError(`${flag} cannot be read: ${reason}`, { cause: error });
+    throw new ServeError(`${flag} cannot be read: ${getErrorMessage(error)}`, { cause: error });
   }
 }

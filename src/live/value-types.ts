@@ -1,8 +1,6 @@
 import * as v from 'valibot';
 
-/**
- * The type of a setting in `SETTINGS`: a valibot schema that parses the value, and a description for users.
- */
+/** The type of a node's setting: a valibot schema that parses the value, and a description for users. */
 export interface ValueType<Schema> {
   /** Describes the allowed values in error messages, such as `1 to 7`. */
   readonly allowed: string;
@@ -11,9 +9,7 @@ export interface ValueType<Schema> {
   readonly choices?: readonly string[];
 }
 
-/**
- * An integer from `min` to `max`. Also accepts a string, since flags and environment variables are strings.
- */
+/** An integer from `min` to `max`. Also accepts a string, as flags and environment variables give. */
 export const integerType = (min: number, max: number) => ({
   allowed: `${min} to ${max}`,
   schema: v.pipe(

@@ -28,7 +28,7 @@ function openJoiner() {
   const joiner = new ClusterJoiner(
     {
       configuration: readConfiguration([]),
-      folder: { isFounder: false, node: nodeId(1), replicas: undefined, updateIdentity },
+      folder: { isFounder: false, nodeId: nodeId(1), replicationFactor: undefined, updateIdentity },
       address: '127.0.0.1:1',
       log: createLogger('silent'),
       httpClient: new HttpClient({ token: undefined, tls: undefined }),
@@ -55,8 +55,8 @@ test('a node that cannot save its new cluster, since too many files are open, fo
 
 test('a node that cannot save which cluster it joins refuses the peer, and joins when that one is back', async (t) => {
   const { joiner, saved, booted } = openJoiner();
-  t.regex(joiner.checkPeer(PEER) ?? '', /^here cannot be written, because too many connections and files/);
-  t.is(joiner.checkPeer(PEER), undefined);
+  t.regex(joiner.handleHello(PEER) ?? '', /^here cannot be written, because too many connections and files/);
+  t.is(joiner.handleHello(PEER), undefined);
   await until('the start of the node', async () => booted[0]);
   t.deepEqual(saved.at(-1), { replicas: 3, founder: false });
   t.deepEqual(booted, [[nodeId(2)]]);

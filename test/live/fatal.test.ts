@@ -95,7 +95,7 @@ test.serial('a node has failed after a step that throws, and processes no furthe
   const step = () => {
     throw new Error('planted');
   };
-  Object.assign(node.runtime?.node ?? {}, { step });
+  Object.assign(node.runtime?.core ?? {}, { step });
   void send('GET', `http://${address}/kv/k`);
   t.is((await failed).message, 'planted');
   const { status, body } = await send('GET', `http://${address}/health`);

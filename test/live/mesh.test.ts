@@ -45,7 +45,7 @@ function encodeClaim(nonce: number): Frame {
 
 /** A node that is in no cluster yet. */
 function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, node = 1) {
-  const cluster = { replicas: 0 };
+  const cluster: { replicas?: number } = {};
   const mesh = new Mesh({
     self: { node: nodeId(node), address: '127.0.0.1:2' },
     incarnation: () => 1,
@@ -53,16 +53,16 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
     isKnownProcess: () => false,
     cluster: 'ours',
     token: undefined,
-    method: loadTalkMethod(),
+    talkMethod: loadTalkMethod(),
     route: (to) => to,
     addressBook: new AddressBook([]),
     log: createLogger('silent'),
     tracing: undefined,
     tls: () => undefined,
-    replicas: () => cluster.replicas,
+    replicasIfAdmitting: () => cluster.replicas,
     ringIdentity: () => ({}),
     receive,
-    checkPeer: () => undefined,
+    onHello: () => undefined,
     onRefused: () => {},
     onAddressesChanged: () => {},
   });

@@ -14,7 +14,7 @@ import { openLoneServer } from './lone-server.ts';
 function receiveFrames(parts: readonly Buffer[]): readonly string[] {
   const frames: string[] = [];
   const socket = Object.assign(new PassThrough(), { setTimeout: () => {} });
-  new Pipe(socket as unknown as Socket, (frame) => frames.push(frame.toString('hex'))).acceptLargeFrames();
+  new Pipe(socket as unknown as Socket, (frame) => frames.push(frame.toString('hex'))).markAuthenticated();
   for (const part of parts) socket.emit('data', part);
   return frames;
 }

@@ -59,7 +59,7 @@ test('nodes with TLS authenticate each other by certificate, find each other by 
   mkdirSync(join(folder, 'other'));
   const other = serve(2, writeCertificate(join(folder, 'other')));
   nodes.push(other);
-  await other.says('cannot join there');
+  await other.says('cannot join through a seed');
   t.is(((await writer.ask('GET', '/nodes')).body as { nodes: object[] }).nodes.length, 2);
   t.deepEqual(await Promise.all(nodes.map((node) => node.stop())), [0, 0, 0]);
   await Promise.all([writer, reader, stranger].map((opened) => opened.close()));

@@ -159,7 +159,7 @@ test('a node whose seeds do not reply waits, says so, and serves nothing before 
   const seed = `127.0.0.1:${port + 1}`;
   const node = new Running(['serve', '--listen', `127.0.0.1:${port}`, '--join', seed]);
   t.teardown(() => node.stop('SIGKILL'));
-  await node.says('cannot join there');
+  await node.says('cannot join through a seed');
   const { status, body } = await send('GET', `http://127.0.0.1:${port}/ready`);
   t.is(status, 503);
   t.regex(body, new RegExp(`waiting to join \\(${seed}`));

@@ -39,7 +39,8 @@ test('a node that founded a cluster of its own joins another one, or says which 
   await stray.says('the node refuses all requests');
   const { status, body } = await get(2, '/ready');
   t.is(status, 503);
-  t.true(body.includes(`delete ${data(2)}, start it again with --join ${address(0)}. Its keys (1)`), body);
+  t.true(body.includes(`save its keys (1) with orrery snapshot FILE --data ${data(2)};`), body);
+  t.true(body.includes(`delete ${data(2)}; 3. start it again with --join ${address(0)};`), body);
   t.is((await put(2, 'other')).status, 503);
   t.true(await isReady(0));
   await right.says("another cluster named 'orrery'");

@@ -34,10 +34,7 @@ export class Reader implements ByteReader {
     return value;
   }
 
-  /**
-   * Reads an integer from 0 to 2^53 − 1, encoded as an unsigned LEB128 varint (7 bits per byte, low bits
-   * first).
-   */
+  /** Reads an integer from 0 to 2^53 − 1, as an unsigned LEB128 varint (7 bits a byte, low bits first). */
   uint(): number {
     // The high bit of a byte means that another byte follows.
     const firstByte = this.byte();

@@ -12,9 +12,7 @@ const WRITING_PATHS: ReadonlySet<string> = new Set([
   '/api/testKeys',
 ]);
 
-/**
- * Returns the method to check access for: PUT for a legacy route that writes, otherwise the actual method.
- */
+/** Returns the method to check access for: PUT for a legacy route that writes, otherwise the actual one. */
 export function getEffectiveMethod(method: string, path: string): string {
   return WRITING_PATHS.has(path) ? 'PUT' : method;
 }

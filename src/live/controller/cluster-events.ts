@@ -1,3 +1,4 @@
+import { fetchStatuses, getFromAnyNode } from './node-requests.ts';
 import type { WorkerState } from './worker.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
 
@@ -11,19 +12,18 @@ const WORKER_STATUSES: Readonly<Record<WorkerState, string>> = {
 
 /** Builds the body of the controller's `GET /status`: the state of each worker (node process). */
 export function describeWorkers(
-  { workers }: WorkerPool,
+  { workers, upWorkers }: WorkerPool,
   { replicas }: Pick<ControllerOptions, 'replicas'>,
 ): object {
-  const upCount = workers.filter(({ state }) => state === 'up').length;
   return {
-    status: getClusterStatus(upCount, workers.length),
+    status: getClusterStatus(upWorkers.length, workers.length),
     replica_count: replicas,
-    nodes: workers.map(({ node = null, address, state, startCount: starts, pid = null }) => ({
-      node_id: node,
-      address,
-      status: WORKER_STATUSES[state],
-      starts,
-      pid,
+    nodes: workers.map((worker) => ({
+      node_id: worker.node ?? null,
+      address: worker.address,
+      status: WORKER_STATUSES[worker.state],
+      starts: worker.startCount,
+      pid: worker.pid ?? null,
     })),
   };
 }
@@ -44,22 +44,16 @@ export async function* readClusterEvents(
   pool: WorkerPool,
   options: Pick<ControllerOptions, 'replicas' | 'replayIncident'>,
 ): AsyncGenerator<readonly [event: string, value: unknown]> {
-  const ring = await pool.readFromAny('/ring');
-  yield [
-    'cluster_update',
-    {
-      ...describeWorkers(pool, options),
-      ring: ring?.status === 200 ? JSON.parse(ring.body) : null,
-      faults: pool.faults.recentFaults(Date.now()),
-      replays_faults: options.replayIncident !== undefined,
-    },
-  ];
-  const nodes = await pool.statuses();
-  yield [
-    'data_update',
-    {
-      nodes: nodes.map(({ node_id, address, status }) => ({ node_id, address, keys: status?.keys ?? null })),
-    },
-  ];
+  const ring = await getFromAnyNode(pool, '/ring');
+  const clusterUpdate = {
+    ...describeWorkers(pool, options),
+    ring: ring?.status === 200 ? JSON.parse(ring.body) : null,
+    faults: pool.faults.recentFaults(Date.now()),
+    replays_faults: options.replayIncident !== undefined,
+  };
+  yield ['cluster_update', clusterUpdate];
+  const nodes = await fetchStatuses(pool);
+  const keyCounts = nodes.map(({ status, ...node }) => ({ ...node, keys: status?.keys ?? null }));
+  yield ['data_update', { nodes: keyCounts }];
   yield ['node_update', { nodes }];
 }

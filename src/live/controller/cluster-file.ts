@@ -13,20 +13,14 @@ const clusterStateSchema = v.strictObject({
   begun: v.boolean(),
   /** The ID for the next new node. IDs are never reused. */
   nextNode: v.pipe(v.number(), v.integer(), v.minValue(1)),
-  /**
-   * The numbers of the current workers. A worker is a process slot; its number determines its port and
-   * folder.
-   */
+  /** The numbers of the current workers (process slots). A number determines a port and a folder. */
   workers: v.array(v.pipe(v.number(), v.integer(), v.minValue(1))),
   nextWorker: v.pipe(v.number(), v.integer(), v.minValue(1)),
 });
 
 type ClusterState = v.InferOutput<typeof clusterStateSchema>;
 
-/**
- * The state that a cluster controller keeps across restarts, in `cluster.json` in its data folder. Without a
- * folder, the state is kept in memory only.
- */
+/** The state that a cluster controller keeps across restarts, in `cluster.json` if it has a data folder. */
 export class ClusterFile {
   readonly #path: string | undefined;
   #state: ClusterState = {

@@ -26,13 +26,9 @@ export class Controller {
   readonly #eventFeed: EventFeed;
   #disconnectClients: () => void = () => {};
 
-  /**
-   * Locks the data folder, if there is one, and creates the controller. Throws `ServeError` if the folder
-   * cannot be used.
-   */
+  /** Locks the data folder, if any, and creates the controller. Throws `ServeError` if it is unusable. */
   static async open(options: ControllerOptions): Promise<Controller> {
-    const { data } = options;
-    const lock = data === undefined ? undefined : await lockFolder(data);
+    const lock = options.data === undefined ? undefined : await lockFolder(options.data);
     const releaseLock = () => lock?.release();
     try {
       return new Controller(options, releaseLock);
@@ -43,7 +39,6 @@ export class Controller {
   }
 
   private constructor(options: ControllerOptions, releaseLock: () => void) {
-    const { tls } = options;
     this.#options = options;
     this.#releaseLock = releaseLock;
     this.pool = new WorkerPool(options, () => this.#eventFeed.refresh());
@@ -53,11 +48,8 @@ export class Controller {
     // The controller speaks only HTTP/1.
     const refuse = (socket: Socket) => void socket.destroy();
     const acceptHttp = (socket: Socket) => void this.#http.emit('connection', socket);
-    this.#port = new Port(
-      { http: acceptHttp, grpcPeers: refuse, grpcClients: refuse, pipes: refuse },
-      tls,
-      REQUEST_TIMEOUT_MS,
-    );
+    const handlers = { http: acceptHttp, grpcPeers: refuse, grpcClients: refuse, pipes: refuse };
+    this.#port = new Port(handlers, options.tls, REQUEST_TIMEOUT_MS);
   }
 
   /**
@@ -76,11 +68,8 @@ export class Controller {
     }
     // Socket.IO is loaded on demand, since no other command needs it.
     const { serveSocketEvents } = await import('./socket-events.ts');
-    this.#disconnectClients = serveSocketEvents(
-      this.#http,
-      new AccessControl(this.#options),
-      this.#eventFeed,
-    );
+    const accessControl = new AccessControl(this.#options);
+    this.#disconnectClients = serveSocketEvents(this.#http, accessControl, this.#eventFeed);
     try {
       await this.pool.start();
     } catch (error) {

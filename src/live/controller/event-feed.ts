@@ -77,11 +77,10 @@ const MAX_UNREAD_BYTES = 4_000_000;
 
 /** Handles `GET /cluster/events`: streams the feed as server-sent events. */
 export function streamEvents(eventFeed: EventFeed, response: ServerResponse): void {
-  startEventStream(response, () => unsubscribe());
-  // A HEAD request has been answered already.
-  if (response.writableEnded) return;
+  if (!startEventStream(response)) return;
   const unsubscribe = eventFeed.subscribe((event, json) => {
     response.write(`event: ${event}\ndata: ${json}\n\n`);
     if (response.writableLength > MAX_UNREAD_BYTES) response.destroy();
   });
+  response.once('close', unsubscribe);
 }

@@ -20,10 +20,7 @@ const FAULT_KINDS: Readonly<Record<WorkerState, NodeFault['kind'] | undefined>> 
   down: 'ended',
 };
 
-/**
- * The controller's record of node faults in the last hour, so that a dashboard opened later can still show
- * them.
- */
+/** The controller's record of node faults in the last hour, for dashboards that are opened later. */
 export class FaultLog {
   #faults: readonly NodeFault[] = [];
 
@@ -32,10 +29,7 @@ export class FaultLog {
     return this.#faults.filter(({ until }) => until === null || now - until < RETENTION_MS);
   }
 
-  /**
-   * Records a change of a node's process state: ends the node's ongoing fault, and starts a new one unless it
-   * is up.
-   */
+  /** Records a new state of a node's process. Ends its ongoing fault, and starts one unless it is up. */
   record(node: number, state: WorkerState, now: number): void {
     const ongoingFault = this.#faults.find((fault) => fault.node_id === node && fault.until === null);
     const kind = FAULT_KINDS[state];

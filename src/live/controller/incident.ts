@@ -16,10 +16,7 @@ const AFTER_FAULT_MS = 5_000;
 /** A longer fault is cut off after this long. */
 const MAX_FAULT_MS = 20_000;
 
-/**
- * Returns the incident for the fault named by a query such as `node=3&since=1700000000000`. Throws a 404
- * `Problem` if there is none.
- */
+/** Returns the incident for a query such as `node=3&since=1700000000000`, or throws a 404 `Problem`. */
 export function findIncident(faults: readonly NodeFault[], query: string, now: number): Incident {
   const parameters = new URLSearchParams(query);
   const node = Number(parameters.get('node'));

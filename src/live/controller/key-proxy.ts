@@ -1,19 +1,24 @@
+/** The controller's routes for keys. They proxy to the nodes, each of which runs in one worker's process. */
 import type { IncomingHttpHeaders } from 'node:http';
 import { readValueBody } from '../rest/body.ts';
 import { parseKeyInPath } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
-import { json } from '../rest/reply.ts';
+import { jsonReply } from '../rest/reply.ts';
 import type { Exchange } from '../rest/route-table.ts';
 import { OBSERVER_HEADER } from '../rest/router.ts';
+import { getFromAnyNode, getFromNode, READ_TIMEOUT_MS } from './node-requests.ts';
+import type { Worker } from './worker.ts';
 import type { WorkerPool } from './worker-pool.ts';
-import { READ_TIMEOUT_MS } from './worker-pool.ts';
+import { createNoNodeProblem } from './worker-pool.ts';
 
+/** Timeout of a proxied write. It exceeds a node's default deadline. */
+const WRITE_TIMEOUT_MS = 12_000;
 /** `collectRecords` truncates each value's JSON to this many characters. */
 const MAX_VALUE_CHARACTERS = 2_000;
 
 /** The part of the body of `GET /partition/{key}` that is used here. */
-interface PartitionPage {
+interface PartitionResponse {
   readonly replica_node_ids: readonly number[];
 }
 
@@ -22,7 +27,6 @@ interface Dump {
   readonly data: Readonly<Record<string, unknown>>;
   readonly versions: Readonly<Record<string, string>>;
 }
-const EMPTY_DUMP: Dump = { data: {}, versions: {} };
 
 /** The request headers that affect the meaning of a write, and so must be forwarded. */
 const WRITE_HEADERS = ['if-match', 'if-none-match', 'idempotency-key', 'idempotency-repeated'];
@@ -37,13 +41,15 @@ export async function forwardWrite(
   { request, method, path, query }: Exchange,
   maxValueBytes: number,
 ): Promise<HttpReply> {
-  const worker = pool.workers.find(({ state }) => state === 'up');
-  if (worker === undefined) return throwNoNode();
+  const [worker] = pool.upWorkers;
+  if (worker === undefined) throw createNoNodeProblem();
   const body = method === 'DELETE' ? undefined : await readValueBody(request, maxValueBytes);
-  const headers = pickHeaders(request.headers, WRITE_HEADERS);
-  const response = await pool.writeTo(worker.address, method, `${path}?${query}`, { body, headers });
+  const extras = { body, headers: pickHeaders(request.headers, WRITE_HEADERS), timeoutMs: WRITE_TIMEOUT_MS };
+  const response = await pool.httpClient.request(method, worker.address, `${path}?${query}`, extras);
+  if (response !== undefined) return response;
+  // Reply as a node does when a write times out, with no replica known to have stored it.
   const detail = `node ${worker.node} did not reply: read the key to see whether the write happened`;
-  return response ?? json({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }, 503);
+  return jsonReply({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }, 503);
 }
 
 /** Proxies a read to whichever running node answers first. Throws `Problem` if none does. */
@@ -51,7 +57,8 @@ export async function forwardRead(pool: WorkerPool, { request, path, query }: Ex
   const parameters = new URLSearchParams(query);
   const timeoutMs = Number(parameters.get('timeout_ms') ?? READ_TIMEOUT_MS);
   if (!parameters.has('timeout_ms')) parameters.set('timeout_ms', `${READ_TIMEOUT_MS}`);
-  const reply = await pool.readFromAny(
+  const reply = await getFromAnyNode(
+    pool,
     `${path}?${parameters}`,
     pickHeaders(request.headers, [OBSERVER_HEADER, 'if-none-match']),
     // The node rejects an invalid `timeout_ms` itself, so any deadline will do for that case.
@@ -73,48 +80,37 @@ function pickHeaders(headers: IncomingHttpHeaders, names: readonly string[]): Re
  */
 export async function collectRecords(pool: WorkerPool, encodedKey: string): Promise<HttpReply> {
   const key = parseKeyInPath(encodedKey);
-  const partition = await pool.readFromAny(`/partition/${encodedKey}`);
-  const unansweredNodes: (number | undefined)[] = [];
-  const recordLookups = pool.workers.map(async ({ node, address, state }) => {
-    const response =
-      state === 'up' ? await pool.requestFrom(address, `/debug/dump?key=${encodedKey}`) : undefined;
-    if (response?.status !== 200) unansweredNodes.push(node);
-    const { data, versions } = response?.status === 200 ? (JSON.parse(response.body) as Dump) : EMPTY_DUMP;
-    // The node has no record of the key, not even a tombstone.
-    if (!Object.hasOwn(versions, key)) return [];
-    const valueJson = Object.hasOwn(data, key) ? JSON.stringify(data[key]) : null;
-    return {
-      node_id: node,
-      version: versions[key],
-      value: valueJson?.slice(0, MAX_VALUE_CHARACTERS),
-      length: valueJson?.length,
-    };
+  const partition = await getFromAnyNode(pool, `/partition/${encodedKey}`);
+  const fetchDump = async (worker: Worker) => {
+    const nodeId = worker.node;
+    const response = await getFromNode(pool, worker, `/debug/dump?key=${encodedKey}`);
+    return { nodeId, dump: response?.status === 200 ? (JSON.parse(response.body) as Dump) : undefined };
+  };
+  const replies = await Promise.all(pool.workers.map(fetchDump));
+  return jsonReply({
+    replica_node_ids:
+      partition?.status === 200 ? (JSON.parse(partition.body) as PartitionResponse).replica_node_ids : [],
+    records: replies.flatMap(({ nodeId, dump }) =>
+      // A node without a version of the key has no record of it, not even a tombstone.
+      dump !== undefined && Object.hasOwn(dump.versions, key) ? [describeRecord(nodeId, dump, key)] : [],
+    ),
+    unanswered_node_ids: replies.flatMap(({ nodeId, dump }) => (dump === undefined ? (nodeId ?? []) : [])),
   });
-  const records = (await Promise.all(recordLookups)).flat();
-  const replicaIds =
-    partition?.status === 200 ? (JSON.parse(partition.body) as PartitionPage).replica_node_ids : [];
-  return json({
-    replica_node_ids: replicaIds,
-    records,
-    unanswered_node_ids: unansweredNodes.filter((node) => node !== undefined),
-  });
+}
+
+function describeRecord(nodeId: number | undefined, { data, versions }: Dump, key: string): object {
+  const valueJson = Object.hasOwn(data, key) ? JSON.stringify(data[key]) : undefined;
+  const value = valueJson?.slice(0, MAX_VALUE_CHARACTERS);
+  return { node_id: nodeId, version: versions[key], value, length: valueJson?.length };
 }
 
 /** Proxies a GET request to whichever running node answers first. Throws `Problem` if none does. */
 export async function forwardToAnyNode(pool: WorkerPool, url: string): Promise<HttpReply> {
-  return (await pool.readFromAny(url)) ?? throwNoReply(pool);
+  return (await getFromAnyNode(pool, url)) ?? throwNoReply(pool);
 }
 
-function throwNoReply(pool: WorkerPool): never {
-  const runningNodes = pool.workers.filter(({ state }) => state === 'up').map(({ node }) => `n${node}`);
-  if (runningNodes.length === 0) return throwNoNode();
-  throw new Problem(503, 'No reply', `${runningNodes.join(', ')} did not reply in time; retry`);
-}
-
-function throwNoNode(): never {
-  throw new Problem(
-    503,
-    'No node available',
-    'no node is up: paused nodes can go on, others are being started',
-  );
+function throwNoReply({ upWorkers }: WorkerPool): never {
+  if (upWorkers.length === 0) throw createNoNodeProblem();
+  const nodeNames = upWorkers.map((worker) => `n${worker.node}`);
+  throw new Problem(503, 'No reply', `${nodeNames.join(', ')} did not reply in time; retry`);
 }

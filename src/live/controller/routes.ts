@@ -1,12 +1,13 @@
 import type { IncomingHttpHeaders, RequestListener } from 'node:http';
 import { must } from '../../lib/assert.ts';
-import { handleControllerPage } from '../compat/controller-pages.ts';
+import { handleLegacyControllerRoute } from '../compat/legacy-controller-routes.ts';
 import { getEffectiveMethod } from '../compat/legacy-request.ts';
+import { MAX_REPLICAS } from '../node-settings.ts';
 import { AccessControl, isSafeMethod } from '../rest/access-control.ts';
 import { readBodyField } from '../rest/body.ts';
 import { NODE_ROUTES } from '../rest/node-routes.ts';
 import {
-  createOpenApi,
+  createOpenApiDocument,
   jsonBody,
   jsonResponse,
   problemResponse,
@@ -15,7 +16,7 @@ import {
 } from '../rest/openapi.ts';
 import { badRequest, Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
-import { json, replyError } from '../rest/reply.ts';
+import { jsonReply, sendError } from '../rest/reply.ts';
 import { parseRemovalMode } from '../rest/ring-changes.ts';
 import type { Route } from '../rest/route-table.ts';
 import { createExchange, RouteTable } from '../rest/route-table.ts';
@@ -25,13 +26,12 @@ import type { EventFeed } from './event-feed.ts';
 import { streamEvents } from './event-feed.ts';
 import { findIncident } from './incident.ts';
 import { collectRecords, forwardRead, forwardToAnyNode, forwardWrite } from './key-proxy.ts';
+import { getFromNode } from './node-requests.ts';
 import { serveSite } from './site.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
 
-/** The same limit as that of `--replicas`. */
-const MAX_REPLICAS = 7;
-
 interface ControllerContext {
+  /** Has one worker for each node, which supervises that node's process. */
   readonly pool: WorkerPool;
   readonly options: ControllerOptions;
   readonly eventFeed: EventFeed;
@@ -40,11 +40,12 @@ interface ControllerContext {
 type ControllerRoute = Route<ControllerContext>;
 type Handler = ControllerRoute['handle'];
 
-const replyHealth: Handler = ({ pool }) => json({ status: 'alive', nodes: pool.workers.length });
-const replyStatus: Handler = ({ pool, options }) => json(describeWorkers(pool, options));
+const replyHealth: Handler = ({ pool }) => jsonReply({ status: 'alive', nodes: pool.workers.length });
+const replyStatus: Handler = ({ pool, options }) => jsonReply(describeWorkers(pool, options));
 const forwardGet: Handler = ({ pool }, { path }) => forwardToAnyNode(pool, path);
-const readKeys: Handler = ({ pool }, call) => forwardRead(pool, call);
-const writeKey: Handler = ({ pool, options }, call) => forwardWrite(pool, call, options.maxValueBytes);
+const forwardKeyRead: Handler = ({ pool }, exchange) => forwardRead(pool, exchange);
+const forwardKeyWrite: Handler = ({ pool, options }, exchange) =>
+  forwardWrite(pool, exchange, options.maxValueBytes);
 
 /** Creates a route that reuses the OpenAPI description of the node route `name`, with its own handler. */
 function mirrorNodeRoute(name: string, handle: Handler): ControllerRoute {
@@ -54,7 +55,7 @@ function mirrorNodeRoute(name: string, handle: Handler): ControllerRoute {
 /** Creates a route that signals a node's process. `reportedStatus` is the `status` field of its response. */
 function createProcessRoute(
   summary: string,
-  action: 'kill' | 'pause' | 'continue',
+  action: 'kill' | 'pause' | 'resume',
   reportedStatus: string,
 ): ControllerRoute {
   return {
@@ -64,9 +65,9 @@ function createProcessRoute(
       404: problemResponse('No such node'),
       409: problemResponse('The state of the process does not allow it'),
     },
-    handle: ({ pool }, { parameter }) => {
-      pool[action](Number(parameter));
-      return json({ status: reportedStatus, node_id: Number(parameter) }, 202);
+    handle: ({ pool }, { pathParameter }) => {
+      pool[action](Number(pathParameter));
+      return jsonReply({ status: reportedStatus, node_id: Number(pathParameter) }, 202);
     },
   };
 }
@@ -88,7 +89,7 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   },
   'GET /ready': { summary: 'The same as `/status`', isPublic: true, handle: replyStatus },
   'GET /openapi.json': mirrorNodeRoute('GET /openapi.json', () =>
-    json(createOpenApi('Orrery controller', CONTROLLER_ROUTES)),
+    jsonReply(createOpenApiDocument('Orrery controller', CONTROLLER_ROUTES)),
   ),
   'GET /nodes': mirrorNodeRoute('GET /nodes', forwardGet),
   'GET /cluster/nodes': mirrorNodeRoute('GET /cluster/nodes', forwardGet),
@@ -102,14 +103,14 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   },
   'GET /cluster/records/{key}': {
     summary: 'The record of a key on each node, with its version',
-    handle: ({ pool }, { parameter }) => collectRecords(pool, parameter),
+    handle: ({ pool }, { pathParameter }) => collectRecords(pool, pathParameter),
   },
-  'GET /cluster/nodes/{id}/dump': mirrorNodeRoute('GET /debug/dump', ({ pool }, { parameter, query }) =>
-    forwardToNode(pool, Number(parameter), `/debug/dump?${query}`),
+  'GET /cluster/nodes/{id}/dump': mirrorNodeRoute('GET /debug/dump', ({ pool }, { pathParameter, query }) =>
+    forwardToNode(pool, Number(pathParameter), `/debug/dump?${query}`),
   ),
   'GET /cluster/nodes/{id}/arcs': {
     summary: 'The ring as one node sees it',
-    handle: ({ pool }, { parameter }) => forwardToNode(pool, Number(parameter), '/ring/arcs'),
+    handle: ({ pool }, { pathParameter }) => forwardToNode(pool, Number(pathParameter), '/ring/arcs'),
   },
   'GET /cluster/incident': {
     summary:
@@ -140,19 +141,19 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
       409: problemResponse('The cluster has a different replication factor'),
     },
     handle: async ({ options }, { request }) =>
-      json(confirmReplicationFactor(await readBodyField(request, 'replica_count'), options)),
+      jsonReply(confirmReplicationFactor(await readBodyField(request, 'replica_count'), options)),
   },
   'POST /cluster/nodes': {
     summary: 'Start another node, which joins the ring',
     responses: { 202: jsonResponse('Accepted; /ring shows when it is done') },
     handle: ({ pool }) => {
       const { number, address } = pool.add();
-      return json({ status: 'joining', worker: number, address }, 202);
+      return jsonReply({ status: 'joining', worker: number, address }, 202);
     },
   },
   'DELETE /cluster/nodes/{id}': mirrorNodeRoute(
     'DELETE /cluster/nodes/{id}',
-    ({ pool }, { parameter, query }) => removeNode(pool, Number(parameter), query),
+    ({ pool }, { pathParameter, query }) => removeNode(pool, Number(pathParameter), query),
   ),
   'POST /cluster/nodes/{id}/kill': createProcessRoute(
     "Kill a node's process to simulate a crash; it is then restarted",
@@ -160,15 +161,11 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
     'killed',
   ),
   'POST /cluster/nodes/{id}/pause': createProcessRoute("Pause a node's process", 'pause', 'paused'),
-  'POST /cluster/nodes/{id}/continue': createProcessRoute(
-    'Continue a paused process',
-    'continue',
-    'continued',
-  ),
-  'GET /kv': mirrorNodeRoute('GET /kv', readKeys),
-  'GET /kv/{key}': mirrorNodeRoute('GET /kv/{key}', readKeys),
-  'PUT /kv/{key}': mirrorNodeRoute('PUT /kv/{key}', writeKey),
-  'DELETE /kv/{key}': mirrorNodeRoute('DELETE /kv/{key}', writeKey),
+  'POST /cluster/nodes/{id}/continue': createProcessRoute('Continue a paused process', 'resume', 'continued'),
+  'GET /kv': mirrorNodeRoute('GET /kv', forwardKeyRead),
+  'GET /kv/{key}': mirrorNodeRoute('GET /kv/{key}', forwardKeyRead),
+  'PUT /kv/{key}': mirrorNodeRoute('PUT /kv/{key}', forwardKeyWrite),
+  'DELETE /kv/{key}': mirrorNodeRoute('DELETE /kv/{key}', forwardKeyWrite),
 };
 
 /** Creates the controller's request listener, which serves the dashboard's files and `CONTROLLER_ROUTES`. */
@@ -182,7 +179,7 @@ export function createControllerHandler(
     context: { pool, options, eventFeed },
     accessControl: new AccessControl(options),
     handleLegacy: options.compat
-      ? (path: string, query: string) => handleControllerPage(pool, path, query)
+      ? (path: string, query: string) => handleLegacyControllerRoute(pool, path, query)
       : undefined,
   };
   return async (request, response) => {
@@ -193,26 +190,22 @@ export function createControllerHandler(
       checkSameOrigin(options.compat ? getEffectiveMethod(method, path) : method, request.headers);
       await routeRequest(routing, exchange);
     } catch (error) {
-      replyError(response, error, options.reportError);
+      sendError(response, error, options.reportError);
     }
   };
 }
 
-function removeNode(pool: WorkerPool, node: number, query: string): Promise<HttpReply> | HttpReply {
-  if (parseRemovalMode(query) !== 'graceful') return pool.removeDead(node, query);
-  pool.remove(node);
-  return json({ status: 'leaving', node_id: node }, 202);
+function removeNode(pool: WorkerPool, nodeId: number, query: string): Promise<HttpReply> | HttpReply {
+  if (parseRemovalMode(query) !== 'graceful') return pool.removeDead(nodeId, query);
+  pool.remove(nodeId);
+  return jsonReply({ status: 'leaving', node_id: nodeId }, 202);
 }
 
-/**
- * Proxies a GET request to one specific node. Throws `Problem` if the node is unknown or does not respond.
- */
-async function forwardToNode(pool: WorkerPool, node: number, path: string): Promise<HttpReply> {
-  const { address, state } = pool.getWorker(node);
-  const reply = state === 'up' ? await pool.requestFrom(address, path) : undefined;
-  if (reply === undefined)
-    throw new Problem(503, 'It is down', `node ${node} does not answer; it is being started`);
-  return reply;
+/** Proxies a GET request to one node. Throws `Problem` if the node is unknown or does not respond. */
+async function forwardToNode(pool: WorkerPool, nodeId: number, path: string): Promise<HttpReply> {
+  const reply = await getFromNode(pool, pool.getWorker(nodeId), path);
+  if (reply !== undefined) return reply;
+  throw new Problem(503, 'Node unavailable', `node ${nodeId} does not answer; it is paused or being started`);
 }
 
 /**
@@ -226,10 +219,7 @@ function checkSameOrigin(method: string, headers: IncomingHttpHeaders): void {
   throw new Problem(403, 'Cross-site request', 'pages of other sites may not change this cluster');
 }
 
-/**
- * Handles `POST /config`. The replication factor cannot change, so this throws `Problem` unless it already
- * matches.
- */
+/** Handles `POST /config`. The replication factor cannot change, so this throws unless it matches. */
 function confirmReplicationFactor(requested: unknown, { replicas }: ControllerOptions): unknown {
   if (!Number.isInteger(requested) || Number(requested) < 1 || Number(requested) > MAX_REPLICAS)
     throw badRequest(`the body must be {"replica_count": n}, with n from 1 to ${MAX_REPLICAS}`);

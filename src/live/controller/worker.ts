@@ -4,34 +4,30 @@ const MIN_RESTART_DELAY_MS = 100;
 const MAX_RESTART_DELAY_MS = 5_000;
 /** If a node stays up for this long, its next exit does not count as a failed start. */
 const STABLE_AFTER_MS = 10_000;
-/**
- * After this many consecutive failed starts, `startFailure` reports the error. Earlier failures may be
- * transient, such as a port or folder that is still in use.
- */
+/** After this many failed starts in a row, the error is fatal even if it looks temporary. */
 const MAX_FAILURES = 6;
 /** How long `stop` waits after SIGTERM before it sends SIGKILL. */
 const STOP_TIMEOUT_MS = 8_000;
 
 export type WorkerState = 'starting' | 'up' | 'paused' | 'down';
 
+/** What a node process sends to its parent over IPC. */
+type ChildMessage =
+  | { readonly node: number }
+  /** The node cannot start. `mayPass` means that the cause may be temporary, such as a port in use. */
+  | { readonly why: string; readonly mayPass: boolean };
+
 export interface WorkerOptions {
   /** The worker's number in its pool, starting at 1. */
   readonly number: number;
   readonly address: string;
-  /**
-   * Spawns the node process with an IPC channel. The child sends one of two messages:
-   * - `{ node }` when it is ready
-   * - `{ why, mayPass }` if it cannot start; `mayPass` means that the cause may be temporary
-   */
+  /** Spawns the node process with an IPC channel, on which it sends a `ChildMessage`. */
   readonly launch: () => ChildProcess;
   /** Called on each state change, with a human-readable description such as `is up`. */
   readonly onChange: (worker: Worker, event: string) => void;
 }
 
-/**
- * Supervises one node's child process for the cluster controller, restarting it with backoff if it exits
- * unexpectedly.
- */
+/** Supervises one node's process for the controller, and restarts it with backoff if it exits unasked. */
 export class Worker {
   readonly number: number;
   readonly address: string;
@@ -43,9 +39,9 @@ export class Worker {
   #restartTimer: NodeJS.Timeout | undefined;
   #isStopping = false;
   /** Why the last start failed; cleared when the node comes up. */
-  #startError: string | undefined;
+  #lastStartError: string | undefined;
   #isStartErrorTemporary = true;
-  #leaveListener: (() => void) | undefined;
+  #onLeft: (() => void) | undefined;
   state: WorkerState = 'down';
   /** The node's ID; undefined until the process first reports it. */
   node: number | undefined;
@@ -63,8 +59,10 @@ export class Worker {
   }
 
   /** Why the node cannot start, once the error is known to be permanent or has repeated too often. */
-  get startFailure(): string | undefined {
-    return this.#isStartErrorTemporary && this.#failureCount < MAX_FAILURES ? undefined : this.#startError;
+  get fatalStartError(): string | undefined {
+    return this.#isStartErrorTemporary && this.#failureCount < MAX_FAILURES
+      ? undefined
+      : this.#lastStartError;
   }
 
   start(): void {
@@ -73,27 +71,24 @@ export class Worker {
     this.state = 'starting';
     const child = this.#options.launch();
     this.#child = child;
-    child.on('message', (message) => this.#handleMessage(message));
+    child.on('message', (message: ChildMessage) => this.#handleMessage(message));
     child.once('error', (error) => this.#handleExit(child, error.message));
     child.once('exit', (code, signal) => {
       const hasLeft = code === 0 && !this.#isStopping && this.isLeaving;
       if (!hasLeft) return this.#handleExit(child, signal ?? `status ${code}`);
       this.#child = undefined;
       this.state = 'down';
-      this.#leaveListener?.();
+      this.#onLeft?.();
     });
   }
 
-  /**
-   * Marks the worker as leaving the cluster. The next clean exit of its process calls `listener` instead of
-   * causing a restart.
-   */
-  onLeft(listener: () => void): void {
-    this.#leaveListener = listener;
+  /** From now on, a clean exit of the process means that it has left the ring, and causes no restart. */
+  markLeaving(onLeft: () => void): void {
+    this.#onLeft = onLeft;
   }
 
   get isLeaving(): boolean {
-    return this.#leaveListener !== undefined;
+    return this.#onLeft !== undefined;
   }
 
   /** Stops the process gracefully and waits for it to exit. */
@@ -123,24 +118,24 @@ export class Worker {
     this.#options.onChange(this, 'is paused');
   }
 
-  continue(): void {
+  resume(): void {
     this.#child?.kill('SIGCONT');
     this.state = 'up';
     this.#options.onChange(this, 'continues');
   }
 
-  /** Handles an IPC message from the child; see `WorkerOptions.launch`. */
-  #handleMessage(message: unknown): void {
+  #handleMessage(message: ChildMessage): void {
+    // Code that was preloaded into the process may send other messages.
     if (typeof message !== 'object' || message === null) return;
     if ('why' in message) {
-      this.#startError = String(message.why);
-      this.#isStartErrorTemporary = !('mayPass' in message) || message.mayPass === true;
-      this.#options.onChange(this, `cannot start: ${this.#startError}`);
+      this.#lastStartError = message.why;
+      this.#isStartErrorTemporary = message.mayPass;
+      return this.#options.onChange(this, `cannot start: ${message.why}`);
     }
     if (!('node' in message)) return;
-    this.#startError = undefined;
+    this.#lastStartError = undefined;
     this.#isStartErrorTemporary = true;
-    this.node = Number(message.node);
+    this.node = message.node;
     this.state = 'up';
     this.#upSince = performance.now();
     this.#options.onChange(this, 'is up');
@@ -150,7 +145,7 @@ export class Worker {
     // A child can emit both `error` and `exit`; only the first counts.
     if (this.#child !== child) return;
     this.#child = undefined;
-    if (this.state === 'starting') this.#startError ??= `its process exited with ${cause}`;
+    if (this.state === 'starting') this.#lastStartError ??= `its process exited with ${cause}`;
     this.state = 'down';
     if (this.#isStopping) return;
     const upMs = this.#upSince === undefined ? 0 : performance.now() - this.#upSince;

@@ -1,4 +1,5 @@
 import type { Settings } from '../../core/settings.ts';
+import { tryParseJson } from '../../lib/json.ts';
 import type { Clock } from '../runtime/clock.ts';
 import { nowMicros } from '../runtime/clock.ts';
 import { ServeError } from '../serve-error.ts';
@@ -9,9 +10,9 @@ import type { DiskFault } from './faulty-engine.ts';
 import { FaultyEngine } from './faulty-engine.ts';
 
 /**
- * The startup options that a torture test (a fault scenario run against real processes) passes to a node.
- * Besides faults, they include values that let the test merge the recorded inputs (flight records) of all
- * processes.
+ * The startup options that a torture test (a fault scenario run against real processes) passes to a node, as
+ * JSON in `ORRERY_DRILL`. Besides faults, they include values that let the test merge the recorded inputs
+ * (flight records) of all processes.
  */
 export interface FaultInjectionOptions {
   /** Maps peer addresses to the fault-injecting proxies to dial instead. */
@@ -29,48 +30,35 @@ export interface FaultInjectionOptions {
   readonly clockZero?: number;
 }
 
-/** A command from the torture test that starts or ends a fault in a running node. */
+/** An IPC message from the torture test that sets the fault of a clock or disk. The fault `sound` heals. */
 export type FaultCommand =
   | { readonly kind: 'hurt-clock'; readonly clock: ClockFault }
   | { readonly kind: 'hurt-disk'; readonly disk: DiskFault };
 
 const OPTION_NAMES = ['routes', 'settings', 'clockOffsetMs', 'firstRequest', 'clockZero'];
 
-/**
- * Injects clock, disk and routing faults into a node from inside its process. Only torture tests enable it.
- */
+/** Injects clock, disk and routing faults into a node from inside its process, in torture tests only. */
 export class FaultInjection {
   readonly settings: Partial<Settings>;
-  readonly firstRequest: number;
-  readonly #clockZero: number | undefined;
-  readonly #routes: Readonly<Record<string, string>>;
-  readonly #clockOffsetMs: number;
+  /** Request IDs start after this number. */
+  readonly requestIdBase: number;
+  readonly #options: FaultInjectionOptions;
   readonly #clocks: FaultyClock[] = [];
   readonly #engines: FaultyEngine[] = [];
 
   constructor(options: FaultInjectionOptions) {
-    const { routes = {}, settings = {}, clockOffsetMs = 0, firstRequest = 0, clockZero } = options;
-    this.#routes = routes;
-    this.settings = settings;
-    this.firstRequest = firstRequest;
-    this.#clockZero = clockZero;
-    this.#clockOffsetMs = clockOffsetMs;
+    this.#options = options;
+    this.settings = options.settings ?? {};
+    this.requestIdBase = options.firstRequest ?? 0;
   }
 
-  /**
-   * Parses the environment variable `ORRERY_DRILL`, which holds `FaultInjectionOptions` as JSON.
-   * @throws ServeError if the JSON is invalid or has an unknown option
-   */
+  /** Parses `FaultInjectionOptions`. Throws `ServeError` if the JSON is invalid or has an unknown option. */
   static parse(text: string): FaultInjection {
-    let options: unknown;
-    try {
-      options = JSON.parse(text);
-    } catch (cause) {
-      throw new ServeError(`ORRERY_DRILL is not valid JSON: ${text}`, { cause });
-    }
-    // A value that is not an object is reported as an unknown option with an empty name.
-    const names = typeof options === 'object' && options !== null ? Object.keys(options) : [''];
-    const unknownName = names.find((name) => !OPTION_NAMES.includes(name));
+    const options = tryParseJson(text);
+    if (options === undefined) throw new ServeError(`ORRERY_DRILL is not valid JSON: ${text}`);
+    if (typeof options !== 'object' || options === null)
+      throw new ServeError(`ORRERY_DRILL must be a JSON object, not ${text}`);
+    const unknownName = Object.keys(options).find((name) => !OPTION_NAMES.includes(name));
     if (unknownName !== undefined)
       throw new ServeError(
         `ORRERY_DRILL: unknown option '${unknownName}'; allowed: ${OPTION_NAMES.join(', ')}`,
@@ -80,20 +68,22 @@ export class FaultInjection {
 
   /** Returns the proxy to dial instead of `address`, or `address` itself if it has none. */
   route(address: string): string {
-    return this.#routes[address] ?? address;
+    return this.#options.routes?.[address] ?? address;
   }
 
   /** Returns the timestamp for flight records, in Unix microseconds. Clock faults do not affect it. */
   nowMicros(): number {
-    if (this.#clockZero === undefined) return nowMicros();
+    const { clockZero: clockZeroMicros } = this.#options;
+    if (clockZeroMicros === undefined) return nowMicros();
     const [seconds, nanoseconds] = process.hrtime();
-    return Math.floor(this.#clockZero + seconds * 1_000_000 + nanoseconds / 1_000);
+    return Math.floor(clockZeroMicros + seconds * 1_000_000 + nanoseconds / 1_000);
   }
 
   wrapClock(clock: Clock): Clock {
     const faulty = new FaultyClock(clock);
+    const { clockOffsetMs = 0 } = this.#options;
     // A tick of a live node is 1 ms.
-    if (this.#clockOffsetMs !== 0) faulty.set({ kind: 'offset', ticks: this.#clockOffsetMs });
+    if (clockOffsetMs !== 0) faulty.setFault({ kind: 'offset', ticks: clockOffsetMs });
     this.#clocks.push(faulty);
     return faulty;
   }
@@ -105,7 +95,7 @@ export class FaultInjection {
   }
 
   apply(command: FaultCommand): void {
-    if (command.kind === 'hurt-clock') for (const clock of this.#clocks) clock.set(command.clock);
-    else for (const engine of this.#engines) engine.set(command.disk);
+    if (command.kind === 'hurt-clock') for (const clock of this.#clocks) clock.setFault(command.clock);
+    else for (const engine of this.#engines) engine.setFault(command.disk);
   }
 }

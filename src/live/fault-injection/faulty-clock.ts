@@ -4,8 +4,10 @@ import type { Clock } from '../runtime/clock.ts';
 /** A clock fault, named as in scenarios. `sound` means healthy, and ends the current fault. */
 export type ClockFault =
   | { readonly kind: 'sound' }
+  /** Runs at normal speed, this many milliseconds ahead of real time. */
   | { readonly kind: 'offset'; readonly ticks: number }
-  | { readonly kind: 'drift'; readonly numerator: number; readonly denominator: number }
+  | ({ readonly kind: 'drift' } & Rate)
+  /** Jumps by this many milliseconds from the time shown, and keeps its speed. */
   | { readonly kind: 'step'; readonly ticks: number }
   | { readonly kind: 'freeze' };
 
@@ -32,8 +34,8 @@ export class FaultyClock implements Clock {
   #rate = NORMAL_RATE;
   /** The highest time returned so far. */
   #lastTime = 0;
-  /** The time that this clock showed when the fault ended. */
-  #healedAt: number | undefined;
+  /** Set from the end of a fault until the next one. */
+  #timeShownAtHeal: number | undefined;
 
   constructor(realClock: Clock) {
     this.#realClock = realClock;
@@ -45,18 +47,20 @@ export class FaultyClock implements Clock {
     const realTime = this.#realClock.now();
     // After a fault ends, this keeps a clock that is ahead moving until real time overtakes it.
     const halfSpeedTime =
-      this.#healedAt === undefined ? 0 : this.#healedAt + Math.floor((realTime - this.#baseRealTime) / 2);
+      this.#timeShownAtHeal === undefined
+        ? 0
+        : this.#timeShownAtHeal + Math.floor((realTime - this.#baseRealTime) / 2);
     this.#lastTime = Math.max(this.#lastTime, halfSpeedTime, this.#computeTime(realTime));
     return this.#lastTime as Tick;
   }
 
-  set(fault: ClockFault): void {
+  setFault(fault: ClockFault): void {
     const realTime = this.#realClock.now();
     // Bring `#lastTime` up to date before the rate changes.
     this.now();
     this.#baseTime = this.#computeTime(realTime);
     this.#baseRealTime = realTime;
-    this.#healedAt = fault.kind === 'sound' ? this.#lastTime : undefined;
+    this.#timeShownAtHeal = fault.kind === 'sound' ? this.#lastTime : undefined;
     switch (fault.kind) {
       case 'sound':
         return this.#rebase(realTime, NORMAL_RATE);

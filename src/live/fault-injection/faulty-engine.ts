@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { Engine, Recovery } from '../storage/engine.ts';
 import { StorageError } from '../storage/storage-error.ts';
@@ -5,7 +6,7 @@ import { StorageError } from '../storage/storage-error.ts';
 /** A disk fault, named as in scenarios. `sound` means healthy, and ends the current fault. */
 export type DiskFault =
   | { readonly kind: 'sound' }
-  /** Delays each write by this many milliseconds. */
+  /** Delays each write by `ticks` milliseconds. */
   | { readonly kind: 'slow'; readonly ticks: number }
   /** Writes wait until the fault ends. */
   | { readonly kind: 'stall' }
@@ -14,10 +15,7 @@ export type DiskFault =
 
 const POLL_INTERVAL_MS = 5;
 
-/**
- * Wraps a storage engine to simulate a slow, stalled or full disk in torture tests. It never loses a
- * completed write.
- */
+/** Wraps an engine to simulate a slow, stalled or full disk in torture tests. Loses no completed write. */
 export class FaultyEngine implements Engine {
   readonly #engine: Engine;
   #fault: DiskFault = { kind: 'sound' };
@@ -26,7 +24,7 @@ export class FaultyEngine implements Engine {
     this.#engine = engine;
   }
 
-  set(fault: DiskFault): void {
+  setFault(fault: DiskFault): void {
     this.#fault = fault;
   }
 
@@ -35,12 +33,12 @@ export class FaultyEngine implements Engine {
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
-    await this.#delay();
+    await this.#applyFault();
     return this.#engine.write(firstIndex, entries);
   }
 
   async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
-    await this.#delay();
+    await this.#applyFault();
     return this.#engine.writeSnapshot(upTo, entries);
   }
 
@@ -51,15 +49,15 @@ export class FaultyEngine implements Engine {
   }
 
   /** Waits as long as the current fault demands. Throws `StorageError` if the disk is "full". */
-  async #delay(): Promise<void> {
+  async #applyFault(): Promise<void> {
     const startedAt = performance.now();
     // Poll, because the fault may change while the write waits.
     for (;;) {
       const fault = this.#fault;
-      if (fault.kind === 'full') throw new StorageError('full', 'the disk is full, as the drill wants it');
+      if (fault.kind === 'full') throw new StorageError('full', 'injected fault: the disk is full');
       if (fault.kind === 'sound') return;
       if (fault.kind === 'slow' && performance.now() - startedAt >= fault.ticks) return;
-      await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+      await sleep(POLL_INTERVAL_MS);
     }
   }
 }

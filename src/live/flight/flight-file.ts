@@ -10,7 +10,7 @@ import { list } from '../../trace/fields/compound.ts';
 import { node, tick } from '../../trace/fields/ids.ts';
 import { logEntryField } from '../../trace/log-entry.ts';
 import { messageField } from '../../trace/message.ts';
-import { Reader } from '../codec/reader.ts';
+import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import { ServeError } from '../serve-error.ts';
 
@@ -22,7 +22,7 @@ const MAGIC = 'orrery flight record';
 const LENGTH_BYTES = 4;
 
 // The first byte of a frame gives its kind.
-const HEAD_FRAME = 0;
+const HEADER_FRAME = 0;
 const ENTRIES_FRAME = 1;
 const MESSAGE_FRAME = 2;
 const JSON_INPUT_FRAME = 3;
@@ -30,25 +30,34 @@ const DIGEST_FRAME = 4;
 
 const entriesField = list(logEntryField);
 
-/**
- * The header of a flight record: the boot parameters of the recorded node. Together with the recovered log
- * and the inputs, they are enough to replay the node deterministically. It is stored as JSON, so its field
- * names are part of the file format.
- */
-export interface FlightHead {
+interface HeaderFields {
   readonly id: NodeId;
   readonly incarnation: number;
-  /** The process's random nonce. Records from older versions do not have it. */
-  readonly name?: number;
+  /** The peers to ask for the member list. */
   readonly introducers: readonly NodeId[];
+  /** The owners of a new cluster's first ring, each with its zone and weight (`seat`); empty for a joiner. */
   readonly founders: readonly Pick<Owner, 'id' | 'seat'>[];
   readonly settings: Settings;
   /** The seed of all the node's randomness. */
   readonly seed: number;
+  /** The index of the next log entry to append. */
+  readonly nextIndex: number;
+}
+
+/** The boot parameters of a recorded node. With the recovered log and the inputs, they determine its run. */
+export interface FlightHeader extends HeaderFields {
+  /** A random number that identifies the process. Records from older versions do not have it. */
+  readonly nonce?: number;
   /** The node's clock at boot. */
   readonly begun: Tick;
-  /** The index of the next entry to append. */
-  readonly nextIndex: number;
+}
+
+/** The header as JSON in the file, which has other names for the nonce and the clock at boot. */
+interface StoredHeader extends HeaderFields {
+  readonly format: number;
+  readonly magic: string;
+  readonly name: number | undefined;
+  readonly begun: Tick;
 }
 
 /** A frame that follows the header and the recovered log. */
@@ -61,21 +70,32 @@ export type FlightFrame =
 /**
  * Writes a flight record: a file with every input of one run of a node, from which the run can be replayed.
  *
- * The file is a sequence of frames: the `FlightHead`, the recovered log, and then inputs with occasional
- * digests. Each input is written synchronously before the node processes it, so a killed process loses none.
+ * The file is a sequence of frames: the header, the recovered log, and then inputs with occasional digests.
+ * Each input is written synchronously before the node processes it, so a killed process loses none.
  */
-export class FlightFile {
+export class FlightWriter {
   readonly #fd: number;
   readonly #writer = new Writer();
   #bytesWritten = 0;
 
   /** Creates or overwrites the file, and writes the header and the recovered log. */
-  constructor(path: string, head: FlightHead, recovered: readonly LogEntry[]) {
+  constructor(
+    path: string,
+    { nonce, begun: bootedAt, ...fields }: FlightHeader,
+    recovered: readonly LogEntry[],
+  ) {
     this.#fd = openSync(path, 'w');
-    this.#writeText(HEAD_FRAME, JSON.stringify({ format: FORMAT_VERSION, magic: MAGIC, ...head }));
+    const storedHeader: StoredHeader = {
+      format: FORMAT_VERSION,
+      magic: MAGIC,
+      ...fields,
+      name: nonce,
+      begun: bootedAt,
+    };
+    this.#writeText(HEADER_FRAME, JSON.stringify(storedHeader));
     this.#writer.byte(ENTRIES_FRAME);
     entriesField.write(this.#writer, recovered);
-    this.#flush();
+    this.#writeFrame();
   }
 
   get bytesWritten(): number {
@@ -90,12 +110,12 @@ export class FlightFile {
     // Messages, by far the most frequent inputs, use their binary encoding. All other inputs use JSON.
     if (input.kind !== 'received') {
       writer.text(JSON.stringify(input));
-      return this.#flush();
+      return this.#writeFrame();
     }
     tick.write(writer, input.now);
     node.write(writer, input.from);
     messageField.write(writer, input.message);
-    this.#flush();
+    this.#writeFrame();
   }
 
   writeDigest(digest: string): void {
@@ -109,10 +129,10 @@ export class FlightFile {
   #writeText(kind: number, text: string): void {
     this.#writer.byte(kind);
     this.#writer.text(text);
-    this.#flush();
+    this.#writeFrame();
   }
 
-  #flush(): void {
+  #writeFrame(): void {
     const frame = this.#writer.take();
     const length = Buffer.alloc(LENGTH_BYTES);
     length.writeUInt32LE(frame.length);
@@ -127,24 +147,22 @@ export class FlightFile {
 
 /** A flight record that is open for reading. */
 export interface OpenedFlight {
-  readonly head: FlightHead;
+  readonly header: FlightHeader;
   readonly recovered: readonly LogEntry[];
   /** The frames in order, parsed lazily. A truncated last frame, as left by a killed process, is skipped. */
   readonly frames: Iterable<FlightFrame>;
 }
 
-/**
- * Reads a flight record. Throws `ServeError` if the file is not one, and `CorruptDataError` if it is damaged.
- */
+/** Reads a flight record. Throws `ServeError` if the file is not one, `CorruptDataError` if it is damaged. */
 export function openFlight(path: string): OpenedFlight {
   const frames = splitFrames(readFileSync(path));
-  const headFrame = frames.next();
-  const head = headFrame.done === true ? undefined : parseHead(headFrame.value);
-  if (head === undefined)
+  const headerFrame = frames.next();
+  const header = headerFrame.done === true ? undefined : parseHeader(headerFrame.value);
+  if (header === undefined)
     throw new ServeError(`${path} is not a flight record; 'serve --flight FILE' and torture runs write them`);
   const entriesFrame = frames.next();
   const recovered = entriesFrame.done === true ? [] : entriesField.read(openFrame(entriesFrame.value));
-  return { head, recovered, frames: parseFrames(frames) };
+  return { header, recovered, frames: parseFrames(frames) };
 }
 
 function* parseFrames(frames: Iterable<Buffer>): Iterable<FlightFrame> {
@@ -161,7 +179,7 @@ function* parseFrames(frames: Iterable<Buffer>): Iterable<FlightFrame> {
         yield { kind: 'digest', digest: reader.text() };
         break;
       default:
-        reader.refuse(`there is no frame of kind ${frame[0]}`);
+        throw new CorruptDataError(`there is no frame of kind ${frame[0]}`);
     }
   }
 }
@@ -191,14 +209,12 @@ function* splitFrames(bytes: Buffer): Generator<Buffer> {
   }
 }
 
-function parseHead(frame: Buffer): FlightHead | undefined {
-  if (frame[0] !== HEAD_FRAME) return undefined;
+function parseHeader(frame: Buffer): FlightHeader | undefined {
+  if (frame[0] !== HEADER_FRAME) return undefined;
   try {
-    const { magic, format, ...head } = JSON.parse(openFrame(frame).text()) as FlightHead & {
-      readonly magic: unknown;
-      readonly format: unknown;
-    };
-    return magic === MAGIC && format === FORMAT_VERSION ? head : undefined;
+    const { magic, format, name, begun, ...fields } = JSON.parse(openFrame(frame).text()) as StoredHeader;
+    if (magic !== MAGIC || format !== FORMAT_VERSION) return undefined;
+    return { ...fields, begun, ...(name === undefined ? {} : { nonce: name }) };
   } catch {
     return undefined;
   }

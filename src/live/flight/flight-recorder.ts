@@ -1,10 +1,11 @@
 import type { Input } from '../../core/input.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { Configuration } from '../configuration.ts';
+import { getErrorMessage } from '../error-details.ts';
 import type { Log } from '../log.ts';
 import { ServeError } from '../serve-error.ts';
-import type { FlightHead } from './flight-file.ts';
-import { FlightFile } from './flight-file.ts';
+import type { FlightHeader } from './flight-file.ts';
+import { FlightWriter } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 import { keepPreviousRecord } from './record-files.ts';
 
@@ -17,20 +18,18 @@ interface FlightRecorderOptions {
   readonly maxBytes: number;
   /** Returns the timestamp for an input, in Unix microseconds. */
   readonly nowMicros: () => number;
-  /**
-   * Called if the file cannot be written, for example on a full disk. The node keeps running without
-   * recording.
-   */
+  /** Called if a write fails, for example on a full disk. The node keeps running without recording. */
   readonly onFailure: (error: Error) => void;
 }
 
 /**
- * Starts recording if `--flight` is set; otherwise returns undefined.
+ * Starts recording to the file named by `--flight`. Returns undefined if there is none.
+ * @param recoveredEntries the log that the node has read from its disk
  * @throws ServeError if the file cannot be written
  */
 export function startFlightRecorder(
   { flight: path, flightMegabytes }: Configuration,
-  head: FlightHead,
+  header: FlightHeader,
   recoveredEntries: readonly LogEntry[],
   log: Log,
   nowMicros: () => number,
@@ -39,19 +38,14 @@ export function startFlightRecorder(
   const onFailure = (error: Error) => log.warn({ why: error.message }, `recording to ${path} has stopped`);
   try {
     keepPreviousRecord(path);
-    return new FlightRecorder(path, head, recoveredEntries, {
+    return new FlightRecorder(path, header, recoveredEntries, {
       maxBytes: flightMegabytes * BYTES_PER_MEGABYTE,
       nowMicros,
       onFailure,
     });
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ServeError(
-      `--flight ${path} cannot be written (${reason}): name another file, or leave it out`,
-      {
-        cause: error,
-      },
-    );
+    const message = `--flight ${path} cannot be written (${getErrorMessage(error)}): name another file, or leave it out`;
+    throw new ServeError(message, { cause: error });
   }
 }
 
@@ -60,20 +54,21 @@ export function startFlightRecorder(
  * it. At the size limit, recording stops rather than dropping old inputs, because a replay needs all of them.
  */
 export class FlightRecorder {
+  /** `Runtime` reports the node's effects to it, so that they enter the digests. */
   readonly observer: EffectObserver;
-  readonly #file: FlightFile;
+  readonly #file: FlightWriter;
   readonly #options: FlightRecorderOptions;
   #inputCount = 0;
   #isClosed = false;
 
   constructor(
     path: string,
-    head: FlightHead,
+    header: FlightHeader,
     recoveredEntries: readonly LogEntry[],
     options: FlightRecorderOptions,
   ) {
-    this.#file = new FlightFile(path, head, recoveredEntries);
-    this.observer = new EffectObserver(head.id);
+    this.#file = new FlightWriter(path, header, recoveredEntries);
+    this.observer = new EffectObserver(header.id);
     this.#options = options;
   }
 

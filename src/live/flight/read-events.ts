@@ -31,14 +31,14 @@ export interface FlightEvents {
 }
 
 /** A time range in Unix microseconds, and the maximum number of events to read from it. */
-export interface FlightTimeRange {
+export interface EventQuery {
   readonly from: number;
   readonly until: number;
   readonly maxEvents: number;
 }
 
-/** Replays a flight record and collects the events within a time range. Throws like `openFlight`. */
-export function readFlightEvents(path: string, { from, until, maxEvents }: FlightTimeRange): FlightEvents {
+/** Replays one flight record and collects the events within a time range. */
+export function readNodeRecording(path: string, { from, until, maxEvents }: EventQuery): FlightEvents {
   const initialState = new Map<string, RareEvent>();
   const events: FlightEvent[] = [];
   let startedAt = Number.POSITIVE_INFINITY;
@@ -50,7 +50,7 @@ export function readFlightEvents(path: string, { from, until, maxEvents }: Fligh
     // Only notes have a state key, and they are rare events.
     if (stateKey !== undefined) initialState.set(stateKey, event as RareEvent);
   };
-  const { head } = replayFlight(path, {
+  const replayed = replayFlight(path, {
     onInput: (input, at, { id }) => {
       startedAt = Math.min(startedAt, at);
       inputAt = at;
@@ -58,7 +58,7 @@ export function readFlightEvents(path: string, { from, until, maxEvents }: Fligh
     },
     onEvent: addEvent,
   });
-  const { id: node, settings, founders } = head;
+  const { id: node, settings, founders } = replayed.head;
   return {
     node,
     settings,
@@ -80,7 +80,7 @@ function createRequestEvents(input: Input, node: NodeId): readonly RareEvent[] {
     node,
     request,
     operation,
-    // The trace's name for the value that a request writes.
+    // In a trace, `expected` is the value that the request writes, not the condition of a compare-and-set.
     expected: writtenValue(operation),
   }));
 }
@@ -94,18 +94,18 @@ function getStateKey(event: TraceEvent): string | undefined {
 }
 
 /**
- * Reads a time range from the flight records of all nodes of a cluster. Records that are corrupt or in
- * another format are skipped.
+ * Reads a time range from the flight records of all nodes of a cluster, skipping those that are unreadable.
  * @param flightPath the value of `cluster --flight`
  * @param range its `maxEvents` is split evenly among the records
  */
-export function readFlights(flightPath: string, range: FlightTimeRange): readonly FlightEvents[] {
+export function readFlights(flightPath: string, range: EventQuery): readonly FlightEvents[] {
   const recordPaths = findRecordPaths(flightPath);
   const maxEvents = Math.ceil(range.maxEvents / Math.max(1, recordPaths.length));
   return recordPaths.flatMap((path) => {
     try {
-      return [readFlightEvents(path, { ...range, maxEvents })];
+      return [readNodeRecording(path, { ...range, maxEvents })];
     } catch (error) {
+      // `ServeError` means that the file is not a flight record of this version.
       if (error instanceof CorruptDataError || error instanceof ServeError) return [];
       throw error;
     }

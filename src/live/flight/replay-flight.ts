@@ -1,24 +1,25 @@
 import type { Effects } from '../../core/effect.ts';
 import { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Input } from '../../core/input.ts';
+import type { RecoveredLog } from '../../core/log-entry.ts';
 import type { Node } from '../../core/node.ts';
+import type { NodeOptions } from '../../core/node-options.ts';
 import { openStream } from '../../lib/random.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { RecorderOptions } from '../../trace/recorder.ts';
-import type { FlightHead } from './flight-file.ts';
+import type { FlightHeader } from './flight-file.ts';
 import { openFlight } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 
-/** The result of replaying a flight record. */
+/** The result of replaying a flight record, the file of all inputs of one run of a live node. */
 export interface ReplayedFlight {
-  readonly head: FlightHead;
-  /** The number of inputs that were replayed. */
+  readonly head: FlightHeader;
   readonly inputs: number;
   /** The final hash of all inputs and effects. */
   readonly digest: string;
-  /** The number of recorded digests that the replay was compared with. */
+  /** How many recorded digests the replay was compared with. */
   readonly checkedDigests: number;
-  /** The numbers of messages sent and received. */
+  /** Messages sent and received. */
   readonly sent: number;
   readonly received: number;
   /** The number of inputs before the first digest mismatch; undefined if the replay matched throughout. */
@@ -33,72 +34,58 @@ export interface FlightListeners extends Pick<RecorderOptions, 'onEvent'> {
   /** Called for each note and client reply, in order. Their times are from the node's clock. */
   readonly onRareEvent?: (event: RareEvent) => void;
   /** Called before the node processes an input. `at` is the wall-clock time, in Unix microseconds. */
-  readonly onInput?: (input: Input, at: number, head: FlightHead) => void;
+  readonly onInput?: (input: Input, at: number, header: FlightHeader) => void;
+}
+
+/** Returns the options of the core node. The live node uses it too, so a replay draws the same numbers. */
+export function createNodeOptions(header: FlightHeader, recovered: RecoveredLog): NodeOptions {
+  const { seed, id, incarnation } = header;
+  return {
+    ...header,
+    recovered,
+    openStream: (name) => openStream(seed, `node/n${id}/${incarnation}/${name}`),
+  };
 }
 
 /**
- * Returns a factory for a node's named random streams. The live node uses it too, so a replay draws the same
- * numbers.
- */
-export function openRandomStreams({
-  seed,
-  id,
-  incarnation,
-}: Pick<FlightHead, 'seed' | 'id' | 'incarnation'>) {
-  return (name: string) => openStream(seed, `node/n${id}/${incarnation}/${name}`);
-}
-
-/**
- * Replays a flight record (the file of all inputs of a live node) on a fresh node. The core is deterministic,
- * so it goes through the same states, which the recorded digests verify.
+ * Replays a flight record on a fresh node. The core is deterministic, so it goes through the same states,
+ * which the recorded digests verify.
  * @throws ServeError if the file is not a flight record
  * @throws CorruptDataError if it is damaged
  */
 export function replayFlight(path: string, listeners: FlightListeners = {}): ReplayedFlight {
-  const { head, recovered, frames } = openFlight(path);
-  const observer = new EffectObserver(head.id, listeners);
-  const { id, incarnation, name: nonce, begun: bootedAt, introducers, founders, settings, nextIndex } = head;
-  const gatedNode = new GatedNode(
-    {
-      id,
-      incarnation,
-      introducers,
-      founders,
-      settings,
-      ...(nonce === undefined ? {} : { nonce }),
-      openStream: openRandomStreams(head),
-      recovered: { entries: recovered, nextIndex },
-    },
-    bootedAt,
-  );
+  const { header, recovered, frames } = openFlight(path);
+  const observer = new EffectObserver(header.id, listeners);
+  const nodeOptions = createNodeOptions(header, { entries: recovered, nextIndex: header.nextIndex });
+  // A `GatedNode` starts the core node only once the other nodes have granted this process its node ID.
+  const gatedNode = new GatedNode(nodeOptions, header.begun);
   const effects = createObservedEffects(observer);
-  let inputCount = 0;
-  let checkedDigests = 0;
-  let firstDifferenceAt: number | undefined;
-  let endedAt: number = bootedAt;
+  let replayedCount = 0;
+  let digestCount = 0;
+  let countAtMismatch: number | undefined;
+  let lastTick: number = header.begun;
   for (const frame of frames) {
     if (frame.kind === 'digest') {
-      checkedDigests += 1;
-      if (frame.digest !== observer.digest) firstDifferenceAt ??= inputCount;
+      digestCount += 1;
+      if (frame.digest !== observer.digest) countAtMismatch ??= replayedCount;
       continue;
     }
-    inputCount += 1;
-    endedAt = frame.input.now;
-    listeners.onInput?.(frame.input, frame.at, head);
+    replayedCount += 1;
+    lastTick = frame.input.now;
+    listeners.onInput?.(frame.input, frame.at, header);
     observer.onInput(frame.input);
     gatedNode.step(frame.input, effects);
   }
-  const { digest, sentCount: sent, receivedCount: received } = observer;
   return {
-    head,
-    inputs: inputCount,
-    digest,
-    checkedDigests,
-    sent,
-    received,
-    firstDifferenceAt,
+    head: header,
+    inputs: replayedCount,
+    digest: observer.digest,
+    checkedDigests: digestCount,
+    sent: observer.sentCount,
+    received: observer.receivedCount,
+    firstDifferenceAt: countAtMismatch,
     node: gatedNode.node,
-    endedAt,
+    endedAt: lastTick,
   };
 }
 

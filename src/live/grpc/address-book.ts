@@ -28,9 +28,7 @@ export class AddressBook {
     return this.#addresses.get(node);
   }
 
-  /**
-   * Stores the address unless one of the same or a later incarnation is known. Returns whether it was stored.
-   */
+  /** Stores the address and returns true, unless one of the same or a later incarnation is known. */
   add(address: Address): boolean {
     const existing = this.#addresses.get(address.node);
     if (existing !== undefined && existing.incarnation >= address.incarnation) return false;

@@ -11,23 +11,20 @@ import { PeerStream } from './stream.ts';
 
 const MIN_RETRY_DELAY_MS = 50;
 const MAX_RETRY_DELAY_MS = 3_000;
-/** Number of failures after which the delay no longer grows. */
-const MAX_DOUBLINGS = 6;
 
 /**
- * A node of any version offers only the client API to a peer whose certificate it does not accept (see `Port`),
- * so grpc-js answers the peer's call with this text.
+ * The error of grpc-js when the other node refuses this one's certificate: it then offers only its client API
+ * (see `Port`), and not the method for peers.
  */
 const NO_PEER_API = /^The server does not implement the method /;
 const CERTIFICATE_REFUSED =
-  'it refuses the certificate of this node: check that --tls-cert has not ended, allows client authentication, and is signed by a valid CA in the --tls-ca of that node';
+  'it refuses the certificate of this node: check that --tls-cert has not expired, allows client authentication, and is signed by a valid CA in the --tls-ca of that node';
 
 /** The grpc-js options for streams between nodes, on both the dialing and the accepting side. */
 export const CHANNEL_OPTIONS = {
   'grpc.max_receive_message_length': 512 * 1024 * 1024,
   'grpc.max_send_message_length': -1, // No limit.
-  // The default 64 KiB window caps a stream at 64 KiB per round trip. grpc-js honors this option only on
-  // clients.
+  // The default window allows only 64 KiB per round trip. grpc-js honors this option only on clients.
   'grpc-node.flow_control_window': 16 * 1024 * 1024,
   'grpc.keepalive_time_ms': 5_000,
   'grpc.keepalive_timeout_ms': 5_000,
@@ -38,7 +35,7 @@ export const CHANNEL_OPTIONS = {
 };
 
 export interface DialerOptions {
-  readonly method: MethodDefinition<Frame, Frame>;
+  readonly talkMethod: MethodDefinition<Frame, Frame>;
   /** Returns the certificates for the next connection, or undefined if TLS is off. */
   readonly tls: () => Tls | undefined;
   readonly token: string | undefined;
@@ -77,9 +74,9 @@ export class Dialer {
   }
 
   #connect(): void {
-    const { method, tls, token, listener, onOpened } = this.#options;
+    const { talkMethod, tls, token, listener, onOpened } = this.#options;
     const client = createClient(this.address, tls());
-    const { path, requestSerialize, responseDeserialize } = method;
+    const { path, requestSerialize, responseDeserialize } = talkMethod;
     const metadata = new Metadata();
     if (token !== undefined) metadata.set('authorization', `Bearer ${token}`);
     const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata);
@@ -91,13 +88,16 @@ export class Dialer {
     this.#client = client;
     this.#stream = new PeerStream(call, {
       isOutbound: true,
-      abort: () => call.cancel(),
+      abortCall: () => call.cancel(),
       listener: { ...listener, onHello, onClosed },
     });
     onOpened(this.#stream);
   }
 
-  /** Lets the listener judge the peer and, if it is accepted, opens the pipe that it offers. */
+  /**
+   * Lets the listener judge the peer, and returns the reason if it refuses. Otherwise opens the pipe, a
+   * faster plain socket for messages, if the peer has offered a secret for one.
+   */
   #handleHello(stream: PeerStream, hello: Hello): string | undefined {
     const { listener, tls } = this.#options;
     const refusalReason = listener.onHello(stream, hello);
@@ -112,7 +112,7 @@ export class Dialer {
   #handleClosed(stream: PeerStream, reason: string | undefined): void {
     const { listener, tls, onRefused } = this.#options;
     listener.onClosed(stream, reason);
-    const hadHandshake = stream.peer !== undefined;
+    const hadHandshake = stream.receivedHello !== undefined;
     if (!this.#isStopped && !hadHandshake) {
       const isCertificateRefused = tls() !== undefined && NO_PEER_API.test(reason ?? '');
       onRefused(isCertificateRefused ? CERTIFICATE_REFUSED : (reason ?? 'it hung up'));
@@ -122,10 +122,7 @@ export class Dialer {
 
   #scheduleRetry(): void {
     if (this.#isStopped) return;
-    const maxDelayMs = Math.min(
-      MAX_RETRY_DELAY_MS,
-      MIN_RETRY_DELAY_MS * 2 ** Math.min(this.#failureCount, MAX_DOUBLINGS),
-    );
+    const maxDelayMs = Math.min(MAX_RETRY_DELAY_MS, MIN_RETRY_DELAY_MS * 2 ** this.#failureCount);
     this.#failureCount += 1;
     this.#timer = setTimeout(() => this.#connect(), maxDelayMs / 2 + (Math.random() * maxDelayMs) / 2);
   }

@@ -3,13 +3,10 @@ import type { MethodDefinition } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
 import { Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
-import type { TraceMark } from '../tracing/tracing.ts';
+import type { TraceContext } from '../tracing/tracing.ts';
 import type { Address } from './address-book.ts';
 
-/**
- * Version of the peer message encoding (see `src/trace/messages`). Nodes with different versions refuse each
- * other.
- */
+/** Version of the encoding in `src/trace/messages`. Nodes with different versions refuse each other. */
 export const MESSAGE_FORMAT = 3;
 
 /**
@@ -25,9 +22,7 @@ export interface Hello extends RingIdentity {
   readonly self: Address;
   /** The replication factor, or `NOT_ADMITTING`. */
   readonly replicas: number;
-  /**
-   * The secret that the dialing node presents to open a `Pipe` for this stream. Absent if no pipe is offered.
-   */
+  /** Offers a pipe, a faster plain socket for this stream's messages. The dialing node presents it there. */
   readonly pipeSecret?: Buffer | null | undefined;
   /** A random nonce that identifies the sending process. Older versions do not send it. */
   readonly nonce?: number | undefined;
@@ -38,19 +33,22 @@ export const NOT_ADMITTING = 0;
 
 /** Identifies the ring that a node belongs to. Both fields are absent until the node has joined one. */
 export interface RingIdentity {
-  /** Unique ring ID. Clusters that were founded separately have different IDs, even if they share a name. */
+  /** The ring's unique ID. Clusters that were founded separately differ in it, even if they share a name. */
   readonly ring?: string;
+  /** The number of the ring's current version. */
   readonly epoch?: number;
 }
 
 /** One frame of a peer stream. Mirrors `Frame` in `peers.proto`; exactly one field is set. */
 export interface Frame {
   readonly hello?: Hello | null;
+  /** Addresses of nodes that the sender knows, which the receiver dials and passes on. */
   readonly addresses?: { readonly known: readonly Address[] } | null;
   /** A batch of encoded messages of the core, back to back. */
   readonly messages?: Buffer | null;
-  readonly mark?: TraceMark | null;
-  /** Whether the sender has run out of memory for new data. */
+  /** The trace context of the messages that follow, if tracing is on. */
+  readonly mark?: TraceContext | null;
+  /** The sender's memory state: whether it has no room left for new data. */
   readonly room?: { readonly isFull?: boolean } | null;
 }
 
@@ -65,9 +63,9 @@ export function loadTalkMethod(): MethodDefinition<Frame, Frame> {
     readonly Talk: MethodDefinition<ProtoFrame, ProtoFrame>;
   };
   const serialize = (frame: Frame): Buffer =>
-    writeMessages(frame) ?? Talk.requestSerialize(toProtoFrame(frame));
+    trySerializeMessagesFrame(frame) ?? Talk.requestSerialize(toProtoFrame(frame));
   const deserialize = (bytes: Buffer): Frame =>
-    readMessages(bytes) ?? fromProtoFrame(Talk.requestDeserialize(bytes));
+    tryParseMessagesFrame(bytes) ?? fromProtoFrame(Talk.requestDeserialize(bytes));
   return {
     ...Talk,
     requestSerialize: serialize,
@@ -105,7 +103,7 @@ const writer = new Writer();
  * Serializes a `messages` frame by hand, which is faster than the protobuf library. Nearly all frames are of
  * this kind. Returns undefined for any other frame.
  */
-function writeMessages({ messages }: Frame): Buffer | undefined {
+function trySerializeMessagesFrame({ messages }: Frame): Buffer | undefined {
   if (messages === undefined || messages === null) return undefined;
   writer.byte(MESSAGES_TAG);
   writer.uint(messages.length);
@@ -114,7 +112,7 @@ function writeMessages({ messages }: Frame): Buffer | undefined {
 }
 
 /** Parses a frame that holds only `messages`, without copying. Returns undefined for any other frame. */
-function readMessages(bytes: Buffer): Frame | undefined {
+function tryParseMessagesFrame(bytes: Buffer): Frame | undefined {
   if (bytes[0] !== MESSAGES_TAG) return undefined;
   const reader = new Reader(bytes);
   reader.byte(); // Skip the tag.

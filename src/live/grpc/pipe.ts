@@ -16,13 +16,15 @@ const MAX_FRAME_BYTES = 512 * 1024 * 1024;
 const SECRET_TIMEOUT_MS = 5_000;
 
 /**
- * A plain TCP or TLS connection that carries the messages of a gRPC stream. A frame costs a sixth of a gRPC frame,
- * and throughput between distant nodes is not limited by the 64 KiB HTTP/2 window. The stream authenticates the
- * peer and hands out a secret, which must be the first frame on the pipe.
+ * A plain TCP or TLS connection (not an OS pipe) that carries the messages of a gRPC peer stream. Sending on
+ * it is much cheaper than gRPC, and is not limited by the 64 KiB HTTP/2 window.
+ *
+ * A frame is a length prefix and a payload. The first payload is a secret that was handed out on the gRPC
+ * stream. `Mesh.acceptPipe` checks it, and then calls `markAuthenticated`.
  */
 export class Pipe {
   readonly #socket: Socket;
-  readonly #onFrame: (frame: Buffer) => void;
+  readonly #onPayload: (payload: Buffer) => void;
   /** Received chunks of an incomplete frame. */
   #chunks: Buffer[] = [];
   #bufferedBytes = 0;
@@ -31,25 +33,30 @@ export class Pipe {
   /** Kept small until the peer has authenticated, so that strangers cannot make this node buffer much. */
   #maxFrameBytes = LENGTH_PREFIX_BYTES + SECRET_BYTES;
 
-  constructor(socket: Socket, onFrame: (frame: Buffer) => void) {
+  constructor(socket: Socket, onPayload: (payload: Buffer) => void) {
     this.#socket = socket;
-    this.#onFrame = onFrame;
+    this.#onPayload = onPayload;
     socket.setTimeout(SECRET_TIMEOUT_MS, () => socket.destroy());
     socket.on('data', (chunk: Buffer) => this.#handleData(chunk));
     socket.on('error', () => socket.destroy());
   }
 
   /** Connects to the peer that offered the pipe. */
-  static open(address: string, secret: Buffer, tls: Tls | undefined, onFrame: (frame: Buffer) => void): Pipe {
-    const socket = openSocket(splitAddress(address), tls);
-    const pipe = new Pipe(socket, onFrame);
-    pipe.acceptLargeFrames();
+  static open(
+    address: string,
+    secret: Buffer,
+    tls: Tls | undefined,
+    onPayload: (payload: Buffer) => void,
+  ): Pipe {
+    const socket = openSocket(address, tls);
+    const pipe = new Pipe(socket, onPayload);
+    pipe.markAuthenticated();
     pipe.send(Buffer.concat([Buffer.alloc(LENGTH_PREFIX_BYTES), secret]));
     return pipe;
   }
 
-  /** Lifts the frame size limit and the timeout. Called once the peer has authenticated. */
-  acceptLargeFrames(): void {
+  /** Lifts the frame size limit and the timeout, which protect against strangers. */
+  markAuthenticated(): void {
     this.#maxFrameBytes = MAX_FRAME_BYTES;
     this.#socket.setTimeout(0);
   }
@@ -90,7 +97,7 @@ export class Pipe {
           : LENGTH_PREFIX_BYTES + unread.readUInt32LE();
       if (this.#neededBytes > this.#maxFrameBytes) return this.destroy();
       if (unread.length < this.#neededBytes) break;
-      this.#onFrame(unread.subarray(LENGTH_PREFIX_BYTES, this.#neededBytes));
+      this.#onPayload(unread.subarray(LENGTH_PREFIX_BYTES, this.#neededBytes));
       unread = unread.subarray(this.#neededBytes);
     }
     this.#chunks = unread.length === 0 ? [] : [unread];
@@ -98,10 +105,8 @@ export class Pipe {
   }
 }
 
-function openSocket(
-  { host, port }: { readonly host: string; readonly port: number },
-  tls: Tls | undefined,
-): Socket {
+function openSocket(address: string, tls: Tls | undefined): Socket {
+  const { host, port } = splitAddress(address);
   if (tls === undefined) return connect({ host, port, noDelay: true });
   // SNI allows only host names (RFC 6066, §3). The certificate is verified against the host either way.
   const isHostName = isIP(host) === 0;

@@ -15,14 +15,14 @@ import type { KvRoutes } from '../rest/kv.ts';
 import { parseKey } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { ResponseWriter } from '../rest/reply.ts';
-import { formatPosition, parseWatchStart, requireRing } from '../rest/watch-position.ts';
-import type { Watchers } from '../runtime/watchers.ts';
+import { admitWatch, encodePositionToken, parseWatchStart } from '../rest/watch-position.ts';
+import type { WatchRegistry } from '../runtime/watchers.ts';
 import type { ServerSpan, SpanResult, Tracing } from '../tracing/tracing.ts';
 
 export interface StoreOptions {
   readonly kv: KvRoutes;
   readonly accessControl: AccessControl;
-  readonly watchers: Watchers;
+  readonly watchers: WatchRegistry;
   /** Undefined if tracing is off. */
   readonly tracing: Tracing | undefined;
   readonly reportError: (error: unknown) => void;
@@ -49,19 +49,18 @@ interface WatchRequest {
 
 /** The HTTP response that the REST handler produced for a gRPC call. */
 interface HttpResult {
-  readonly status: number;
+  readonly httpStatus: number;
   readonly etag: string;
   /** When the value expires, in Unix milliseconds; 0 if it never does. */
   readonly expires: number;
   readonly body: Readonly<Record<string, unknown>>;
 }
 
+type Method = 'GET' | 'PUT' | 'DELETE';
 type UnaryCall = ServerUnaryCall<KeyRequest, object>;
 type WatchCall = ServerWritableStream<WatchRequest, object>;
 
-/**
- * Loads the client-facing `Store` service. `store.proto` must be next to this file, or next to its bundle.
- */
+/** Loads the `Store` service for clients. `store.proto` must be next to this file, or to its bundle. */
 export function loadStoreService(): ServiceDefinition {
   const path = fileURLToPath(new URL('./store.proto', import.meta.url));
   const definitions = loadSync(path, { enums: String, longs: Number, defaults: true });
@@ -81,81 +80,88 @@ export function createStoreHandlers(options: StoreOptions): UntypedServiceImplem
   };
 }
 
-/** @param createReply builds the reply message, or returns undefined if the HTTP result is an error */
+/** @param toMessage builds the reply message, or returns undefined if the HTTP result is an error */
 function createUnaryHandler(
-  { kv, accessControl, tracing, reportError }: StoreOptions,
-  method: 'GET' | 'PUT' | 'DELETE',
-  createReply: (result: HttpResult) => object | undefined,
+  options: StoreOptions,
+  method: Method,
+  toMessage: (result: HttpResult) => object | undefined,
 ) {
-  return (call: UnaryCall, send: sendUnaryData<object>): void => {
-    let endSpan = (_: SpanResult): void => {};
-    const reply: sendUnaryData<object> = (error, message) => {
-      endSpan(createSpanResult(call.cancelled ? grpcStatus.CANCELLED : (error?.code ?? grpcStatus.OK)));
-      send(error, message);
+  const { tracing, reportError } = options;
+  return (call: UnaryCall, callback: sendUnaryData<object>): void => {
+    const finish: sendUnaryData<object> = (error, message) => {
+      endSpan?.(describeSpanResult(call.cancelled ? grpcStatus.CANCELLED : (error?.code ?? grpcStatus.OK)));
+      callback(error, message);
     };
-    const fail = (error: unknown): void => reply(toStatusError(error, reportError));
     const response = new ResponseCollector(call, (result) => {
-      const message = createReply(result);
-      reply(message === undefined ? httpResultToStatusError(result) : null, message);
+      const message = toMessage(result);
+      finish(message === undefined ? errorFromHttpResult(result) : null, message);
     });
-    const handleCall = (): void => {
+    const onError = (error: unknown): void => finish(errorFromThrown(error, reportError));
+    const run = (): void => {
       try {
-        accessControl.check(method, getHeader(call, 'authorization'));
-        const { request } = call;
-        // `value` is JSON text. The REST handler validates it along with the rest of the body.
-        const readText = () => `{"value":${request.value}}`;
-        const kvRequest = { method, headers: createHeaders(request), readText };
-        const pending = kv.handle(kvRequest, response, encodeURIComponent(request.key), createQuery(request));
-        if (pending !== undefined) pending.catch(fail);
+        const pending = forwardToRest(options, method, call, response);
+        if (pending !== undefined) pending.catch(onError);
       } catch (error) {
-        fail(error);
+        onError(error);
       }
     };
-    if (tracing === undefined) return handleCall();
-    // Defer the handler, so that `endSpan` is assigned before a synchronous reply needs it.
-    endSpan = tracing.serve(createSpan(call), () => queueMicrotask(handleCall));
+    // With tracing, `run` is deferred, so that `endSpan` is assigned before a synchronous reply needs it.
+    const endSpan = tracing?.runInServerSpan(describeSpan(call), () => queueMicrotask(run));
+    if (tracing === undefined) run();
   };
+}
+
+/** Passes a call to the REST handler, which replies to `response`. Throws or rejects on a refusal. */
+function forwardToRest(
+  { kv, accessControl }: StoreOptions,
+  method: Method,
+  call: UnaryCall,
+  response: ResponseWriter,
+) {
+  accessControl.check(method, getHeader(call, 'authorization'));
+  const { request } = call;
+  // `value` is JSON text. The REST handler validates it along with the rest of the body.
+  const kvRequest = { method, headers: createHeaders(request), readText: () => `{"value":${request.value}}` };
+  return kv.handle(kvRequest, response, encodeURIComponent(request.key), createQuery(request));
 }
 
 function handleWatch({ accessControl, watchers, tracing, reportError }: StoreOptions, call: WatchCall): void {
   // The span only covers the lifetime of the call, so nothing runs inside it.
-  const endSpan = tracing?.serve(createSpan(call), () => {});
+  const endSpan = tracing?.runInServerSpan(describeSpan(call), () => {});
   let finalStatus = grpcStatus.OK;
-  call.once('close', () => endSpan?.(createSpanResult(finalStatus)));
+  call.once('close', () => endSpan?.(describeSpanResult(finalStatus)));
   try {
     accessControl.check('GET', getHeader(call, 'authorization'));
     streamChanges(watchers, call);
   } catch (error) {
-    const statusError = toStatusError(error, reportError);
+    const statusError = errorFromThrown(error, reportError);
     finalStatus = statusError.code;
     // grpc-js ends the call with the status of an emitted error.
     call.emit('error', statusError);
   }
 }
 
-function createReadReply({ status, etag, expires, body }: HttpResult): object | undefined {
-  if (status === 404) return { found: false };
-  if (status !== 200) return undefined;
+function createReadReply({ httpStatus, etag, expires, body }: HttpResult): object | undefined {
+  if (httpStatus === 404) return { found: false };
+  if (httpStatus !== 200) return undefined;
   return { found: true, value: JSON.stringify(body['value']), etag, nodeId: body['node_id'], expires };
 }
 
-function createWriteReply({ status, etag, body }: HttpResult): object | undefined {
-  if (status !== 200 && status !== 201) return undefined;
-  // The REST body has a `note` while some replicas have not stored the write yet.
+function createWriteReply({ httpStatus, etag, body }: HttpResult): object | undefined {
+  if (httpStatus !== 200 && httpStatus !== 201) return undefined;
+  // `replicas` counts those that have stored the write, and `note` is present while some have not.
   return { replicas: body['replicas'], inBackground: 'note' in body, etag };
 }
 
-/**
- * Streams changes of the requested key or prefix to the client. Throws `Problem` if the request is refused.
- */
-function streamChanges(watchers: Watchers, call: WatchCall): void {
+/** Streams the changes of a key or prefix to the client. Throws `Problem` if the request is refused. */
+function streamChanges(watchers: WatchRegistry, call: WatchCall): void {
   const { key, prefix = '', after } = call.request;
   const selection: Selection = key === undefined ? { prefix } : { prefix: parseKey(key), isSingleKey: true };
-  const ring = requireRing(watchers);
+  const ring = admitWatch(watchers);
   const watchRequest = { selection, ...parseWatchStart(after === '' ? undefined : after, ring, Date.now()) };
   const watcher = watchers.open(watchRequest, {
     // `map` writes all events, even after one of them has signaled backpressure.
-    send: (events) => events.map((event) => call.write(toWatchMessage(event, ring.cluster))).every(Boolean),
+    send: (events) => events.map((event) => call.write(toWatchMessage(event, ring.clusterId))).every(Boolean),
     end: () => call.end(),
   });
   call.on('drain', () => watcher.resume());
@@ -163,14 +169,16 @@ function streamChanges(watchers: Watchers, call: WatchCall): void {
   call.on('error', () => watcher.close());
 }
 
-function toWatchMessage(event: WatchEvent, cluster: string): object {
-  if (event.kind === 'reached') return { reached: formatPosition(event.position, cluster, Date.now()) };
+function toWatchMessage(event: WatchEvent, clusterId: string): object {
+  // `reached` is a checkpoint, from which the client can resume the watch.
+  if (event.kind === 'reached')
+    return { reached: encodePositionToken(event.position, clusterId, Date.now()) };
   const { key, value } = event;
   return { changed: value === null ? { key, deleted: true } : { key, value, etag: computeEtag(value) } };
 }
 
-/** Creates the span of a call. Source: OpenTelemetry semantic conventions for gRPC. */
-function createSpan(call: UnaryCall | WatchCall): ServerSpan {
+/** Source: OpenTelemetry semantic conventions for gRPC. */
+function describeSpan(call: UnaryCall | WatchCall): ServerSpan {
   // Strip the leading slash from a path such as `/orrery.v1.Store/Get`.
   const path = call.getPath().slice(1);
   const [service = '', method = ''] = path.split('/');
@@ -181,7 +189,7 @@ function createSpan(call: UnaryCall | WatchCall): ServerSpan {
   };
 }
 
-function createSpanResult(code: grpcStatus): SpanResult {
+function describeSpanResult(code: grpcStatus): SpanResult {
   return { attributes: { 'rpc.grpc.status_code': code }, isError: SERVER_ERRORS.has(code) };
 }
 
@@ -217,8 +225,7 @@ function createQuery({ level, timeoutMs, ttlMs = 0 }: KeyRequest): string {
   return new URLSearchParams(parameters).toString();
 }
 
-/** Maps HTTP status codes to gRPC status codes. */
-const GRPC_STATUSES: Readonly<Record<number, grpcStatus>> = {
+const GRPC_STATUS_BY_HTTP_STATUS: Readonly<Record<number, grpcStatus>> = {
   400: grpcStatus.INVALID_ARGUMENT,
   401: grpcStatus.UNAUTHENTICATED,
   403: grpcStatus.PERMISSION_DENIED,
@@ -233,32 +240,29 @@ const GRPC_STATUSES: Readonly<Record<number, grpcStatus>> = {
   507: grpcStatus.RESOURCE_EXHAUSTED,
 };
 
-/** Creates an error that grpc-js sends as the call's final status. `status` is the HTTP status code. */
-function createStatusError(status: number, details: string, isOutcomeUnknown = false) {
-  const code = isOutcomeUnknown ? grpcStatus.UNKNOWN : (GRPC_STATUSES[status] ?? grpcStatus.INTERNAL);
-  return Object.assign(new Error(details), { code, details });
+/** Creates an error that grpc-js sends as the call's final status. */
+function createGrpcError(httpStatus: number, details: string, isOutcomeUnknown = false) {
+  const code = GRPC_STATUS_BY_HTTP_STATUS[httpStatus] ?? grpcStatus.INTERNAL;
+  return Object.assign(new Error(details), { code: isOutcomeUnknown ? grpcStatus.UNKNOWN : code, details });
 }
 
-function httpResultToStatusError({ status, body }: HttpResult) {
+function errorFromHttpResult({ httpStatus, body }: HttpResult) {
   // Only the body of a 404 has no `detail`.
   const details = String(body['detail'] ?? 'there is no such key');
-  return createStatusError(status, details, body['outcome'] === 'unknown');
+  return createGrpcError(httpStatus, details, body['outcome'] === 'unknown');
 }
 
-function toStatusError(error: unknown, report: StoreOptions['reportError']) {
-  if (error instanceof Problem) return createStatusError(error.status, error.message);
+function errorFromThrown(error: unknown, report: StoreOptions['reportError']) {
+  if (error instanceof Problem) return createGrpcError(error.status, error.message);
   report(error);
-  return createStatusError(
-    500,
-    'internal error, a bug in Orrery: please report it with the log of this node',
-  );
+  return createGrpcError(500, 'internal error, a bug in Orrery: please report it with the log of this node');
 }
 
 /** A stand-in for an HTTP response. It captures what the REST handler writes and passes that to `onReply`. */
 class ResponseCollector implements ResponseWriter {
   readonly #call: UnaryCall;
   readonly #onReply: (result: HttpResult) => void;
-  #status = 0;
+  #httpStatus = 0;
   /** Alternating names and values. */
   #headers: readonly string[] = [];
   writableEnded = false;
@@ -272,8 +276,8 @@ class ResponseCollector implements ResponseWriter {
     return this.#call.cancelled;
   }
 
-  writeHead(status: number, headers: readonly string[]): void {
-    this.#status = status;
+  writeHead(httpStatus: number, headers: readonly string[]): void {
+    this.#httpStatus = httpStatus;
     this.#headers = headers;
   }
 
@@ -281,7 +285,7 @@ class ResponseCollector implements ResponseWriter {
     this.writableEnded = true;
     const etag = this.#header('etag') ?? '';
     const expires = Number(this.#header('record-expires') ?? 0);
-    this.#onReply({ status: this.#status, etag, expires, body: JSON.parse(body) as HttpResult['body'] });
+    this.#onReply({ httpStatus: this.#httpStatus, etag, expires, body: JSON.parse(body) });
   }
 
   #header(name: string): string | undefined {

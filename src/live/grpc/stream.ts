@@ -1,8 +1,9 @@
+import type { NodeId } from '../../core/ids.ts';
 import type { Message } from '../../core/message.ts';
 import { messageField } from '../../trace/message.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
-import type { TraceMark } from '../tracing/tracing.ts';
+import type { TraceContext } from '../tracing/tracing.ts';
 import type { Address } from './address-book.ts';
 import type { Frame, Hello } from './frame.ts';
 import { MESSAGE_FORMAT } from './frame.ts';
@@ -11,9 +12,7 @@ import { LENGTH_PREFIX_BYTES } from './pipe.ts';
 
 /** Limit on unsent bytes per peer. Further messages are dropped, as on a congested network. */
 const MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
-/**
- * The initial HTTP/2 flow-control window: the most a gRPC server accepts per round trip (RFC 9113, §6.9.2).
- */
+/** The initial HTTP/2 window: the most that a gRPC server accepts per round trip (RFC 9113, §6.9.2). */
 const WINDOW_BYTES = 65_535;
 
 /** The methods that the client and server ends of a bidirectional gRPC call have in common. */
@@ -30,9 +29,13 @@ export interface StreamListener {
   /** Called with the peer's handshake. Returns the reason to refuse the peer, or undefined to accept it. */
   readonly onHello: (stream: PeerStream, hello: Hello) => string | undefined;
   readonly onAddresses: (stream: PeerStream, addresses: readonly Address[]) => void;
-  readonly onTraceMark: (stream: PeerStream, mark: TraceMark) => void;
+  /** Called with the trace context of the messages that follow, if the peer has tracing on. */
+  readonly onTraceContext: (stream: PeerStream, context: TraceContext) => void;
   readonly onMessage: (stream: PeerStream, message: Message) => void;
-  /** Called once when the stream closes. `reason` is undefined after a clean shutdown. */
+  /**
+   * Called once when the stream closes. `reason` is undefined after a clean shutdown. It is shown after the
+   * peer's address, so "it" in a reason is the peer.
+   */
   readonly onClosed: (stream: PeerStream, reason: string | undefined) => void;
 }
 
@@ -40,7 +43,7 @@ export interface PeerStreamOptions {
   /** True if this node dialed the peer, false if the peer dialed this node. */
   readonly isOutbound: boolean;
   /** Terminates the gRPC call with an error. */
-  readonly abort: (reason: string) => void;
+  readonly abortCall: (reason: string) => void;
   readonly listener: StreamListener;
 }
 
@@ -53,27 +56,24 @@ export class PeerStream {
   readonly isOutbound: boolean;
   readonly #call: Call;
   readonly #listener: StreamListener;
-  readonly #abort: (reason: string) => void;
+  readonly #abortCall: (reason: string) => void;
   readonly #sendBuffer = new Writer();
   #isFlushScheduled = false;
   #pipe: Pipe | undefined;
-  #hasSentTraceMarks = false;
+  #isTraced = false;
   /** Message bytes that were written to the gRPC call and are still buffered there. */
   #callBacklogBytes = 0;
   #isClosed = false;
-  /** False as soon as an invalid frame has arrived. */
-  #isValid = true;
+  #wasAborted = false;
   /** The peer's handshake; undefined until it arrives. */
-  peer: Hello | undefined;
-  /** The handshake that this node sent. */
+  receivedHello: Hello | undefined;
   sentHello: Hello | undefined;
-  /** Whether the peer has reported that it is out of memory for new data. */
-  isFull = false;
+  isPeerOutOfMemory = false;
 
-  constructor(call: Call, { isOutbound, abort, listener }: PeerStreamOptions) {
+  constructor(call: Call, { isOutbound, abortCall, listener }: PeerStreamOptions) {
     this.#call = call;
     this.isOutbound = isOutbound;
-    this.#abort = abort;
+    this.#abortCall = abortCall;
     this.#listener = listener;
     call.on('data', (frame: Frame) => this.#receiveFrame(frame));
     call.on('end', () => {
@@ -85,6 +85,10 @@ export class PeerStream {
     call.on('error', (error) => this.#close(formatCloseReason(error)));
   }
 
+  get peerId(): NodeId | undefined {
+    return this.receivedHello?.self.node;
+  }
+
   sendHello(hello: Hello): void {
     this.sentHello = hello;
     this.#write({ hello });
@@ -94,15 +98,13 @@ export class PeerStream {
     this.#write({ addresses: { known } });
   }
 
-  /** Sends the trace context for messages that follow. */
-  sendTraceMark(mark: TraceMark): void {
-    this.#hasSentTraceMarks = true;
-    this.#write({ mark });
+  sendTraceContext(context: TraceContext): void {
+    this.#isTraced = true;
+    this.#write({ mark: context });
   }
 
-  /** Tells the peer whether this node has run out of memory for new data. */
-  sendMemoryState(isFull: boolean): void {
-    this.#write({ room: { isFull } });
+  sendMemoryState(isOutOfMemory: boolean): void {
+    this.#write({ room: { isFull: isOutOfMemory } });
   }
 
   /** Routes messages through `pipe` for as long as it is open. */
@@ -124,9 +126,7 @@ export class PeerStream {
     setImmediate(() => this.#flush());
   }
 
-  /**
-   * Flushes and half-closes the stream. Incoming frames are still delivered until the peer closes its side.
-   */
+  /** Flushes and half-closes the stream. Incoming frames are delivered until the peer closes its side. */
   end(): void {
     this.#flush();
     this.#pipe?.end();
@@ -134,12 +134,12 @@ export class PeerStream {
   }
 
   /** Aborts the stream because the peer was rejected or sent invalid data. */
-  refuse(reason: string): void {
+  abort(reason: string): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#isValid = false;
+    this.#wasAborted = true;
     this.#pipe?.destroy();
-    this.#abort(reason);
+    this.#abortCall(reason);
     this.#listener.onClosed(this, reason);
   }
 
@@ -147,11 +147,10 @@ export class PeerStream {
     this.#isFlushScheduled = false;
     if (this.#sendBuffer.length === 0) return;
     const frame = this.#sendBuffer.take();
-    // Messages on the pipe could overtake their trace marks, so traced messages use the gRPC call. If they
-    // would exceed the flow-control window, they use the pipe after all: losing a span is better than
-    // stalling.
-    const mustFollowMarks = this.#hasSentTraceMarks && this.#callBacklogBytes + frame.length <= WINDOW_BYTES;
-    if (this.#pipe?.isOpen === true && !mustFollowMarks) return this.#pipe.send(frame);
+    // Messages on the pipe could overtake their trace context, so traced messages use the gRPC call, unless
+    // they would exceed its flow-control window: losing a span is better than stalling.
+    const mustKeepOrder = this.#isTraced && this.#callBacklogBytes + frame.length <= WINDOW_BYTES;
+    if (this.#pipe?.isOpen === true && !mustKeepOrder) return this.#pipe.send(frame);
     this.#callBacklogBytes += frame.length;
     this.#write({ messages: frame.subarray(LENGTH_PREFIX_BYTES) }, () => {
       this.#callBacklogBytes -= frame.length;
@@ -162,38 +161,35 @@ export class PeerStream {
     if (!this.#isClosed && this.#call.writable) this.#call.write(frame, onWritten);
   }
 
-  #receiveFrame({ hello, addresses, messages, mark, room: memoryState }: Frame): void {
+  #receiveFrame({ hello, addresses, messages, mark: traceContext, room: memoryState }: Frame): void {
     if (this.#isClosed) return;
-    if (this.peer === undefined) return this.#receiveHello(hello ?? undefined);
-    if (addresses?.known !== undefined) this.#listener.onAddresses(this, addresses.known);
-    if (mark !== undefined && mark !== null) this.#listener.onTraceMark(this, mark);
-    if (memoryState !== undefined && memoryState !== null) this.isFull = memoryState.isFull === true;
-    if (messages !== undefined && messages !== null) this.receiveMessages(messages);
+    if (this.receivedHello === undefined) return this.#receiveHello(hello ?? undefined);
+    if (addresses?.known) this.#listener.onAddresses(this, addresses.known);
+    if (traceContext) this.#listener.onTraceContext(this, traceContext);
+    if (memoryState) this.isPeerOutOfMemory = memoryState.isFull === true;
+    if (messages) this.receiveMessages(messages);
   }
 
   #receiveHello(hello: Hello | undefined): void {
-    if (hello?.self === undefined) return this.refuse('the first frame is not a Hello');
+    if (hello?.self === undefined) return this.abort('the first frame is not a Hello');
     if (hello.format !== MESSAGE_FORMAT)
-      return this.refuse(`it uses message format ${hello.format}, and this node format ${MESSAGE_FORMAT}`);
+      return this.abort(`it uses message format ${hello.format}, and this node format ${MESSAGE_FORMAT}`);
     // Set before the listener runs, which may read it, and undone if the listener refuses the peer.
-    this.peer = hello;
+    this.receivedHello = hello;
     const reason = this.#listener.onHello(this, hello);
     if (reason === undefined) return;
-    this.peer = undefined;
-    this.refuse(reason);
+    this.receivedHello = undefined;
+    this.abort(reason);
   }
 
-  /**
-   * Decodes and delivers a batch of messages from the gRPC call or the pipe. The pipe's last batches may
-   * arrive after the call has ended.
-   */
+  /** Decodes and delivers a batch of messages. The pipe's last ones may arrive after the call has ended. */
   receiveMessages(bytes: Buffer): void {
     const reader = new Reader(bytes);
     try {
-      while (!reader.atEnd && this.#isValid) this.#listener.onMessage(this, messageField.read(reader));
+      while (!reader.atEnd && !this.#wasAborted) this.#listener.onMessage(this, messageField.read(reader));
     } catch (error) {
       if (!(error instanceof CorruptDataError)) throw error;
-      this.refuse(`it sent an invalid message: ${error.message}`);
+      this.abort(`it sent an invalid message: ${error.message}`);
     }
   }
 
@@ -209,10 +205,7 @@ export class PeerStream {
 /** Matches the boilerplate that grpc-js wraps around a connection error, and captures the cause. */
 const NO_CONNECTION = /^No connection established\. Last error: (?:Error: )?(.*?)\.?\s*Resolution note: /s;
 
-/**
- * Describes why a call failed. The same cause always yields the same text, so repeated failures are logged
- * once.
- */
+/** Describes why a call failed. One cause always yields the same text, so that it is logged only once. */
 function formatCloseReason(error: Error): string {
   const details = 'details' in error && typeof error.details === 'string' ? error.details : '';
   const reason = NO_CONNECTION.exec(details)?.[1] ?? (details === '' ? error.message : details);

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { brotliDecompress, gunzip, inflate } from 'node:zlib';
+import { getErrorCode, getErrorMessage } from '../error-details.ts';
 import { badRequest, Problem } from './problem.ts';
 
 /** Allowance for the JSON around the value in a write's body. */
@@ -18,10 +19,7 @@ const ADMIN_BODY_LIMIT: BodyLimit = {
   detail: `the body is larger than ${MAX_ADMIN_BODY_BYTES} bytes`,
 };
 
-/**
- * Reads the JSON body of an admin request and returns one field of it. Throws `Problem` if the body is not
- * JSON.
- */
+/** Returns one field of the JSON body of an admin request. Throws `Problem` if the body is not JSON. */
 export async function readBodyField(request: IncomingMessage, name: string): Promise<unknown> {
   const body = parseJson(await readBody(request, ADMIN_BODY_LIMIT));
   return typeof body === 'object' && body !== null ? Reflect.get(body, name) : undefined;
@@ -35,10 +33,7 @@ export function readValueBody(request: IncomingMessage, maxValueBytes: number): 
   });
 }
 
-/**
- * Reads a request body as text, decompressing it if needed. Throws `Problem` if it exceeds the limit or is
- * not UTF-8.
- */
+/** Reads a body as text, decompressed if needed. Throws `Problem` if it is too large or not UTF-8. */
 async function readBody(request: IncomingMessage, limit: BodyLimit): Promise<string> {
   const encoding = request.headers['content-encoding']?.trim().toLowerCase() ?? 'identity';
   const encodedBody = await readBytes(request, limit);
@@ -66,7 +61,7 @@ function decompress(body: Buffer, encoding: string, limit: BodyLimit): Promise<B
   return new Promise((resolve, reject) => {
     decompressor(body, { maxOutputLength: limit.maxBytes }, (error, decompressed) => {
       if (error === null) resolve(decompressed);
-      else if ('code' in error && error.code === 'ERR_BUFFER_TOO_LARGE') reject(createTooLargeProblem(limit));
+      else if (getErrorCode(error) === 'ERR_BUFFER_TOO_LARGE') reject(createTooLargeProblem(limit));
       else reject(badRequest(`the body is not valid ${encoding}`));
     });
   });
@@ -84,8 +79,7 @@ function readBytes(request: IncomingMessage, limit: BodyLimit): Promise<Buffer> 
     let totalBytes = 0;
     request.on('data', (chunk: Buffer) => {
       totalBytes += chunk.length;
-      // Keep reading, but discard the rest: destroying the request would keep the 413 from reaching the
-      // client.
+      // Keep reading, but discard the rest: destroying the request would lose the 413 response.
       if (totalBytes > limit.maxBytes) reject(createTooLargeProblem(limit));
       else chunks.push(chunk);
     });
@@ -99,7 +93,6 @@ export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : '';
-    throw badRequest(`the body is not valid JSON: ${reason}`);
+    throw badRequest(`the body is not valid JSON: ${getErrorMessage(error)}`);
   }
 }

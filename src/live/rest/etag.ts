@@ -3,17 +3,13 @@ import { hash } from 'node:crypto';
 /** 22 Base64 characters hold 132 bits, enough to make collisions negligible. */
 const ETAG_CHARACTERS = 22;
 
-/**
- * Computes the ETag of a value. It is a hash, so equal values have equal ETags, and read repair does not
- * change it.
- */
+/** An ETag is a hash of the value, so equal values have equal ETags, and read repair does not change it. */
 export function computeEtag(value: string): string {
   return `"${hash('sha1', value, 'base64').slice(0, ETAG_CHARACTERS)}"`;
 }
 
 /**
- * Whether an If-Match header, such as `"a", "b"` or `*`, matches `value`. A null value means that the key is
- * absent.
+ * Whether an If-Match header, such as `"a", "b"` or `*`, matches `value`, which is null for an absent key.
  */
 export function matchesEtag(header: string, value: string | null): boolean {
   if (header.trim() === '*') return value !== null;

@@ -2,11 +2,11 @@ import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { AccessControl } from './access-control.ts';
+import type { FastPathRequest } from './fast-path-request.ts';
+import { FastPathRequestReader } from './fast-path-request.ts';
 import type { KvRoutes } from './kv.ts';
-import type { PlainRequest } from './plain-request.ts';
-import { PlainRequestReader } from './plain-request.ts';
 import type { ResponseWriter } from './reply.ts';
-import { replyError } from './reply.ts';
+import { sendError } from './reply.ts';
 
 export interface FastPathOptions {
   readonly kv: KvRoutes;
@@ -44,8 +44,7 @@ export function createFastPath(options: FastPathOptions): (socket: Socket) => vo
       if (connections.size === 0) clearInterval(timer);
     };
     const connection = new Connection(socket, options, release);
-    // Share one timer between all connections. A per-socket timeout would be reset on every packet, which is
-    // slower.
+    // One timer for all connections is faster than a timeout per socket, which is reset on every packet.
     if (connections.size === 0)
       timer = setInterval(closeIdleConnections, options.idleMs / CHECKS_PER_IDLE_TIME);
     connections.add(connection);
@@ -53,15 +52,12 @@ export function createFastPath(options: FastPathOptions): (socket: Socket) => vo
   };
 }
 
-/**
- * One fast-path connection. It handles one request at a time, and doubles as the response object for that
- * request.
- */
+/** One fast-path connection. It handles one request at a time, and doubles as its response object. */
 class Connection implements ResponseWriter {
   readonly #socket: Socket;
   readonly #options: FastPathOptions;
   readonly #onReleased: () => void;
-  readonly #reader = new PlainRequestReader();
+  readonly #reader = new FastPathRequestReader();
   readonly #onData = (chunk: Buffer): void => this.#receive(chunk);
   /** Received bytes that have not been parsed yet. */
   #input: Buffer = EMPTY_BUFFER;
@@ -116,16 +112,16 @@ class Connection implements ResponseWriter {
     this.#handleRequest(request);
   }
 
-  #handleRequest({ method, path, query, body, authorization, ifNoneMatch }: PlainRequest): void {
+  #handleRequest({ method, encodedKey, query, body, authorization, ifNoneMatch }: FastPathRequest): void {
     const { kv, accessControl, reportError } = this.#options;
     this.#lastActiveAt = performance.now();
     this.#method = method;
     this.writableEnded = false;
-    const fail = (error: unknown): void => replyError(this, error, reportError);
+    const fail = (error: unknown): void => sendError(this, error, reportError);
     try {
       accessControl.check(method, authorization);
       const headers = ifNoneMatch === undefined ? NO_HEADERS : { 'if-none-match': ifNoneMatch };
-      const pending = kv.handle({ method, headers, readText: () => body }, this, path, query);
+      const pending = kv.handle({ method, headers, readText: () => body }, this, encodedKey, query);
       if (pending !== undefined) pending.catch(fail);
     } catch (error) {
       fail(error);
@@ -151,10 +147,7 @@ class Connection implements ResponseWriter {
     else if (socket.isPaused()) setImmediate(() => this.#resume());
   }
 
-  /**
-   * Waits for a slow client to read a large response. Disconnects the client if it makes no progress for
-   * `idleMs`.
-   */
+  /** Waits for a slow client to read a large response. Disconnects it after `idleMs` without progress. */
   #awaitDrain(): void {
     const socket = this.#socket;
     const disconnect = (): unknown => socket.destroy();
@@ -192,10 +185,7 @@ class Connection implements ResponseWriter {
 let cachedSecond = 0;
 let endOfHead = '';
 
-/**
- * Returns the final header lines of every response. They contain the date, so they are rebuilt once per
- * second.
- */
+/** Returns the final header lines of every response. They hold the date, so they are rebuilt each second. */
 function formatEndOfHead(): string {
   const second = Math.floor(Date.now() / 1_000);
   if (second !== cachedSecond) {

@@ -1,11 +1,10 @@
 import type { Server } from 'node:http';
 import { createServer, STATUS_CODES } from 'node:http';
+import { getErrorCode } from '../error-details.ts';
 import { LIMITS } from '../limits.ts';
 import { Problem } from './problem.ts';
 
-/**
- * Keep-alive timeout. It exceeds the 60 seconds that load balancers commonly use, so that they close first.
- */
+/** Keep-alive timeout. It exceeds the usual 60 seconds of load balancers, so that they close first. */
 export const IDLE_TIMEOUT_MS = 65_000;
 
 /**
@@ -30,7 +29,7 @@ export function createHttpServer(requestTimeoutMs: number): Server {
 }
 
 function toProblem(error: Error): Problem {
-  const code = 'code' in error ? error.code : undefined;
+  const code = getErrorCode(error);
   if (code === 'HPE_HEADER_OVERFLOW')
     return new Problem(
       431,

@@ -1,9 +1,9 @@
 import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
-import type { Watchers } from '../runtime/watchers.ts';
+import type { WatchRegistry } from '../runtime/watchers.ts';
 import { readValueBody } from './body.ts';
-import { handleCollection } from './collection.ts';
 import type { KvRoutes } from './kv.ts';
+import { handleMultiKeyRead } from './multi-key.ts';
 import {
   headerParameter,
   jsonBody,
@@ -90,18 +90,15 @@ const KEY_PAGE_SCHEMA = {
 export interface KeyContext {
   readonly kv: KvRoutes;
   readonly requestQueue: RequestQueue;
-  readonly watchers: Watchers;
+  readonly watchers: WatchRegistry;
 }
 
-function handleKey({ kv }: KeyContext, { request, response, method, parameter, query }: RouteCall) {
+function handleKey({ kv }: KeyContext, { request, response, method, pathParameter, query }: RouteCall) {
   const readText = (maxValueBytes: number) => readValueBody(request, maxValueBytes);
-  return kv.handle({ method, headers: request.headers, readText }, response, parameter, query);
+  return kv.handle({ method, headers: request.headers, readText }, response, pathParameter, query);
 }
 
-/**
- * The routes that read, write, list and watch keys. Each entry holds a handler and its OpenAPI description.
- * They are served as part of `NODE_ROUTES`.
- */
+/** The part of `NODE_ROUTES` that reads, writes, lists and watches keys, with its OpenAPI descriptions. */
 export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
   'GET /kv/{key}': {
     summary: 'Read a key',
@@ -199,7 +196,7 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       400: BAD_REQUEST,
       503: problemResponse('Keys may be missing'),
     },
-    handle: ({ requestQueue }, { response, query }) => handleCollection(requestQueue, response, query),
+    handle: ({ requestQueue }, { response, query }) => handleMultiKeyRead(requestQueue, response, query),
   },
   'GET /watch': {
     summary: 'Watch keys: their values, and then each change, as server-sent events',

@@ -4,32 +4,32 @@ import { LIMITS } from '../limits.ts';
 import type { LiveNode } from '../live-node.ts';
 import type { MemoryLimit } from '../memory-limit.ts';
 import type { Metrics } from '../metrics.ts';
+import { describeArcs } from './describe-ring.ts';
 import type { KeyContext } from './key-routes.ts';
 import { KEY_ROUTES } from './key-routes.ts';
 import {
-  createOpenApi,
+  createOpenApiDocument,
   jsonBody,
   jsonResponse,
   problemResponse,
   queryParameter,
   textResponse,
 } from './openapi.ts';
+import { QueryParameters } from './parameters.ts';
+import { Problem } from './problem.ts';
+import { jsonReply } from './reply.ts';
+import type { RingChanges } from './ring-changes.ts';
+import { parseRemovalMode } from './ring-changes.ts';
+import type { Route } from './route-table.ts';
 import {
-  createHealthPage,
-  createPartitionPage,
-  createReadyPage,
-  createRingPage,
   describeNodes,
   describeStatus,
   dumpRecords,
-} from './pages.ts';
-import { QueryParameters } from './parameters.ts';
-import { Problem } from './problem.ts';
-import { json } from './reply.ts';
-import type { RingChanges } from './ring-changes.ts';
-import { parseRemovalMode } from './ring-changes.ts';
-import { describeArcs } from './ring-page.ts';
-import type { Route } from './route-table.ts';
+  handleHealth,
+  handlePartition,
+  handleReady,
+  handleRing,
+} from './status-routes.ts';
 
 /** The parts of a node that route handlers use. */
 export interface NodeContext extends KeyContext {
@@ -37,9 +37,7 @@ export interface NodeContext extends KeyContext {
   readonly configuration: Configuration;
   readonly metrics: Metrics;
   readonly httpClient: HttpClient;
-  /**
-   * Components whose warnings `GET /ready` reports: problems that need attention but do not stop the node.
-   */
+  /** Components whose warnings `GET /ready` reports. These need attention but do not stop the node. */
   readonly warningSources: readonly Pick<MemoryLimit, 'warning'>[];
   readonly ringChanges: RingChanges;
 }
@@ -50,10 +48,7 @@ const CHANGE_RESPONSES = {
   409: problemResponse('The state of the ring does not allow it'),
 };
 
-/**
- * The HTTP API of a node, keyed by method and path. `/openapi.json` and the docs are generated from this
- * table.
- */
+/** The HTTP API of a node, by method and path. `/openapi.json` and the docs are generated from it. */
 export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
   ...KEY_ROUTES,
   'GET /health': {
@@ -63,7 +58,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
       503: jsonResponse('Failed; the node exits within a second, and `detail` gives the reason'),
     },
     isPublic: true,
-    handle: ({ node }) => createHealthPage(node),
+    handle: ({ node }) => handleHealth(node),
   },
   'GET /ready': {
     summary: 'Readiness: whether the node can serve',
@@ -72,32 +67,35 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
       503: jsonResponse('Not ready; `detail` gives the reason'),
     },
     isPublic: true,
-    handle: ({ node, warningSources }) => createReadyPage(node, warningSources),
+    handle: ({ node, warningSources }) => handleReady(node, warningSources),
   },
   'GET /status': {
     summary: 'State of this node, and the members that it sees',
     handle: ({ node, configuration, metrics }) =>
-      json({ ...describeStatus(node, configuration), requests: metrics.requests }),
+      jsonReply({ ...describeStatus(node, configuration), requests: metrics.requests }),
   },
   'GET /nodes': {
     summary: 'Members and owners of the ring, with their addresses and health',
-    handle: ({ node }) => json(describeNodes(node)),
+    handle: ({ node }) => jsonReply(describeNodes(node)),
   },
-  'GET /cluster/nodes': { summary: 'The same as `/nodes`', handle: ({ node }) => json(describeNodes(node)) },
+  'GET /cluster/nodes': {
+    summary: 'The same as `/nodes`',
+    handle: ({ node }) => jsonReply(describeNodes(node)),
+  },
   'GET /ring': {
     summary: 'Owners of the ring with their shares, and the pending change',
     responses: RING_RESPONSES,
-    handle: ({ node, httpClient }) => createRingPage(node, httpClient),
+    handle: ({ node, httpClient }) => handleRing(node, httpClient),
   },
   'GET /ring/arcs': {
     summary: 'Ring tokens and their owners, which let clients find the primary replica of a key',
     responses: RING_RESPONSES,
-    handle: ({ node }) => json(describeArcs(node)),
+    handle: ({ node }) => jsonReply(describeArcs(node)),
   },
   'GET /partition/{key}': {
     summary: 'Replicas of a key',
     responses: { 200: jsonResponse('The replicas'), 503: problemResponse('No replica is up') },
-    handle: ({ node }, { parameter }) => createPartitionPage(node, parameter),
+    handle: ({ node }, { pathParameter }) => handlePartition(node, pathParameter),
   },
   'GET /debug/dump': {
     summary: 'Records stored on this node; `?key=` or `?limit=` selects a subset',
@@ -110,7 +108,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
       ),
     ],
     handle: ({ node }, { query }) =>
-      json(dumpRecords(node, query === '' ? undefined : new QueryParameters(query, ['key', 'limit']))),
+      jsonReply(dumpRecords(node, query === '' ? undefined : new QueryParameters(query, ['key', 'limit']))),
   },
   'GET /metrics': {
     summary: 'Metrics for Prometheus',
@@ -119,7 +117,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
   },
   'GET /openapi.json': {
     summary: 'This description, as OpenAPI 3.1',
-    handle: () => json(createOpenApi('Orrery', NODE_ROUTES)),
+    handle: () => jsonReply(createOpenApiDocument('Orrery', NODE_ROUTES)),
   },
   'POST /cluster/leave': {
     summary: 'Make this node hand over its keys, leave the ring and exit',
@@ -139,24 +137,21 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
       404: problemResponse('No such node'),
       503: problemResponse('The node is unreachable'),
     },
-    handle: ({ ringChanges }, { parameter, query }) =>
-      ringChanges.remove(Number(parameter), parseRemovalMode(query)),
+    handle: ({ ringChanges }, { pathParameter, query }) =>
+      ringChanges.remove(Number(pathParameter), parseRemovalMode(query)),
   },
   'POST /cluster/change': {
     summary: 'Cancel, halt or resume (`go-on`) the pending change of the ring',
     requestBody: jsonBody({ action: { enum: ['cancel', 'halt', 'go-on'] } }),
     responses: { ...CHANGE_RESPONSES, 400: problemResponse('Bad request') },
-    handle: ({ ringChanges }, { request }) => ringChanges.change(request),
+    handle: ({ ringChanges }, { request }) => ringChanges.controlPendingChange(request),
   },
   'POST /cluster/nodes': {
     summary: 'Always refused, because only a controller can start nodes',
     responses: { 409: problemResponse('This is a node, not a controller') },
     handle: ({ node }) => {
-      throw new Problem(
-        409,
-        'This is a node',
-        `only a controller starts nodes; to start one yourself, use the command serve with --join ${node.address}`,
-      );
+      const detail = `only a controller starts nodes; to start one yourself, use the command serve with --join ${node.address}`;
+      throw new Problem(409, 'This is a node', detail);
     },
   },
 };

@@ -78,9 +78,11 @@ const PATH_PARAMETERS = [
     required: true,
     schema: { type: 'string', minLength: 1, maxLength: LIMITS.keyBytes },
   },
+  // A node ID.
   { name: 'id', in: 'path', required: true, schema: INTEGER },
 ];
 
+/** The bodies of `/kv/{key}`: a key that is found, a successful write, a 503 timeout, any other error. */
 const SCHEMAS = {
   Found: { type: 'object', properties: { found: { const: true }, value: {}, node_id: INTEGER } },
   Written: {
@@ -112,19 +114,19 @@ const SCHEMAS = {
       type: { type: 'string' },
       title: { type: 'string' },
       status: INTEGER,
-      detail: { type: 'string', description: 'what to do' },
+      detail: { type: 'string', description: 'what went wrong, and what to do about it' },
     },
   },
 };
 
-/**
- * Builds the OpenAPI 3.1 document of a server.
- * @param routes keyed by method and path, such as `GET /ring`
- */
-export function createOpenApi(title: string, routes: Readonly<Record<string, RouteDescription>>): object {
+/** Builds a server's OpenAPI 3.1 document. `routes` is keyed by method and path, such as `GET /ring`. */
+export function createOpenApiDocument(
+  title: string,
+  routes: Readonly<Record<string, RouteDescription>>,
+): object {
   const paths: Record<string, object> = {};
-  for (const [name, route] of Object.entries(routes)) {
-    const [method = '', path = ''] = name.split(' ');
+  for (const [methodAndPath, route] of Object.entries(routes)) {
+    const [method = '', path = ''] = methodAndPath.split(' ');
     const parameters = PATH_PARAMETERS.filter((parameter) => path.includes(`{${parameter.name}}`));
     paths[path] = {
       parameters,

@@ -12,17 +12,17 @@ export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfie
 const DEFAULT_KEYS_PER_PAGE = 100;
 
 /**
- * Typed access to a request's query parameters. The constructor throws a 400 `Problem` for a parameter that
- * is not in `allowedNames`, and each getter throws one for an invalid value.
+ * Typed access to a request's query parameters, and to its idempotency headers. The constructor throws a 400
+ * `Problem` for a parameter that is not in `allowedNames`, and each getter throws one for an invalid value.
  */
 export class QueryParameters {
   /** Undefined if the query string is empty. */
   readonly #searchParams: URLSearchParams | undefined;
   /** The request's `Idempotency-Key`, which makes a retried compare-and-set write apply at most once. */
-  readonly token: Token | undefined;
+  readonly idempotencyToken: Token | undefined;
 
   constructor(query: string, allowedNames: readonly string[], headers: IncomingHttpHeaders = {}) {
-    this.token = parseIdempotencyToken(headers);
+    this.idempotencyToken = parseIdempotencyToken(headers);
     if (query === '') return;
     this.#searchParams = new URLSearchParams(query);
     for (const name of this.#searchParams.keys())
@@ -70,18 +70,20 @@ export class QueryParameters {
   }
 
   /** The key after which a listing continues, decoded from the `cursor` parameter. */
-  get after(): Key | undefined {
+  get cursorKey(): Key | undefined {
     const cursor = this.#get('cursor');
     if (cursor === undefined) return undefined;
     const bytes = Buffer.from(cursor, 'base64url');
     // Node skips invalid characters when decoding, so validate by encoding again.
     if (bytes.length === 0 || bytes.toString('base64url') !== cursor)
-      throw badRequest('cursor is not that of an earlier page; leave it out for the first page');
+      throw badRequest(
+        'cursor is invalid: pass the cursor of the previous page, or leave it out for the first',
+      );
     return key(bytes.toString());
   }
 
   /** The position from which a watch resumes, from the `after` parameter. */
-  get position(): string | undefined {
+  get watchPosition(): string | undefined {
     return this.#get('after');
   }
 
@@ -111,6 +113,7 @@ export class QueryParameters {
   }
 }
 
+/** A client sets `Idempotency-Repeated: true` if it may have sent this write before. */
 function parseIdempotencyToken(headers: IncomingHttpHeaders): Token | undefined {
   const { 'idempotency-key': id, 'idempotency-repeated': repeated } = headers;
   if (id === undefined) return undefined;
@@ -142,15 +145,12 @@ export function parseKey(text: string): Key {
     throw new Problem(
       414,
       'Key too long',
-      `the key has more than ${LIMITS.keyBytes} bytes in UTF-8, the most for a key`,
+      `the key has more than ${LIMITS.keyBytes} bytes in UTF-8: use a shorter one`,
     );
   return key(text);
 }
 
-/**
- * Whether `text` exceeds `maxBytes` in UTF-8. A code unit takes at most 3 bytes, so short strings are not
- * measured.
- */
+/** Whether `text` exceeds `maxBytes` in UTF-8. A code unit takes up to 3 bytes, so short texts are safe. */
 export function exceedsBytes(text: string, maxBytes: number): boolean {
   return text.length * 3 > maxBytes && Buffer.byteLength(text) > maxBytes;
 }

@@ -8,9 +8,18 @@ import type { LiveNode } from '../live-node.ts';
 import { readBodyField } from './body.ts';
 import { badRequest, Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
-import { json } from './reply.ts';
+import { jsonReply } from './reply.ts';
 
+/** `go-on` resumes a halted change. */
 const ACTIONS = ['cancel', 'halt', 'go-on'] as const;
+
+/**
+ * How a node is removed from the ring:
+ * - `graceful`: the node is up and hands over its keys.
+ * - `dead`: the node is gone. It is removed once the other owners have all its records.
+ * - `forced`: the node is gone. It is removed right away, and records that only it had are lost.
+ */
+type RemovalMode = 'graceful' | 'dead' | 'forced';
 
 /**
  * Handles the admin routes that change the ring's owners: leave, remove, cancel, halt and resume. Changes run
@@ -25,30 +34,26 @@ export class RingChanges {
     this.#httpClient = httpClient;
   }
 
-  /**
-   * Makes this node hand over its keys, leave the ring and exit. Throws `Problem` if it is the only owner.
-   */
+  /** `POST /cluster/leave`: this node hands over its keys and exits. Throws if it is the only owner. */
   leave(): HttpReply {
     const { epoch, id } = this.#node;
     checkNotLastOwner(epoch, id);
     this.#node.requestRingChange({ kind: 'leave', node: id, epoch: epoch.number });
-    return json({ status: 'leaving', node_id: id }, 202);
+    return jsonReply({ status: 'leaving', node_id: id }, 202);
   }
 
   /**
-   * Removes a node from the ring. A live node must hand over its keys, so the request is forwarded to that
+   * `DELETE /cluster/nodes/{id}`. A live node must hand over its keys, so the request is forwarded to that
    * node. A dead node is removed by the remaining owners.
    */
   async remove(requestedId: number, mode: RemovalMode): Promise<HttpReply> {
     const { epoch, address } = this.#node;
     // Nodes that are still joining (`target`) can be removed too.
     const id = [...epoch.owners, ...(epoch.target ?? [])].find((owner) => owner.id === requestedId)?.id;
-    if (id === undefined)
-      throw new Problem(
-        404,
-        'No such node',
-        `node ${requestedId} owns no part of the ring; GET /ring lists the owners`,
-      );
+    if (id === undefined) {
+      const detail = `node ${requestedId} owns no part of the ring; GET /ring lists the owners`;
+      throw new Problem(404, 'No such node', detail);
+    }
     if (mode === 'graceful' && id === this.#node.id) return this.leave();
     checkNotLastOwner(epoch, id);
     const nodeAddress = this.#node.addressOf(id);
@@ -72,20 +77,17 @@ export class RingChanges {
     if (id === this.#node.id || isAlive)
       throw new Problem(
         409,
-        'It is alive',
+        'Node is alive',
         `node ${id} replies at ${nodeAddress}: leave out --dead (in HTTP, dead=true), so that it hands over its keys`,
       );
-    this.#node.requestRingChange({
-      kind: 'leave',
-      node: id,
-      epoch: this.#node.epoch.number,
-      ...(mode === 'forced' ? { lost: true } : {}),
-    });
-    return json({ status: 'leaving', node_id: id }, 202);
+    // With `lost`, the change waits neither for the node's vote nor for its records.
+    const lost = mode === 'forced' ? ({ lost: true } as const) : {};
+    this.#node.requestRingChange({ kind: 'leave', node: id, epoch: this.#node.epoch.number, ...lost });
+    return jsonReply({ status: 'leaving', node_id: id }, 202);
   }
 
-  /** Cancels, halts or resumes the pending change. Throws `Problem` if there is none. */
-  async change(request: IncomingMessage): Promise<HttpReply> {
+  /** `POST /cluster/change`: cancels, halts or resumes the pending change. Throws if there is none. */
+  async controlPendingChange(request: IncomingMessage): Promise<HttpReply> {
     const requested = await readBodyField(request, 'action');
     const action = ACTIONS.find((candidate) => candidate === requested);
     if (action === undefined)
@@ -98,7 +100,7 @@ export class RingChanges {
         'the ring is not changing now; GET /ring shows pending changes',
       );
     this.#node.requestRingChange(createRingChange(action, epochNumber));
-    return json({ status: action, epoch: epochNumber }, 202);
+    return jsonReply({ status: action, epoch: epochNumber }, 202);
   }
 }
 
@@ -111,18 +113,10 @@ function checkNotLastOwner({ owners, target = owners }: Epoch, id: NodeId): void
   if (target.some((owner) => owner.id !== id)) return;
   throw new Problem(
     409,
-    'It is the last one',
+    'Last node',
     `node ${id} owns the whole ring: let another one join first, or stop it`,
   );
 }
-
-/**
- * How a node is removed from the ring:
- * - `graceful`: the node is up and hands over its keys.
- * - `dead`: the node is gone. It is removed once the other owners have all its records.
- * - `forced`: the node is gone. It is removed right away, and records that only it had are lost.
- */
-type RemovalMode = 'graceful' | 'dead' | 'forced';
 
 /** Parses the query of `DELETE /cluster/nodes/{id}`. Throws `Problem` for unknown parameters. */
 export function parseRemovalMode(query: string): RemovalMode {

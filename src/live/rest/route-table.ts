@@ -17,15 +17,12 @@ export interface Exchange {
 /** The argument of a route handler. */
 export interface RouteCall extends Exchange {
   /** The value of the route's `{id}` or `{key}` placeholder, still percent-encoded. */
-  readonly parameter: string;
+  readonly pathParameter: string;
 }
 
 /** A route: its handler, plus the OpenAPI description and access rule that it inherits. */
 export interface Route<Context> extends RouteDescription {
-  /**
-   * Returns the reply, or nothing if it writes the response itself. Throws or rejects with `Problem` on
-   * errors.
-   */
+  /** Returns the reply, or nothing if it writes the response itself. Throws or rejects with `Problem`. */
   readonly handle: (
     context: Context,
     call: RouteCall,
@@ -34,10 +31,7 @@ export interface Route<Context> extends RouteDescription {
 
 const METHODS = ['GET', 'HEAD', 'PUT', 'POST', 'DELETE'];
 
-/**
- * Splits a request's URL into path and query. Also accepts the absolute URLs that proxies send (RFC 9112,
- * §3.2.2).
- */
+/** Splits the URL into path and query. Accepts the absolute URLs of proxies too (RFC 9112, §3.2.2). */
 export function createExchange(request: IncomingMessage, response: ServerResponse): Exchange {
   const { method = 'GET', url = '/' } = request;
   // Replaces the scheme and host with `/`. Any other target, such as `*`, just gets that prefix.
@@ -52,7 +46,7 @@ interface RouteMatch<Context> {
   readonly route: Route<Context>;
   /** The route's path pattern, such as `/partition/{key}`. */
   readonly template: string;
-  readonly parameter: string;
+  readonly pathParameter: string;
 }
 
 /**
@@ -71,7 +65,7 @@ export class RouteTable<Context> {
     for (const [name, route] of Object.entries(routes)) {
       const template = name.slice(name.indexOf(' ') + 1);
       if (template.includes('{')) this.#patterns.push({ pattern: createPattern(name), route, template });
-      else this.#exactRoutes.set(name, { route, template, parameter: '' });
+      else this.#exactRoutes.set(name, { route, template, pathParameter: '' });
     }
   }
 
@@ -81,16 +75,13 @@ export class RouteTable<Context> {
     const exactMatch = this.#exactRoutes.get(name);
     if (exactMatch !== undefined) return exactMatch;
     for (const { pattern, route, template } of this.#patterns) {
-      const parameter = pattern.exec(name)?.[1];
-      if (parameter !== undefined) return { route, template, parameter };
+      const pathParameter = pattern.exec(name)?.[1];
+      if (pathParameter !== undefined) return { route, template, pathParameter };
     }
     return undefined;
   }
 
-  /**
-   * Whether a request needs no token. An unsupported method on a public path is public too, so it gets 405,
-   * not 401.
-   */
+  /** Whether a request needs no token. A wrong method on a public path needs none, and gets 405, not 401. */
   isPublic(method: string, path: string): boolean {
     return (this.find(method, path) ?? this.find('GET', path))?.route.isPublic === true;
   }
@@ -99,13 +90,11 @@ export class RouteTable<Context> {
   async serve(context: Context, exchange: Exchange): Promise<void> {
     const match = this.find(exchange.method, exchange.path);
     if (match === undefined) return this.#replyWithoutRoute(exchange);
-    const reply = await match.route.handle(context, { ...exchange, parameter: match.parameter });
+    const reply = await match.route.handle(context, { ...exchange, pathParameter: match.pathParameter });
     if (reply !== undefined) sendReply(exchange.response, reply);
   }
 
-  /**
-   * Handles a request with no matching route: answers OPTIONS, and throws a 404 or 405 `Problem` otherwise.
-   */
+  /** For a request without a route: answers OPTIONS, and throws a 404 or 405 `Problem` otherwise. */
   #replyWithoutRoute({ method, path, response }: Exchange): void {
     const methods = METHODS.filter((candidate) => this.find(candidate, path) !== undefined);
     if (methods.length === 0)
@@ -120,10 +109,7 @@ export class RouteTable<Context> {
   }
 }
 
-/**
- * Compiles a route name to a regular expression. `{id}` matches up to ten digits; `{key}` may contain
- * slashes.
- */
+/** Compiles a route name to a pattern. `{id}` matches up to ten digits; `{key}` may contain slashes. */
 function createPattern(name: string): RegExp {
   const pattern = name
     .replace('{id}', '(\\d{1,10})')

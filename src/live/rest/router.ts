@@ -4,7 +4,7 @@ import { getEffectiveMethod } from '../compat/legacy-request.ts';
 import type { SpanResult, Tracing } from '../tracing/tracing.ts';
 import type { AccessControl } from './access-control.ts';
 import type { HttpReply } from './reply.ts';
-import { replyError, sendReply } from './reply.ts';
+import { sendError, sendReply } from './reply.ts';
 import type { Exchange, RouteTable } from './route-table.ts';
 import { createExchange } from './route-table.ts';
 
@@ -43,10 +43,7 @@ export async function routeRequest<Context>(routing: Routing<Context>, exchange:
   await routes.serve(context, exchange);
 }
 
-/**
- * Creates a node's node:http request listener, which adds metrics, tracing and error responses to
- * `routeRequest`.
- */
+/** Creates a node's request listener, which adds metrics, tracing and error responses to `routeRequest`. */
 export function createRouter<Context>(options: RouterOptions<Context>): RequestListener {
   const { routes, recordRequest, reportError, tracing } = options;
   return (request, response) => {
@@ -60,7 +57,7 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
         recordRequest(method, response.statusCode, (performance.now() - startedAt) / 1_000),
       );
     const handleRequest = (): void =>
-      void routeRequest(options, exchange).catch((error) => replyError(response, error, reportError));
+      void routeRequest(options, exchange).catch((error) => sendError(response, error, reportError));
     if (tracing === undefined) return handleRequest();
     const { traceparent } = request.headers;
     const template = routes.find(method, path)?.template;
@@ -74,7 +71,7 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
         ...(template === undefined ? {} : { 'http.route': template }),
       },
     };
-    const endSpan = tracing.serve(span, handleRequest);
+    const endSpan = tracing.runInServerSpan(span, handleRequest);
     response.once('close', () => endSpan(createSpanResult(response, path)));
   };
 }

@@ -6,57 +6,44 @@ import { hashText } from '../../lib/hash.ts';
 import { tryParseJson } from '../../lib/json.ts';
 import { LIMITS } from '../limits.ts';
 import type { WatchRequest } from '../runtime/watch-feed.ts';
-import type { WatchedRing, Watchers } from '../runtime/watchers.ts';
+import type { WatchedRing, WatchRegistry } from '../runtime/watchers.ts';
 import { badRequest, Problem } from './problem.ts';
 
-/** How long nodes remember deletions. An older position could miss some. One tick is one millisecond here. */
+/** Nodes remember deletions as long as hints, in ticks of 1 ms. An older position could miss some. */
 const MAX_AGE_MS = LAN.hintLifeTicks;
 
 const unsignedInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const memberId = v.pipe(unsignedInteger, v.minValue(1), v.maxValue(0x7fff_ffff));
 /**
- * A decoded position, in which one of the entries is the cluster marker:
- * `[timestampMs, [[member, incarnation, upTo], ...]]`
+ * A decoded token: `[timestampMs, [[member, incarnation, lastChangeIndex], ...]]`. One entry is the cluster
+ * marker, a fake member that carries a hash of the cluster ID, and that nodes of version 0.1.0 ignore.
  */
 const positionSchema = v.strictTuple([
   unsignedInteger,
-  v.array(
-    v.strictTuple([
-      // Node IDs are positive 32-bit integers.
-      v.pipe(unsignedInteger, v.minValue(1), v.maxValue(0x7fff_ffff)),
-      unsignedInteger,
-      unsignedInteger,
-    ]),
-  ),
+  v.array(v.strictTuple([memberId, unsignedInteger, unsignedInteger])),
 ]);
+/** Identifies the cluster marker, since no real member has this incarnation. */
+const MARKER_INCARNATION = 0;
+/** Any valid node ID will do. */
+const MARKER_MEMBER = 1;
 
 /**
  * Encodes a watch position (how far the watch has read each member's changes) as an opaque base64url token.
  * The token includes the current time and the cluster, so that any node can validate it and resume the watch.
  */
-export function formatPosition(position: WatchPosition, cluster: string, nowMs: number): string {
+export function encodePositionToken(position: WatchPosition, clusterId: string, nowMs: number): string {
   const memberPositions = position.map(({ member, incarnation, upTo }) => [member, incarnation, upTo]);
-  const entries = [createClusterMarker(cluster), ...memberPositions];
+  const entries = [[MARKER_MEMBER, MARKER_INCARNATION, hashClusterId(clusterId)], ...memberPositions];
   return Buffer.from(JSON.stringify([nowMs, entries])).toString('base64url');
 }
 
-/** No real member has this incarnation. */
-const MARKER_INCARNATION = 0;
-/** Any valid node ID will do. */
-const MARKER_MEMBER = 1;
-
-/** Encodes a hash of the cluster ID as a fake member entry, which nodes of version 0.1.0 ignore. */
-const createClusterMarker = (cluster: string) =>
-  [MARKER_MEMBER, MARKER_INCARNATION, hashCluster(cluster)] as const;
-
 /** Returns an unsigned hash, as `positionSchema` requires. */
-const hashCluster = (cluster: string): number => hashText(cluster, 0) >>> 0;
+const hashClusterId = (clusterId: string): number => hashText(clusterId, 0) >>> 0;
 
-/**
- * Returns the ring for a new watch. Throws a 503 `Problem` if the node has no ring yet or too many watches.
- */
-export function requireRing({ ring, count }: Watchers): WatchedRing {
+/** Returns the ring for a new watch. Throws a 503 `Problem` if the node has none yet, or too many watches. */
+export function admitWatch({ ring, count }: WatchRegistry): WatchedRing {
   if (ring === undefined)
-    throw new Problem(503, 'Not now', 'this node has not joined its ring yet: try another node');
+    throw new Problem(503, 'Not ready', 'this node has not joined its ring yet: try another node');
   if (count >= LIMITS.watchers)
     throw new Problem(
       503,
@@ -76,11 +63,11 @@ export function parseWatchStart(
   nowMs: number,
 ): Omit<WatchRequest, 'selection'> {
   if (text === undefined) return {};
-  return text === 'now' ? { fromNow: true } : { after: parsePosition(text, ring, nowMs) };
+  return text === 'now' ? { fromNow: true } : { after: decodePositionToken(text, ring, nowMs) };
 }
 
 /** Decodes a token. Throws `Problem` if it is malformed, expired or from another cluster. */
-function parsePosition(text: string, ring: WatchedRing, nowMs: number): WatchPosition {
+function decodePositionToken(text: string, ring: WatchedRing, nowMs: number): WatchPosition {
   const parsed = v.safeParse(positionSchema, tryParseJson(Buffer.from(text, 'base64url').toString()));
   if (!parsed.success)
     throw badRequest(`'${text}' is not a position of a watch; leave it out to start with all keys`);
@@ -93,21 +80,20 @@ function parsePosition(text: string, ring: WatchedRing, nowMs: number): WatchPos
     );
   const memberPositions = entries.filter(([, incarnation]) => incarnation !== MARKER_INCARNATION);
   const [, , clusterHash] = entries.find(([, incarnation]) => incarnation === MARKER_INCARNATION) ?? [];
-  // Tokens from version 0.1.0 have no cluster marker. Accept such a token if any of its members is in the
-  // ring.
+  // Tokens from version 0.1.0 have no cluster marker. One of their members must be in the ring instead.
   const isSameCluster =
     clusterHash === undefined
       ? memberPositions.some(([member]) => ring.members.includes(member))
-      : clusterHash === hashCluster(ring.cluster);
+      : clusterHash === hashClusterId(ring.clusterId);
   if (!isSameCluster)
     throw new Problem(
       410,
-      'Of another cluster',
-      'this position is of another cluster, such as the one before a restore: watch without it, and drop all keys that are not reported',
+      'Wrong cluster',
+      'this position belongs to another cluster, such as the one before a restore: watch without it, and drop all keys that are not reported',
     );
-  return memberPositions.map(([member, incarnation, upTo]) => ({
+  return memberPositions.map(([member, incarnation, lastChangeIndex]) => ({
     member: nodeId(member),
     incarnation,
-    upTo,
+    upTo: lastChangeIndex,
   }));
 }

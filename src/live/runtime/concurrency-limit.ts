@@ -1,9 +1,6 @@
 import { Queue } from '../../lib/queue.ts';
 
-/**
- * The limit never drops below this. Otherwise a machine that is merely busy with other programs would queue
- * requests.
- */
+/** With a lower limit, a machine that is merely busy with other programs would queue requests. */
 const MIN_LIMIT = 64;
 const MAX_LIMIT = 4_096;
 /** Factor by which the limit shrinks after a slow reply. */

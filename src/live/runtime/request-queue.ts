@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Listing } from '../../core/listing/listing.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import { ChurnMap } from '../../lib/churn-map.ts';
@@ -8,13 +9,12 @@ import type { DecisionNote, ListingHandler, ReplyHandler, Runtime } from './runt
 import { Timers } from './timers.ts';
 
 const RETRY_DELAY_MS = 20;
+const DRAIN_POLL_MS = 20;
 /** The default request timeout allows for this many attempts. Large values get extra time. */
 const ATTEMPTS_PER_TIMEOUT = 2;
 /** How often `PauseDetector` is run, so that it can tell an idle process from a paused one. */
 const PAUSE_CHECK_MS = 100;
-/**
- * After a process pause, writes are held this long, so that pending connection close events are seen first.
- */
+/** After a process pause, writes are held this long, so that closed connections are noticed first. */
 const CLOSE_EVENTS_DELAY_MS = 50;
 
 const TIMED_OUT: OperationResult = { kind: 'unknown', reason: 'timeout' };
@@ -43,15 +43,14 @@ interface QueuedRequest {
 
 /**
  * Sits between the HTTP and gRPC handlers and the node's `Runtime`, and adds deadlines, a concurrency limit
- * and retries to client requests.
+ * and retries to requests for single keys. Batches and listings bypass the limit and are not retried.
  *
  * An operation that definitely did not happen, because too few replicas were available, is retried until its
  * deadline. A write that may have happened is never retried here.
  */
 export class RequestQueue {
   readonly #getRuntime: () => Runtime | undefined;
-  /** The default request timeout. */
-  readonly timeoutMs: number;
+  readonly defaultTimeoutMs: number;
   readonly #concurrencyLimit: ConcurrencyLimit;
   readonly #bindToTrace: (tryStart: () => boolean) => () => boolean;
   /** Unanswered requests by ticket, a sequence number that is local to this queue. */
@@ -79,7 +78,7 @@ export class RequestQueue {
   ) {
     this.#bindToTrace = bindToTrace;
     this.#getRuntime = getRuntime;
-    this.timeoutMs = ATTEMPTS_PER_TIMEOUT * attemptTimeoutMs;
+    this.defaultTimeoutMs = ATTEMPTS_PER_TIMEOUT * attemptTimeoutMs;
     // A reply is slow after a third of the attempt timeout. Queued operations start in a microtask, because
     // the core must finish its current step first.
     this.#concurrencyLimit = new ConcurrencyLimit(
@@ -98,7 +97,7 @@ export class RequestQueue {
   }
 
   /**
-   * Runs an operation and calls `reply` once with its result.
+   * Runs an operation and calls `reply` once, with its result and the core's report on it (`DecisionNote`).
    * @param clientTimeoutMs the client's own timeout; a write that has not started by then is dropped
    * @param connection if it closes, a write that has not started is dropped
    * @throws whatever `checkOperation` throws
@@ -125,20 +124,62 @@ export class RequestQueue {
       startedAt: 0,
     });
     this.#timers.set(ticket, deadline);
-    // The client of a write that arrives right after a pause may be long gone, so wait for its connection to
-    // close.
+    // After a pause, the client of a write may be long gone, so wait to see whether its connection closes.
     if (this.#pauseDetector.check(now) && operation.kind !== 'read')
-      setTimeout(() => this.#attempt(ticket), CLOSE_EVENTS_DELAY_MS);
-    else this.#attempt(ticket);
+      setTimeout(() => this.#enqueueAttempt(ticket), CLOSE_EVENTS_DELAY_MS);
+    else this.#enqueueAttempt(ticket);
   }
 
-  #attempt(ticket: number): void {
+  /** Runs a batch of independent operations. Any that miss the timeout are reported as unavailable. */
+  submitMany(
+    operations: readonly Operation[],
+    timeoutMs: number | undefined,
+    onReply: (results: readonly OperationResult[]) => void,
+  ): void {
+    const results: OperationResult[] = operations.map(() => UNAVAILABLE);
+    const runtime = this.#getRuntime();
+    let pendingCount = operations.length;
+    if (runtime === undefined || pendingCount === 0 || this.#isClosed) return onReply(results);
+    const timer = setTimeout(() => {
+      // Makes the callback below ignore late results.
+      pendingCount = 0;
+      onReply(results);
+    }, timeoutMs ?? this.defaultTimeoutMs);
+    runtime.requestMany(operations, (index, result) => {
+      if (pendingCount === 0) return;
+      results[index] = result;
+      pendingCount -= 1;
+      if (pendingCount > 0) return;
+      clearTimeout(timer);
+      onReply(results);
+    });
+  }
+
+  /** Lists one page of keys. */
+  list(listing: Listing, onReply: ListingHandler): void {
+    const runtime = this.#getRuntime();
+    if (runtime !== undefined && !this.#isClosed) return runtime.list(listing, onReply);
+    onReply({ kind: 'failed', reason: 'unavailable' }, /* getLocalRecord */ () => undefined);
+  }
+
+  /** Rejects new requests and waits up to `timeoutMs` for pending ones. Any that remain get no reply. */
+  async close(timeoutMs: number): Promise<void> {
+    this.#isClosed = true;
+    clearInterval(this.#pauseTimer);
+    const deadline = performance.now() + timeoutMs;
+    const isBusy = () => this.#pending.size + (this.#getRuntime()?.openRequestCount ?? 0) > 0;
+    while (isBusy() && performance.now() < deadline) await sleep(DRAIN_POLL_MS);
+    this.#pending.clear();
+    this.#timers.cancelAll();
+  }
+
+  #enqueueAttempt(ticket: number): void {
     if (this.#pending.get(ticket) !== undefined)
-      this.#concurrencyLimit.run(this.#bindToTrace(() => this.#tryStart(ticket)));
+      this.#concurrencyLimit.run(this.#bindToTrace(() => this.#startAttempt(ticket)));
   }
 
   /** Starts one attempt. Returns false if the request was answered or rescheduled instead. */
-  #tryStart(ticket: number): boolean {
+  #startAttempt(ticket: number): boolean {
     const queued = this.#pending.get(ticket);
     const runtime = this.#getRuntime();
     const now = performance.now();
@@ -166,17 +207,15 @@ export class RequestQueue {
   }
 
   #getDefaultTimeoutMs(operation: Operation): number {
-    return this.timeoutMs + ATTEMPTS_PER_TIMEOUT * this.#transferMs(operation);
+    return this.defaultTimeoutMs + ATTEMPTS_PER_TIMEOUT * this.#transferMs(operation);
   }
 
-  /** Returns the extra time allowed for transferring a large value. */
+  /** Returns the extra time allowed for transferring a large value. A tick is one millisecond. */
   #transferMs(operation: Operation): number {
-    return this.#getRuntime()?.node?.getTransferTicks(operation) ?? 0;
+    return this.#getRuntime()?.core?.getTransferTicks(operation) ?? 0;
   }
 
-  /**
-   * Schedules another attempt, or replies with `result` if the deadline is too close or the queue is closed.
-   */
+  /** Schedules another attempt, or replies with `result` if the deadline is near or the queue closed. */
   #retry(
     ticket: number,
     { deadline }: QueuedRequest,
@@ -185,7 +224,7 @@ export class RequestQueue {
   ): void {
     if (this.#isClosed || performance.now() + RETRY_DELAY_MS >= deadline)
       this.#reply(ticket, result, decision);
-    else setTimeout(() => this.#attempt(ticket), RETRY_DELAY_MS);
+    else setTimeout(() => this.#enqueueAttempt(ticket), RETRY_DELAY_MS);
   }
 
   #onDeadline(ticket: number): void {
@@ -201,54 +240,6 @@ export class RequestQueue {
     this.#pending.delete(ticket);
     this.#timers.cancel(ticket);
     queued.reply(result, decision);
-  }
-
-  /**
-   * Runs a batch of independent operations, without retries. Any that miss the timeout are reported as
-   * unavailable.
-   */
-  submitMany(
-    operations: readonly Operation[],
-    timeoutMs: number | undefined,
-    onReply: (results: readonly OperationResult[]) => void,
-  ): void {
-    const results: OperationResult[] = operations.map(() => UNAVAILABLE);
-    const runtime = this.#getRuntime();
-    let pendingCount = operations.length;
-    if (runtime === undefined || pendingCount === 0 || this.#isClosed) return onReply(results);
-    const timer = setTimeout(() => {
-      // Makes the callback below ignore late results.
-      pendingCount = 0;
-      onReply(results);
-    }, timeoutMs ?? this.timeoutMs);
-    runtime.requestMany(operations, (index, result) => {
-      if (pendingCount === 0) return;
-      results[index] = result;
-      pendingCount -= 1;
-      if (pendingCount > 0) return;
-      clearTimeout(timer);
-      onReply(results);
-    });
-  }
-
-  /** Rejects new requests and waits up to `timeoutMs` for pending ones. Any that remain get no reply. */
-  async close(timeoutMs: number): Promise<void> {
-    this.#isClosed = true;
-    clearInterval(this.#pauseTimer);
-    const deadline = performance.now() + timeoutMs;
-    const isBusy = () => this.#pending.size + (this.#getRuntime()?.openRequestCount ?? 0) > 0;
-    while (isBusy() && performance.now() < deadline)
-      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
-    this.#pending.clear();
-    this.#timers.cancelAll();
-  }
-
-  /** Lists one page of keys. */
-  list(listing: Listing, onReply: ListingHandler): void {
-    const runtime = this.#getRuntime();
-    if (runtime === undefined || this.#isClosed)
-      onReply({ kind: 'failed', reason: 'unavailable' }, () => undefined);
-    else runtime.list(listing, onReply);
   }
 }
 

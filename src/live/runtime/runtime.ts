@@ -11,6 +11,7 @@ import type { Node } from '../../core/node.ts';
 import type { NodeOptions } from '../../core/node-options.ts';
 import type { Note } from '../../core/note.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
+import type { Epoch } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import type { StoredRecord } from '../../core/record.ts';
 import type { Tick, Ticks } from '../../core/time.ts';
@@ -30,30 +31,24 @@ export type DecisionNote = Extract<Note, { readonly kind: 'operation-decided' }>
 /** Receives the result of an operation, and the core's report on it if there is one. */
 export type ReplyHandler = (result: OperationResult, decision: DecisionNote | undefined) => void;
 
-/**
- * Receives a page of keys. `getLocalRecord` returns a listed key's record if this node has its newest
- * version.
- */
+/** Receives a page of keys. `getLocalRecord` returns a key's record if this node has its newest version. */
 export type ListingHandler = (page: KeyPage, getLocalRecord: (key: Key) => StoredRecord | undefined) => void;
 
-/**
- * The I/O that a `Runtime` depends on. These callbacks run during a step, so they must not feed the node new
- * input.
- */
+/** The I/O of a `Runtime`. These callbacks run during a step, so they must not feed the node new input. */
 export interface RuntimeEnvironment {
   readonly clock: Clock;
   /** Sends a message to a peer, without any delivery guarantee. */
   readonly send: (to: NodeId, message: Message) => void;
-  /** Appends an entry to the write-ahead log. `Runtime.appended` must be called once it is durable. */
+  /** Appends an entry to the write-ahead log. `Runtime.onAppendDurable` must be called in response. */
   readonly append: (index: number, entry: LogEntry) => void;
-  /** Replaces the log up to index `upTo` with a snapshot. `Runtime.snapshotted` must be called when done. */
+  /** Replaces the log up to index `upTo`. `Runtime.onSnapshotDurable` must be called in response. */
   readonly snapshot: (upTo: number, entries: readonly LogEntry[]) => void;
   /** Receives a note, a diagnostic event from the core. */
   readonly note: (note: Note) => void;
   /** Called when a step throws, which leaves the node's state invalid. */
   readonly onFailure: (error: Error) => void;
   /** Records each input before the node processes it. */
-  readonly flight?: FlightRecorder | undefined;
+  readonly flightRecorder?: FlightRecorder | undefined;
 }
 
 interface OpenOperation {
@@ -72,6 +67,7 @@ export class Runtime implements Effects {
   readonly gatedNode: GatedNode;
   readonly #environment: RuntimeEnvironment;
   readonly #timers = new Timers<Timer>((timer) => this.#step({ kind: 'elapsed', now: this.#now, timer }));
+  /** A plain `Map` would keep finished operations in memory for long at this rate of change. */
   readonly #openOperations = new ChurnMap<RequestId, OpenOperation>();
   readonly #listings = new Map<RequestId, ListingHandler>();
   #lastRequestId: number;
@@ -79,28 +75,29 @@ export class Runtime implements Effects {
   #isStepping = false;
   #isStopped = false;
 
-  /**
-   * @param start.now the clock's time at boot
-   * @param start.firstRequest request IDs start after this number
-   */
+  /** @param start.requestIdBase request IDs start after this number */
   constructor(
     options: NodeOptions,
     environment: RuntimeEnvironment,
-    start: { readonly now?: Tick; readonly firstRequest?: number | undefined } = {},
+    start: { readonly bootedAt: Tick; readonly requestIdBase: number },
   ) {
-    const { now = environment.clock.now(), firstRequest = 0 } = start;
     this.#environment = environment;
-    this.#lastRequestId = firstRequest;
-    this.gatedNode = new GatedNode(options, now);
+    this.#lastRequestId = start.requestIdBase;
+    this.gatedNode = new GatedNode(options, start.bootedAt);
   }
 
   /** The core node. Undefined until the other nodes have granted this process its node ID. */
-  get node(): Node | undefined {
+  get core(): Node | undefined {
     return this.gatedNode.node;
   }
 
+  /** The newest known version of the ring. It may be known from the log before the core node exists. */
+  get epoch(): Epoch | undefined {
+    return this.gatedNode.epoch;
+  }
+
   /** Whether another process is using this node's ID. */
-  get isReplaced(): boolean {
+  get isIdTaken(): boolean {
     return this.gatedNode.isTaken(this.#now);
   }
 
@@ -118,8 +115,8 @@ export class Runtime implements Effects {
    * (incarnation), so at any level but `one` this node must first know the current incarnations of a quorum.
    */
   canReachReplicas({ key, level }: Operation): boolean {
-    const { node } = this;
-    return node !== undefined && (level === 'one' || node.knowsReplicas(key));
+    const { core } = this;
+    return core !== undefined && (level === 'one' || core.knowsReplicas(key));
   }
 
   start(): void {
@@ -136,26 +133,26 @@ export class Runtime implements Effects {
     this.#step({ kind: 'received', now: this.#now, from, message });
   }
 
-  appended(index: number): void {
+  onAppendDurable(index: number): void {
     this.#step({ kind: 'appended', now: this.#now, index });
   }
 
-  snapshotted(upTo: number): void {
+  onSnapshotDurable(upTo: number): void {
     this.#step({ kind: 'snapshotted', now: this.#now, upTo });
   }
 
   request(operation: Operation, onReply: ReplyHandler): void {
-    const request = this.#openOperation(onReply);
+    const request = this.#registerOperation(onReply);
     this.#step({ kind: 'requested', now: this.#now, request, operation });
   }
 
   /** Starts several independent operations in one step. `onReply` is called once for each. */
   requestMany(
     operations: readonly Operation[],
-    onReply: (index: number, result: OperationResult, decision: DecisionNote | undefined) => void,
+    onReply: (index: number, result: OperationResult) => void,
   ): void {
     const requests = operations.map((operation, index) => ({
-      request: this.#openOperation((result, decision) => onReply(index, result, decision)),
+      request: this.#registerOperation((result) => onReply(index, result)),
       operation,
     }));
     this.#step({ kind: 'requested-many', now: this.#now, requests });
@@ -167,10 +164,7 @@ export class Runtime implements Effects {
     this.#step({ kind: 'requested-keys', now: this.#now, request, listing });
   }
 
-  /**
-   * Starts a watch and returns its ID. `notify` runs during a step, so it must not call back into the
-   * runtime.
-   */
+  /** Starts a watch and returns its ID. `notify` runs during a step, so it must not call the runtime. */
   watch(options: Omit<WatchOptions, 'watch'>, notify: (event: WatchEvent) => void): RequestId {
     const watch = this.#nextRequestId();
     this.#watches.set(watch, notify);
@@ -195,7 +189,7 @@ export class Runtime implements Effects {
   // The `Effects` interface, which the core calls during a step.
 
   send(to: NodeId, message: Message): void {
-    this.#environment.flight?.observer.onSend(to, message);
+    this.#environment.flightRecorder?.observer.onSend(to, message);
     this.#environment.send(to, message);
   }
 
@@ -203,7 +197,7 @@ export class Runtime implements Effects {
     for (const receiver of to) this.send(receiver, message);
   }
 
-  /** A tick of a live node is one millisecond. */
+  /** A tick is one millisecond. Timers use real time, so that injected clock faults do not affect them. */
   setTimer(timer: Timer, delay: Ticks): void {
     this.#timers.set(timer, performance.now() + delay);
   }
@@ -221,7 +215,7 @@ export class Runtime implements Effects {
   }
 
   reply(request: RequestId, result: OperationResult): void {
-    this.#environment.flight?.observer.onReply(request, result);
+    this.#environment.flightRecorder?.observer.onReply(request, result);
     const openOperation = this.#openOperations.get(request);
     this.#openOperations.delete(request);
     openOperation?.reply(result, openOperation.decision);
@@ -232,7 +226,7 @@ export class Runtime implements Effects {
     const onReply = this.#listings.get(request);
     this.#listings.delete(request);
     onReply?.(page, (key) => {
-      const record = this.node?.getRecord(key);
+      const record = this.core?.getRecord(key);
       const newest = getVersion?.(key);
       if (record === undefined || newest === undefined) return undefined;
       return compareVersion(record.version, newest) === 0 ? record : undefined;
@@ -244,7 +238,7 @@ export class Runtime implements Effects {
   }
 
   note(note: Note): void {
-    this.#environment.flight?.observer.onNote(note);
+    this.#environment.flightRecorder?.observer.onNote(note);
     if (note.kind === 'operation-decided') {
       const openOperation = this.#openOperations.get(note.request);
       if (openOperation !== undefined) openOperation.decision = note;
@@ -252,16 +246,13 @@ export class Runtime implements Effects {
     this.#environment.note(note);
   }
 
-  #openOperation(reply: ReplyHandler): RequestId {
+  #registerOperation(reply: ReplyHandler): RequestId {
     const request = this.#nextRequestId();
     this.#openOperations.set(request, { reply, decision: undefined });
     return request;
   }
 
-  /**
-   * IDs only need to be unique within one boot, because replies addressed to an earlier boot are never
-   * delivered.
-   */
+  /** IDs need only be unique within one boot, because replies to an earlier boot are never delivered. */
   #nextRequestId(): RequestId {
     this.#lastRequestId += 1;
     return requestId(this.#lastRequestId);
@@ -272,7 +263,7 @@ export class Runtime implements Effects {
     assert(!this.#isStepping, `a node got the input ${input.kind} during a step`);
     this.#isStepping = true;
     try {
-      this.#environment.flight?.record(input);
+      this.#environment.flightRecorder?.record(input);
       this.gatedNode.step(input, this);
     } catch (error) {
       this.stop();

@@ -41,8 +41,7 @@ export class Timers<Timer extends number> {
     clearTimeout(this.#handle);
     this.#armedForTime = dueAt;
     const waitMs = Math.max(1, Math.ceil(dueAt - performance.now()));
-    // setImmediate lets pending I/O run first. After a process pause, replies that have arrived must not time
-    // out.
+    // setImmediate lets I/O run first: after a process pause, replies that have arrived must not time out.
     this.#handle = setTimeout(() => setImmediate(() => this.#fireDueTimers()), waitMs);
   }
 

@@ -5,41 +5,43 @@ import { ReportedVersions } from '../../core/watch/watch-progress.ts';
 import { must } from '../../lib/assert.ts';
 import type { Runtime } from './runtime.ts';
 
-/** Limit on events buffered for a client, which bounds the memory that a slow client can use. */
-const MAX_UNREAD_EVENTS = 16;
-/** Clients served per turn of the event loop, so that a large fan-out does not delay other requests. */
-const CLIENTS_PER_TURN = 32;
-/** How long a `reached` event is delayed, in the hope of sending it together with the next change. */
-const POSITION_DELAY_MS = 50;
 /**
- * Number of keys tracked to suppress duplicate events; at least as many as one reply of a replica contains.
+ * Limit on buffered events, which bounds the memory that a slow subscriber can use. It is also the feed's
+ * credit: how many changes the node may deliver before the feed asks for more.
  */
+const MAX_UNREAD_EVENTS = 16;
+/** Subscribers served per turn of the event loop, so that a large fan-out does not delay other requests. */
+const SUBSCRIBERS_PER_TURN = 32;
+/** How long a `reached` event (a checkpoint with a position) waits to be sent with the next change. */
+const POSITION_DELAY_MS = 50;
+/** Keys tracked to suppress duplicate events; at least as many as one reply of a replica contains. */
 const REMEMBERED_KEYS = 64;
 
-/** Which keys a client watches, and from which position. */
+/** Which keys a subscriber watches, and from which position. */
 export type WatchRequest = Pick<WatchOptions, 'selection' | 'after' | 'fromNow'>;
 
 /** The part of the runtime that a feed uses. */
 export type WatchingRuntime = Pick<Runtime, 'watch' | 'requestMoreEvents' | 'unwatch'>;
 
-/** A client that gets the events of a feed. */
+/** One client's end of a feed. The feed writes the mutable fields. */
 export interface Subscriber {
   feed: WatchFeed;
-  /** Number of feed events that the client has received, including those from before it subscribed. */
+  /** How many of the feed's events it has received, including those from before it subscribed. */
   eventCount: number;
-  /** The last position sent to the client. */
+  /** The last position that it was sent. */
   position: WatchPosition | undefined;
-  /** Backpressure: the client must drain its socket before it is sent more events. */
+  /** Backpressure: its socket must drain before it is sent more events. */
   readonly isBlocked: boolean;
   readonly send: (events: readonly WatchEvent[]) => void;
 }
 
 /**
- * Fans one watch of the node out to all clients that watch the same keys.
+ * Fans one watch of the node out to all subscribers that watch the same keys.
  *
- * Each client starts with its own feed. A feed is *settled* when all its subscribers have received all its
- * events. Two feeds that settle at the same position are merged, so replicas are polled once per change
- * rather than once per client. A subscriber that falls behind is split off into its own feed again.
+ * `WatchRegistry` gives each new subscriber its own feed. A feed is *settled* when all its subscribers have
+ * received all its events. Two feeds that settle at the same position are merged, so replicas are polled once
+ * per change rather than once per subscriber. A subscriber that falls behind is split off into its own feed
+ * again.
  */
 export class WatchFeed {
   readonly #runtime: WatchingRuntime;
@@ -51,13 +53,13 @@ export class WatchFeed {
   readonly #events: WatchEvent[] = [];
   /** How many events the feed has received in total, including those no longer buffered. */
   #eventCount = 0;
-  /** Changes received since the node was last granted credit (permission to send more of them). */
+  /** Changes received since the node was last granted credit. */
   #usedCredit = 0;
   /**
    * Versions already sent. A subscriber merged in from another feed may have seen newer versions than the
    * next replies contain.
    */
-  readonly #reportedVersions = new ReportedVersions(REMEMBERED_KEYS, []);
+  readonly #reportedVersions = new ReportedVersions(REMEMBERED_KEYS, /* initially none */ []);
   /** The position of the last event, if that was a `reached` event. */
   #latestPosition: WatchPosition | undefined;
   /** This feed's key in `#settledFeeds`; undefined while it is not settled. */
@@ -65,9 +67,7 @@ export class WatchFeed {
   #isSending = false;
   #positionTimer: NodeJS.Timeout | undefined;
 
-  /**
-   * @param settledFeeds registry of settled feeds, shared by all feeds and keyed by selection and position
-   */
+  /** @param settledFeeds shared by all feeds, and keyed by selection and position */
   constructor(runtime: WatchingRuntime, request: WatchRequest, settledFeeds: Map<string, WatchFeed>) {
     this.#runtime = runtime;
     this.#request = request;
@@ -122,10 +122,7 @@ export class WatchFeed {
     return true;
   }
 
-  /**
-   * Schedules sending. It is deferred because events arrive inside a step of the node, which is not
-   * reentrant.
-   */
+  /** Sending is deferred, because events arrive inside a step of the node, which is not reentrant. */
   #startSending(): void {
     clearTimeout(this.#positionTimer);
     this.#positionTimer = undefined;
@@ -135,9 +132,9 @@ export class WatchFeed {
   }
 
   #sendToNext(subscribers: Iterator<Subscriber>): void {
-    for (let count = 0; count < CLIENTS_PER_TURN; count += 1) {
+    for (let count = 0; count < SUBSCRIBERS_PER_TURN; count += 1) {
       const next = subscribers.next();
-      if (next.done === true) return this.#endSending();
+      if (next.done === true) return this.#afterPass();
       this.#sendTo(next.value);
     }
     setImmediate(() => this.#sendToNext(subscribers));
@@ -152,11 +149,8 @@ export class WatchFeed {
     subscriber.send(events);
   }
 
-  /**
-   * Runs after each pass over the subscribers: frees buffered events, grants credit, and decides what comes
-   * next.
-   */
-  #endSending(): void {
+  /** Runs after each pass over the subscribers: frees buffered events, then sends again or settles. */
+  #afterPass(): void {
     this.#isSending = false;
     if (this.#subscribers.size === 0) return;
     const unblocked = [...this.#subscribers].filter(({ isBlocked }) => !isBlocked);
@@ -164,13 +158,16 @@ export class WatchFeed {
     if (hasUnblocked && this.#events.length > MAX_UNREAD_EVENTS) this.#splitOffBlocked();
     this.#dropSentEvents();
     // If all subscribers are blocked, credit is withheld, which stops the node from sending more.
-    if (hasUnblocked && this.#usedCredit > 0) {
-      this.#runtime.requestMoreEvents(this.#watchId, this.#usedCredit);
-      this.#usedCredit = 0;
-    }
+    if (hasUnblocked) this.#returnCredit();
     // New events have arrived meanwhile, or a skipped subscriber has become unblocked.
-    if (unblocked.some((reader) => reader.eventCount < this.#eventCount)) this.#startSending();
+    if (unblocked.some((subscriber) => subscriber.eventCount < this.#eventCount)) this.#startSending();
     else if (this.#events.length === 0) this.#settle();
+  }
+
+  #returnCredit(): void {
+    if (this.#usedCredit === 0) return;
+    this.#runtime.requestMoreEvents(this.#watchId, this.#usedCredit);
+    this.#usedCredit = 0;
   }
 
   #dropSentEvents(): void {
@@ -180,10 +177,7 @@ export class WatchFeed {
     this.#events.splice(0, this.#events.length - unsentCount);
   }
 
-  /**
-   * Moves each blocked subscriber to a new feed that resumes from its position, so it does not hold up the
-   * others.
-   */
+  /** Moves each blocked subscriber to a new feed at its position, so that it holds up no others. */
   #splitOffBlocked(): void {
     for (const subscriber of [...this.#subscribers]) {
       if (!subscriber.isBlocked || subscriber.eventCount === this.#eventCount) continue;

@@ -9,10 +9,7 @@ const BLOCKED_TIMEOUT_MS = 30_000;
 
 /** The connection to a watching client, over server-sent events or gRPC. */
 export interface WatchClient {
-  /**
-   * Returns false to signal backpressure. The owner must then call `Watcher.resume` once the connection
-   * drains.
-   */
+  /** Returns false for backpressure. `Watcher.resume` must then be called once the connection drains. */
   readonly send: (events: readonly WatchEvent[]) => boolean;
   /** Ends the response. */
   readonly end: () => void;
@@ -20,17 +17,13 @@ export interface WatchClient {
 
 /** The ring that a watch belongs to, used to validate resume positions. */
 export interface WatchedRing {
-  /**
-   * Unique cluster ID. Clusters that were founded separately have different IDs, even if they share a name.
-   */
-  readonly cluster: string;
+  /** Clusters that were founded separately have different IDs, even if they share a name. */
+  readonly clusterId: string;
   readonly members: readonly number[];
 }
 
-/**
- * The registry of all open watches on this node. A watch streams the changes of a key or prefix to a client.
- */
-export class Watchers {
+/** All open watches on this node. A watch streams the changes of a key or prefix to a client. */
+export class WatchRegistry {
   readonly #getRuntime: () => Runtime | undefined;
   readonly #watchers = new Set<Watcher>();
   /** Feeds that have caught up, which watches of the same keys can share. */
@@ -47,15 +40,15 @@ export class Watchers {
 
   /** Undefined if the node does not know its ring yet. */
   get ring(): WatchedRing | undefined {
-    const node = this.#getRuntime()?.node;
-    const cluster = node?.epoch?.cluster;
-    if (node === undefined || cluster === undefined) return undefined;
-    return { cluster, members: [...node.members()] };
+    const core = this.#getRuntime()?.core;
+    const clusterId = core?.epoch?.cluster;
+    if (core === undefined || clusterId === undefined) return undefined;
+    return { clusterId, members: [...core.members()] };
   }
 
   /** Opens a watch. The caller must first check that `ring` is defined. */
   open(request: WatchRequest, client: WatchClient): Watcher {
-    const runtime = must(this.#getRuntime(), 'a node that was let in');
+    const runtime = must(this.#getRuntime(), 'runtime: a watch needs a serving node');
     const feed = new WatchFeed(runtime, request, this.#settledFeeds);
     const watcher = new Watcher(feed, {
       send: client.send,
@@ -79,6 +72,7 @@ export class Watchers {
  * intermediate versions of a key, but always gets the latest.
  */
 export class Watcher implements Subscriber {
+  // `WatchFeed` writes these three fields; see `Subscriber`.
   feed: WatchFeed;
   eventCount = 0;
   position: WatchPosition | undefined;

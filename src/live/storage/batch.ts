@@ -12,10 +12,7 @@ export interface Batch {
   readonly entries: readonly LogEntry[];
 }
 
-/**
- * The header holds a CRC-32 and a payload length, both little-endian uint32. The CRC covers the length and
- * payload.
- */
+/** The header: a CRC-32 of the rest of the batch, and the payload length. Both are little-endian uint32. */
 const HEADER_BYTES = 8;
 const LENGTH_OFFSET = 4;
 /** Enough bytes for the header and the longest possible varint of `firstIndex`. */
@@ -60,8 +57,7 @@ export async function* readBatches(
     const header = window.peek(position, PEEK_BYTES) ?? (await window.load(position, PEEK_BYTES));
     const length = header.length > HEADER_BYTES ? header.readUInt32LE(LENGTH_OFFSET) : 0;
     const batchEnd = position + HEADER_BYTES + length;
-    // Right after a valid batch, the next one is expected. Anywhere else, a cheap check precedes the
-    // checksum.
+    // Right after a valid batch, the next is expected. Elsewhere, a cheap check precedes the checksum.
     const isCandidate =
       length > 0 &&
       batchEnd <= size &&

@@ -2,10 +2,7 @@ import type { LogEntry, RecoveredLog } from '../../core/log-entry.ts';
 
 /** The log that an engine recovered at startup, with counts of the damage that it found. */
 export interface Recovery extends RecoveredLog {
-  /**
-   * The number of incomplete writes that were discarded from the end of the log. They were never
-   * acknowledged.
-   */
+  /** How many incomplete writes were discarded from the end of the log. They were never acknowledged. */
   readonly tornCount: number;
   /** The number of acknowledged entries that are unreadable. Each is replaced by a `lost` entry. */
   readonly corruptCount: number;

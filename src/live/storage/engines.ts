@@ -20,10 +20,7 @@ export function openEngine(storage: StorageName, folder: string): Promise<Engine
   return ENGINES[storage](folder);
 }
 
-/**
- * An engine that persists nothing. The node holds its data in memory anyway, and starts empty after a
- * restart.
- */
+/** An engine that persists nothing. The node holds its data in memory anyway, and restarts empty. */
 export class MemoryEngine implements Engine {
   async recover(): Promise<Recovery> {
     return { entries: [], nextIndex: 0, tornCount: 0, corruptCount: 0 };

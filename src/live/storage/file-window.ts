@@ -33,10 +33,7 @@ export class FileWindow {
     return isLoaded ? this.#buffer.subarray(position - this.#start, end - this.#start) : undefined;
   }
 
-  /**
-   * Refills the buffer from `position` and returns the requested range. Throws if the file has been
-   * truncated.
-   */
+  /** Refills the buffer from `position` and returns the range. Throws if the file has been truncated. */
   async load(position: number, length: number): Promise<Buffer> {
     const neededBytes = Math.min(length, this.#fileSize - position);
     if (neededBytes > this.#buffer.length) this.#buffer = Buffer.allocUnsafeSlow(neededBytes);

@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import type { NodeId } from '../../core/ids.ts';
 import { nodeId } from '../../core/ids.ts';
+import { getErrorCode } from '../error-details.ts';
 import type { Address } from '../grpc/address-book.ts';
 import type { Engine, StorageName } from './engine.ts';
 import { DEFAULT_STORAGE } from './engine.ts';
@@ -15,7 +16,7 @@ import { StorageError, toStorageError } from './storage-error.ts';
 
 /** Node IDs must fit in a signed 32-bit integer. */
 const MAX_NODE_ID = 0x7fff_ffff;
-/** How often `watch` checks that this process still holds the folder's lock. */
+/** How often `watchLock` checks that this process still holds the folder's lock. */
 const OWNERSHIP_CHECK_MS = 1_000;
 
 export interface FolderOptions {
@@ -25,6 +26,7 @@ export interface FolderOptions {
   readonly cluster: string;
   /** The ID for a new node; random by default. Ignored if the folder already belongs to a node. */
   readonly node: number | undefined;
+  /** The replication factor, if the operator has given one. */
   readonly replicas: number | undefined;
   /** Set by `restore`, which is allowed to open a folder that it has only partly filled. */
   readonly isRestoring?: boolean;
@@ -38,12 +40,12 @@ export class DataFolder {
   readonly engine: Engine;
   readonly #path: string | undefined;
   readonly #lock: FolderLock | undefined;
-  #identity: Omit<Identity, 'format'>;
+  #identity: Identity;
   #ownershipTimer: NodeJS.Timeout | undefined;
 
   private constructor(
     path: string | undefined,
-    identity: Omit<Identity, 'format'>,
+    identity: Identity,
     engine: Engine,
     lock: FolderLock | undefined,
   ) {
@@ -75,10 +77,11 @@ export class DataFolder {
       if (options.isRestoring !== true) checkRestoreComplete(path);
       const storedIdentity = readIdentity(path);
       const storage = options.storage ?? storedIdentity?.storage ?? DEFAULT_STORAGE;
+      if (storedIdentity !== undefined) checkIdentity(path, storedIdentity, options, storage);
       const identity =
         storedIdentity === undefined
           ? createIdentity(options, storage)
-          : advanceIdentity(checkIdentity(path, storedIdentity, options, storage), options);
+          : advanceIdentity(storedIdentity, options);
       const engine = new LockedEngine(await openEngine(storage, path), lock);
       writeIdentity(path, identity);
       return new DataFolder(path, identity, engine, lock);
@@ -93,7 +96,7 @@ export class DataFolder {
     return this.#path === undefined ? 'memory' : this.#identity.storage;
   }
 
-  get node(): NodeId {
+  get nodeId(): NodeId {
     return nodeId(this.#identity.node);
   }
 
@@ -101,11 +104,13 @@ export class DataFolder {
     return this.#identity.incarnation;
   }
 
+  /** Whether this node started its cluster, rather than joining one. */
   get isFounder(): boolean {
     return this.#identity.founder;
   }
 
-  get replicas(): number | undefined {
+  /** Undefined until it is given, or learned from the cluster. */
+  get replicationFactor(): number | undefined {
     return this.#identity.replicas;
   }
 
@@ -136,10 +141,8 @@ export class DataFolder {
     }
   }
 
-  /**
-   * Polls the lock, so that even an idle node notices if it loses the folder. Calls `onLost` at most once.
-   */
-  watch(onLost: (error: StorageError) => void): void {
+  /** Polls the lock, so that even an idle node notices if it loses the folder. Calls `onLost` at most once. */
+  watchLock(onLost: (error: StorageError) => void): void {
     const lock = this.#lock;
     const path = this.#path;
     if (lock === undefined || path === undefined) return;
@@ -165,17 +168,26 @@ export class DataFolder {
 }
 
 /** Returns the identity of a node that starts for the first time. */
-function createIdentity(options: FolderOptions, storage: StorageName): Omit<Identity, 'format'> {
+function createIdentity(options: FolderOptions, storage: StorageName): Identity {
   const { cluster, node = randomInt(1, MAX_NODE_ID) } = options;
-  return { cluster, node, incarnation: 1, founder: false, peers: [], ...pickReplicas(options), storage };
+  return {
+    cluster,
+    node,
+    incarnation: 1,
+    founder: false,
+    peers: [],
+    ...pickReplicas(options.replicas),
+    storage,
+  };
 }
 
 /** Returns the identity for the next boot. `--replicas` applies only if no replication factor is stored. */
 function advanceIdentity(storedIdentity: Identity, options: FolderOptions): Identity {
-  return { ...pickReplicas(options), ...storedIdentity, incarnation: storedIdentity.incarnation + 1 };
+  const { incarnation, replicas = options.replicas } = storedIdentity;
+  return { ...storedIdentity, ...pickReplicas(replicas), incarnation: incarnation + 1 };
 }
 
-const pickReplicas = ({ replicas }: FolderOptions) => (replicas === undefined ? {} : { replicas });
+const pickReplicas = (replicas: number | undefined) => (replicas === undefined ? {} : { replicas });
 
 /** Throws `StorageError` if `--storage memory` would silently ignore the data of a node in the folder. */
 function checkUnusedFolder(path: string, options: FolderOptions): void {
@@ -185,21 +197,19 @@ function checkUnusedFolder(path: string, options: FolderOptions): void {
 
 /** Whether the error means that the folder was deleted or taken over by another process. */
 function isFolderLost(error: unknown): boolean {
-  return (
-    error instanceof StorageError || (error instanceof Error && 'code' in error && error.code === 'ENOENT')
-  );
+  return error instanceof StorageError || getErrorCode(error) === 'ENOENT';
 }
 
-/** Returns the stored identity, or throws `StorageError` if it contradicts the options. */
+/** Throws `StorageError` if the stored identity contradicts the options. */
 function checkIdentity(
   path: string,
   storedIdentity: Identity,
   { cluster, replicas }: FolderOptions,
   storage: StorageName | 'memory',
-): Identity {
+): void {
   const createMismatchError = (property: string, value: unknown, flag: string) =>
     new StorageError(
-      'other',
+      'mismatch',
       `${path} belongs to a node ${property} ${String(value)}: leave ${flag} out, or choose another folder with --data`,
     );
   if (storedIdentity.cluster !== cluster)
@@ -208,5 +218,4 @@ function checkIdentity(
     throw createMismatchError('with storage', storedIdentity.storage, '--storage');
   if (replicas !== undefined && storedIdentity.replicas !== undefined && storedIdentity.replicas !== replicas)
     throw createMismatchError('with replication factor', storedIdentity.replicas, '--replicas');
-  return storedIdentity;
 }

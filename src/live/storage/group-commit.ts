@@ -14,10 +14,7 @@ export interface GroupCommitListener {
    * undefined when they succeed again. Stalled writes are retried.
    */
   readonly onWritesDelayed: (error: StorageError | undefined) => void;
-  /**
-   * Like `onWritesDelayed`, but for snapshots. Appends may still succeed in the meantime, so the log keeps
-   * growing.
-   */
+  /** Like `onWritesDelayed`, for snapshots. Appends may succeed meanwhile, so the log keeps growing. */
   readonly onSnapshotDelayed: (error: StorageError | undefined) => void;
   /** Called when a write fails permanently. The node must not acknowledge anything after this. */
   readonly onFailure: (error: StorageError) => void;
@@ -66,9 +63,7 @@ export class GroupCommit {
   #writesDone: Promise<unknown> = Promise.resolve();
   #snapshotDone: Promise<unknown> = Promise.resolve();
 
-  /**
-   * `nextIndex` is the log index of the first entry to be appended. `folder` is only used in error messages.
-   */
+  /** `nextIndex` is the log index of the first entry to append. `folder` is only for error messages. */
   constructor(engine: Engine, folder: string, nextIndex: number, listener: GroupCommitListener) {
     this.#engine = engine;
     this.#folder = folder;
@@ -127,10 +122,7 @@ export class GroupCommit {
     this.#isWriting = false;
   }
 
-  /**
-   * Runs `write`, retrying temporary failures with exponential backoff up to `maxDelayMs`. Returns whether it
-   * succeeded.
-   */
+  /** Runs `write`, retrying temporary failures with exponential backoff. Returns whether it succeeded. */
   async #writeWithRetries(
     write: () => Promise<void>,
     notifier: DelayNotifier,

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { tryParseJson } from '../../lib/json.ts';
 import { STORAGES } from './engine.ts';
 import { replaceFileSync } from './replace-file.ts';
-import { StorageError } from './storage-error.ts';
+import { createCorruptError, createFormatError } from './storage-error.ts';
 
 const FORMAT_VERSION = 1;
 
@@ -25,7 +25,7 @@ const identitySchema = v.strictObject({
 });
 
 /** The contents of `node.json`, which records which node and cluster a data folder belongs to. */
-export type Identity = v.InferOutput<typeof identitySchema>;
+export type Identity = Omit<v.InferOutput<typeof identitySchema>, 'format'>;
 
 const getIdentityPath = (folder: string): string => join(folder, 'node.json');
 
@@ -37,23 +37,15 @@ export function readIdentity(folder: string): Identity | undefined {
   // Check the version first, because another format may not match the schema.
   const versioned = v.safeParse(v.object({ format: v.number() }), json);
   if (versioned.success && versioned.output.format !== FORMAT_VERSION)
-    throw new StorageError(
-      'version',
-      `${path} is of format ${versioned.output.format}; this version of Orrery reads format ${FORMAT_VERSION}`,
-    );
+    throw createFormatError(path, versioned.output.format, FORMAT_VERSION);
   const identity = v.safeParse(identitySchema, json);
   if (identity.success) return identity.output;
   const [issue] = identity.issues;
-  throw new StorageError(
-    'corrupt',
-    `${path} cannot be read (${v.getDotPath(issue) ?? 'file'}: ${issue.message}): restore it, or give the node an empty folder, which the other nodes fill`,
-  );
+  throw createCorruptError(path, `cannot be read (${v.getDotPath(issue) ?? 'file'}: ${issue.message})`);
 }
 
 /** Writes `node.json` atomically and durably. */
-export function writeIdentity(folder: string, identity: Omit<Identity, 'format'>): void {
-  replaceFileSync(
-    getIdentityPath(folder),
-    `${JSON.stringify({ format: FORMAT_VERSION, ...identity }, undefined, 2)}\n`,
-  );
+export function writeIdentity(folder: string, identity: Identity): void {
+  const json = JSON.stringify({ format: FORMAT_VERSION, ...identity }, undefined, 2);
+  replaceFileSync(getIdentityPath(folder), `${json}\n`);
 }

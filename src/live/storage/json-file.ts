@@ -6,15 +6,16 @@ import type { LogEntry } from '../../core/log-entry.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import type { StoredRecord } from '../../core/record.ts';
 import type { NodeIncarnation } from '../../core/replication/target-incarnations.ts';
+import { getErrorMessage } from '../error-details.ts';
 import type { Engine, Recovery } from './engine.ts';
 import { replaceFile } from './replace-file.ts';
-import { StorageError } from './storage-error.ts';
+import { createCorruptError, createFormatError } from './storage-error.ts';
 
 const FORMAT_VERSION = 1;
 
 /**
- * A record as stored in the file. A value that is canonical JSON goes in `value`, and any other in `text`. A
- * deleted key has neither.
+ * A record as stored in the file. A value goes in `value` if it is JSON that serializes back to the same text,
+ * and otherwise in `text`. A deleted key has neither.
  */
 interface JsonRecord extends Omit<StoredRecord, 'key' | 'value'> {
   readonly value?: unknown;
@@ -24,12 +25,14 @@ interface JsonRecord extends Omit<StoredRecord, 'key' | 'value'> {
 /** A log entry as stored in the file. Format 1 has older names for two kinds of entries. */
 type JsonEntry =
   | LogEntry
+  /** A ring change request. `isOver` means that it is resolved. */
   | { readonly kind: 'wish'; readonly wish: RingChangeRequest; readonly isOver: boolean }
   | ({ readonly kind: 'told' } & NodeIncarnation);
 
 /** The contents of `data.json`. */
-interface JsonStore {
+interface DataFile {
   readonly format: number;
+  /** The index of the next log entry. */
   readonly nextIndex: number;
   readonly keys: Readonly<Record<string, JsonRecord>>;
   /** The state other than records, such as members and ring epochs, as log entries. */
@@ -78,7 +81,7 @@ export class JsonFileEngine implements Engine {
       if (entry.kind === 'put') keys.push([entry.record.key, toJsonRecord(entry.record)]);
       else rest.push(toJsonEntry(entry));
     }
-    const file: JsonStore = {
+    const file: DataFile = {
       format: FORMAT_VERSION,
       nextIndex: this.#nextIndex,
       keys: Object.fromEntries(keys),
@@ -89,35 +92,22 @@ export class JsonFileEngine implements Engine {
   }
 
   #parse(text: string): { readonly nextIndex: number; readonly entries: readonly LogEntry[] } {
-    const createCorruptError = (reason: string) =>
-      new StorageError(
-        'corrupt',
-        `${this.#path} cannot be read (${reason}): restore it, or move the folder away and let the others fill an empty one`,
-      );
-    let file: JsonStore;
+    const createUnreadableError = (reason: string) =>
+      createCorruptError(this.#path, `cannot be read (${reason})`);
+    let file: DataFile;
     try {
-      file = JSON.parse(text) as JsonStore;
+      file = JSON.parse(text) as DataFile;
     } catch (error) {
-      throw createCorruptError(error instanceof Error ? error.message : 'no JSON');
+      throw createUnreadableError(getErrorMessage(error));
     }
-    if (typeof file !== 'object' || file === null) throw createCorruptError('no object');
-    if (file.format !== FORMAT_VERSION)
-      throw new StorageError(
-        'version',
-        `${this.#path} is of format ${String(file.format)}; this version of Orrery reads format ${FORMAT_VERSION}`,
-      );
+    if (typeof file !== 'object' || file === null) throw createUnreadableError('it is not a JSON object');
+    if (file.format !== FORMAT_VERSION) throw createFormatError(this.#path, file.format, FORMAT_VERSION);
     if (!Number.isSafeInteger(file.nextIndex) || !Array.isArray(file.rest) || typeof file.keys !== 'object')
-      throw createCorruptError('nextIndex, keys or rest is missing');
-    const records = Object.entries(file.keys).map(([keyText, jsonRecord]) =>
-      fromJsonRecord(keyText, jsonRecord),
+      throw createUnreadableError('nextIndex, keys or rest is missing');
+    const puts = Object.entries(file.keys).map(
+      ([keyText, jsonRecord]): LogEntry => ({ kind: 'put', record: fromJsonRecord(keyText, jsonRecord) }),
     );
-    return {
-      nextIndex: file.nextIndex,
-      entries: [
-        ...file.rest.map(fromJsonEntry),
-        ...records.map((record): LogEntry => ({ kind: 'put', record })),
-      ],
-    };
+    return { nextIndex: file.nextIndex, entries: [...file.rest.map(fromJsonEntry), ...puts] };
   }
 }
 
@@ -135,21 +125,16 @@ function fromJsonEntry(entry: JsonEntry): LogEntry {
 
 function toJsonRecord({ key: _key, value, ...metadata }: StoredRecord): JsonRecord {
   if (value === null) return metadata;
-  const json = parseCanonicalJson(value);
-  return json === undefined ? { text: value, ...metadata } : { value: json.value, ...metadata };
+  try {
+    const json: unknown = JSON.parse(value);
+    if (JSON.stringify(json) === value) return { value: json, ...metadata };
+  } catch {
+    // It is not JSON, or is nested too deeply.
+  }
+  return { text: value, ...metadata };
 }
 
 function fromJsonRecord(keyText: string, { value, text, ...metadata }: JsonRecord): StoredRecord {
   const storedValue = text ?? (value === undefined ? null : JSON.stringify(value));
   return { key: key(keyText), value: storedValue, ...metadata };
-}
-
-/** Parses `text` if it is JSON that serializes back to exactly the same text. Otherwise returns undefined. */
-function parseCanonicalJson(text: string): { readonly value: unknown } | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return JSON.stringify(value) === text ? { value } : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -7,10 +7,7 @@ const MAGIC = 0xbeefc0de;
 const MAGIC_OFFSET = 24;
 const PAGE_SIZE_OFFSET = 48;
 const LAST_PAGE_OFFSET = 144;
-/**
- * How many trailing pages may be missing from a healthy file: a transaction can allocate and free pages
- * without writing them.
- */
+/** Trailing pages that a healthy file may lack: a transaction can allocate and free them without writing. */
 const MAX_UNWRITTEN_PAGES = 32;
 
 /**

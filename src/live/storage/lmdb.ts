@@ -8,18 +8,16 @@ import type { LogEntry } from '../../core/log-entry.ts';
 import { logEntryField } from '../../trace/log-entry.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
+import { getErrorMessage } from '../error-details.ts';
 import type { Engine, Recovery } from './engine.ts';
 import { checkLmdbFile } from './lmdb-header.ts';
 import { RecoveredEntries } from './recovered-entries.ts';
-import { StorageError } from './storage-error.ts';
+import { createCorruptError, StorageError } from './storage-error.ts';
 
-/** The original log table has 32-bit keys. Entries from this index on go to a second table. */
+// Version 0.1.0 (format 2) has one log table with 32-bit keys, which wrapped around to 0 at index 2^32.
+// Entries from that index on now go to a second table (format 3), and wrapped ones are moved there at startup.
+// A file stays in format 2 until it needs the second table, so that version 0.1.0 can still read it.
 const LOW_TABLE_KEY_COUNT = 2 ** 32;
-
-/**
- * Format 2 uses only the original log table, so version 0.1.0 can read it. Format 3 also uses the second
- * table.
- */
 const LOW_TABLE_FORMAT = 2;
 const TWO_TABLE_FORMAT = 3;
 const FORMATS = [LOW_TABLE_FORMAT, TWO_TABLE_FORMAT];
@@ -29,7 +27,9 @@ const CHECKSUM_BYTES = 4;
 /** An EIO error is treated as a full disk if less than this much space is free. */
 const MIN_FREE_BYTES = 16 * 1024 * 1024;
 
-/** The engine's metadata, stored under the key `metadata` in the `meta` table. */
+const METADATA_KEY = 'state';
+
+/** The engine's metadata, stored as JSON under `METADATA_KEY` in the `meta` table. */
 interface Metadata {
   readonly format: number;
   /** The current snapshot replaces all log entries before this index. */
@@ -53,7 +53,7 @@ export class LmdbEngine implements Engine {
   /** All later log entries. */
   readonly #highLog: Database<Buffer, number>;
   /** Snapshot entries, keyed by the snapshot's `upTo` and the entry's position in the snapshot. */
-  readonly #snapshotRows: Database<Buffer, [upTo: number, rowIndex: number]>;
+  readonly #snapshotEntries: Database<Buffer, [upTo: number, position: number]>;
   readonly #folder: string;
   #metadata = EMPTY_METADATA;
 
@@ -62,57 +62,47 @@ export class LmdbEngine implements Engine {
     this.#folder = folder;
     const path = join(folder, 'log.mdb');
     const problem = checkLmdbFile(path);
-    if (problem !== undefined) throw createCorruptError(path, problem);
+    if (problem !== undefined) throw createCorruptError(path, `cannot be opened (${problem})`);
     try {
       // With `overlappingSync` off, a write resolves only once it is on disk. With `eventTurnBatching` off,
-      // lmdb-js starts no batches of its own, whose unhandled rejections would crash the process when a write
-      // fails.
+      // lmdb-js starts no batches of its own, whose unhandled rejections would crash the process.
       const syncOptions = { overlappingSync: false, eventTurnBatching: false } as const;
       this.#root = open({ path, noSubdir: true, maxDbs: 4, encoding: 'binary', ...syncOptions });
       this.#meta = this.#root.openDB({ name: 'meta', encoding: 'json' });
       this.#lowLog = this.#root.openDB({ name: 'log', encoding: 'binary', keyEncoding: 'uint32' });
       this.#highLog = this.#root.openDB({ name: 'high', encoding: 'binary' });
-      this.#snapshotRows = this.#root.openDB<Buffer, [number, number]>({
-        name: 'snapshot',
-        encoding: 'binary',
-      });
+      this.#snapshotEntries = this.#root.openDB({ name: 'snapshot', encoding: 'binary' });
     } catch (cause) {
-      throw createCorruptError(path, cause instanceof Error ? cause.message : String(cause), { cause });
+      throw createCorruptError(path, `cannot be opened (${getErrorMessage(cause)})`, { cause });
     }
   }
 
+  /** Reads the snapshot and the log after it, and deletes what is obsolete. */
   async recover(): Promise<Recovery> {
-    const storedMetadata = this.#meta.get('state');
-    if (storedMetadata === undefined) await this.#commitMetadata(EMPTY_METADATA);
-    else if (!FORMATS.includes(storedMetadata.format))
-      throw new StorageError(
-        'version',
-        `${this.#folder} was written in format ${storedMetadata.format}; this version of Orrery reads formats ${FORMATS.join(' and ')}`,
-      );
-    else this.#metadata = storedMetadata;
+    await this.#loadMetadata();
     if (this.#metadata.format === LOW_TABLE_FORMAT) await this.#migrateWrappedEntries();
-    const { upTo, rows: snapshotRowCount } = this.#metadata;
-    const entries = new RecoveredEntries();
-    let corruptCount = 0;
+
+    const { upTo, rows: snapshotEntryCount } = this.#metadata;
+    const recovered = new RecoveredEntries();
     const addEntry = (bytes: Buffer | undefined): void => {
-      const entry = bytes === undefined ? undefined : decode(bytes);
-      if (entry === undefined) corruptCount += 1;
-      entries.add(entry ?? { kind: 'lost', key: undefined });
+      const entry = bytes && decode(bytes);
+      if (entry === undefined) recovered.addLost();
+      else recovered.add(entry);
     };
-    for (let rowIndex = 0; rowIndex < snapshotRowCount; rowIndex += 1)
-      addEntry(this.#snapshotRows.get([upTo, rowIndex]));
+    for (let position = 0; position < snapshotEntryCount; position += 1)
+      addEntry(this.#snapshotEntries.get([upTo, position]));
     let nextIndex = upTo;
     for (const { key: logIndex, value } of this.#entriesFrom(upTo)) {
       // A gap in the indexes means that entries were lost.
-      for (; nextIndex < logIndex; nextIndex += 1) addEntry(undefined);
+      for (; nextIndex < logIndex; nextIndex += 1) recovered.addLost();
       addEntry(value);
       nextIndex = logIndex + 1;
     }
+
     await this.#removeObsolete();
-    // The node sees only the compacted entries and cannot tell how long the log is, so snapshot here. This is
-    // best effort: the disk may be full.
-    if (entries.isLong) await this.writeSnapshot(nextIndex, entries.all()).catch(() => {});
-    return { entries: entries.all(), nextIndex, tornCount: 0, corruptCount };
+    // The node cannot tell from compacted entries how long the log is. Best effort: the disk may be full.
+    if (recovered.isLogLong) await this.writeSnapshot(nextIndex, recovered.all()).catch(() => {});
+    return { entries: recovered.all(), nextIndex, tornCount: 0, corruptCount: recovered.lostCount };
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
@@ -129,8 +119,8 @@ export class LmdbEngine implements Engine {
   }
 
   async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
-    await this.#commitInChunks(entries, (entry, rowIndex) =>
-      this.#snapshotRows.put([upTo, rowIndex], encode(entry)),
+    await this.#commitInChunks(entries, (entry, position) =>
+      this.#snapshotEntries.put([upTo, position], encode(entry)),
     );
     const format = upTo > LOW_TABLE_KEY_COUNT ? TWO_TABLE_FORMAT : this.#metadata.format;
     await this.#commitMetadata({ format, upTo, rows: entries.length });
@@ -141,15 +131,22 @@ export class LmdbEngine implements Engine {
     await this.#root.close();
   }
 
+  async #loadMetadata(): Promise<void> {
+    const metadata = this.#meta.get(METADATA_KEY);
+    if (metadata === undefined) return this.#commitMetadata(EMPTY_METADATA);
+    if (!FORMATS.includes(metadata.format)) {
+      const message = `${this.#folder} was written in format ${metadata.format}; this version of Orrery reads formats ${FORMATS.join(' and ')}`;
+      throw new StorageError('version', message);
+    }
+    this.#metadata = metadata;
+  }
+
   *#entriesFrom(index: number): Iterable<{ readonly key: number; readonly value: Buffer }> {
     if (index < LOW_TABLE_KEY_COUNT) yield* this.#lowLog.getRange({ start: index });
     yield* this.#highLog.getRange({ start: index });
   }
 
-  /**
-   * Copies entries whose keys wrapped around in version 0.1.0 to the second table. Safe to interrupt and
-   * repeat, because the format only changes in the last commit.
-   */
+  /** Copies wrapped entries to the second table. Safe to interrupt: the format changes in the last commit. */
   async #migrateWrappedEntries(): Promise<void> {
     const { upTo } = this.#metadata;
     const wrappedEntries = readWrappedEntries(this.#lowLog, upTo);
@@ -167,7 +164,7 @@ export class LmdbEngine implements Engine {
     this.#metadata = metadata;
     try {
       await this.#commit(() => {
-        this.#meta.put('state', metadata).catch(ignoreWriteError);
+        this.#meta.put(METADATA_KEY, metadata).catch(ignoreWriteError);
       });
     } catch (error) {
       // Roll back, unless a later update has replaced this one.
@@ -198,8 +195,10 @@ export class LmdbEngine implements Engine {
     await this.#commitInChunks(lowKeys, (key) => this.#lowLog.remove(key));
     const highKeys = [...this.#highLog.getKeys({ end: upTo })];
     await this.#commitInChunks(highKeys, (key) => this.#highLog.remove(key));
-    const rowKeys = [...this.#snapshotRows.getKeys()].filter(([snapshotIndex]) => snapshotIndex !== upTo);
-    await this.#commitInChunks(rowKeys, (key) => this.#snapshotRows.remove(key));
+    const snapshotKeys = [...this.#snapshotEntries.getKeys()].filter(
+      ([snapshotIndex]) => snapshotIndex !== upTo,
+    );
+    await this.#commitInChunks(snapshotKeys, (key) => this.#snapshotEntries.remove(key));
   }
 
   /** Calls `write` for each item, in transactions of at most `ENTRIES_PER_TRANSACTION` items. */
@@ -227,21 +226,11 @@ async function getCommitErrno(error: unknown): Promise<number | undefined> {
   return typeof cause === 'object' && cause !== null && 'code' in cause ? Number(cause.code) : undefined;
 }
 
-/**
- * A full disk first causes a short write, which LMDB reports as EIO, so check the free space in that case.
- */
+/** A full disk first causes a short write, which LMDB reports as EIO, so check the free space then. */
 function isDiskFull(code: number | undefined, folder: string): boolean {
   if (code !== constants.errno.EIO) return code === constants.errno.ENOSPC || code === constants.errno.EFBIG;
   const { bavail, bsize } = statfsSync(folder);
   return bavail * bsize < MIN_FREE_BYTES;
-}
-
-function createCorruptError(path: string, reason: string, options?: ErrorOptions): StorageError {
-  return new StorageError(
-    'corrupt',
-    `${path} cannot be opened (${reason}): restore it, or move the folder away and let the others fill an empty one`,
-    options,
-  );
 }
 
 const writer = new Writer();
@@ -268,11 +257,7 @@ function decode(encoded: Buffer): LogEntry | undefined {
   }
 }
 
-/**
- * Reads the entries from index 2^32 on as version 0.1.0 stored them, with 32-bit keys that wrapped around to
- * 0.
- * @param firstIndex the first index that the snapshot does not cover
- */
+/** Reads the entries whose keys have wrapped. `firstIndex` is the first that the snapshot does not cover. */
 function readWrappedEntries(
   log: Database<Buffer, number>,
   firstIndex: number,

@@ -3,8 +3,9 @@ import type { FileHandle } from 'node:fs/promises';
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { getErrorCode } from '../error-details.ts';
 import type { Machine } from './machine.ts';
-import { isRunning, readStartTime } from './machine.ts';
+import { isProcessRunning, readStartTime } from './machine.ts';
 import { createInUseError, createRemoteLockError } from './storage-error.ts';
 
 const RENEWAL_INTERVAL_MS = 1_000;
@@ -13,10 +14,11 @@ const POLL_INTERVAL_MS = 250;
 /** Placeholder for an absent field in the lock file. */
 const MISSING_FIELD = '-';
 
+/** The process that holds a lock. */
 export interface LockOwner {
   /**
-   * The owner's `Machine.kernelId`. Processes on the same kernel can check its socket to see whether it is
-   * alive. Undefined if the owner has no socket.
+   * Its `Machine.kernelId`, if it has an owner socket: a Unix socket in the folder, by which processes on the
+   * same kernel can tell that it is alive.
    */
   readonly kernelId: string | undefined;
   /** A random ID for this lock. */
@@ -25,13 +27,15 @@ export interface LockOwner {
    * Whether the lock is a lease that is renewed regularly. That is the only sign of life for processes that
    * cannot check the owner's socket, such as those on other machines.
    */
-  readonly isRenewed: boolean;
+  readonly isLease: boolean;
 }
 
+export const getLockPath = (folder: string): string => join(folder, 'lock');
+
 /**
- * The file `lock` in a data folder, one of the two mechanisms behind `lockFolder`. It holds one line:
- * `pid startTime kernel id renewalCount`.
- * Version 0.1.0 reads and writes only the first two fields.
+ * The file `lock` in a data folder. It keeps out the processes that cannot see the owner socket; see
+ * `lockFolder`. It holds one line: `pid startTime kernel id renewalCount`. Version 0.1.0 knows only the first
+ * two fields.
  */
 export class LockFile {
   readonly #folder: string;
@@ -44,7 +48,7 @@ export class LockFile {
     this.#folder = folder;
     this.#owner = owner;
     this.#file = file;
-    if (owner.isRenewed) this.#timer = setInterval(() => void this.#renew(), RENEWAL_INTERVAL_MS).unref();
+    if (owner.isLease) this.#timer = setInterval(() => void this.#renew(), RENEWAL_INTERVAL_MS).unref();
   }
 
   /**
@@ -54,56 +58,57 @@ export class LockFile {
    */
   static async create(folder: string, machine: Machine, owner: LockOwner): Promise<LockFile> {
     for (;;) {
-      try {
-        // `wx` fails with EEXIST if a lock file exists.
-        const lock = new LockFile(folder, owner, await open(join(folder, 'lock'), 'wx'));
-        await lock.#write().catch((error: unknown) => {
-          lock.remove();
-          throw error;
-        });
-        if (!owner.isRenewed) return lock;
-        // Processes that find a stale lock at the same time may delete each other's new locks. The last one
-        // wins, so wait and check again.
-        await sleep(POLL_INTERVAL_MS);
-        if (await lock.isStillHeld()) return lock;
-        lock.remove();
-      } catch (error) {
-        if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
-      }
+      const lock = await LockFile.#tryCreate(folder, owner);
+      if (lock !== undefined) return lock;
       const lockText = readLock(folder);
       if (await isHeldByOther(folder, lockText, machine)) throw createInUseError(folder, lockText);
-      rmSync(join(folder, 'lock'), { force: true });
+      rmSync(getLockPath(folder), { force: true });
     }
+  }
+
+  /** Returns undefined if there is a lock file already, or another process replaces the new one at once. */
+  static async #tryCreate(folder: string, owner: LockOwner): Promise<LockFile | undefined> {
+    const file = await open(getLockPath(folder), 'wx').catch((error: unknown) => {
+      if (getErrorCode(error) !== 'EEXIST') throw error;
+    });
+    if (file === undefined) return undefined;
+    const lock = new LockFile(folder, owner, file);
+    await lock.#write().catch((error: unknown) => {
+      lock.remove();
+      throw error;
+    });
+    if (!owner.isLease) return lock;
+    // Processes that find a stale lock together may delete each other's new ones, so check again.
+    await sleep(POLL_INTERVAL_MS);
+    if (await lock.isStillHeld()) return lock;
+    lock.remove();
+    return undefined;
   }
 
   /** Whether this process still holds the lock. */
   async isStillHeld(): Promise<boolean> {
     // No links means that another process has deleted the file.
-    if (!this.#owner.isRenewed) return fstatSync(this.#file.fd).nlink > 0;
-    // Opening the file forces a network file system to ask the server, whereas a stat may be served from a
-    // cache.
-    const lockText = await readFile(join(this.#folder, 'lock'), 'latin1').catch(() => '');
+    if (!this.#owner.isLease) return fstatSync(this.#file.fd).nlink > 0;
+    // Opening the file forces a network file system to ask the server, whereas a stat may be cached.
+    const lockText = await readFile(getLockPath(this.#folder), 'latin1').catch(() => '');
     return lockText.includes(this.#owner.id);
   }
 
   remove(): void {
     clearInterval(this.#timer);
-    if (readLock(this.#folder).includes(this.#owner.id)) rmSync(join(this.#folder, 'lock'), { force: true });
+    if (readLock(this.#folder).includes(this.#owner.id)) rmSync(getLockPath(this.#folder), { force: true });
     this.#file.close().catch(() => {});
   }
 
   async #write(): Promise<void> {
-    const { kernelId = MISSING_FIELD, id, isRenewed } = this.#owner;
-    const renewalCount = isRenewed ? this.#renewalCount : MISSING_FIELD;
+    const { kernelId = MISSING_FIELD, id, isLease } = this.#owner;
+    const renewalCount = isLease ? this.#renewalCount : MISSING_FIELD;
     const line = `${process.pid} ${readStartTime(process.pid)} ${kernelId} ${id} ${renewalCount}\n`;
     // Overwrite from the start. The line never gets shorter, so nothing of the old one remains.
     await this.#file.write(line, 0);
   }
 
-  /**
-   * Ignores errors: if renewals keep failing, another process may take the lock, and `isStillHeld` then reports
-   * that.
-   */
+  /** Ignores errors: if they persist, another process may take the lock, which `isStillHeld` reports. */
   async #renew(): Promise<void> {
     this.#renewalCount += 1;
     await this.#write().catch(() => {});
@@ -117,12 +122,12 @@ export class LockFile {
 async function isHeldByOther(folder: string, lockText: string, machine: Machine): Promise<boolean> {
   const [pid, startTime, kernelId, , renewalCount] = lockText.trim().split(' ');
   // Version 0.1.0 wrote this lock. Only the PID can be checked, which does not work across containers.
-  if (kernelId === undefined) return Number(pid) !== process.pid && isRunning(Number(pid), startTime);
+  if (kernelId === undefined) return Number(pid) !== process.pid && isProcessRunning(Number(pid), startTime);
   // The owner ran on this kernel, and the caller found no live socket, so it has exited.
   if (kernelId === machine.kernelId) return false;
   if (renewalCount === MISSING_FIELD) {
     // On a local disk, a lock from another kernel is left over from before a reboot.
-    if (machine.isShared(folder)) throw createRemoteLockError(folder, lockText);
+    if (machine.isFolderShared(folder)) throw createRemoteLockError(folder, lockText);
     return false;
   }
   for (let waitedMs = 0; waitedMs < machine.leaseMs; waitedMs += POLL_INTERVAL_MS) {
@@ -137,9 +142,9 @@ async function isHeldByOther(folder: string, lockText: string, machine: Machine)
 /** Returns the content of the lock file, or an empty string if there is none. */
 export function readLock(folder: string): string {
   try {
-    return readFileSync(join(folder, 'lock'), 'latin1');
+    return readFileSync(getLockPath(folder), 'latin1');
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return '';
+    if (getErrorCode(error) === 'ENOENT') return '';
     throw error;
   }
 }

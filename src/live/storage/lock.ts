@@ -1,10 +1,9 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { Engine, Recovery } from './engine.ts';
-import { LockFile, readLock } from './lock-file.ts';
+import { getLockPath, LockFile, readLock } from './lock-file.ts';
 import type { Machine } from './machine.ts';
 import { THIS_MACHINE } from './machine.ts';
 import { hasOtherOwner, openOwnerSocket } from './owner-socket.ts';
@@ -16,23 +15,18 @@ const MAX_RETRY_DELAY_MS = 150;
 
 /** Exclusive access to a folder, held until `release` or process exit. */
 export interface FolderLock {
-  /**
-   * Rejects if another process has taken the folder or it was deleted. The node must then acknowledge nothing
-   * more.
-   */
+  /** Rejects if the folder was taken or deleted. The node must then acknowledge nothing more. */
   readonly check: () => Promise<void>;
-  /**
-   * A synchronous `check`, for rare writes. Throws `StorageError` if another process has taken the folder.
-   */
+  /** For rare synchronous writes. Throws `StorageError` only if another process's lock is in the folder. */
   readonly checkSync: () => void;
   readonly release: () => void;
 }
 
 /**
  * Locks a data folder, so that only one process uses it. There are two mechanisms:
- * - A Unix socket in the folder excludes processes on this machine, even in other containers. It goes dead
+ * - A Unix socket in the folder excludes processes on this kernel, even in other containers. It goes dead
  * when its process does, so it needs no timeout.
- * - The file `lock` excludes processes on other machines that share the folder, and version 0.1.0.
+ * - The file `lock` excludes other machines that share the folder, and version 0.1.0, which knows no socket.
  * @throws StorageError if the folder is locked by another process or is not writable
  */
 export async function lockFolder(folder: string, machine: Machine = THIS_MACHINE): Promise<FolderLock> {
@@ -43,15 +37,16 @@ export async function lockFolder(folder: string, machine: Machine = THIS_MACHINE
     closeSocket = await claimOwnerSocket(folder, kernelId, lockId);
     const hasSocket = closeSocket !== undefined;
     const file = await LockFile.create(folder, machine, {
+      // The kernel ID tells processes on the same kernel to rely on the socket, so it requires one.
       kernelId: hasSocket ? kernelId : undefined,
       id: lockId,
-      isRenewed: !hasSocket || machine.isShared(folder),
+      isLease: !hasSocket || machine.isFolderShared(folder),
     });
     return {
       check: async () => {
         if (await file.isStillHeld()) return;
         // If the folder was deleted, this read throws ENOENT, which the caller recognizes.
-        const lockText = await readFile(join(folder, 'lock'), 'latin1');
+        const lockText = await readFile(getLockPath(folder), 'latin1');
         // `isStillHeld` can fail transiently, for example when too many files are open.
         if (!lockText.includes(lockId)) throw createInUseError(folder, lockText);
       },
@@ -116,6 +111,7 @@ export class LockedEngine implements Engine {
     await this.#lock.check();
   }
 
+  /** Needs no check afterward, because a snapshot acknowledges no new entries. */
   async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
     await this.#lock.check();
     await this.#engine.writeSnapshot(upTo, entries);

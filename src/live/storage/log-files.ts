@@ -4,11 +4,12 @@ import { open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { LogEntry } from '../../core/log-entry.ts';
-import { encodeBatch, readBatches } from './batch.ts';
+import { encodeBatch } from './batch.ts';
 import type { Engine, Recovery } from './engine.ts';
+import { LogReader } from './log-reader.ts';
 import { RecoveredEntries } from './recovered-entries.ts';
 import { replaceFile, syncFolder } from './replace-file.ts';
-import { StorageError } from './storage-error.ts';
+import { createFormatError } from './storage-error.ts';
 
 const FORMAT_VERSION = 1;
 /**
@@ -16,16 +17,11 @@ const FORMAT_VERSION = 1;
  * because the file size does not change.
  */
 const PREALLOCATED_BYTES = 1024 * 1024;
-/**
- * A new log file is started beyond this size. This bounds the cost of rewriting the last file at each
- * startup.
- */
+/** A new log file is started beyond this size, which bounds the cost of rewriting the last at startup. */
 const MAX_FILE_BYTES = 16 * 1024 * 1024;
-/**
- * Limits on one batch of a snapshot, in entries and in value characters. Appends can run between two batches.
- */
-const CHUNK_ENTRIES = 500;
-const CHUNK_CHARACTERS = 1024 * 1024;
+/** Limits on a batch of a snapshot, in entries and value characters. Appends can run between batches. */
+const SNAPSHOT_BATCH_ENTRIES = 500;
+const SNAPSHOT_BATCH_CHARACTERS = 1024 * 1024;
 /** Recovery writes a snapshot if there are more log files than this. Every restart adds one. */
 const MAX_FILES = 16;
 const REWRITE_BUFFER_BYTES = 1024 * 1024;
@@ -36,21 +32,6 @@ const DURABLE_WRITE_FLAGS = constants.O_CREAT | constants.O_TRUNC | constants.O_
 const writeAt = promisify(write);
 
 type FileKind = 'log' | 'snapshot';
-
-/** The result of reading a snapshot file or a sequence of log files. */
-interface ReadSummary extends Omit<Recovery, 'entries'> {
-  /** Whether the last batch was empty, which marks the end of a complete snapshot. */
-  readonly hasEndMarker: boolean;
-}
-
-interface LogFile {
-  readonly path: string;
-  /** The log index of the file's first entry. */
-  readonly firstIndex: number;
-}
-
-/** Stands in for an unreadable entry, so that the node knows that it has lost data. */
-const LOST_ENTRY: LogEntry = { kind: 'lost', key: undefined };
 
 /**
  * The default storage engine (`--storage log`): a write-ahead log in plain files. `0.log1` holds the entries
@@ -73,8 +54,8 @@ export class LogFileEngine implements Engine {
   #allocatedBytes = 0;
   /** Whether the next batch must start a new file. */
   #needsNewFile = false;
-  /** The `upTo` of the last snapshot attempt, so that retrying it does not start yet another log file. */
-  #snapshotIndex = 0;
+  /** The index of the last snapshot attempt, so that retrying it does not start yet another log file. */
+  #lastSnapshotIndex = 0;
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -84,29 +65,32 @@ export class LogFileEngine implements Engine {
     // Delete the leftovers of interrupted snapshots.
     for (const name of await readdir(this.#folder))
       if (/^\d+\.snapshot\d+\.partial$/.test(name)) await rm(join(this.#folder, name));
-    const upTo = (await this.#findIndexes('snapshot')).at(-1) ?? 0;
-    const entries = new RecoveredEntries();
-    const corruptInSnapshot = upTo === 0 ? 0 : await this.#readSnapshot(upTo, entries);
+
+    const recovered = new RecoveredEntries();
+    const snapshotIndex = (await this.#findIndexes('snapshot')).at(-1) ?? 0;
+    if (snapshotIndex > 0) await this.#readSnapshot(snapshotIndex, recovered);
     const logIndexes = await this.#findIndexes('log');
-    const logFiles = logIndexes.map((firstIndex) => ({ path: this.#path('log', firstIndex), firstIndex }));
-    const log = await this.#readFiles(logFiles, upTo, entries);
-    const lastLogFile = logFiles.at(-1);
-    if (lastLogFile !== undefined) await rewriteFile(lastLogFile.path);
-    await this.#removeObsolete(upTo);
-    // The node sees only the compacted entries and cannot tell how long the log is, so snapshot here. This is
-    // best effort: the disk may be full.
-    if (entries.isLong || logFiles.length > MAX_FILES)
-      await this.writeSnapshot(log.nextIndex, entries.compacted()).catch(() => {});
+    const reader = new LogReader(recovered, snapshotIndex);
+    for (const [fileIndex, firstIndex] of logIndexes.entries())
+      await reader.readFile(this.#path('log', firstIndex), firstIndex, logIndexes[fileIndex + 1]);
+    const { nextIndex, isTorn } = reader;
+
+    const lastLogIndex = logIndexes.at(-1);
+    if (lastLogIndex !== undefined) await rewriteFile(this.#path('log', lastLogIndex));
+    await this.#removeObsolete(snapshotIndex);
+    // The node cannot tell from compacted entries how long the log is. Best effort: the disk may be full.
+    if (recovered.isLogLong || logIndexes.length > MAX_FILES)
+      await this.writeSnapshot(nextIndex, recovered.compacted()).catch(() => {});
     return {
-      entries: entries.all(),
-      nextIndex: log.nextIndex,
-      tornCount: log.tornCount,
-      corruptCount: corruptInSnapshot + log.corruptCount,
+      entries: recovered.all(),
+      nextIndex,
+      tornCount: isTorn ? 1 : 0,
+      corruptCount: recovered.lostCount,
     };
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
-    if (this.#needsNewFile) await this.#closeFile();
+    if (this.#needsNewFile) await this.close();
     this.#file ??= await this.#openFile(firstIndex);
     const batch = encodeBatch({ firstIndex, entries });
     const fits = this.#position + batch.length <= this.#allocatedBytes;
@@ -120,15 +104,18 @@ export class LogFileEngine implements Engine {
     if (this.#position > MAX_FILE_BYTES) this.#needsNewFile = true;
   }
 
-  async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
-    if (upTo !== this.#snapshotIndex) this.#needsNewFile = true;
-    this.#snapshotIndex = upTo;
-    await replaceFile(this.#path('snapshot', upTo), encodeSnapshot(entries));
-    await this.#removeObsolete(upTo);
+  async writeSnapshot(snapshotIndex: number, entries: readonly LogEntry[]): Promise<void> {
+    if (snapshotIndex !== this.#lastSnapshotIndex) this.#needsNewFile = true;
+    this.#lastSnapshotIndex = snapshotIndex;
+    await replaceFile(this.#path('snapshot', snapshotIndex), encodeSnapshot(entries));
+    await this.#removeObsolete(snapshotIndex);
   }
 
+  /** Closes the current log file. A later write opens a new one. */
   async close(): Promise<void> {
-    await this.#closeFile();
+    await this.#file?.close();
+    this.#file = undefined;
+    this.#needsNewFile = false;
   }
 
   async #openFile(firstIndex: number): Promise<FileHandle> {
@@ -145,95 +132,37 @@ export class LogFileEngine implements Engine {
     return file;
   }
 
-  async #closeFile(): Promise<void> {
-    await this.#file?.close();
-    this.#file = undefined;
-    this.#needsNewFile = false;
-  }
-
   #path(kind: FileKind, index: number): string {
     return join(this.#folder, `${index}.${kind}${FORMAT_VERSION}`);
   }
 
-  /**
-   * Returns the indexes in the names of all files of one kind, ascending. Throws `StorageError` on an unknown
-   * format.
-   */
+  /** Returns the indexes in the names of one kind of file, ascending. Throws on an unknown format. */
   async #findIndexes(kind: FileKind): Promise<readonly number[]> {
     const indexes: number[] = [];
     for (const name of await readdir(this.#folder)) {
       const [, index, fileKind, format] = /^(\d+)\.(log|snapshot)(\d+)$/.exec(name) ?? [];
       if (format !== undefined && Number(format) !== FORMAT_VERSION)
-        throw new StorageError(
-          'version',
-          `${join(this.#folder, name)} is of format ${format}; this version of Orrery reads format ${FORMAT_VERSION}`,
-        );
+        throw createFormatError(join(this.#folder, name), format, FORMAT_VERSION);
       if (fileKind === kind) indexes.push(Number(index));
     }
     return indexes.sort((a, b) => a - b);
   }
 
-  /** Adds the entries of a snapshot to `recovered`, and returns how many were unreadable. */
-  async #readSnapshot(upTo: number, recovered: RecoveredEntries): Promise<number> {
+  async #readSnapshot(snapshotIndex: number, recovered: RecoveredEntries): Promise<void> {
     // The entries of a snapshot are numbered from 0.
-    const file = { path: this.#path('snapshot', upTo), firstIndex: 0 };
-    const { corruptCount, hasEndMarker } = await this.#readFiles([file], file.firstIndex, recovered);
-    if (hasEndMarker) return corruptCount;
+    const reader = new LogReader(recovered, 0);
+    await reader.readFile(this.#path('snapshot', snapshotIndex), 0);
     // A snapshot only gets its final name once it is complete, so a missing end marker means corruption.
-    recovered.add(LOST_ENTRY);
-    return corruptCount + 1;
+    if (!reader.hasEndMarker) recovered.addLost();
   }
 
-  /** Adds the entries from `startIndex` on to `recovered`, with a `lost` entry in place of each unreadable one. */
-  async #readFiles(
-    files: readonly LogFile[],
-    startIndex: number,
-    recovered: RecoveredEntries,
-  ): Promise<ReadSummary> {
-    let nextIndex = startIndex;
-    let tornCount = 0;
-    let corruptCount = 0;
-    let hasEndMarker = false;
-    for (const [fileIndex, { path, firstIndex }] of files.entries()) {
-      // Ignore entries that overlap the next file. A process that had already lost the folder's lock wrote them.
-      const endIndex = files[fileIndex + 1]?.firstIndex ?? Number.POSITIVE_INFINITY;
-      const file = await open(path);
-      try {
-        // Iterate by hand, because `for await` would discard the generator's return value.
-        const batches = readBatches(file, firstIndex);
-        let result = await batches.next();
-        for (; result.done !== true; result = await batches.next()) {
-          const { value: batch } = result;
-          // A gap before this batch means that entries were lost.
-          for (; nextIndex < Math.min(batch.firstIndex, endIndex); nextIndex += 1) {
-            recovered.add(LOST_ENTRY);
-            corruptCount += 1;
-          }
-          // Skip entries that the snapshot or an earlier batch has already supplied.
-          const startOffset = nextIndex - batch.firstIndex;
-          const endOffset = Math.max(0, endIndex - batch.firstIndex);
-          const newEntries = batch.entries.slice(startOffset, endOffset);
-          for (const entry of newEntries) recovered.add(entry);
-          nextIndex += newEntries.length;
-          hasEndMarker = batch.entries.length === 0;
-        }
-        // Only the last file counts. A torn batch in an earlier file was reported at an earlier startup.
-        const isTorn = result.value;
-        tornCount = isTorn ? 1 : 0;
-      } finally {
-        await file.close();
-      }
-    }
-    return { nextIndex, tornCount, corruptCount, hasEndMarker };
-  }
-
-  /** Deletes the files that the snapshot at `upTo` replaces. */
-  async #removeObsolete(upTo: number): Promise<void> {
-    const oldSnapshots = (await this.#findIndexes('snapshot')).filter((index) => index < upTo);
+  /** Deletes the files that the snapshot at `snapshotIndex` replaces. */
+  async #removeObsolete(snapshotIndex: number): Promise<void> {
+    const oldSnapshots = (await this.#findIndexes('snapshot')).filter((index) => index < snapshotIndex);
     const logIndexes = await this.#findIndexes('log');
-    // A log file is fully covered if the next one starts at or before `upTo`.
+    // A log file is fully covered if the next one starts at or before `snapshotIndex`.
     const replacedLogs = logIndexes.filter(
-      (_, fileIndex) => (logIndexes[fileIndex + 1] ?? Number.POSITIVE_INFINITY) <= upTo,
+      (_, fileIndex) => (logIndexes[fileIndex + 1] ?? Number.POSITIVE_INFINITY) <= snapshotIndex,
     );
     for (const index of oldSnapshots) await rm(this.#path('snapshot', index), { force: true });
     for (const firstIndex of replacedLogs) await rm(this.#path('log', firstIndex), { force: true });
@@ -260,16 +189,15 @@ async function rewriteFile(path: string): Promise<void> {
   }
 }
 
-/**
- * Encodes a snapshot as a series of batches. A final empty batch, whose index is the entry count, marks the
- * end.
- */
+/** Encodes a snapshot as batches. A final empty one, whose index is the entry count, marks the end. */
 function* encodeSnapshot(entries: readonly LogEntry[]): Iterable<Buffer> {
-  // The start index and the size of the current chunk.
+  // The start index and the size of the current batch.
   let firstIndex = 0;
   let characterCount = 0;
   for (const [index, entry] of entries.entries()) {
-    if (index > firstIndex && (index - firstIndex >= CHUNK_ENTRIES || characterCount >= CHUNK_CHARACTERS)) {
+    const isFull =
+      index - firstIndex >= SNAPSHOT_BATCH_ENTRIES || characterCount >= SNAPSHOT_BATCH_CHARACTERS;
+    if (isFull) {
       yield encodeBatch({ firstIndex, entries: entries.slice(firstIndex, index) });
       firstIndex = index;
       characterCount = 0;

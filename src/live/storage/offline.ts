@@ -104,7 +104,7 @@ export async function restoreFolder(
     };
     for await (const { key: name, value, expires } of values) {
       versionCounter += 1;
-      const version = { counter: versionCounter, writer: folder.node, incarnation: folder.incarnation };
+      const version = { counter: versionCounter, writer: folder.nodeId, incarnation: folder.incarnation };
       // On a live node, a tick is a Unix millisecond, so the time needs no conversion.
       const expiry = expires === undefined ? {} : { expires: expires as Tick };
       batch.push({ kind: 'put', record: { key: key(name), version, value, ...expiry } });

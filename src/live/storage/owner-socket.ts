@@ -4,7 +4,9 @@ import { join } from 'node:path';
 
 /** The limit on a Unix socket path is 107 bytes on Linux and 103 on macOS. */
 const MAX_PATH_BYTES = 103;
+const TEMPORARY_SUFFIX = '.partial';
 
+/** `kernelId` identifies this boot of the machine. `lockId` is random, and new for each `lockFolder`. */
 const formatSocketName = (kernelId: string, lockId: string): string => `lock-${kernelId}-${lockId}`;
 
 /**
@@ -20,7 +22,7 @@ export async function openOwnerSocket(
 ): Promise<(() => void) | undefined> {
   const server = createServer((socket) => void socket.destroy());
   const path = join(folder, formatSocketName(kernelId, lockId));
-  const temporaryName = `${formatSocketName(kernelId, lockId)}.partial`;
+  const temporaryName = formatSocketName(kernelId, lockId) + TEMPORARY_SUFFIX;
   try {
     await withShortPath(folder, temporaryName, (shortPath) => {
       return new Promise((resolve, reject) => {
@@ -29,8 +31,7 @@ export async function openOwnerSocket(
         server.listen({ path: shortPath, writableAll: true }, () => resolve(undefined));
       });
     });
-    // A socket that is bound but not yet listening refuses connections and would look stale, so it only gets
-    // its final name now.
+    // Only now does it get its final name: until it listens, it refuses connections and would look stale.
     renameSync(join(folder, temporaryName), path);
   } catch {
     server.close();
@@ -43,14 +44,12 @@ export async function openOwnerSocket(
   };
 }
 
-/**
- * Whether a live process other than the one with lock `lockId` has an owner socket in the folder. Deletes the
- * stale sockets that it comes across.
- */
+/** Whether the folder has a live owner socket other than that of `lockId`. Deletes stale ones on the way. */
 export async function hasOtherOwner(folder: string, kernelId: string, lockId: string): Promise<boolean> {
+  // A socket of another kernel refuses connections even if its owner is alive. `LockFile` covers those.
   const names = readdirSync(folder).filter((name) => name.startsWith(formatSocketName(kernelId, '')));
   const otherNames = names.filter(
-    (name) => !name.endsWith('.partial') && name !== formatSocketName(kernelId, lockId),
+    (name) => !name.endsWith(TEMPORARY_SUFFIX) && name !== formatSocketName(kernelId, lockId),
   );
   for (const name of otherNames) {
     if (await withShortPath(folder, name, hasListener)) return true;
@@ -59,10 +58,7 @@ export async function hasOtherOwner(folder: string, kernelId: string, lockId: st
   return false;
 }
 
-/**
- * Whether a process is listening on the socket. A paused or busy one counts: the kernel accepts on its
- * behalf.
- */
+/** Whether a process listens on the socket. A paused or busy one counts: the kernel accepts for it. */
 function hasListener(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ path });
@@ -77,10 +73,7 @@ function hasListener(path: string): Promise<boolean> {
   });
 }
 
-/**
- * Calls `callback` with a path to `folder/name` that is short enough for a socket, going through `/proc` if
- * needed.
- */
+/** Calls `callback` with a path to `folder/name` that fits a socket address, through `/proc` if needed. */
 async function withShortPath<T>(
   folder: string,
   name: string,

@@ -3,9 +3,7 @@ import type { LogEntry } from '../../core/log-entry.ts';
 
 /** Compaction starts once the keys and values read so far exceed this many characters. */
 const COMPACT_AFTER_CHARACTERS = 16 * 1024 * 1024;
-/**
- * A log is long if it has more than `MIN_ENTRIES` plus this many entries per entry of its compacted state.
- */
+/** A log is long beyond `MIN_ENTRIES` plus this many entries per entry of its compacted state. */
 const COMPACTION_FACTOR = 3;
 const MIN_ENTRIES = 10_000;
 
@@ -18,6 +16,8 @@ export class RecoveredEntries {
   #compactedState: DurableState | undefined;
   #characterCount = 0;
   #entryCount = 0;
+  /** How many unreadable entries were added. */
+  lostCount = 0;
 
   add(entry: LogEntry): void {
     this.#entryCount += 1;
@@ -26,6 +26,12 @@ export class RecoveredEntries {
     if ('record' in entry)
       this.#characterCount += entry.record.key.length + (entry.record.value?.length ?? 0);
     if (this.#characterCount > COMPACT_AFTER_CHARACTERS) this.#compact();
+  }
+
+  /** Adds a stand-in for an unreadable entry, so that the node knows that it has lost data. */
+  addLost(): void {
+    this.lostCount += 1;
+    this.add({ kind: 'lost', key: undefined });
   }
 
   /** Returns the entries as they were added, or their compacted equivalent if the limit was reached. */
@@ -40,7 +46,7 @@ export class RecoveredEntries {
   }
 
   /** Whether a snapshot would be much shorter than the log. */
-  get isLong(): boolean {
+  get isLogLong(): boolean {
     return (
       this.#compactedState !== undefined &&
       this.#entryCount > MIN_ENTRIES + COMPACTION_FACTOR * this.#compactedState.size

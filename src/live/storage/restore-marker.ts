@@ -3,10 +3,7 @@ import { join } from 'node:path';
 import { syncFolder } from './replace-file.ts';
 import { StorageError } from './storage-error.ts';
 
-/**
- * This file exists while `restore` is filling a data folder. It keeps a node from starting on a partial
- * restore.
- */
+/** Exists while `restore` is filling a data folder, so that no node starts on a partial restore. */
 const MARKER_FILE = 'restore.partial';
 
 /**

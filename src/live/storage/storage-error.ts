@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { getErrorCode, getErrorMessage } from '../error-details.ts';
 import { ServeError } from '../serve-error.ts';
 
 /**
@@ -6,6 +7,7 @@ import { ServeError } from '../serve-error.ts';
  * cause:
  * - `in-use`: another process has locked the folder
  * - `version`: the data is in a format that this version cannot read
+ * - `mismatch`: the folder belongs to a node with other settings
  * - `corrupt`: a file is unreadable
  * - `full`: the disk is full
  * - `too-many-files`: the limit on open files was reached
@@ -13,7 +15,7 @@ import { ServeError } from '../serve-error.ts';
  */
 export class StorageError extends ServeError {
   override readonly name = 'StorageError';
-  readonly kind: 'in-use' | 'version' | 'corrupt' | 'full' | 'too-many-files' | 'other';
+  readonly kind: 'in-use' | 'version' | 'mismatch' | 'corrupt' | 'full' | 'too-many-files' | 'other';
 
   constructor(kind: StorageError['kind'], message: string, options?: ErrorOptions) {
     super(message, options);
@@ -26,10 +28,18 @@ export class StorageError extends ServeError {
   }
 }
 
-/**
- * Creates the error for a folder that another process has locked. `lockText` is the lock file, which starts
- * with a PID.
- */
+export function createFormatError(path: string, foundFormat: unknown, supportedFormat: number): StorageError {
+  const message = `${path} is of format ${String(foundFormat)}; this version of Orrery reads format ${supportedFormat}`;
+  return new StorageError('version', message);
+}
+
+/** @param problem continues a sentence that begins with the path, as in `cannot be read` */
+export function createCorruptError(path: string, problem: string, options?: ErrorOptions): StorageError {
+  const advice = 'restore it, or start the node with an empty folder, which the other nodes then fill';
+  return new StorageError('corrupt', `${path} ${problem}: ${advice}`, options);
+}
+
+/** The error for a folder that another process has locked. `lockText`, the lock file, starts with a PID. */
 export function createInUseError(folder: string, lockText: string): StorageError {
   return new StorageError(
     'in-use',
@@ -57,8 +67,8 @@ const TOO_MANY_FILES_CODES = ['EMFILE', 'ENFILE'];
 /** Classifies any error as a `StorageError`. */
 export function toStorageError(error: unknown, folder: string): StorageError {
   if (error instanceof StorageError) return error;
-  const message = error instanceof Error ? error.message : String(error);
-  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  const message = getErrorMessage(error);
+  const code = getErrorCode(error) ?? '';
   if (FULL_DISK_CODES.includes(code) || /MDB_MAP_FULL|no space left/i.test(message))
     return new StorageError('full', `${folder} is full: free some space there`, { cause: error });
   if (TOO_MANY_FILES_CODES.includes(code))

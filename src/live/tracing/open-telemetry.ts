@@ -6,20 +6,18 @@ import { detectResources, envDetector, resourceFromAttributes } from '@opentelem
 import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
 import type { NodeId } from '../../core/ids.ts';
 import type { Message } from '../../core/message.ts';
-import type { ServerSpan, SpanResult, TraceMark, Tracing } from './tracing.ts';
+import { Lru } from '../../lib/lru.ts';
+import type { ServerSpan, SpanResult, TraceContext, Tracing } from './tracing.ts';
 import { listRequestReferences } from './tracing.ts';
 
 const EXPORT_INTERVAL_MS = 1_000;
 const TRACES_PATH = '/v1/traces';
 /** Matches a `traceparent` header: version, trace ID, span ID and flags (W3C Trace Context, §3.2). */
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
-/** How many recent requests are remembered for matching messages to traces. */
-const MAX_REQUESTS = 10_000;
+/** Only this many recent requests are remembered for matching messages to traces. Their sizes do not count. */
+const LIMITS = { entries: 10_000, bytes: Number.POSITIVE_INFINITY };
 
-/**
- * Implements `Tracing` with the OpenTelemetry SDK, exporting spans over OTLP/HTTP.
- * @param endpoint the collector's URL, such as `http://127.0.0.1:4318`
- */
+/** Implements `Tracing` with OpenTelemetry. `endpoint` is the URL of an OTLP/HTTP collector. */
 export function openTelemetry(endpoint: string, node: NodeId): Tracing {
   const exporter = new OTLPTraceExporter({ url: tracesUrl(endpoint) });
   const defaultAttributes = { 'service.name': 'orrery', 'service.instance.id': String(node) };
@@ -31,13 +29,13 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
   const tracer = provider.getTracer('orrery');
   const currentSpan = new AsyncLocalStorage<Span>();
   /** The spans of the requests that this node coordinates, by request ID. */
-  const coordinatorSpans = new RecentMap<number, Span>(MAX_REQUESTS);
+  const coordinatorSpans = new Lru<number, Span>(LIMITS);
   /** The `traceparent` of requests that other nodes coordinate, keyed by `node/request`. */
-  const remoteParents = new RecentMap<string, string>(MAX_REQUESTS);
+  const remoteParents = new Lru<string, string>(LIMITS);
   /** The open spans of this node's work as a replica, with the same keys. */
-  const replicaSpans = new RecentMap<string, Span>(MAX_REQUESTS);
+  const replicaSpans = new Lru<string, Span>(LIMITS);
 
-  const serve = ({ name, traceparent, attributes }: ServerSpan, callback: () => void) => {
+  const runInServerSpan = ({ name, traceparent, attributes }: ServerSpan, callback: () => void) => {
     const span = tracer.startSpan(name, { kind: SpanKind.SERVER, attributes }, parseParent(traceparent));
     currentSpan.run(span, callback);
     return ({ attributes: resultAttributes, isError }: SpanResult): void => {
@@ -47,51 +45,48 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
     };
   };
 
-  // A replica's reply ends its span. A coordinator's request yields a mark, which carries the trace to the
-  // replica.
-  const onSend = (to: NodeId, message: Message): readonly TraceMark[] =>
+  // A replica's reply ends its span. A coordinator's request takes its trace context to the replica.
+  const onSend = (to: NodeId, message: Message): readonly TraceContext[] =>
     listRequestReferences(message).flatMap(({ request, isReply }) => {
       if (isReply) {
         const key = `${to}/${request}`;
-        replicaSpans.get(key)?.end();
+        replicaSpans.peek(key)?.end();
         replicaSpans.delete(key);
         return [];
       }
       // Later phases of a request are triggered by peer messages, outside of the client's async context.
-      const span = currentSpan.getStore() ?? coordinatorSpans.get(request);
+      const span = currentSpan.getStore() ?? coordinatorSpans.peek(request);
       if (span === undefined) return [];
-      coordinatorSpans.set(request, span);
+      coordinatorSpans.put(request, span, 0);
       return [{ request, traceparent: formatTraceparent(span) }];
     });
 
-  // A marked request from a coordinator starts a replica span.
+  // A request whose trace context has arrived starts a replica span.
   const onReceive = (from: NodeId, message: Message): void => {
     for (const { kind, request, isReply } of listRequestReferences(message)) {
       const key = `${from}/${request}`;
-      const traceparent = remoteParents.get(key);
+      const traceparent = remoteParents.peek(key);
       if (isReply || traceparent === undefined) continue;
       remoteParents.delete(key);
       const attributes = { 'orrery.coordinator': from };
-      replicaSpans.get(key)?.end();
-      replicaSpans.set(key, tracer.startSpan(kind, { attributes }, parseParent(traceparent)));
+      replicaSpans.peek(key)?.end();
+      replicaSpans.put(key, tracer.startSpan(kind, { attributes }, parseParent(traceparent)), 0);
     }
   };
 
   return {
-    serve,
+    runInServerSpan,
     onSend,
     onReceive,
     bind: (callback) => AsyncResource.bind(callback),
-    onMark: (from, { request, traceparent }) => remoteParents.set(`${from}/${request}`, traceparent),
+    onTraceContext: (from, { request, traceparent }) =>
+      remoteParents.put(`${from}/${request}`, traceparent, 0),
     // An unreachable collector must not make the shutdown of the node fail.
     close: () => provider.shutdown().catch(() => {}),
   };
 }
 
-/**
- * Appends `/v1/traces` to the endpoint unless it is already there (OTLP Exporter spec, "Endpoint URLs for
- * OTLP/HTTP").
- */
+/** Appends `/v1/traces` unless it is already there (OTLP Exporter spec, "Endpoint URLs for OTLP/HTTP"). */
 export function tracesUrl(endpoint: string): string {
   const url = new URL(endpoint);
   const path = url.pathname.replace(/\/$/, '');
@@ -109,31 +104,4 @@ function parseParent(traceparent: string | undefined): Context {
 function formatTraceparent(span: Span): string {
   const { traceId, spanId, traceFlags } = span.spanContext();
   return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, '0')}`;
-}
-
-/** A map of bounded size that evicts the least recently set entry. */
-class RecentMap<Key, Value> {
-  readonly #maxSize: number;
-  readonly #entries = new Map<Key, Value>();
-
-  constructor(maxSize: number) {
-    this.#maxSize = maxSize;
-  }
-
-  get(key: Key): Value | undefined {
-    return this.#entries.get(key);
-  }
-
-  set(key: Key, value: Value): void {
-    // A `Map` iterates in insertion order, so deleting first moves the key to the end.
-    this.#entries.delete(key);
-    this.#entries.set(key, value);
-    if (this.#entries.size <= this.#maxSize) return;
-    const [oldestKey] = this.#entries.keys();
-    if (oldestKey !== undefined) this.#entries.delete(oldestKey);
-  }
-
-  delete(key: Key): void {
-    this.#entries.delete(key);
-  }
 }

@@ -1,8 +1,9 @@
 import type { NodeId, RequestId } from '../../core/ids.ts';
 import type { Message } from '../../core/message.ts';
 
-/** Sent to a replica ahead of a request's messages, to tell it which trace they belong to. */
-export interface TraceMark {
+/** The trace context of a request, which its coordinator sends to a replica ahead of its messages. */
+export interface TraceContext {
+  /** The request's ID at the coordinator. The name is that of `peers.proto`. */
   readonly request: number;
   /** The trace context, in W3C `traceparent` format. */
   readonly traceparent: string;
@@ -28,16 +29,14 @@ export interface SpanResult {
  * tracing is on.
  */
 export interface Tracing {
-  /**
-   * Starts a span and runs `callback` in it, including any async work. Returns a function that ends the span.
-   */
-  readonly serve: (span: ServerSpan, callback: () => void) => (result: SpanResult) => void;
+  /** Starts a span and runs `callback` in it, with any async work. Returns a function that ends it. */
+  readonly runInServerSpan: (span: ServerSpan, callback: () => void) => (result: SpanResult) => void;
   /** Binds `callback` to the current span, so that it can be called later from another context. */
   readonly bind: <Result>(callback: () => Result) => () => Result;
-  /** Called before a message is sent. Returns the marks to send ahead of it. */
-  readonly onSend: (to: NodeId, message: Message) => readonly TraceMark[];
-  /** Called when a mark arrives from a peer. */
-  readonly onMark: (from: NodeId, mark: TraceMark) => void;
+  /** Called before a message is sent. Returns the trace contexts to send ahead of it. */
+  readonly onSend: (to: NodeId, message: Message) => readonly TraceContext[];
+  /** Called when a trace context arrives from a peer. */
+  readonly onTraceContext: (from: NodeId, context: TraceContext) => void;
   /** Called when a message arrives from a peer. */
   readonly onReceive: (from: NodeId, message: Message) => void;
   /** Flushes the remaining spans. */
@@ -52,11 +51,21 @@ export interface RequestReference {
   readonly isReply: boolean;
 }
 
-/** Returns the requests that a message refers to. A bundle of messages can refer to several. */
+const REPLY_KINDS: ReadonlySet<Message['kind']> = new Set([
+  'replicated',
+  'unheard',
+  'fetched',
+  'stored',
+  'promised',
+  'accepted',
+  'hinted',
+  'scanned',
+]);
+
+/** Returns the requests that a message or bundle refers to. `openTelemetry` finds their spans by them. */
 export function listRequestReferences(message: Message): readonly RequestReference[] {
   if (message.kind === 'bundle') return message.messages.flatMap(listRequestReferences);
   if (!('request' in message) || message.request === undefined || message.request === null) return [];
   const { kind, request } = message;
-  // Reply kinds are past participles (`stored` answers `store`). Only `unheard` does not end in "ed".
-  return [{ kind, request, isReply: kind.endsWith('ed') || kind === 'unheard' }];
+  return [{ kind, request, isReply: REPLY_KINDS.has(kind) }];
 }

@@ -19,10 +19,10 @@ test.serial('a node whose slow starts all fail is given up with the reason', asy
   };
   const worker = await new Promise<Worker>((resolve) => {
     const onChange = (one: Worker): void => {
-      if (one.startFailure !== undefined || one.startCount > 6) resolve(one);
+      if (one.fatalStartError !== undefined || one.startCount > 6) resolve(one);
     };
     new Worker({ number: 1, address: '127.0.0.1:1', launch, onChange }).start();
   });
-  t.deepEqual([worker.startFailure, worker.startCount], ['port 1 is in use', 6]);
+  t.deepEqual([worker.fatalStartError, worker.startCount], ['port 1 is in use', 6]);
   await worker.stop();
 });

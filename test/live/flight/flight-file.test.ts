@@ -6,7 +6,7 @@ import { nodeId } from '../../../src/core/ids.ts';
 import type { Input } from '../../../src/core/input.ts';
 import { LAN } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
-import { FlightFile, openFlight } from '../../../src/live/flight/flight-file.ts';
+import { FlightWriter, openFlight } from '../../../src/live/flight/flight-file.ts';
 
 const HEAD = {
   id: nodeId(1),
@@ -24,7 +24,7 @@ test('requests to change the ring are read from flight records of version 0.1.0'
   t.teardown(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'flight.rec');
   const change = { kind: 'leave', node: nodeId(2), epoch: 3 } as const;
-  const file = new FlightFile(path, HEAD, []);
+  const file = new FlightWriter(path, HEAD, []);
   file.writeInput({ kind: 'wished', now: tick(5), wish: change } as unknown as Input, 0);
   file.close();
   t.deepEqual(
@@ -38,7 +38,7 @@ test('a watch of one key that 0.1.0 has recorded is not replayed as a watch of a
   t.teardown(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'flight.rec');
   const watched = { kind: 'watched', now: 5, watch: 1, credit: 16 };
-  const file = new FlightFile(path, HEAD, []);
+  const file = new FlightWriter(path, HEAD, []);
   file.writeInput({ ...watched, selection: { prefix: 'k', exactly: true } } as unknown as Input, 0);
   file.close();
   t.like(

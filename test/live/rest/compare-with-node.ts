@@ -2,8 +2,8 @@ import type { IncomingMessage } from 'node:http';
 import { createServer } from 'node:http';
 import { Duplex } from 'node:stream';
 import { Dice, openStream } from '../../../src/lib/random.ts';
-import type { PlainRequest } from '../../../src/live/rest/plain-request.ts';
-import { PlainRequestReader } from '../../../src/live/rest/plain-request.ts';
+import type { FastPathRequest } from '../../../src/live/rest/fast-path-request.ts';
+import { FastPathRequestReader } from '../../../src/live/rest/fast-path-request.ts';
 
 /** Parts of a request: what most clients send, and what few clients, proxies and attackers do. */
 interface Parts {
@@ -66,7 +66,7 @@ export async function compareWithNode(
   let taken = 0;
   for (let number = 0; number < count; number += 1) {
     const bytes = drawRequest(new Dice(stream, number));
-    const plain = new PlainRequestReader().read(bytes);
+    const plain = new FastPathRequestReader().read(bytes);
     if (plain === undefined) continue;
     taken += 1;
     const understood = await node.read(bytes.subarray(0, plain.byteLength));
@@ -96,13 +96,13 @@ function drawRequest(dice: Dice): Buffer {
 
 function formatRequest({
   method,
-  path,
+  encodedKey,
   query,
   body,
   authorization,
   ifNoneMatch,
-}: Omit<PlainRequest, 'byteLength'>) {
-  return JSON.stringify([method, path, query, body, authorization, ifNoneMatch]);
+}: Omit<FastPathRequest, 'byteLength'>) {
+  return JSON.stringify([method, encodedKey, query, body, authorization, ifNoneMatch]);
 }
 
 /** The parser of node:http, on a connection that stays open from request to request. */
@@ -147,7 +147,7 @@ function formatIncoming({ method = '', url = '', headers }: IncomingMessage, bod
   const [path = '', ...query] = url.split('?');
   return formatRequest({
     method: method as 'GET',
-    path: path.replace('/kv/', ''),
+    encodedKey: path.replace('/kv/', ''),
     query: query.join('?'),
     body: `${body}`,
     authorization: headers.authorization,

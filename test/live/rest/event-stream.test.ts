@@ -10,7 +10,7 @@ test('no heartbeat follows the end of a stream that the client reads slowly', as
   response.on('error', (error) => errors.push(error));
   mock.timers.enable({ apis: ['setInterval'] });
   try {
-    startEventStream(response, () => {});
+    startEventStream(response);
     mock.timers.tick(60_000);
     response.end();
     mock.timers.tick(60_000);

@@ -18,7 +18,7 @@ for (const [method, path, route, parameter] of [
   ['DELETE', '/nodes/7', 'removal', '7'],
 ] as const)
   test(`${method} ${path} is the route ${route} with the parameter '${parameter}'`, (t) => {
-    t.like(table.find(method, path), { route: { summary: route }, parameter });
+    t.like(table.find(method, path), { route: { summary: route }, pathParameter: parameter });
   });
 
 for (const [method, path] of [

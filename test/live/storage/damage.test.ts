@@ -174,7 +174,7 @@ test('each boot of a node has a new incarnation, and fixed settings cannot be ch
   const path = temporaryFolder(t);
   for (const boot of [1, 2, 3]) {
     const folder = await DataFolder.open({ ...OPTIONS, path, node: boot });
-    t.deepEqual([folder.node, folder.incarnation], [1, boot]);
+    t.deepEqual([folder.nodeId, folder.incarnation], [1, boot]);
     await folder.engine.close();
     folder.release();
   }

@@ -66,7 +66,7 @@ test('of several processes that lock a folder at once, at most one succeeds', as
 test('of several machines that lock a shared folder at once, at most one succeeds', async (t) => {
   const machines = ['first', 'second', 'third'].map((kernelId) => ({
     kernelId,
-    isShared: () => true,
+    isFolderShared: () => true,
     leaseMs: 2_500,
   }));
   for (const left of [undefined, '1 1 fourth some-id 7\n']) {
@@ -113,7 +113,7 @@ for (const [where, kernelId] of [
 ] as const)
   test(`${where} a lock lasts while it is renewed, and expires some time later`, async (t) => {
     const folder = temporaryFolder(t);
-    const shared = { isShared: () => true, leaseMs: 2_500 };
+    const shared = { isFolderShared: () => true, leaseMs: 2_500 };
     const first = await lockFolder(folder, { ...shared, kernelId });
     await t.throwsAsync(lockFolder(folder, { ...shared, kernelId: 'second' }), { message: /is in use/ });
     await first.check();
@@ -127,8 +127,8 @@ for (const [where, kernelId] of [
 
 test('a folder on a local disk is locked against machines that mount it, until its lock is deleted', async (t) => {
   const folder = temporaryFolder(t);
-  const owner = { kernelId: 'owner', isShared: () => false, leaseMs: 500 };
-  const other = { kernelId: 'other', isShared: () => true, leaseMs: 500 };
+  const owner = { kernelId: 'owner', isFolderShared: () => false, leaseMs: 500 };
+  const other = { kernelId: 'other', isFolderShared: () => true, leaseMs: 500 };
   const lock = await lockFolder(folder, owner);
   await t.throwsAsync(lockFolder(folder, other), {
     instanceOf: StorageError,

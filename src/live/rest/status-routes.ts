@@ -1,43 +1,46 @@
+/** The routes that report a node's state. `handle…` returns a whole reply, the others only a JSON body. */
 import { formatVersion } from '../../core/version.ts';
 import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
 import type { MemoryLimit } from '../memory-limit.ts';
+import { describeRing } from './describe-ring.ts';
 import type { QueryParameters } from './parameters.ts';
 import { parseKeyInPath } from './parameters.ts';
 import { Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
-import { json } from './reply.ts';
-import { describeRing } from './ring-page.ts';
+import { jsonReply } from './reply.ts';
 
 /**
  * Handles `GET /ring`. During a ring change, only the ring leader knows which owners the change is waiting
  * for, so other nodes forward the leader's response if they can get it.
  */
-export async function createRingPage(node: LiveNode, httpClient: HttpClient): Promise<HttpReply> {
+export async function handleRing(node: LiveNode, httpClient: HttpClient): Promise<HttpReply> {
   const ring = describeRing(node);
-  const { pending } = ring;
-  // `chair` is the ring leader, and `waiting_for` is null on every other node.
-  const leader = pending?.waiting_for === null && pending.chair !== node.id ? pending.chair : null;
-  const leaderAddress = leader === null ? null : node.addressOf(leader);
+  const { chair: leaderId = null, waiting_for: awaitedIds } = ring.pending ?? {};
+  const mustAskLeader = awaitedIds === null && leaderId !== null && leaderId !== node.id;
+  const leaderAddress = mustAskLeader ? node.addressOf(leaderId) : null;
   const leaderReply = leaderAddress === null ? undefined : await httpClient.get(leaderAddress, '/ring');
-  return leaderReply === undefined ? json(ring) : { body: leaderReply };
+  return leaderReply === undefined ? jsonReply(ring) : { body: leaderReply };
 }
 
 /** Handles `GET /health`, the liveness check. */
-export function createHealthPage({ id, failure }: LiveNode): HttpReply {
+export function handleHealth({ id, failure }: LiveNode): HttpReply {
   return failure === undefined
-    ? json({ status: 'alive', node_id: id })
-    : json({ status: 'failed', node_id: id, detail: failure }, 503);
+    ? jsonReply({ status: 'alive', node_id: id })
+    : jsonReply({ status: 'failed', node_id: id, detail: failure }, 503);
 }
 
-/** Handles `GET /ready`, the readiness check. A ready node also reports any warnings from `sources`. */
-export function createReadyPage(node: LiveNode, sources: readonly Pick<MemoryLimit, 'warning'>[]): HttpReply {
+/** Handles `GET /ready`, the readiness check. The reply also has any warnings. */
+export function handleReady(
+  node: LiveNode,
+  warningSources: readonly Pick<MemoryLimit, 'warning'>[],
+): HttpReply {
   const { unreadyReason } = node;
-  const warning = sources.flatMap((source) => source.warning ?? []).join('; ') || undefined;
+  const warning = warningSources.flatMap((source) => source.warning ?? []).join('; ') || undefined;
   return unreadyReason === undefined
-    ? json({ status: 'ready', node_id: node.id, warning })
-    : json({ status: 'not_ready', node_id: node.id, detail: unreadyReason, warning }, 503);
+    ? jsonReply({ status: 'ready', node_id: node.id, warning })
+    : jsonReply({ status: 'not_ready', node_id: node.id, detail: unreadyReason, warning }, 503);
 }
 
 /** Builds the body of `GET /status`. */
@@ -47,10 +50,11 @@ export function describeStatus(node: LiveNode, { cluster }: Configuration): obje
     node_id: node.id,
     cluster,
     status: node.unreadyReason === undefined ? 'ready' : 'not_ready',
-    replica_count: node.replicas ?? null,
-    keys: node.runtime?.node?.storageSize.keyCount ?? 0,
-    copies: node.runtime?.node?.copyCount ?? 0,
-    hints: node.runtime?.node?.storageSize.hintCount ?? 0,
+    replica_count: node.replicationFactor ?? null,
+    keys: node.core?.storageSize.keyCount ?? 0,
+    // Cached records of keys that other nodes store.
+    copies: node.core?.copyCount ?? 0,
+    hints: node.core?.storageSize.hintCount ?? 0,
     storage: node.storage,
     epoch,
     members: nodes,
@@ -59,9 +63,9 @@ export function describeStatus(node: LiveNode, { cluster }: Configuration): obje
 
 /** Builds the body of `GET /nodes`: all members and ring owners, with their addresses and health. */
 export function describeNodes(node: LiveNode) {
-  const epoch = node.runtime?.node?.epoch;
+  const epoch = node.core?.epoch;
   const owners = new Set(epoch?.owners.map(({ id }) => id));
-  const health = new Map(node.memberHealth.all().map((member) => [member.node, member.health]));
+  const health = node.memberHealth.byNode;
   const ids = [...new Set([...health.keys(), ...owners])].sort((a, b) => a - b);
   return {
     // The current epoch; `pending` while the ring is changing.
@@ -86,36 +90,36 @@ const MAX_DUMP_CHARACTERS = 1_000_000;
  * versions, including those of deleted keys.
  */
 export function dumpRecords(
-  { id, runtime }: LiveNode,
+  { id, core }: LiveNode,
   filter?: Pick<QueryParameters, 'keys' | 'limit'>,
-): unknown {
+): object {
   const limit = filter?.limit ?? Number.POSITIVE_INFINITY;
   const hasKeys = filter !== undefined && filter.keys.length > 0;
-  const selectedKeys = hasKeys ? filter.keys.slice(0, limit) : (runtime?.node?.firstKeys(limit) ?? []);
+  const selectedKeys = hasKeys ? filter.keys.slice(0, limit) : (core?.firstKeys(limit) ?? []);
   let characterCount = 0;
-  const values = selectedKeys.flatMap((key) => {
-    const value = runtime?.node?.getRecord(key)?.value ?? null;
+  const entries = selectedKeys.flatMap((key) => {
+    const value = core?.getRecord(key)?.value ?? null;
     // Skip deleted keys. Only a filtered dump is limited in size.
     if (value === null || (filter !== undefined && characterCount > MAX_DUMP_CHARACTERS)) return [];
     characterCount += value.length;
     return [[key, JSON.parse(value)] as const];
   });
-  const data = Object.fromEntries(values);
+  const data = Object.fromEntries(entries);
   if (filter === undefined) return { node_id: id, data };
   const versions = selectedKeys.flatMap((key) => {
-    const version = runtime?.node?.getRecord(key)?.version;
+    const version = core?.getRecord(key)?.version;
     return version === undefined ? [] : [[key, formatVersion(version)] as const];
   });
   return { node_id: id, data, versions: Object.fromEntries(versions) };
 }
 
 /** Handles `GET /partition/{key}`: lists the key's replicas, primary first. */
-export function createPartitionPage(node: LiveNode, encodedKey: string): HttpReply {
-  const replicas = node.runtime?.node?.getReplicas(parseKeyInPath(encodedKey)) ?? [];
+export function handlePartition(node: LiveNode, encodedKey: string): HttpReply {
+  const replicas = node.core?.getReplicas(parseKeyInPath(encodedKey)) ?? [];
   const [primary] = replicas;
   if (primary === undefined)
     throw new Problem(503, 'No replica available', 'no replica of this key is up: start one');
-  return json({
+  return jsonReply({
     primary_address: node.addressOf(primary),
     primary_node_id: primary,
     replica_node_ids: replicas,

@@ -1,17 +1,17 @@
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import type { NodeContext } from '../rest/node-routes.ts';
-import { dumpRecords } from '../rest/pages.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
-import { json } from '../rest/reply.ts';
+import { jsonReply } from '../rest/reply.ts';
+import { dumpRecords } from '../rest/status-routes.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import { requireKey, requireParameter } from './legacy-request.ts';
 
 /**
- * Handles a node's legacy routes (`--compat`). Returns undefined for other paths; throws or rejects with
- * `Problem`.
+ * Handles a node's routes for clients of older key-value exercises (`--compat`). Returns undefined for other
+ * paths; throws or rejects with `Problem`.
  */
-export function handleNodePage(
+export function handleLegacyNodeRoute(
   { node, ringChanges }: NodeContext,
   path: string,
   query: string,
@@ -19,11 +19,10 @@ export function handleNodePage(
   switch (path) {
     case '/getKey':
     case '/setKey':
-      return handleKeyPage(node.requestQueue, path, new URLSearchParams(query));
+      return handleKeyRoute(node.requestQueue, path, new URLSearchParams(query));
     case '/getData':
-      return json(dumpRecords(node));
-    // Older controllers call this to shrink the cluster: the node hands over its keys, leaves the ring and
-    // exits.
+      return jsonReply(dumpRecords(node));
+    // Older controllers call this to shrink the cluster: the node hands over its keys and exits.
     case '/pop':
       return ringChanges.leave();
     default:
@@ -31,11 +30,8 @@ export function handleNodePage(
   }
 }
 
-/**
- * Handles the legacy routes `GET /getKey?key=k` and `GET /setKey?key=k&value=v` (`--compat`). Values are
- * strings.
- */
-function handleKeyPage(
+/** Handles `GET /getKey?key=k` and `GET /setKey?key=k&value=v`. Values are strings. */
+function handleKeyRoute(
   requestQueue: RequestQueue,
   path: '/getKey' | '/setKey',
   query: URLSearchParams,
@@ -59,5 +55,6 @@ function createKeyReply({ kind, key }: Operation, result: OperationResult): Http
   if (result.kind === 'ok') return { body: JSON.stringify({ status: 'success', key }) };
   if (result.kind === 'failed' && result.reason === 'not-found')
     return { status: 404, body: JSON.stringify({ key, value: null }) };
-  throw new Problem(503, 'Too few replicas', `the ${isRead ? 'read' : 'write'} is ${result.kind}: ask again`);
+  const failure = result.kind === 'failed' ? 'failed' : 'may or may not have succeeded';
+  throw new Problem(503, 'Too few replicas', `the ${isRead ? 'read' : 'write'} ${failure}: retry`);
 }

@@ -1,6 +1,6 @@
 import test from 'ava';
-import type { Attempt } from '../../../src/live/controller/first-reply.ts';
-import { sendHedged } from '../../../src/live/controller/first-reply.ts';
+import type { Attempt } from '../../../src/live/controller/send-hedged.ts';
+import { sendHedged } from '../../../src/live/controller/send-hedged.ts';
 
 const after =
   (ms: number, status: number | undefined): Attempt =>

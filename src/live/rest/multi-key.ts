@@ -9,68 +9,63 @@ import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import { QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
-import { replyJson, replyProblem } from './reply.ts';
+import { sendBody, sendProblem } from './reply.ts';
 
-const PARAMETERS = ['key', 'expires', 'prefix', 'limit', 'cursor', 'values', 'level', 'timeout_ms'];
+const ALLOWED_PARAMETERS = ['key', 'expires', 'prefix', 'limit', 'cursor', 'values', 'level', 'timeout_ms'];
 /** Limit on the total JSON length of a page's values. A single larger value gets a page to itself. */
 const MAX_CHARACTERS_ON_PAGE = 4 * 1024 * 1024;
 /** Limit on the number of values per page that are read from other nodes, whose sizes are not known yet. */
 const MAX_REMOTE_VALUES = 256;
 
 /** `GET /kv?key=a&key=b` reads several keys; `GET /kv?prefix=p` lists keys, page by page. */
-export function handleCollection(requestQueue: RequestQueue, response: ServerResponse, query: string): void {
-  const parameters = new QueryParameters(query, PARAMETERS);
+export function handleMultiKeyRead(
+  requestQueue: RequestQueue,
+  response: ServerResponse,
+  query: string,
+): void {
+  const parameters = new QueryParameters(query, ALLOWED_PARAMETERS);
   const { keys } = parameters;
   if (keys.length === 0) return listKeys(requestQueue, response, parameters);
   if (keys.length > LIMITS.keysPerRequest)
     throw badRequest(`${keys.length} keys at once; allowed: up to ${LIMITS.keysPerRequest}`);
   readKeys(requestQueue, keys, parameters, (results) =>
-    replyJson(response, 200, `{"results":${formatResults(results, parameters)}}`),
+    sendBody(response, 200, `{"results":${formatResults(results, parameters)}}`),
   );
 }
 
-/** Replies with one page of keys, and with their values if requested. `timeout_ms` covers both steps together. */
+/** Replies with one page of keys, and with their values if requested. `timeout_ms` covers both steps. */
 function listKeys(requestQueue: RequestQueue, response: ServerResponse, parameters: QueryParameters): void {
-  const {
-    prefix,
-    after,
-    limit,
-    includesValues,
-    level = 'quorum',
-    timeoutMs = requestQueue.timeoutMs,
-  } = parameters;
+  const { prefix, cursorKey, limit, includesValues, level } = parameters;
+  const { timeoutMs = requestQueue.defaultTimeoutMs } = parameters;
   const deadline = performance.now() + timeoutMs;
-  const timer = setTimeout(() => replyProblem(response, createIncompleteListingProblem()), timeoutMs);
-  requestQueue.list({ prefix, after, limit }, (page, getLocalNewest) => {
+  const sendIncomplete = () =>
+    sendProblem(
+      response,
+      new Problem(503, 'Keys may be missing', 'too few replicas of a range replied: retry'),
+    );
+  const sendPage = (fieldJson: string, nextCursorKey: Key | undefined) =>
+    sendBody(response, 200, `{${fieldJson}${formatCursor(nextCursorKey)}}`);
+  const timer = setTimeout(sendIncomplete, timeoutMs);
+
+  requestQueue.list({ prefix, after: cursorKey, limit }, (page, getLocalNewest) => {
     clearTimeout(timer);
     // The timeout has already answered the request.
     if (response.headersSent) return;
-    if (page.kind === 'failed') return replyProblem(response, createIncompleteListingProblem());
-    const { keys, next: continueAfter } = page;
-    if (!includesValues)
-      return replyJson(response, 200, `{"keys":${JSON.stringify(keys)}${formatCursor(continueAfter)}}`);
-    // The listing has already consulted a quorum; stronger levels need a read of each key.
-    const canUseLocalValues = level === 'quorum' || level === 'one';
-    const { localResults, remoteKeys, lastKey } = fillPage(
-      keys,
-      canUseLocalValues ? getLocalNewest : () => undefined,
-    );
-    const replyWith = (remoteResults: readonly KeyResult[]): void => {
-      const results = [...localResults, ...remoteResults].sort(([a], [b]) => compareText(a, b));
-      const cursor = formatCursor(lastKey ?? continueAfter);
-      replyJson(response, 200, `{"results":${formatResults(results, parameters)}${cursor}}`);
-    };
-    if (remoteKeys.length === 0) return replyWith([]);
-    const remainingMs = Math.max(0, deadline - performance.now());
-    // Deferred: this callback runs inside a step of the node, which is not reentrant.
-    setImmediate(() =>
-      readKeys(requestQueue, remoteKeys, { level: parameters.level, timeoutMs: remainingMs }, replyWith),
-    );
-  });
-}
+    if (page.kind === 'failed') return sendIncomplete();
+    if (!includesValues) return sendPage(`"keys":${JSON.stringify(page.keys)}`, page.next);
 
-function createIncompleteListingProblem(): Problem {
-  return new Problem(503, 'Keys may be missing', 'too few replicas of a range replied: retry');
+    // The listing has already consulted a quorum; stronger levels need a read of each key.
+    const canUseLocalValues = level === undefined || level === 'quorum' || level === 'one';
+    const contents = fillPage(page.keys, canUseLocalValues ? getLocalNewest : () => undefined);
+    const sendValues = (remoteResults: readonly KeyResult[]): void => {
+      const results = [...contents.localResults, ...remoteResults].sort(([a], [b]) => compareText(a, b));
+      sendPage(`"results":${formatResults(results, parameters)}`, contents.cursorKey ?? page.next);
+    };
+    if (contents.remoteKeys.length === 0) return sendValues([]);
+    const readOptions = { level, timeoutMs: Math.max(0, deadline - performance.now()) };
+    // Deferred: this callback runs inside a step of the node, which is not reentrant.
+    setImmediate(() => readKeys(requestQueue, contents.remoteKeys, readOptions, sendValues));
+  });
 }
 
 type KeyResult = readonly [key: Key, result: OperationResult];
@@ -80,8 +75,8 @@ interface PageContents {
   readonly localResults: readonly KeyResult[];
   /** Keys whose values must be read from other nodes. */
   readonly remoteKeys: readonly Key[];
-  /** The last key that fits on the page; undefined if all keys fit. */
-  readonly lastKey: Key | undefined;
+  /** The last key that fits, after which the next page begins; undefined if all keys fit. */
+  readonly cursorKey: Key | undefined;
 }
 
 /** Takes keys in order until the page reaches one of its size limits. The first key is always taken. */
@@ -92,17 +87,15 @@ function fillPage(
   const localResults: KeyResult[] = [];
   const remoteKeys: Key[] = [];
   let characterCount = 0;
-  let lastKey: Key | undefined;
-  for (const key of keys) {
+  for (const [index, key] of keys.entries()) {
     const record = getLocalNewest(key);
     characterCount += record?.value?.length ?? 0;
     const isFull = characterCount > MAX_CHARACTERS_ON_PAGE || remoteKeys.length === MAX_REMOTE_VALUES;
-    if (isFull && lastKey !== undefined) return { localResults, remoteKeys, lastKey };
-    lastKey = key;
+    if (isFull && index > 0) return { localResults, remoteKeys, cursorKey: keys[index - 1] };
     if (record === undefined) remoteKeys.push(key);
     else localResults.push([key, toReadResult(record)]);
   }
-  return { localResults, remoteKeys, lastKey: undefined };
+  return { localResults, remoteKeys, cursorKey: undefined };
 }
 
 /** Reads several keys independently: each one is found, not found, or failed. */
@@ -137,6 +130,6 @@ function formatResult(result: OperationResult, includesExpiry: boolean): string 
 }
 
 /** Formats the `cursor` field of a reply; empty on the last page. */
-function formatCursor(continueAfter: Key | undefined): string {
-  return continueAfter === undefined ? '' : `,"cursor":"${Buffer.from(continueAfter).toString('base64url')}"`;
+function formatCursor(cursorKey: Key | undefined): string {
+  return cursorKey === undefined ? '' : `,"cursor":"${Buffer.from(cursorKey).toString('base64url')}"`;
 }

@@ -1,20 +1,24 @@
+/**
+ * The JSON bodies of `GET /ring` and `GET /ring/arcs`. Each owner has many tokens, which are positions on the
+ * hash ring. An arc is the range of positions that ends at a token, and belongs to the token's owner.
+ */
 import type { NodeId } from '../../core/ids.ts';
 import { nodeId } from '../../core/ids.ts';
 import type { Epoch } from '../../core/ownership/epoch.ts';
 import { presentAndFutureOwners } from '../../core/ownership/epoch.ts';
 import { KEY_HIGH_SEED } from '../../core/ring/position.ts';
-import type { Tokens } from '../../core/ring/tokens.ts';
 import { placeTokens } from '../../core/ring/tokens.ts';
 import type { LiveNode } from '../live-node.ts';
 import { TOKENS_PER_NODE } from '../settings.ts';
 
 /** Ring positions are 32-bit integers. */
-const RING_SIZE = 2 ** 32;
+const POSITION_COUNT = 2 ** 32;
 
 /** A ring change in progress. */
 export interface PendingChange {
   readonly joining: readonly NodeId[];
   readonly leaving: readonly NodeId[];
+  /** Whether an operator has paused the change. */
   readonly halted: boolean;
   /** The ring leader, which proposes the next epoch. The name is part of the released API. */
   readonly chair: NodeId | null;
@@ -23,7 +27,7 @@ export interface PendingChange {
 }
 
 /** The body of `GET /ring`. */
-export interface RingPage {
+export interface RingDescription {
   readonly epoch: number | null;
   readonly pending: PendingChange | null;
   readonly members: readonly {
@@ -35,12 +39,9 @@ export interface RingPage {
   }[];
 }
 
-/**
- * Describes the ring as this node sees it: the consistent-hashing owners, their shares, and any pending
- * change.
- */
-export function describeRing(node: LiveNode): RingPage {
-  const epoch = node.runtime?.node?.epoch;
+/** Describes the ring as this node sees it: the owners, their shares, and any pending change. */
+export function describeRing(node: LiveNode): RingDescription {
+  const epoch = node.core?.epoch;
   if (epoch === undefined) return { epoch: null, pending: null, members: [] };
   const shares = computeShares(node);
   return {
@@ -50,34 +51,32 @@ export function describeRing(node: LiveNode): RingPage {
       node_id: id,
       address: node.addressOf(id),
       state: getOwnerState(epoch, id),
-      share: roundToFourDigits((shares.get(id) ?? 0) / RING_SIZE),
+      share: roundShare((shares.get(id) ?? 0) / POSITION_COUNT),
     })),
   };
 }
 
-function roundToFourDigits(share: number): number {
+function roundShare(share: number): number {
   return Math.round(share * 10_000) / 10_000;
 }
 
 /** Returns the ring's tokens in ascending order, as parallel arrays of their owners and positions. */
-function computeTokens(node: LiveNode): {
-  readonly owners: Tokens['owners'];
-  readonly positions: Tokens['high'];
-} {
-  const ringOwners = node.runtime?.node?.epoch?.owners ?? [];
+function computeTokens(node: LiveNode) {
+  const ringOwners = node.core?.epoch?.owners ?? [];
   const ids = Int32Array.from(ringOwners, ({ id }) => id);
+  // A seat is an owner's zone and weight, which decide where its tokens are.
   const seats = Int32Array.from(ringOwners, ({ seat }) => seat);
   // Only the high 32 bits of each position are needed here.
   const { owners, high: positions } = placeTokens({ ids, seats }, TOKENS_PER_NODE);
   return { owners, positions };
 }
 
-/** Returns how many of the `RING_SIZE` positions each owner is the primary for. */
+/** Returns how many of the `POSITION_COUNT` positions each owner is the primary for. */
 function computeShares(node: LiveNode): ReadonlyMap<number, number> {
   const shares = new Map<number, number>();
   const { owners, positions } = computeTokens(node);
   // The ring wraps around, so the first token's range starts at the last token.
-  let previousPosition = (positions.at(-1) ?? 0) - RING_SIZE;
+  let previousPosition = (positions.at(-1) ?? 0) - POSITION_COUNT;
   owners.forEach((owner, index) => {
     const position = positions[index] ?? previousPosition;
     shares.set(owner, (shares.get(owner) ?? 0) + position - previousPosition);
@@ -91,17 +90,14 @@ function computeShares(node: LiveNode): ReadonlyMap<number, number> {
  * owner of the first token at or after the high 32 bits of the key's hash. `owners` and `away` (nodes that
  * are down or suspected) hold indexes into `addresses`.
  */
-export function describeArcs(node: LiveNode): unknown {
+export function describeArcs(node: LiveNode) {
   const { owners, positions } = computeTokens(node);
   const ids = [...new Set(owners)].sort((a, b) => a - b).map(nodeId);
-  const aliveIds = new Set(
-    node.memberHealth.all().flatMap(({ node: id, health }) => (health === 'alive' ? [id] : [])),
-  );
   return {
-    epoch: node.runtime?.node?.epoch?.number ?? null,
+    epoch: node.core?.epoch?.number ?? null,
     hash_seed: KEY_HIGH_SEED,
     addresses: ids.map((id) => node.addressOf(id)),
-    away: ids.flatMap((id, index) => (aliveIds.has(id) ? [] : [index])),
+    away: ids.flatMap((id, index) => (node.memberHealth.byNode.get(id) === 'alive' ? [] : [index])),
     tokens: [...positions],
     owners: Array.from(owners, (owner) => ids.indexOf(owner as NodeId)),
   };
@@ -111,13 +107,13 @@ function describePendingChange(node: LiveNode, epoch: Epoch): PendingChange | nu
   if (epoch.target === undefined) return null;
   const idsInState = (state: 'joining' | 'leaving') =>
     presentAndFutureOwners(epoch).flatMap(({ id }) => (getOwnerState(epoch, id) === state ? [id] : []));
-  const ringLeader = node.runtime?.node?.ringLeader;
+  const { holder: leaderId = null, missing: awaitedIds = null } = node.core?.ringLeader ?? {};
   return {
     joining: idsInState('joining'),
     leaving: idsInState('leaving'),
     halted: epoch.paused === true,
-    chair: ringLeader?.holder ?? null,
-    waiting_for: ringLeader?.missing ?? null,
+    chair: leaderId,
+    waiting_for: awaitedIds,
   };
 }
 

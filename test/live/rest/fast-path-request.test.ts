@@ -1,23 +1,23 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { PlainRequestReader } from '../../../src/live/rest/plain-request.ts';
+import { FastPathRequestReader } from '../../../src/live/rest/fast-path-request.ts';
 import { compareWithNode } from './compare-with-node.ts';
 
 const GET = 'GET /kv/a%20b?level=one HTTP/1.1\r\nhost: x\r\nAuthorization: Bearer t\r\n\r\n';
 const PUT = 'PUT /kv/k HTTP/1.1\r\nhost: x\r\ncontent-length: 11\r\n\r\n{"value":1}';
-const read = (text: string) => new PlainRequestReader().read(Buffer.from(text));
+const read = (text: string) => new FastPathRequestReader().read(Buffer.from(text));
 
 test('a simple request is parsed to its last byte, whatever follows', (t) => {
   t.like(read(GET + PUT), {
     method: 'GET',
-    path: 'a%20b',
+    encodedKey: 'a%20b',
     query: 'level=one',
     authorization: 'Bearer t',
     byteLength: GET.length,
   });
   t.like(read(PUT + GET), {
     method: 'PUT',
-    path: 'k',
+    encodedKey: 'k',
     query: '',
     body: '{"value":1}',
     byteLength: PUT.length,
@@ -63,7 +63,7 @@ test('each request that is simple means the same to node:http', async (t) => {
 
 test('a body that may not be valid UTF-8 is left to node:http', (t) => {
   const put = (value: string, encoding: BufferEncoding) =>
-    new PlainRequestReader().read(Buffer.from(PUT.replace('1}', value), encoding));
+    new FastPathRequestReader().read(Buffer.from(PUT.replace('1}', value), encoding));
   t.is(put('é', 'utf8')?.body, '{"value":é');
   t.is(put('é}', 'latin1'), undefined);
 });
