@@ -1,8 +1,6 @@
-import type { Connections } from '../client/connections.ts';
 import { requestId } from '../core/ids.ts';
 import type { Operation, OperationResult } from '../core/operation.ts';
 import { writtenValue } from '../core/operation.ts';
-import { tick } from '../core/time.ts';
 import type { ClientOperation, Clients, ClientsWorld } from '../hosted/clients/clients.ts';
 import { assert } from '../lib/assert.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
@@ -20,12 +18,11 @@ interface PendingRequest {
 }
 
 /**
- * Runs the simulator's workload clients (`Clients`) against a real cluster. It implements the environment
- * that they expect with HTTP requests and real timers, and records every request and reply for the checkers.
+ * The environment (`ClientsWorld`) in which the simulator's workload clients run against a real cluster: HTTP
+ * requests and real timers. It records every request and reply for the checkers.
  */
 export class LiveClientsWorld implements ClientsWorld {
   readonly #cluster: RealCluster;
-  readonly #connections: Connections;
   readonly #timeoutMs: number;
   /** Compare-and-set takes an ETag over HTTP, so remember the ETag of each value seen. */
   readonly #etagsByValue = new Map<string, string>();
@@ -33,9 +30,8 @@ export class LiveClientsWorld implements ClientsWorld {
   #clients: Clients | undefined;
   #isClosed = false;
 
-  constructor(cluster: RealCluster, connections: Connections, timeoutMs: number) {
+  constructor(cluster: RealCluster, timeoutMs: number) {
     this.#cluster = cluster;
-    this.#connections = connections;
     this.#timeoutMs = timeoutMs;
   }
 
@@ -48,12 +44,14 @@ export class LiveClientsWorld implements ClientsWorld {
     return this.#cluster.now;
   }
 
+  /** Includes paused hosts: they accept connections, so a client cannot tell them from slow ones. */
   reachable(): readonly number[] {
     return this.#cluster.hosts
       .filter(({ state }) => state === 'up' || state === 'paused')
       .map(({ number }) => number);
   }
 
+  /** Sends operations of the workload clients. */
   send(hostNumber: number, operations: readonly ClientOperation[]): void {
     const host = this.#cluster.host(hostNumber);
     for (const { client, request, operation } of operations)
@@ -65,7 +63,7 @@ export class LiveClientsWorld implements ClientsWorld {
   }
 
   /** Sends a request that the scenario scripts directly, outside of the workload. */
-  request(host: Host, request: number, operation: Operation): void {
+  sendScriptedRequest(host: Host, request: number, operation: Operation): void {
     const onTimeout = () => this.recordTimeout(SCRIPTED_CLIENT, request);
     void this.#sendRequest(host, request, operation, { onReply: () => {}, onTimeout, client: undefined });
   }
@@ -83,7 +81,7 @@ export class LiveClientsWorld implements ClientsWorld {
   }
 
   recordTimeout(client: number, request: number): void {
-    this.#cluster.record({ kind: 'gave-up', tick: tick(this.now), request: requestId(request), client });
+    this.#cluster.record({ kind: 'gave-up', tick: this.#cluster.now, request: requestId(request), client });
   }
 
   openWatch(): void {
@@ -111,17 +109,17 @@ export class LiveClientsWorld implements ClientsWorld {
     { onReply, onTimeout, client }: PendingRequest,
   ): Promise<void> {
     const cluster = this.#cluster;
-    const operation = withJsonValues(scenarioOperation);
+    const operation = encodeValues(scenarioOperation);
     const request = requestId(requestNumber);
     const node = host.node;
-    const event = { kind: 'requested', tick: tick(this.now), node, request, operation } as const;
-    // The trace's name for the value that a request writes.
+    // In a trace, `expected` is the value that the request writes, not the condition of a compare-and-set.
     const expected = writtenValue(operation);
-    cluster.record(client === undefined ? { ...event, expected } : { ...event, expected, client });
-    const { outcome, etag } = await sendAttempt(this.#connections, {
+    const event = { kind: 'requested', tick: cluster.now, node, request, operation, expected } as const;
+    cluster.record(client === undefined ? event : { ...event, client });
+    const { outcome, etag } = await sendAttempt(cluster.connections, {
       operation,
       address: host.address,
-      idempotencyKey: formatIdempotencyKey(requestNumber),
+      idempotencyKey: `${IDEMPOTENCY_KEY_PREFIX}${requestNumber}`,
       timeoutMs: this.#timeoutMs,
       findEtag: (value) => this.#etagsByValue.get(value),
     });
@@ -129,8 +127,8 @@ export class LiveClientsWorld implements ClientsWorld {
     if (outcome === undefined) return onTimeout();
     if (outcome.kind === 'ok' && outcome.value !== null && etag !== undefined)
       this.#etagsByValue.set(outcome.value, etag);
-    cluster.record({ kind: 'replied', tick: tick(this.now), node, request, outcome });
-    onReply(withoutJsonValues(outcome));
+    cluster.record({ kind: 'replied', tick: cluster.now, node, request, outcome });
+    onReply(decodeValues(outcome));
   }
 
   #schedule(afterMs: number, callback: () => void): void {
@@ -143,15 +141,8 @@ export class LiveClientsWorld implements ClientsWorld {
   }
 }
 
+/** Followed by the request number, by which `mergeTraces` finds the request in the nodes' recordings. */
 const IDEMPOTENCY_KEY_PREFIX = 'torture-';
-
-/**
- * Returns the Idempotency-Key for a request. `mergeTraces` uses it to find the request in the nodes'
- * recordings.
- */
-function formatIdempotencyKey(request: number): string {
-  return `${IDEMPOTENCY_KEY_PREFIX}${request}`;
-}
 
 /** Returns the request number in an Idempotency-Key, or undefined if the key came from some other client. */
 export function parseIdempotencyKey(key: string | undefined): number | undefined {
@@ -160,27 +151,22 @@ export function parseIdempotencyKey(key: string | undefined): number | undefined
     : undefined;
 }
 
-/**
- * Encodes an operation's values as JSON, which real nodes require. Integers stay as they are; other text is
- * quoted.
- */
-function withJsonValues(operation: Operation): Operation {
-  const toJson = (value: string | null) =>
-    // Integers of up to 15 digits survive parsing as floats unchanged.
-    value === null || /^\d{1,15}$/.test(value) ? value : JSON.stringify(value);
-  switch (operation.kind) {
-    case 'cas':
-      return { ...operation, expected: toJson(operation.expected), value: toJson(operation.value) };
-    case 'read':
-    case 'delete':
-      return operation;
-    default:
-      return { ...operation, value: toJson(operation.value) ?? '' };
-  }
+/** Encodes an operation's values as JSON, which real nodes require. */
+function encodeValues(operation: Operation): Operation {
+  // Integers of up to 15 digits survive parsing as floats, so they need no quotes.
+  const encode = (value: string) => (/^\d{1,15}$/.test(value) ? value : JSON.stringify(value));
+  if (operation.kind === 'read' || operation.kind === 'delete') return operation;
+  if (operation.kind !== 'cas') return { ...operation, value: encode(operation.value) };
+  const encodeNullable = (value: string | null) => (value === null ? null : encode(value));
+  return {
+    ...operation,
+    expected: encodeNullable(operation.expected),
+    value: encodeNullable(operation.value),
+  };
 }
 
-/** The inverse of `withJsonValues`, for results. */
-function withoutJsonValues(outcome: OperationResult): OperationResult {
+/** The inverse of `encodeValues`, for results. */
+function decodeValues(outcome: OperationResult): OperationResult {
   if (outcome.kind !== 'ok' || outcome.value === null) return outcome;
   return { ...outcome, value: String(JSON.parse(outcome.value)) };
 }

@@ -1,6 +1,6 @@
 import type { Server, Socket } from 'node:net';
 import { connect, createServer } from 'node:net';
-import type { Links } from './links.ts';
+import type { NetworkFaults } from './network-faults.ts';
 
 const HOST = '127.0.0.1';
 /** How often a cut link with queued data is checked for having been restored. */
@@ -10,7 +10,7 @@ const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
 
 /**
  * A TCP proxy that injects network faults between two nodes of a torture run. Each direction can be cut,
- * delayed or throttled separately, as `Links` dictates.
+ * delayed or throttled separately, as `NetworkFaults` dictates.
  *
  * Bytes are never lost or reordered while the connection lasts, because TCP would hide that on a real network
  * too. Data that is still queued when the connection closes is lost.
@@ -20,17 +20,18 @@ export class LinkProxy {
   readonly #sockets = new Set<Socket>();
   #isRefusing = false;
 
-  /**
-   * @param from the number of the host that connects through this proxy
-   * @param to the host that the proxy forwards to
-   */
-  constructor(from: number, to: { readonly number: number; readonly port: number }, links: Links) {
+  /** Forwards the connections of host number `from` to the host `to`. */
+  constructor(
+    from: number,
+    to: { readonly number: number; readonly port: number },
+    networkFaults: NetworkFaults,
+  ) {
     this.#server = createServer({ noDelay: true, pauseOnConnect: true }, (client) => {
       if (this.#isRefusing) return void client.destroy();
       const target = connect({ host: HOST, port: to.port, noDelay: true });
       this.#closeTogether(client, target);
-      forward(client, target, { from, to: to.number, links });
-      forward(target, client, { from: to.number, to: from, links });
+      forward(client, target, { from, to: to.number, networkFaults });
+      forward(target, client, { from: to.number, to: from, networkFaults });
       client.resume();
     });
   }
@@ -84,13 +85,15 @@ interface DelayedData {
   readonly deliverAt: number;
 }
 
-/**
- * Copies data from `source` to `sink`, applying the delay, bandwidth limit and cuts of the link between them.
- */
+/** Copies data from `source` to `sink`, with the delay, bandwidth limit and cuts of their link. */
 function forward(
   source: Socket,
   sink: Socket,
-  { from, to, links }: { readonly from: number; readonly to: number; readonly links: Links },
+  {
+    from,
+    to,
+    networkFaults,
+  }: { readonly from: number; readonly to: number; readonly networkFaults: NetworkFaults },
 ): void {
   const queue: DelayedData[] = [];
   let queuedBytes = 0;
@@ -101,7 +104,7 @@ function forward(
   const deliverDue = (): void => {
     timer = undefined;
     const now = performance.now();
-    const isCut = links.isCut(from, to);
+    const isCut = networkFaults.isCut(from, to);
     for (let [next] = queue; next !== undefined && next.deliverAt <= now && !isCut; [next] = queue) {
       queue.shift();
       queuedBytes -= next.bytes.length;
@@ -116,8 +119,8 @@ function forward(
     chunkCount += 1;
     const now = performance.now();
     // Queue behind earlier chunks, so that a shorter random delay cannot reorder them.
-    const transferStartsAt = Math.max(linkFreeAt, now + links.delayMs(from, to, chunkCount));
-    linkFreeAt = transferStartsAt + bytes.length / links.bytesPerMs(from, to);
+    const transferStartsAt = Math.max(linkFreeAt, now + networkFaults.delayMs(from, to, chunkCount));
+    linkFreeAt = transferStartsAt + bytes.length / networkFaults.bytesPerMs(from, to);
     queue.push({ bytes, deliverAt: linkFreeAt });
     queuedBytes += bytes.length;
     if (queuedBytes >= MAX_QUEUED_BYTES) source.pause();

@@ -17,8 +17,8 @@ export interface FlightOfIncarnation {
 type OperationNote = Extract<Note, { readonly kind: 'operation-judged' | 'operation-decided' }>;
 
 interface TimedNote {
-  /** In Unix microseconds. `alignOperationNotes` may adjust it. */
-  at: number;
+  /** Unix time. `alignOperationNotes` may adjust it. */
+  atMicros: number;
   readonly node: NodeId;
   readonly note: Note;
 }
@@ -31,9 +31,8 @@ interface RequestTimes {
 
 /** The assumed limit on timestamp skew between two processes on one machine. */
 const MAX_CLOCK_DIFFERENCE_MICROS = 5_000;
-/**
- * An event's sort position is its time multiplied by this, plus a rank that breaks ties within a microsecond.
- */
+const MICROS_PER_TICK = 1_000;
+/** An event's sort position is its time multiplied by this, plus a rank that breaks ties. */
 const POSITIONS_PER_MICROSECOND = 4;
 const JUDGED_RANK = 1;
 const DECIDED_RANK = 2;
@@ -55,20 +54,22 @@ export function mergeTraces(
 ): readonly RareEvent[] {
   const { events, startedAt, endTick } = result;
   const requestTimes = collectRequestTimes(events);
-  const requestNumbers = mapRequestNumbers(events, flights);
-  const notes = collectNotes(flights, requestNumbers);
+  const requestNumberById = mapRequestNumbers(events, flights);
+  const notes = collectNotes(flights, requestNumberById);
   alignOperationNotes(notes, requestTimes);
-  const toTick = (at: number) => tick(Math.min(endTick, Math.max(0, Math.floor((at - startedAt) / 1_000))));
+  const toTick = (atMicros: number) =>
+    tick(Math.min(endTick, Math.max(0, Math.floor((atMicros - startedAt) / MICROS_PER_TICK))));
   const positionedEvents = [
     ...events.map(({ at, event }) => ({ position: at * POSITIONS_PER_MICROSECOND, event })),
-    ...notes.map(({ at, node, note }) => ({
-      position: computePosition(at, note, requestTimes),
-      event: { kind: 'noted', tick: toTick(at), node, note } as const,
+    ...notes.map(({ atMicros, node, note }) => ({
+      position: computePosition(atMicros, note, requestTimes),
+      event: { kind: 'noted', tick: toTick(atMicros), node, note } as const,
     })),
   ].sort((a, b) => a.position - b.position);
-  const finalRecords = flights.flatMap(({ incarnation, replayed: { node, survey } }): RareEvent[] =>
-    result.isComplete && incarnation.isRunningAtEnd && survey !== undefined
-      ? [{ kind: 'surveyed', tick: tick(endTick), node, ...survey }]
+  // A `surveyed` event lists the members and records that a node has at the end.
+  const finalRecords = flights.flatMap(({ incarnation, replayed }): RareEvent[] =>
+    result.isComplete && incarnation.isRunningAtEnd && replayed.survey !== undefined
+      ? [{ kind: 'surveyed', tick: tick(endTick), node: replayed.node, ...replayed.survey }]
       : [],
   );
   return [...positionedEvents.map(({ event }) => event), ...finalRecords];
@@ -80,14 +81,14 @@ export function mergeTraces(
  */
 function collectNotes(
   flights: readonly FlightOfIncarnation[],
-  requestNumbers: ReadonlyMap<RequestId, number>,
+  requestNumberById: ReadonlyMap<RequestId, number>,
 ): readonly TimedNote[] {
   return flights.flatMap(({ replayed: { node, notes } }) =>
-    notes.flatMap(({ at, note }): TimedNote[] => {
-      if (!isOperationNote(note)) return [{ at, node, note }];
-      const clientRequest = requestNumbers.get(note.request);
-      if (clientRequest === undefined) return [];
-      return [{ at, node, note: { ...note, request: requestId(clientRequest) } }];
+    notes.flatMap(({ at: atMicros, note }): TimedNote[] => {
+      if (!isOperationNote(note)) return [{ atMicros, node, note }];
+      const requestNumber = requestNumberById.get(note.request);
+      if (requestNumber === undefined) return [];
+      return [{ atMicros, node, note: { ...note, request: requestId(requestNumber) } }];
     }),
   );
 }
@@ -117,19 +118,18 @@ function mapRequestNumbers(
   events: readonly TimedEvent[],
   flights: readonly FlightOfIncarnation[],
 ): ReadonlyMap<RequestId, number> {
-  const readRequests = new Set<number>();
+  const readNumbers = new Set<number>();
   for (const { event } of events)
-    if (event.kind === 'requested' && event.operation.kind === 'read') readRequests.add(event.request);
-  const lastAttempts = new Map<number, { readonly at: number; readonly request: RequestId }>();
-  for (const { replayed } of flights)
-    for (const { at, request, operation } of replayed.requests) {
-      const clientRequest = parseIdempotencyKey(operation.token?.id);
-      if (clientRequest === undefined) continue;
-      const isReadBeforeWrite = (operation.kind === 'read') !== readRequests.has(clientRequest);
-      if (isReadBeforeWrite) continue;
-      if (at >= (lastAttempts.get(clientRequest)?.at ?? 0)) lastAttempts.set(clientRequest, { at, request });
-    }
-  return new Map([...lastAttempts].map(([clientRequest, { request }]) => [request, clientRequest]));
+    if (event.kind === 'requested' && event.operation.kind === 'read') readNumbers.add(event.request);
+  const lastAttempts = new Map<number, { readonly at: number; readonly id: RequestId }>();
+  for (const { at, request: id, operation } of flights.flatMap(({ replayed }) => replayed.requests)) {
+    const requestNumber = parseIdempotencyKey(operation.token?.id);
+    if (requestNumber === undefined) continue;
+    const isReadBeforeWrite = operation.kind === 'read' && !readNumbers.has(requestNumber);
+    if (isReadBeforeWrite) continue;
+    if (at >= (lastAttempts.get(requestNumber)?.at ?? 0)) lastAttempts.set(requestNumber, { at, id });
+  }
+  return new Map([...lastAttempts].map(([requestNumber, { id }]) => [id, requestNumber]));
 }
 
 /**
@@ -143,26 +143,23 @@ function alignOperationNotes(
   const judgementsByRequest = new Map<number, TimedNote[]>();
   for (const timedNote of notes) {
     if (timedNote.note.kind !== 'operation-judged') continue;
-    const judgements = judgementsByRequest.get(timedNote.note.request);
-    if (judgements === undefined) judgementsByRequest.set(timedNote.note.request, [timedNote]);
-    else judgements.push(timedNote);
+    const { request } = timedNote.note;
+    judgementsByRequest.set(request, [...(judgementsByRequest.get(request) ?? []), timedNote]);
   }
-  for (const timedNote of notes) {
-    if (timedNote.note.kind !== 'operation-decided') continue;
-    const earlierJudgements = (judgementsByRequest.get(timedNote.note.request) ?? []).filter(
-      ({ at }) => at <= timedNote.at + MAX_CLOCK_DIFFERENCE_MICROS,
+  for (const decision of notes) {
+    if (decision.note.kind !== 'operation-decided') continue;
+    const { request } = decision.note;
+    const earlierJudgements = (judgementsByRequest.get(request) ?? []).filter(
+      ({ atMicros }) => atMicros <= decision.atMicros + MAX_CLOCK_DIFFERENCE_MICROS,
     );
-    const times = requestTimes.get(timedNote.note.request);
-    const latestAt = Math.max(timedNote.at, ...earlierJudgements.map(({ at }) => at));
-    timedNote.at = Math.min(latestAt, times?.repliedAt ?? latestAt);
-    for (const judgement of earlierJudgements) judgement.at = Math.min(judgement.at, timedNote.at);
+    const latestMicros = Math.max(decision.atMicros, ...earlierJudgements.map(({ atMicros }) => atMicros));
+    decision.atMicros = Math.min(latestMicros, requestTimes.get(request)?.repliedAt ?? latestMicros);
+    for (const judgement of earlierJudgements)
+      judgement.atMicros = Math.min(judgement.atMicros, decision.atMicros);
   }
 }
 
-/**
- * Returns a note's sort position (see `POSITIONS_PER_MICROSECOND`), keeping it after its request and, where
- * it must be, before the reply.
- */
+/** Returns a note's sort position: after its request and, where it must be, before the reply. */
 function computePosition(at: number, note: Note, requestTimes: ReadonlyMap<number, RequestTimes>): number {
   if (!isOperationNote(note)) return at * POSITIONS_PER_MICROSECOND;
   const times = requestTimes.get(note.request);

@@ -11,10 +11,7 @@ export interface NodeProcessOptions {
   readonly logPath: string;
 }
 
-/**
- * One run of a node in a torture test: a child process that the test can kill, pause and send fault commands
- * to.
- */
+/** One run of a node in a torture test: a child process to kill, pause and send fault commands to. */
 export class NodeProcess {
   readonly #child: ChildProcess;
   /** Resolves when the process exits, with its signal or exit status. */
@@ -60,9 +57,7 @@ export class NodeProcess {
     return this.#isExitExpected;
   }
 
-  /**
-   * Kills the process with SIGKILL. Unlike in a power failure, unsynced writes survive in the OS page cache.
-   */
+  /** Sends SIGKILL. Unlike in a power failure, unsynced writes survive in the OS page cache. */
   async kill(): Promise<void> {
     this.#child.kill('SIGKILL');
     await this.exited;

@@ -1,6 +1,6 @@
 import type { HostPlan, Scenario, SettingsOverrides } from '../scenario/scenario.ts';
 import type { WorkloadPlan } from '../scenario/workload.ts';
-import { repeatActs } from './repeat-acts.ts';
+import { getLastActNumber, repeatActs } from './repeat-acts.ts';
 import { TortureError } from './torture-error.ts';
 
 interface TorturePlanOptions {
@@ -27,28 +27,25 @@ const MAX_OPERATIONS = 150_000;
 const MAX_WORKLOAD_START_MS = 1_000;
 
 /**
- * Adapts a simulator scenario for a torture run on real processes: one tick becomes one millisecond, timing
- * settings revert to real-world defaults, and the acts (scripted faults) are repeated or stretched to fill
- * `timeMs`. The result is still a valid scenario for the simulator.
+ * Adapts a simulator scenario for a torture run, which plays its workload and faults against real node
+ * processes: one tick becomes one millisecond, timing settings revert to real-world defaults, and the acts
+ * (scripted faults) are repeated or stretched to fill `timeMs`. The result is still a valid scenario for the
+ * simulator.
  * @throws TortureError if the scenario cannot run on real processes
  */
-export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOptions): Scenario {
+export function planTorture(scenario: Scenario, options: TorturePlanOptions): Scenario {
   if (scenario.profile === 'classic')
     throw new TortureError(
-      'its profile is classic, a clock of ticks without disks; allowed: scenarios of the profiles lan and drill',
+      'its profile is classic, which models neither real time nor disks; allowed: scenarios of the profiles lan and drill',
     );
   if (scenario.protocol !== undefined)
     throw new TortureError(
       `torture supports only the built-in store; use the command run to simulate ${scenario.protocol.file}`,
     );
   const { remarks, settings } = adaptSettings(scenario);
-  const { faultMs, convergeMs, repetition } = planTiming(scenario, timeMs);
+  const { faultMs, convergeMs, repetition } = planTiming(scenario, options.timeMs);
   const acts = repeatActs(scenario.acts, repetition);
-  const healAct = {
-    kind: 'heal',
-    at: faultMs,
-    number: acts.reduce((max, act) => Math.max(max, act.number), 0) + 1,
-  } as const;
+  const healAct = { kind: 'heal', at: faultMs, number: getLastActNumber(acts) + 1 } as const;
   // Clients keep running for the first quarter of the time to converge.
   const workloadMs = faultMs + convergeMs / 4;
   // In the result, one tick is one millisecond, so times in milliseconds go into tick fields unconverted.
@@ -56,7 +53,7 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
     ...scenario,
     profile: 'lan',
     settings,
-    hosts: planHosts(scenario, nodes, repetition.msPerTick),
+    hosts: planHosts(scenario, options.nodes, repetition.msPerTick),
     workload: scenario.workload && adaptWorkload(scenario.workload, scenario, workloadMs),
     acts: [...acts, healAct],
     heal: { at: faultMs, convergeTicks: convergeMs },
@@ -70,23 +67,21 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
 }
 
 /** Decides how long the faults and the convergence after them last, and how the acts fill that time. */
-function planTiming({ profile, heal, endTick }: Scenario, timeMs: number | undefined) {
+function planTiming({ profile, heal, endTick }: Scenario, requestedFaultMs: number | undefined) {
   // In a real-time scenario, one tick is already one millisecond.
   const isRealTime = profile !== 'drill';
   const roundTicks = heal?.at ?? endTick;
   const naturalRoundMs = isRealTime ? roundTicks : roundTicks * MS_PER_DRILL_TICK;
-  const faultMs = timeMs ?? naturalRoundMs;
+  const faultMs = requestedFaultMs ?? naturalRoundMs;
   const roundCount = Math.max(1, Math.round(faultMs / naturalRoundMs));
+  const fittedMsPerTick = faultMs / (roundCount * roundTicks);
   // A scenario that is already in real time is only compressed, never stretched.
-  const msPerTick = isRealTime && faultMs >= roundTicks ? 1 : faultMs / (roundCount * roundTicks);
+  const msPerTick = isRealTime && faultMs >= roundTicks ? 1 : fittedMsPerTick;
   const convergeMs = isRealTime ? (heal?.convergeTicks ?? CONVERGE_MS) : CONVERGE_MS;
   return { faultMs, convergeMs, repetition: { roundCount, roundTicks, msPerTick, endMs: faultMs } };
 }
 
-/**
- * Drops the timing overrides (`...Ticks`) of a `drill` scenario, because their scale does not fit a real
- * cluster.
- */
+/** Drops the timing overrides (`...Ticks`) of a `drill` scenario, whose scale does not fit a real cluster. */
 function adaptSettings({ profile, settings }: Scenario): {
   readonly settings: SettingsOverrides;
   readonly remarks: readonly string[];
@@ -100,6 +95,7 @@ function adaptSettings({ profile, settings }: Scenario): {
   return { settings: adaptedSettings, remarks: omittedNames.length === 0 ? [] : [remark] };
 }
 
+/** Returns the hosts of the run. Throws `TortureError` if they are too few, or of an unsupported kind. */
 function planHosts(
   { hosts, acts }: Scenario,
   requestedHostCount: number | undefined,
@@ -113,12 +109,12 @@ function planHosts(
   const minCount = Math.max(1, ...mentionedHosts);
   if (hostCount < minCount)
     throw new TortureError(
-      `--nodes is ${hostCount}, and the scenario speaks of n${minCount}; allowed: ${minCount} and more`,
+      `--nodes is ${hostCount}, but the scenario refers to n${minCount}; allowed: ${minCount} or more`,
     );
   if (hosts.some(({ cluster }) => cluster !== undefined))
-    throw new TortureError('it has hosts of several clusters, and real nodes are started as one');
+    throw new TortureError('the scenario has several clusters, but torture can start only one');
   if (hosts.some(({ zone, weight }) => zone !== undefined || weight !== undefined))
-    throw new TortureError('it has hosts with zones or weights, which real nodes do not have yet');
+    throw new TortureError('the scenario gives hosts zones or weights, which real nodes do not support');
   return Array.from({ length: hostCount }, (_, index): HostPlan => {
     const number = index + 1;
     const plan = hosts[index];
@@ -128,14 +124,11 @@ function planHosts(
   });
 }
 
-/**
- * Adapts the workload to real clients. One tick is one millisecond, so ticks and `..._MS` limits compare
- * directly.
- */
-function adaptWorkload(plan: WorkloadPlan, { settings }: Scenario, timeMs: number): WorkloadPlan {
+/** Adapts the workload to real clients. One tick is one millisecond, so the two compare directly. */
+function adaptWorkload(plan: WorkloadPlan, { settings }: Scenario, workloadMs: number): WorkloadPlan {
   // Torture runs support neither listings nor watches.
   const { clients, loop, level = settings.level, lists: _lists, watch: _watch, ...rest } = plan;
-  const minThinkMs = Math.max(MIN_THINK_MS, Math.ceil((clients * timeMs) / MAX_OPERATIONS));
+  const minThinkMs = Math.max(MIN_THINK_MS, Math.ceil((clients * workloadMs) / MAX_OPERATIONS));
   return {
     ...rest,
     clients,

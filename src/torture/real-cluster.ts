@@ -1,18 +1,20 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Connections } from '../client/connections.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Connections } from '../client/connections.ts';
 import type { NodeId } from '../core/ids.ts';
 import { nodeId } from '../core/ids.ts';
+import type { Tick } from '../core/time.ts';
 import { tick } from '../core/time.ts';
 import { must } from '../lib/assert.ts';
 import { openStream } from '../lib/random.ts';
 import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../trace/event.ts';
-import { DiskCopies } from './disk-copies.ts';
+import { DiskBackups } from './disk-backups.ts';
 import { findFreePorts } from './free-ports.ts';
 import { LinkProxy } from './link-proxy.ts';
-import { Links } from './links.ts';
+import { NetworkFaults } from './network-faults.ts';
 import { NodeProcess } from './node-process.ts';
 
 /**
@@ -31,21 +33,20 @@ export interface StartedIncarnation {
   isRunningAtEnd: boolean;
 }
 
-/**
- * A stand-in for one machine of the scenario: a port and a data folder, on which node processes come and go.
- */
+/** A stand-in for one machine: a port and a data folder, on which node processes come and go. */
 export interface Host {
   readonly number: number;
   readonly port: number;
   /** The `host:port` for clients. Peers connect through proxies instead. */
   readonly address: string;
+  /** `waiting` until its first start; `left` once its node has left the ring on request. */
   state: 'waiting' | 'up' | 'paused' | 'crashed' | 'left';
   /** The ID of the node that currently runs here. It changes when the host loses its disk. */
   node: NodeId;
   /** How many processes have been started on this host. */
   startCount: number;
   /** How many node IDs this host has had. */
-  nodeCount: number;
+  nodeIdCount: number;
   /** Set while this host impersonates another host's node, by running on a copy of that host's disk. */
   copyOf: Host | undefined;
   crashedAtTick: number;
@@ -56,18 +57,18 @@ export interface RealClusterOptions {
   readonly scenario: Scenario;
   /** The folder for data, logs and flight records. */
   readonly folder: string;
+  /** The path of the Orrery script to run with `serve`. */
   readonly program: string;
+  /** The nodes' `--storage` engine. */
   readonly storage: string;
   /** Called with each recorded event and its time in Unix microseconds. */
   readonly onEvent: (event: RareEvent, atMicros: number) => void;
 }
 
-/**
- * Each process gets its own range of `MAX_REQUESTS_PER_PROCESS` request IDs, computed from its host number and start
- * count.
- */
-const MAX_STARTS_PER_HOST = 1_024;
+/** Each process gets its own range of this many request IDs, chosen by its host number and start count. */
 const MAX_REQUESTS_PER_PROCESS = 2 ** 24;
+const MAX_STARTS_PER_HOST = 1_024;
+const MAX_CONNECTIONS = 64;
 const DEFAULT_REPLICAS = 3;
 /** In effect no limit: the checkers need every input of a run. */
 const FLIGHT_MEGABYTES = 1_000_000;
@@ -83,13 +84,15 @@ const REPLY_TIMEOUT_MS = 2_000;
 export class RealCluster {
   readonly hosts: readonly Host[];
   readonly incarnations: StartedIncarnation[] = [];
-  readonly links: Links;
+  readonly networkFaults: NetworkFaults;
+  /** The clients' connections to the nodes. */
+  readonly connections = new Connections({ token: undefined, ca: undefined, connections: MAX_CONNECTIONS });
   /** Descriptions of the nodes that exited unexpectedly. */
   readonly unexpectedExits: string[] = [];
   readonly #options: RealClusterOptions;
-  readonly #copies: DiskCopies;
-  /** Keyed by `formatLinkKey`. */
-  readonly #proxies = new Map<string, { readonly port: number; readonly proxy: LinkProxy }>();
+  readonly #backups: DiskBackups;
+  /** One for each ordered pair of hosts. */
+  readonly #proxies: readonly { readonly from: Host; readonly to: Host; readonly proxy: LinkProxy }[];
   #startedAt = 0;
   #lastEventAt = 0;
   #isClosing = false;
@@ -97,8 +100,11 @@ export class RealCluster {
   private constructor(options: RealClusterOptions, ports: readonly number[]) {
     const { scenario } = options;
     this.#options = options;
-    this.#copies = new DiskCopies(options.folder);
-    this.links = new Links(scenario.network.latency, openStream(scenario.seed, 'torture/links'));
+    this.#backups = new DiskBackups(options.folder);
+    this.networkFaults = new NetworkFaults(
+      scenario.network.latency,
+      openStream(scenario.seed, 'torture/links'),
+    );
     this.hosts = scenario.hosts.map(({ number }, index) => {
       const port = must(ports[index], 'a port');
       return {
@@ -108,36 +114,30 @@ export class RealCluster {
         state: 'waiting',
         node: nodeId(number),
         startCount: 0,
-        nodeCount: 1,
+        nodeIdCount: 1,
         copyOf: undefined,
         crashedAtTick: 0,
         process: undefined,
       };
     });
-    // The first ports belong to the hosts, and the rest to the proxies.
-    let portIndex = this.hosts.length;
-    for (const from of this.hosts)
-      for (const to of this.hosts) {
-        if (from === to) continue;
-        this.#proxies.set(formatLinkKey(from, to), {
-          port: must(ports[portIndex], 'a port'),
-          proxy: new LinkProxy(from.number, to, this.links),
-        });
-        portIndex += 1;
-      }
+    this.#proxies = this.hosts.flatMap((from) =>
+      this.hosts
+        .filter((to) => to !== from)
+        .map((to) => ({ from, to, proxy: new LinkProxy(from.number, to, this.networkFaults) })),
+    );
   }
 
-  /**
-   * Empties the run's folder and starts the proxies, but no nodes. Throws `TortureError` if too few ports are
-   * free.
-   */
+  /** Empties the run's folder and starts the proxies, but no nodes. Throws if too few ports are free. */
   static async open(options: RealClusterOptions): Promise<RealCluster> {
     const { length: hostCount } = options.scenario.hosts;
-    // n hosts and n × (n − 1) proxies need n² ports.
-    const cluster = new RealCluster(options, await findFreePorts(hostCount * hostCount));
+    // n hosts and n × (n − 1) proxies need n² ports. The first ones belong to the hosts.
+    const ports = await findFreePorts(hostCount * hostCount);
+    const cluster = new RealCluster(options, ports);
     rmSync(options.folder, { recursive: true, force: true });
     mkdirSync(options.folder, { recursive: true });
-    await Promise.all([...cluster.#proxies.values()].map(({ port, proxy }) => proxy.listen(port)));
+    await Promise.all(
+      cluster.#proxies.map(({ proxy }, index) => proxy.listen(must(ports[hostCount + index], 'a port'))),
+    );
     return cluster;
   }
 
@@ -152,8 +152,12 @@ export class RealCluster {
   }
 
   /** The current tick, in milliseconds since `startClock`; 0 before that. */
-  get now(): number {
-    return this.#startedAt === 0 ? 0 : Math.floor((nowMicros() - this.#startedAt) / 1_000);
+  get now(): Tick {
+    return tick(this.#startedAt === 0 ? 0 : Math.floor((nowMicros() - this.#startedAt) / 1_000));
+  }
+
+  get upHosts(): readonly Host[] {
+    return this.hosts.filter(({ state }) => state === 'up');
   }
 
   host(number: number): Host {
@@ -178,22 +182,17 @@ export class RealCluster {
     host.startCount += 1;
     host.state = 'up';
     const name = formatFolderName(host);
-    const flight = join(folder, `${name}.${host.startCount}.rec`);
+    const recordPath = join(folder, `${name}.${host.startCount}.rec`);
     host.process = new NodeProcess({
       program,
-      flags: this.#createFlags(host, flight),
+      flags: this.#createFlags(host, recordPath),
       environment: { ORRERY_DRILL: JSON.stringify(this.#createFaultOptions(host)) },
       logPath: join(folder, `${name}.log`),
     });
-    this.incarnations.push({ host: host.number, node: host.node, flight, isRunningAtEnd: false });
-    this.record({ kind: 'host-started', tick: tick(this.now), node: host.node });
+    this.incarnations.push({ host: host.number, node: host.node, flight: recordPath, isRunningAtEnd: false });
+    this.record({ kind: 'host-started', tick: this.now, node: host.node });
     if (host.copyOf !== undefined)
-      this.record({
-        kind: 'node-copied',
-        tick: tick(this.now),
-        node: host.node,
-        of: host.copyOf.node,
-      });
+      this.record({ kind: 'node-copied', tick: this.now, node: host.node, of: host.copyOf.node });
     void this.#recordExit(host, host.process);
   }
 
@@ -201,7 +200,7 @@ export class RealCluster {
     const { folder, scenario, storage } = this.#options;
     const { replicas = Math.min(DEFAULT_REPLICAS, this.hosts.length) } = scenario.settings;
     // After losing its disk, the first host runs a new node, which must join like any other.
-    const isFounder = host.number === 1 && host.nodeCount === 1;
+    const isFounder = host.number === 1 && host.nodeIdCount === 1;
     const seedHosts = isFounder ? [] : this.hosts.filter((other) => other !== host && other.startCount > 0);
     return [
       `--listen=${host.address}`,
@@ -216,13 +215,11 @@ export class RealCluster {
     ];
   }
 
-  /** Returns the `FaultInjectionOptions` (see `live/fault-injection`) for the host's next process. */
+  /** Returns the `FaultInjectionOptions` of `live/`, which a node reads from `ORRERY_DRILL`. */
   #createFaultOptions(host: Host): object {
-    const otherHosts = this.hosts.filter((other) => other !== host);
+    const ownProxies = this.#proxies.filter(({ from }) => from === host);
     return {
-      routes: Object.fromEntries(
-        otherHosts.map((to) => [to.address, `127.0.0.1:${this.#proxy(host, to).port}`]),
-      ),
+      routes: Object.fromEntries(ownProxies.map(({ to, proxy }) => [to.address, `127.0.0.1:${proxy.port}`])),
       settings: this.#options.scenario.settings,
       clockZero: CLOCK_ZERO,
       firstRequest: (host.number * MAX_STARTS_PER_HOST + host.startCount) * MAX_REQUESTS_PER_PROCESS,
@@ -233,50 +230,42 @@ export class RealCluster {
     if (host.state !== 'up' && host.state !== 'paused') return;
     host.state = 'crashed';
     host.crashedAtTick = this.now;
-    this.record({ kind: 'host-crashed', tick: tick(this.now), node: host.node });
+    this.record({ kind: 'host-crashed', tick: this.now, node: host.node });
     await host.process?.kill();
   }
 
-  /**
-   * Backs up the data folders of all hosts. The nodes are paused meanwhile, so that each copy is consistent.
-   */
-  copyDisks(): void {
-    const runningHosts = this.hosts.filter(({ state }) => state === 'up');
-    for (const host of runningHosts) host.process?.pause();
-    this.#copies.take(
-      this.now,
-      this.hosts.map((host) => `n${host.number}`),
-    );
-    for (const host of runningHosts) host.process?.resume();
+  /** Backs up the hosts' own data folders. The nodes are paused meanwhile, for consistent backups. */
+  backUpDisks(): void {
+    const { upHosts } = this;
+    for (const host of upHosts) host.process?.pause();
+    this.#backups.take(this.now, this.hosts.map(formatOwnFolderName));
+    for (const host of upHosts) host.process?.resume();
   }
 
-  /**
-   * Swaps the disk of a stopped host before it restarts. If the requested copy does not exist, the disk stays
-   * as it is.
-   */
+  /** Swaps the disk of a stopped host before it restarts. Without a suitable backup, the disk stays. */
   changeDisk(host: Host, disk: DiskAtRestart): void {
     host.copyOf = undefined;
     const folderName = formatFolderName(host);
-    if (disk.kind === 'older') this.#copies.restore(folderName, host.crashedAtTick - disk.ticks, folderName);
+    if (disk.kind === 'older') this.#backups.restore(folderName, host.crashedAtTick - disk.ticks, folderName);
     if (disk.kind === 'lost') {
       // Without its data, the host comes back as a new node.
       rmSync(join(this.#options.folder, folderName), { recursive: true, force: true });
-      host.nodeCount += 1;
-      host.node = nodeId(host.number + (host.nodeCount - 1) * this.hosts.length);
+      host.nodeIdCount += 1;
+      host.node = nodeId(host.number + (host.nodeIdCount - 1) * this.hosts.length);
     }
     if (disk.kind !== 'copied') return;
     const original = this.host(disk.of);
     // A host cannot impersonate itself, nor a host that is itself running on a copy.
     if (original === host || original.copyOf !== undefined) return;
     const copyName = formatFolderName({ ...host, copyOf: original });
-    const hasCopy = this.#copies.restore(formatFolderName(original), this.now - disk.ticks, copyName);
+    const hasCopy = this.#backups.restore(formatFolderName(original), this.now - disk.ticks, copyName);
     if (hasCopy) host.copyOf = original;
   }
 
   pause(host: Host): void {
     if (host.state !== 'up') return;
     host.state = 'paused';
-    this.record({ kind: 'host-paused', tick: tick(this.now), node: host.node });
+    this.record({ kind: 'host-paused', tick: this.now, node: host.node });
     host.process?.pause();
   }
 
@@ -284,41 +273,52 @@ export class RealCluster {
     if (host.state !== 'paused') return;
     host.state = 'up';
     host.process?.resume();
-    this.record({ kind: 'host-resumed', tick: tick(this.now), node: host.node });
+    this.record({ kind: 'host-resumed', tick: this.now, node: host.node });
   }
 
-  /**
-   * Resets the connections between hosts that are cut off in both directions, and lets all other pairs
-   * connect again.
-   */
-  updateConnections(): void {
-    for (const from of this.hosts)
-      for (const to of this.hosts) {
-        if (from === to) continue;
-        const { proxy } = this.#proxy(from, to);
-        if (this.links.isCut(from.number, to.number) && this.links.isCut(to.number, from.number))
-          proxy.resetAndRefuse();
-        else proxy.resumeAccepting();
-      }
+  /** Resets the connections of hosts that are cut off in both directions, and lets all others connect. */
+  resetCutConnections(): void {
+    for (const { from, to, proxy } of this.#proxies)
+      if (
+        this.networkFaults.isCut(from.number, to.number) &&
+        this.networkFaults.isCut(to.number, from.number)
+      )
+        proxy.resetAndRefuse();
+      else proxy.resumeAccepting();
   }
 
-  /**
-   * Waits until all running nodes are ready. Returns a description of the problem on a timeout or an
-   * unexpected exit.
-   */
-  async waitUntilReady(connections: Connections): Promise<string | undefined> {
+  /** Sends a request without a body to a host's node. Resolves with undefined if there is no response. */
+  async call({ address }: Host, method: string, path: string, timeoutMs: number) {
+    const deadline = performance.now() + timeoutMs;
+    const result = await this.connections.send({
+      method,
+      address,
+      path,
+      headers: {},
+      body: undefined,
+      deadline,
+    });
+    return result.kind === 'answered' ? result.answer : undefined;
+  }
+
+  /** Waits until all running nodes are ready. Returns the problem on a timeout or an unexpected exit. */
+  async waitUntilReady(): Promise<string | undefined> {
     const deadline = performance.now() + READY_TIMEOUT_MS;
     for (const host of this.hosts) {
-      while (host.state === 'up' && !(await isReady(host, connections))) {
+      while (
+        host.state === 'up' &&
+        (await this.call(host, 'GET', '/ready', REPLY_TIMEOUT_MS))?.status !== 200
+      ) {
         if (this.unexpectedExits.length > 0) return this.unexpectedExits[0];
-        if (performance.now() > deadline) return `n${host.number} does not serve`;
-        await new Promise((resolve) => setTimeout(resolve, READY_POLL_MS));
+        if (performance.now() > deadline)
+          return `n${host.number} was not ready after ${READY_TIMEOUT_MS / 1_000} s`;
+        await sleep(READY_POLL_MS);
       }
     }
     return undefined;
   }
 
-  /** Kills all processes and closes the proxies. */
+  /** Kills all processes, and closes the proxies and the connections. */
   async close(): Promise<void> {
     this.#isClosing = true;
     for (const host of this.hosts) {
@@ -327,7 +327,8 @@ export class RealCluster {
         lastIncarnation.isRunningAtEnd = host.state === 'up' && host.process?.hasExited === false;
     }
     await Promise.all(this.hosts.map((host) => host.process?.kill()));
-    for (const { proxy } of this.#proxies.values()) proxy.close();
+    for (const { proxy } of this.#proxies) proxy.close();
+    void this.connections.close();
   }
 
   /** Waits for a process to exit, and records a crash unless the exit was intended. */
@@ -340,33 +341,15 @@ export class RealCluster {
     }
     host.state = 'crashed';
     this.unexpectedExits.push(`n${host.number} ended by itself (${cause})`);
-    this.record({ kind: 'host-crashed', tick: tick(this.now), node: host.node });
-  }
-
-  #proxy(from: Host, to: Host) {
-    return must(this.#proxies.get(formatLinkKey(from, to)), 'a proxy');
+    this.record({ kind: 'host-crashed', tick: this.now, node: host.node });
   }
 }
 
-function formatLinkKey(from: Host, to: Host): string {
-  return `${from.number} ${to.number}`;
-}
+const formatOwnFolderName = ({ number }: Host): string => `n${number}`;
 
-/** Returns the name of a host's data folder within the run's folder. */
-function formatFolderName({ number, copyOf }: Host): string {
-  return copyOf === undefined ? `n${number}` : `n${number}.copy`;
-}
-
-async function isReady({ address }: Host, connections: Connections): Promise<boolean> {
-  const result = await connections.send({
-    method: 'GET',
-    address,
-    path: '/ready',
-    headers: {},
-    body: undefined,
-    deadline: performance.now() + REPLY_TIMEOUT_MS,
-  });
-  return result.kind === 'answered' && result.answer.status === 200;
+/** Returns the name of the data folder that a host currently runs on, within the run's folder. */
+function formatFolderName(host: Host): string {
+  return formatOwnFolderName(host) + (host.copyOf === undefined ? '' : '.copy');
 }
 
 /** Returns the current time in Unix microseconds. */

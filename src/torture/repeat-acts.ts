@@ -14,7 +14,9 @@ export interface Repetition {
 }
 
 /**
- * Repeats a scenario's acts (scripted steps, mostly faults) for several rounds, to fill a long torture run.
+ * Repeats a scenario's acts (scripted steps, mostly faults) for several rounds, to fill a long run on real
+ * processes. The times of the returned acts are in milliseconds.
+ *
  * Each round gets fresh act and fault numbers, and finishes by ending any faults that are still active.
  * Scripted requests are sent in the first round only, because their values must be unique.
  */
@@ -22,11 +24,12 @@ export function repeatActs(
   acts: readonly Act[],
   { roundCount, roundTicks, msPerTick, endMs }: Repetition,
 ): readonly Act[] {
+  // `planTorture` adds a single `heal` after the last round.
   const scriptedActs = acts.filter(({ kind }) => kind !== 'heal');
-  const roundActs = [...scriptedActs, ...planFaultEnds(scriptedActs, roundTicks - 1)];
-  const actNumbersPerRound = 1 + roundActs.reduce((max, { number }) => Math.max(max, number), 0);
+  const roundActs = [...scriptedActs, ...planCleanupActs(scriptedActs, roundTicks - 1)];
+  const actNumbersPerRound = 1 + getLastActNumber(roundActs);
   const faultNumbersPerRound =
-    1 + scriptedActs.reduce((max, act) => ('fault' in act ? Math.max(max, act.fault) : max), 0);
+    1 + Math.max(0, ...scriptedActs.map((act) => ('fault' in act ? act.fault : 0)));
   return Array.from({ length: roundCount }, (_, roundIndex) =>
     roundActs
       .filter((act) => roundIndex === 0 || act.kind !== 'request')
@@ -40,6 +43,10 @@ export function repeatActs(
   )
     .flat()
     .filter(({ at }) => at < endMs);
+}
+
+export function getLastActNumber(acts: readonly Act[]): number {
+  return acts.reduce((max, { number }) => Math.max(max, number), 0);
 }
 
 /** Returns a copy of an act at a new time, with its act and fault numbers offset. */
@@ -59,20 +66,20 @@ function shiftSelector(hosts: HostSelector, actOffset: number): HostSelector {
 }
 
 /** Returns acts, at tick `at`, that end every fault that `acts` leaves active. */
-function planFaultEnds(acts: readonly Act[], at: number): readonly Act[] {
-  const activeFaults = acts.filter(
+function planCleanupActs(acts: readonly Act[], at: number): readonly Act[] {
+  const unendedActs = acts.filter(
     (act, index) => !acts.slice(index + 1).some((later) => isEndOf(later, act)),
   );
   // Keyed by JSON to drop duplicates.
   const endActions = new Map(
-    activeFaults.flatMap(planFaultEnd).map((action) => [JSON.stringify(action), action]),
+    unendedActs.flatMap(getEndAction).map((action) => [JSON.stringify(action), action]),
   );
-  const lastNumber = acts.reduce((max, act) => Math.max(max, act.number), 0);
+  const lastNumber = getLastActNumber(acts);
   return [...endActions.values()].map((action, index) => ({ ...action, at, number: lastNumber + 1 + index }));
 }
 
-/** Returns the action that ends the fault started by `act`, or none if the act needs no ending. */
-function planFaultEnd(act: Act): readonly Action[] {
+/** Returns the action (an act without time and number) that ends the fault started by `act`, if any. */
+function getEndAction(act: Act): readonly Action[] {
   if (act.kind === 'install-fault' || act.kind === 'isolate')
     return [{ kind: 'remove-fault', fault: act.fault }];
   if (!('hosts' in act) || isEndAct(act)) return [];

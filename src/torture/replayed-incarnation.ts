@@ -10,7 +10,7 @@ import type { SurveyedRecord } from '../trace/event.ts';
 export interface ReplayedIncarnation {
   readonly node: NodeId;
   readonly incarnation: number;
-  /** The node's clock at boot and at the last input. */
+  /** The node's clock at boot and at the last input, in Unix milliseconds. */
   readonly startedAt: number;
   readonly endedAt: number;
   /** The node's diagnostic events. `at` is the machine's time, in Unix microseconds. */
@@ -21,13 +21,13 @@ export interface ReplayedIncarnation {
     readonly request: RequestId;
     readonly operation: Operation;
   }[];
-  /** The numbers of messages sent and received, and of inputs replayed. */
+  /** Messages sent and received, and inputs replayed. */
   readonly sent: number;
   readonly received: number;
   readonly inputs: number;
   /** The final hash of all inputs and effects. */
   readonly digest: string;
-  /** The number of recorded digests that the replay was compared with. */
+  /** How many recorded digests the replay was compared with. */
   readonly checkedDigests: number;
   /** The number of inputs before the first digest mismatch; undefined if the replay matched throughout. */
   readonly firstDifferenceAt: number | undefined;

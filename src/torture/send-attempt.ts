@@ -13,9 +13,7 @@ export interface Attempt {
   readonly operation: Operation;
   /** The node's `host:port`. */
   readonly address: string;
-  /**
-   * Sent as the Idempotency-Key header, which also identifies the operation in the node's recorded inputs.
-   */
+  /** The Idempotency-Key header, which also identifies the operation in the node's recorded inputs. */
   readonly idempotencyKey: string;
   /** Looks up a value's ETag from earlier responses. Compare-and-set needs it. */
   readonly findEtag: (value: string) => string | undefined;
@@ -46,8 +44,7 @@ export async function sendAttempt(connections: Connections, attempt: Attempt): P
     method,
     address,
     path: `/kv/${encodeURIComponent(operation.key)}?${query}`,
-    // Each operation is sent only once. A node accepts the key at every level if the write is declared to be
-    // new.
+    // Each operation is sent only once. Declaring that lets the node accept the key at every level.
     headers: { ...headers, 'idempotency-key': idempotencyKey, 'idempotency-repeated': 'false' },
     body: typeof value === 'string' ? { value: JSON.parse(value) as unknown } : undefined,
     deadline: performance.now() + timeoutMs,

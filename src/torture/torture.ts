@@ -1,33 +1,25 @@
-import { Connections } from '../client/connections.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { nodeId } from '../core/ids.ts';
 import { tick } from '../core/time.ts';
 import { Clients, getLastOperationTick } from '../hosted/clients/clients.ts';
 import type { Act } from '../scenario/act.ts';
-import type { Scenario } from '../scenario/scenario.ts';
 import { RandomStreams } from '../sim/random-streams.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { LiveClientsWorld } from './clients-world.ts';
-import { planCopyTicks } from './disk-copies.ts';
+import { planBackupTicks } from './disk-backups.ts';
 import { RealFaultInjector } from './fault-injector.ts';
-import type { StartedIncarnation } from './real-cluster.ts';
+import type { RealClusterOptions, StartedIncarnation } from './real-cluster.ts';
 import { RealCluster } from './real-cluster.ts';
 import { TortureError } from './torture-error.ts';
 
-export interface TortureOptions {
-  /** A scenario that `planTorture` has adapted. */
-  readonly scenario: Scenario;
-  /** The folder for data, logs and flight records. It is emptied first. */
-  readonly folder: string;
-  /** The path of the Orrery script to run with `serve`. */
-  readonly program: string;
-  readonly storage: string;
+export interface TortureOptions extends Omit<RealClusterOptions, 'onEvent'> {
   /** Called with each event as it happens. */
   readonly onEvent: (event: RareEvent) => void;
   /** Aborts the run and kills all processes. */
   readonly signal: AbortSignal;
 }
 
-/** An event and its time in Unix microseconds. */
+/** A request, reply or fault ("rare" in a trace, unlike messages), and its time in Unix microseconds. */
 export interface TimedEvent {
   readonly at: number;
   readonly event: RareEvent;
@@ -50,13 +42,14 @@ export interface TortureResult {
   readonly isComplete: boolean;
 }
 
-const MAX_CONNECTIONS = 64;
 /** The timeout of scripted requests in a scenario without a workload. */
 const DEFAULT_REQUEST_TIMEOUT_MS = 2_000;
 
 /**
  * Runs a torture test: starts a cluster of real node processes, plays the scenario's workload and faults
  * against it, and returns what happened. No process is left running when this returns or throws.
+ *
+ * The scenario must come from `planTorture`, so that one tick is one millisecond.
  * @throws TortureError if the cluster cannot be started
  */
 export async function torture(options: TortureOptions): Promise<TortureResult> {
@@ -69,64 +62,56 @@ export async function torture(options: TortureOptions): Promise<TortureResult> {
       options.onEvent(event);
     },
   });
-  const connections = new Connections({ token: undefined, ca: undefined, connections: MAX_CONNECTIONS });
-  const requestTimeoutMs = scenario.workload?.timeoutTicks ?? DEFAULT_REQUEST_TIMEOUT_MS;
-  const world = new LiveClientsWorld(cluster, connections, requestTimeoutMs);
-  let injected: readonly Act[] = [];
+  const world = new LiveClientsWorld(cluster, scenario.workload?.timeoutTicks ?? DEFAULT_REQUEST_TIMEOUT_MS);
+  let injectedActs: readonly Act[] = [];
+  let readinessProblem: string | undefined;
   try {
-    await startInitialHosts(cluster, connections, options);
+    await startInitialHosts(cluster, options);
     cluster.startClock();
-    injected = await playScenario(cluster, world, connections, scenario, signal);
-    const problem = signal.aborted ? undefined : await cluster.waitUntilReady(connections);
-    if (problem !== undefined && !cluster.unexpectedExits.includes(problem))
-      cluster.unexpectedExits.push(problem);
+    injectedActs = await playScenario(cluster, world, options);
+    if (!signal.aborted) readinessProblem = await cluster.waitUntilReady();
   } finally {
     world.close();
     await cluster.close();
-    void connections.close();
   }
-  const { incarnations, startedAt, unexpectedExits, now: endTick } = cluster;
-  return { events, incarnations, injected, startedAt, endTick, unexpectedExits, isComplete: !signal.aborted };
+  const { incarnations, startedAt, now: endTick } = cluster;
+  const problems = [...cluster.unexpectedExits];
+  if (readinessProblem !== undefined && !problems.includes(readinessProblem)) problems.push(readinessProblem);
+  return {
+    events,
+    incarnations,
+    injected: injectedActs,
+    startedAt,
+    endTick,
+    unexpectedExits: problems,
+    isComplete: !signal.aborted,
+  };
 }
 
-/** Starts the founder and then the other hosts. Those marked `joins` start later, during the scenario. */
+/** Starts the first host, which founds the cluster, and then the others, except those that join later. */
 async function startInitialHosts(
   cluster: RealCluster,
-  connections: Connections,
-  options: TortureOptions,
+  { scenario, folder, signal }: TortureOptions,
 ): Promise<void> {
-  const { hosts } = options.scenario;
+  const { hosts } = scenario;
   for (const { number } of hosts)
     cluster.record({ kind: 'host-created', tick: tick(0), node: nodeId(number) });
-  const [founder, ...otherHosts] = cluster.hosts.filter(({ number }) => hosts[number - 1]?.joins !== true);
-  if (founder !== undefined) cluster.start(founder);
-  await requireReady(cluster, connections, options);
-  for (const host of otherHosts) cluster.start(host);
-  await requireReady(cluster, connections, options);
+  const initialHosts = cluster.hosts.filter(({ number }) => hosts[number - 1]?.joins !== true);
+  for (const group of [initialHosts.slice(0, 1), initialHosts.slice(1)]) {
+    for (const host of group) cluster.start(host);
+    const problem = await cluster.waitUntilReady();
+    if (problem !== undefined || signal.aborted)
+      throw new TortureError(
+        `${problem ?? 'stopped'} before the scenario started: see the logs in ${folder}`,
+      );
+  }
 }
 
-/**
- * Waits until the started nodes are ready. Throws `TortureError` if they never are, or if the run is aborted.
- */
-async function requireReady(
-  cluster: RealCluster,
-  connections: Connections,
-  { folder, signal }: TortureOptions,
-): Promise<void> {
-  const problem = await cluster.waitUntilReady(connections);
-  if (problem !== undefined || signal.aborted)
-    throw new TortureError(`${problem ?? 'stopped'} before anything was played: see the logs in ${folder}`);
-}
-
-/**
- * Starts the workload and performs the scenario's steps on schedule. Returns the faults that were injected.
- */
+/** Starts the workload and performs the scenario's acts on schedule. Returns those that were injected. */
 async function playScenario(
   cluster: RealCluster,
   world: LiveClientsWorld,
-  connections: Connections,
-  scenario: Scenario,
-  signal: AbortSignal,
+  { scenario, signal }: TortureOptions,
 ): Promise<readonly Act[]> {
   const { seed, workload, acts, endTick } = scenario;
   // The workload numbers its requests after the scripted ones.
@@ -134,14 +119,11 @@ async function playScenario(
     (max, act) => (act.kind === 'request' ? Math.max(max, act.request + 1) : max),
     0,
   );
-  const faultInjector = new RealFaultInjector(cluster, connections, {
-    seed,
-    request: ({ request, operation, by: namedHost }) => {
-      // Without a named host, spread the requests over the reachable ones. If there are none, use the first.
-      const reachable = world.reachable();
-      const host = cluster.host(namedHost ?? reachable[request % Math.max(1, reachable.length)] ?? 1);
-      world.request(host, request, operation);
-    },
+  const faultInjector = new RealFaultInjector(cluster, seed, ({ request, operation, by: namedHost }) => {
+    // Without a named host, spread the requests over the reachable ones. If there are none, use the first.
+    const reachable = world.reachable();
+    const host = cluster.host(namedHost ?? reachable[request % Math.max(1, reachable.length)] ?? 1);
+    world.sendScriptedRequest(host, request, operation);
   });
   if (workload !== undefined) {
     const clients = new Clients(workload, world, {
@@ -156,7 +138,7 @@ async function playScenario(
   const joiners = scenario.hosts.filter(({ joins }) => joins === true);
   const steps = [
     ...joiners.map(({ number, startTick: at }) => ({ at, run: () => cluster.start(cluster.host(number)) })),
-    ...planCopyTicks(acts).map((at) => ({ at, run: () => cluster.copyDisks() })),
+    ...planBackupTicks(acts).map((at) => ({ at, run: () => cluster.backUpDisks() })),
     ...acts.map((act) => ({ at: act.at, run: () => faultInjector.inject(act) })),
   ].sort((a, b) => a.at - b.at);
   for (const { at, run } of steps) {
@@ -170,14 +152,5 @@ async function playScenario(
 
 /** Sleeps until tick `at`. Resolves with false if the run is aborted first. */
 function sleepUntil(cluster: RealCluster, at: number, signal: AbortSignal): Promise<boolean> {
-  return new Promise((resolve) => {
-    if (signal.aborted) return resolve(false);
-    const finish = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', finish);
-      resolve(!signal.aborted);
-    };
-    const timer = setTimeout(finish, Math.max(0, at - cluster.now));
-    signal.addEventListener('abort', finish);
-  });
+  return sleep(Math.max(0, at - cluster.now), true, { signal }).catch(() => false);
 }

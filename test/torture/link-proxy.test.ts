@@ -4,13 +4,13 @@ import { connect, createServer } from 'node:net';
 import test from 'ava';
 import { openStream } from '../../src/lib/random.ts';
 import { LinkProxy } from '../../src/torture/link-proxy.ts';
-import { Links } from '../../src/torture/links.ts';
+import { NetworkFaults } from '../../src/torture/network-faults.ts';
 
 const ZERO = { kind: 'uniform', min: 1, max: 1 } as const;
 
 /** Nodes 1 and 2, where 1 has dialed 2 through a proxy; 2 sends everything back. */
 async function pair() {
-  const links = new Links(ZERO, openStream(1, 'test'));
+  const links = new NetworkFaults(ZERO, openStream(1, 'test'));
   const far = createServer((socket) => {
     socket.on('error', () => socket.destroy());
     socket.pipe(socket);
@@ -44,7 +44,7 @@ function heard(socket: Socket, bytes: number): Promise<string> {
 
 test('data sent over a cut link is delayed, and arrives in order after the cut', async (t) => {
   const { links, near, close } = await pair();
-  links.install(1, { kind: 'partition', groups: [[1], [2]], oneWay: true });
+  links.tryInstall(1, { kind: 'partition', groups: [[1], [2]], oneWay: true });
   const all = heard(near, 6);
   near.write('abc');
   await new Promise((resolve) => setTimeout(resolve, 30));
@@ -68,10 +68,10 @@ test('a link that starts to refuse connections resets the existing ones', async 
 });
 
 test('a link can be cut in one direction, and lost packets arrive late', (t) => {
-  const links = new Links(ZERO, openStream(1, 'test'));
-  links.install(1, { kind: 'partition', groups: [[1], [2, 3]], oneWay: true });
+  const links = new NetworkFaults(ZERO, openStream(1, 'test'));
+  links.tryInstall(1, { kind: 'partition', groups: [[1], [2, 3]], oneWay: true });
   t.deepEqual([links.isCut(1, 2), links.isCut(2, 1), links.isCut(2, 3)], [true, false, false]);
-  links.install(2, { kind: 'loss', links: { from: [2] }, ratio: { numerator: 1, denominator: 1 } });
+  links.tryInstall(2, { kind: 'loss', links: { from: [2] }, ratio: { numerator: 1, denominator: 1 } });
   t.deepEqual([links.delayMs(2, 1, 1), links.delayMs(1, 2, 1)], [200, 0]);
   links.clear();
   t.deepEqual([links.isCut(1, 2), links.delayMs(2, 1, 1)], [false, 0]);

@@ -21,10 +21,10 @@ const LATENCY_TAIL_DRAW = 1;
 const FIRST_LOSS_DRAW = 2;
 
 /**
- * The current network faults of a torture run. Each `LinkProxy` asks this class whether the link from one
- * host to another is cut, and what latency and bandwidth it has.
+ * The current network faults of a torture run, in which real node processes talk through TCP proxies. Each
+ * `LinkProxy` asks whether the link from one host to another is cut, and what latency and bandwidth it has.
  */
-export class Links {
+export class NetworkFaults {
   readonly #baseLatency: LatencyShape;
   readonly #randomStream: RandomStream;
   /** The active faults, by their number in the scenario. */
@@ -35,11 +35,8 @@ export class Links {
     this.#randomStream = randomStream;
   }
 
-  /**
-   * Activates a fault, if it can be applied to a TCP stream.
-   * @returns undefined on success, or else the reason why the fault is unsupported
-   */
-  install(faultNumber: number, fault: LinkFault): string | undefined {
+  /** Activates a fault and returns undefined, or returns the reason why it cannot apply to a TCP stream. */
+  tryInstall(faultNumber: number, fault: LinkFault): string | undefined {
     const { streamFault } = getLinkFault(fault);
     // An unsupported kind of fault has the reason in place of a function.
     if (typeof streamFault === 'string') return streamFault;
@@ -62,24 +59,22 @@ export class Links {
     return false;
   }
 
-  /**
-   * Returns the random delay of a packet. The same seed, link and packet number always give the same random
-   * draws.
-   */
+  /** Returns the random delay of a packet. Seed, link and packet number determine the random draws. */
   delayMs(from: number, to: number, packetNumber: number): number {
     const random = (drawIndex: number) => draw(this.#randomStream, from, to, packetNumber, drawIndex);
     let latency = this.#baseLatency;
     let retransmissionMs = 0;
     for (const [faultNumber, { fault, effect }] of this.#faults) {
       if (!affects(fault, from, to)) continue;
+      const { lost: lossRatio } = effect;
       if (effect.latency !== undefined) latency = effect.latency;
-      if (effect.lost !== undefined && random(FIRST_LOSS_DRAW + faultNumber) < threshold(effect.lost))
+      if (lossRatio !== undefined && random(FIRST_LOSS_DRAW + faultNumber) < threshold(lossRatio))
         retransmissionMs += RETRANSMISSION_MS;
     }
     return drawLatency(latency, random(LATENCY_DRAW), random(LATENCY_TAIL_DRAW)) + retransmissionMs;
   }
 
-  /** Returns the link's bandwidth; infinite if it is not throttled. */
+  /** Returns the link's bandwidth; infinite if it is not throttled. One tick is one millisecond. */
   bytesPerMs(from: number, to: number): number {
     let bandwidth = Number.POSITIVE_INFINITY;
     for (const { fault, effect } of this.#faults.values())

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
 import { readScenarioFile } from '../../src/scenario/file/read.ts';
-import { DiskCopies, planCopyTicks } from '../../src/torture/disk-copies.ts';
+import { DiskBackups, planBackupTicks } from '../../src/torture/disk-backups.ts';
 
 test('disks are copied when a restart needs it: by the age of the copy before the host stopped, or before now', (t) => {
   const { acts } = readScenarioFile(
@@ -16,14 +16,14 @@ faults:
 `,
     'copies.yaml',
   ).build(1);
-  t.deepEqual(planCopyTicks(acts), [0, 700, 2_400]);
+  t.deepEqual(planBackupTicks(acts), [0, 700, 2_400]);
 });
 
 test('a disk is replaced by the copy closest to the requested time', (t) => {
   const home = mkdtempSync(join(tmpdir(), 'orrery-copies-'));
   t.teardown(() => rmSync(home, { recursive: true, force: true }));
   mkdirSync(join(home, 'n1'));
-  const copies = new DiskCopies(home);
+  const copies = new DiskBackups(home);
   for (const at of [100, 200, 300]) {
     writeFileSync(join(home, 'n1', 'data'), `as of ${at}`);
     copies.take(at, ['n1', 'n2']);
