@@ -6,9 +6,10 @@ import { nodeId } from '../../../src/core/ids.ts';
 import type { Input } from '../../../src/core/input.ts';
 import { LAN } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
+import type { FlightHeader } from '../../../src/live/flight/flight-file.ts';
 import { FlightWriter, openFlight } from '../../../src/live/flight/flight-file.ts';
 
-const HEAD = {
+const HEADER: FlightHeader = {
   id: nodeId(1),
   incarnation: 1,
   introducers: [],
@@ -24,7 +25,7 @@ test('requests to change the ring are read from flight records of version 0.1.0'
   t.teardown(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'flight.rec');
   const change = { kind: 'leave', node: nodeId(2), epoch: 3 } as const;
-  const file = new FlightWriter(path, HEAD, []);
+  const file = new FlightWriter(path, HEADER, []);
   file.writeInput({ kind: 'wished', now: tick(5), wish: change } as unknown as Input, 0);
   file.close();
   t.deepEqual(
@@ -38,7 +39,7 @@ test('a watch of one key that 0.1.0 has recorded is not replayed as a watch of a
   t.teardown(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'flight.rec');
   const watched = { kind: 'watched', now: 5, watch: 1, credit: 16 };
-  const file = new FlightWriter(path, HEAD, []);
+  const file = new FlightWriter(path, HEADER, []);
   file.writeInput({ ...watched, selection: { prefix: 'k', exactly: true } } as unknown as Input, 0);
   file.close();
   t.like(
