@@ -1,6 +1,4 @@
-/**
- * Signals a bug in this program, as opposed to bad input or a network failure. The CLI exits with status 70.
- */
+/** Signals a bug in this program, as opposed to bad input or a network failure. The CLI exits with 70. */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
@@ -29,10 +27,7 @@ export function must<T>(value: T | undefined, description: string, id?: number |
   return value;
 }
 
-/**
- * Throws the same error as `must`. In hot code, `value ?? missing('…')` avoids a call when the value is
- * present.
- */
+/** Throws like `must`. In hot code, `value ?? missing('…')` avoids a call when the value is present. */
 export function missing(description: string, id?: number | string): never {
   throw new InvariantError(`missing ${description}${id === undefined ? '' : ` ${id}`}`);
 }

@@ -1,11 +1,12 @@
 // Functions for preserving JSON numbers that `JSON.parse` would round, such as 64-bit IDs.
 
 // Character codes, which are faster to test than a regular expression.
-const ZERO = 48;
-const NINE = 57;
-const DECIMAL_POINT = 46;
-/** A JavaScript number preserves any decimal with up to this many digits. */
+const CHAR_CODE_0 = 48;
+const CHAR_CODE_9 = 57;
+const CHAR_CODE_POINT = 46;
+/** Matches string literals too, in order to skip the digits inside them. */
 const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
+/** A JavaScript number preserves any decimal with up to this many digits. */
 const EXACT_DIGITS = 15;
 /** The length of the shortest number literal that might be rounded. */
 const MIN_ROUNDED_LENGTH = EXACT_DIGITS + 1;
@@ -27,13 +28,12 @@ export function hasLongNumber(text: string): boolean {
 }
 
 function isDigitOrPoint(charCode: number): boolean {
-  return (charCode >= ZERO && charCode <= NINE) || charCode === DECIMAL_POINT;
+  return (charCode >= CHAR_CODE_0 && charCode <= CHAR_CODE_9) || charCode === CHAR_CODE_POINT;
 }
 
 /**
  * Quotes the numbers in a JSON text that would be rounded, so that they parse as strings:
- * `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`. The pattern also matches string
- * literals, in order to skip the digits inside them.
+ * `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`.
  */
 export function quoteLongNumbers(text: string): string {
   return text.replace(STRING_OR_NUMBER, (token) => (isRounded(token) ? `"${token}"` : token));

@@ -1,8 +1,6 @@
 declare const brand: unique symbol;
 
-/**
- * A branded (nominal) type: a `T` at run time, but the compiler does not accept a plain `T` or another brand.
- */
+/** A branded (nominal) type: a `T` at run time, but the compiler rejects a plain `T` or another brand. */
 export type Brand<T, Name extends string> = T & { readonly [brand]: Name };
 
 // Branded number types shared by the store's nodes, the simulator and the trace.

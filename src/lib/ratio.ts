@@ -1,8 +1,6 @@
 import { assert } from './assert.ts';
 
-/**
- * A probability as an exact fraction, so that simulated decisions never depend on floating-point rounding.
- */
+/** A probability as an exact fraction, so that simulated decisions never depend on rounding. */
 export interface Ratio {
   readonly numerator: number;
   readonly denominator: number;
@@ -41,10 +39,7 @@ export function parseRatio(text: string): Ratio | undefined {
   return numerator <= denominator ? { numerator, denominator } : undefined;
 }
 
-/**
- * Returns ⌊probability · 2^32⌋, exactly. An event with this probability occurs if a random uint32 is below
- * the result.
- */
+/** Returns ⌊probability · 2^32⌋, exactly. A random uint32 is below it with this probability. */
 export function threshold(probability: Ratio): number {
   return Math.floor((probability.numerator * 0x1_0000_0000) / probability.denominator);
 }

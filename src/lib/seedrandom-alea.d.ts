@@ -1,7 +1,4 @@
-/**
- * Types for seedrandom's Alea generator. It is imported directly because the main module calls `Math.random`
- * on load.
- */
+/** Types for seedrandom's Alea, imported directly because the main module calls `Math.random` on load. */
 declare module 'seedrandom/lib/alea.js' {
   export default function alea(seed: string): { int32(): number };
 }

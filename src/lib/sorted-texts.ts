@@ -1,3 +1,4 @@
+import { findPartitionPoint } from './lower-bound.ts';
 import { compareText } from './order.ts';
 
 /** A block is split when it grows beyond this size. New blocks start half full. */
@@ -25,7 +26,7 @@ export class SortedTexts<Text extends string> {
       this.#blocks.push([text]);
       return;
     }
-    const textIndex = findLowerBound(block.length, (index) => block[index], text);
+    const textIndex = findInBlock(block, text);
     if (block[textIndex] === text) return;
     block.splice(textIndex, 0, text);
     if (block.length > MAX_BLOCK_SIZE)
@@ -36,7 +37,7 @@ export class SortedTexts<Text extends string> {
     const blockIndex = this.#findBlock(text);
     const block = this.#blocks[blockIndex];
     if (block === undefined) return;
-    const textIndex = findLowerBound(block.length, (index) => block[index], text);
+    const textIndex = findInBlock(block, text);
     if (block[textIndex] !== text) return;
     block.splice(textIndex, 1);
     if (block.length === 0) this.#blocks.splice(blockIndex, 1);
@@ -47,30 +48,17 @@ export class SortedTexts<Text extends string> {
     const blockIndex = this.#findBlock(start);
     const block = this.#blocks[blockIndex];
     if (block === undefined) return;
-    yield* block.slice(findLowerBound(block.length, (index) => block[index], start));
+    yield* block.slice(findInBlock(block, start));
     for (let next = blockIndex + 1; next < this.#blocks.length; next += 1) yield* this.#blocks[next] ?? [];
   }
 
-  /**
-   * Returns the index of the first block whose last string is at or after `text`, or the block count if none
-   * is.
-   */
+  /** Returns the index of the first block whose last string is at or after `text`, or the block count. */
   #findBlock(text: string): number {
-    return findLowerBound(this.#blocks.length, (index) => this.#blocks[index]?.at(-1), text);
+    return findPartitionPoint(this.#blocks.length, (index) => (this.#blocks[index]?.at(-1) ?? '') < text);
   }
 }
 
-/**
- * Binary search: returns the first index in [0, count) whose string is at or after `text`, or `count` if none
- * is.
- */
-function findLowerBound(count: number, textAt: (index: number) => string | undefined, text: string): number {
-  let low = 0;
-  let high = count;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (compareText(textAt(middle) ?? '', text) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+/** Returns the index of the first string in `block` that is at or after `text`, or the block's length. */
+function findInBlock(block: readonly string[], text: string): number {
+  return findPartitionPoint(block.length, (index) => (block[index] as string) < text);
 }

@@ -2,9 +2,7 @@ const ESCAPE = '\u001b';
 // The three forms of ECMA-48 escape sequences, without the leading ESC.
 /** Control sequences, such as `[31m` for red: `[`, parameter bytes, intermediate bytes and a final byte. */
 const CSI = '\\[[0-?]*[ -/]*[@-~]';
-/**
- * Operating system commands, such as window titles and links. Terminated by BEL or by ESC and a backslash.
- */
+/** Operating system commands, such as window titles and links. They end with BEL, or ESC and a backslash. */
 const OSC = `\\][^\\u0007${ESCAPE}]*(\\u0007|${ESCAPE}\\\\)`;
 /** Other sequences, such as `(B` to select a character set: intermediate bytes and a final byte. */
 const SHORT_SEQUENCE = '[ -/]*[0-Z\\\\^-~]';

@@ -1,6 +1,6 @@
 /** Formats a number with its noun: `1 key`, `2 keys`. Pass `plural` if it is irregular. */
-export function count(number: number, singular: string, plural = `${singular}s`): string {
-  return `${number} ${number === 1 ? singular : plural}`;
+export function count(amount: number, singular: string, plural = `${singular}s`): string {
+  return `${amount} ${amount === 1 ? singular : plural}`;
 }
 
 /** Joins words with commas and `and`: `a`, `a and b`, `a, b and c`. */
@@ -16,7 +16,7 @@ export function either(words: readonly string[]): string {
 function listWith(conjunction: string, words: readonly string[]): string {
   return words.length <= 1
     ? (words[0] ?? '')
-    : `${words.slice(0, -1).join(', ')} ${conjunction} ${words[words.length - 1]}`;
+    : `${words.slice(0, -1).join(', ')} ${conjunction} ${words.at(-1)}`;
 }
 
 /**
@@ -26,7 +26,7 @@ function listWith(conjunction: string, words: readonly string[]): string {
 export function ranges(numbers: readonly number[]): string {
   const runs: { first: number; last: number }[] = [];
   for (const number of [...numbers].sort((a, b) => a - b)) {
-    const run = runs[runs.length - 1];
+    const run = runs.at(-1);
     if (run !== undefined && number === run.last + 1) run.last = number;
     else runs.push({ first: number, last: number });
   }
