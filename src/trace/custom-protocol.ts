@@ -9,15 +9,16 @@ import type { Note } from '../core/note.ts';
 interface CustomMessage {
   readonly kind: 'guest';
   readonly text: string;
-  /** Declared so that `inEpoch` can be read from any `AnyMessage`. */
+  /** Custom protocols have no epochs. Declared so that `inEpoch` can be read from any `AnyMessage`. */
   readonly inEpoch?: never;
 }
 
 /** What a custom protocol can add to the trace: free text, decisions and assertion results. */
 type CustomNote =
   | { readonly kind: 'said'; readonly text: string }
+  /** The node has decided a question, such as who leads. A checker requires all nodes to agree. */
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
-  /** An `always` assertion passed. Recorded once per assertion and boot. */
+  /** An `always` assertion passed; `claim` is its message. Recorded once per assertion and boot. */
   | { readonly kind: 'claim-held'; readonly claim: string }
   /** An `always` assertion failed. `place` is its source position. */
   | { readonly kind: 'claim-failed'; readonly claim: string; readonly place: string };

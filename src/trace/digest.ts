@@ -97,10 +97,7 @@ export class Digest {
       this.checkpoints.push({ events: this.#eventCount, tick, digest: this.toString() });
   }
 
-  /**
-   * Hashes the buffered events that are not hashed yet. After a `flush`, these start in the middle of the
-   * buffer.
-   */
+  /** Hashes the buffered events that are not hashed yet. After a `flush`, these start mid-buffer. */
   #hashBuffer(): void {
     const buffer = this.#buffer;
     const from = (this.#hashedCount & (BATCH_EVENTS - 1)) * EVENT_WORDS;

@@ -16,117 +16,94 @@ export type TraceEvent = RareEvent | PacketEvent;
 
 /**
  * The events that users and checkers care about: faults, requests, replies and notes. They are far less
- * frequent than packets, so they are always allocated as objects.
+ * frequent than packets, so they are always allocated as objects. Their names are those of the trace format.
  */
-export type RareEvent =
-  | { readonly kind: 'host-created'; readonly tick: Tick; readonly node: NodeId }
-  | { readonly kind: 'host-started'; readonly tick: Tick; readonly node: NodeId }
-  /** The host has booted from a copy of another disk, and runs a clone of node `of` until it next crashes. */
-  | { readonly kind: 'node-copied'; readonly tick: Tick; readonly node: NodeId; readonly of: NodeId }
-  | { readonly kind: 'host-crashed'; readonly tick: Tick; readonly node: NodeId }
-  | { readonly kind: 'host-paused'; readonly tick: Tick; readonly node: NodeId }
-  | { readonly kind: 'host-resumed'; readonly tick: Tick; readonly node: NodeId }
-  /** The host's inputs are delayed by `byTicks` from now on. 0 ends the delay. */
-  | { readonly kind: 'host-slowed'; readonly tick: Tick; readonly node: NodeId; readonly byTicks: number }
-  | { readonly kind: 'clock-changed'; readonly tick: Tick; readonly node: NodeId; readonly fault: string }
-  | { readonly kind: 'disk-changed'; readonly tick: Tick; readonly node: NodeId; readonly fault: string }
-  /** A booting node found `torn` half-written entries and `rotten` corrupt ones on its disk. */
-  | {
-      readonly kind: 'disk-damaged';
-      readonly tick: Tick;
-      readonly node: NodeId;
-      readonly torn: number;
-      readonly rotten: number;
-    }
+export type RareEvent = { readonly tick: Tick } & (
+  | RunEvent
+  | ({ readonly node: NodeId } & (HostEvent | ClientEvent))
+);
+
+/** Events that concern no single node. */
+type RunEvent =
   /** A network fault starts. `fault` is its ID and `name` its kind. */
   | {
       readonly kind: 'fault-installed';
-      readonly tick: Tick;
       readonly fault: number;
       readonly name: string;
       /** For a partition: the groups of hosts that are cut off from each other. */
       readonly groups?: readonly (readonly number[])[];
     }
-  | { readonly kind: 'fault-removed'; readonly tick: Tick; readonly fault: number }
+  | { readonly kind: 'fault-removed'; readonly fault: number }
+  /** All faults have ended. */
+  | { readonly kind: 'healed' }
+  /** Each packet is lost with this probability from now on. */
+  | { readonly kind: 'loss-changed'; readonly loss: Ratio }
+  /** A client has timed out, so the outcome of its request is unknown. */
+  | { readonly kind: 'gave-up'; readonly request: RequestId; readonly client: number }
+  /** A scheduled step of the scenario could not be executed, for example because too few nodes were up. */
+  | { readonly kind: 'act-skipped'; readonly act: string; readonly reason: string };
+
+/** What happens to a node and its host. */
+type HostEvent =
+  | { readonly kind: 'host-created' }
+  | { readonly kind: 'host-started' }
+  /** The host has booted from a copy of another disk, and runs a clone of node `of` until it next crashes. */
+  | { readonly kind: 'node-copied'; readonly of: NodeId }
+  | { readonly kind: 'host-crashed' }
+  | { readonly kind: 'host-paused' }
+  | { readonly kind: 'host-resumed' }
+  /** The host's inputs are delayed by `byTicks` from now on. 0 ends the delay. */
+  | { readonly kind: 'host-slowed'; readonly byTicks: number }
+  /** Here and in `disk-changed`, `fault` names the kind of fault. */
+  | { readonly kind: 'clock-changed'; readonly fault: string }
+  | { readonly kind: 'disk-changed'; readonly fault: string }
+  /** A booting node found `torn` half-written entries and `rotten` corrupt ones on its disk. */
+  | { readonly kind: 'disk-damaged'; readonly torn: number; readonly rotten: number }
   /** The final state of a live node, captured for the checkers at the end of the run. */
   | {
       readonly kind: 'surveyed';
-      readonly tick: Tick;
-      readonly node: NodeId;
       /** The members that the node has not removed, including itself, in ascending order. */
       readonly members: readonly number[];
       readonly records: readonly SurveyedRecord[];
     }
-  /** All faults have ended. */
-  | { readonly kind: 'healed'; readonly tick: Tick }
-  /** Each packet is lost with this probability from now on. */
-  | { readonly kind: 'loss-changed'; readonly tick: Tick; readonly loss: Ratio }
   /** A node reports something that it did or decided. Notes exist only for the trace. */
-  | { readonly kind: 'noted'; readonly tick: Tick; readonly node: NodeId; readonly note: AnyNote }
-  /**
-   * A client sends a request to a coordinator. `expected` is the value written, or the one that a read should
-   * return.
-   */
+  | { readonly kind: 'noted'; readonly note: AnyNote };
+
+/** The traffic between a client and a node. */
+type ClientEvent =
   | {
       readonly kind: 'requested';
-      readonly tick: Tick;
-      readonly node: NodeId;
       readonly request: RequestId;
       readonly operation: Operation;
+      /** The value written, or the one that a read should return. */
       readonly expected: string | null;
       /** The workload client that sent the request. Undefined if the request is scripted in the scenario. */
       readonly client?: number;
     }
-  /** A client has timed out, so the outcome of its request is unknown. */
-  | { readonly kind: 'gave-up'; readonly tick: Tick; readonly request: RequestId; readonly client: number }
-  | {
-      readonly kind: 'replied';
-      readonly tick: Tick;
-      readonly node: NodeId;
-      readonly request: RequestId;
-      readonly outcome: OperationResult;
-    }
-  /** A client asks a coordinator for a page of keys. */
+  | { readonly kind: 'replied'; readonly request: RequestId; readonly outcome: OperationResult }
+  /** A client asks for a page of keys. */
   | {
       readonly kind: 'keys-requested';
-      readonly tick: Tick;
-      readonly node: NodeId;
       readonly request: RequestId;
       readonly listing: Listing;
       readonly client: number;
     }
-  | {
-      readonly kind: 'keys-replied';
-      readonly tick: Tick;
-      readonly node: NodeId;
-      readonly request: RequestId;
-      readonly page: KeyPage;
-    }
-  /** A client starts watching keys through a coordinator. The ID `watch` is unique within the run. */
+  | { readonly kind: 'keys-replied'; readonly request: RequestId; readonly page: KeyPage }
+  /** A client starts watching keys. The ID `watch` is unique within the run. */
   | {
       readonly kind: 'watch-opened';
-      readonly tick: Tick;
-      readonly node: NodeId;
       readonly watch: RequestId;
       readonly selection: Selection;
       readonly after?: WatchPosition;
       readonly client: number;
     }
-  /** A watch has sent an event to its client. */
-  | {
-      readonly kind: 'watch-told';
-      readonly tick: Tick;
-      readonly node: NodeId;
-      readonly watch: RequestId;
-      readonly told: WatchEvent;
-    }
+  /** A watch has sent the event `told` to its client. */
+  | { readonly kind: 'watch-told'; readonly watch: RequestId; readonly told: WatchEvent }
   /** The client has ended the watch, or its coordinator has failed. */
-  | { readonly kind: 'watch-closed'; readonly tick: Tick; readonly node: NodeId; readonly watch: RequestId }
+  | { readonly kind: 'watch-closed'; readonly watch: RequestId }
   /** A client calls a node of a custom protocol. `text` is the body of the message, as JSON. */
   | {
       readonly kind: 'called';
-      readonly tick: Tick;
-      readonly node: NodeId;
       readonly client: number;
       /** Unique within the run. */
       readonly call: number;
@@ -135,16 +112,7 @@ export type RareEvent =
       readonly isFinal?: true;
     }
   /** A call has ended. `text` is the reply, and is absent if the call timed out. */
-  | {
-      readonly kind: 'returned';
-      readonly tick: Tick;
-      readonly node: NodeId;
-      readonly client: number;
-      readonly call: number;
-      readonly text?: string;
-    }
-  /** A scheduled step of the scenario could not be executed, for example because too few nodes were up. */
-  | { readonly kind: 'act-skipped'; readonly tick: Tick; readonly act: string; readonly reason: string };
+  | { readonly kind: 'returned'; readonly client: number; readonly call: number; readonly text?: string };
 
 /** A record in a node's final state, with the replicas that should store it according to that node's ring. */
 export interface SurveyedRecord extends StoredRecord {
@@ -152,37 +120,17 @@ export interface SurveyedRecord extends StoredRecord {
 }
 
 /** High-volume events: packets, timers and disk syncs. Allocated as objects only if a listener wants them. */
-export type PacketEvent =
-  | {
-      readonly kind: 'sent';
-      readonly tick: Tick;
-      readonly node: NodeId;
-      readonly to: NodeId;
-      readonly message: AnyMessage;
-    }
+export type PacketEvent = { readonly tick: Tick; readonly node: NodeId } & (
+  | { readonly kind: 'sent'; readonly to: NodeId; readonly message: AnyMessage }
   | {
       readonly kind: 'dropped';
-      readonly tick: Tick;
-      readonly node: NodeId;
       readonly to: NodeId;
       readonly message: AnyMessage;
       readonly reason: DropReason;
     }
-  | {
-      readonly kind: 'received';
-      readonly tick: Tick;
-      readonly node: NodeId;
-      readonly from: NodeId;
-      readonly message: AnyMessage;
-    }
-  /** A timer of the node has fired. */
-  | {
-      readonly kind: 'elapsed';
-      readonly tick: Tick;
-      readonly node: NodeId;
-      readonly timer: Timer;
-      /** The timer's name, in custom protocols. */
-      readonly name?: string;
-    }
+  | { readonly kind: 'received'; readonly from: NodeId; readonly message: AnyMessage }
+  /** A timer of the node has fired. Only timers of custom protocols have a `name`. */
+  | { readonly kind: 'elapsed'; readonly timer: Timer; readonly name?: string }
   /** The log entry with this index has become durable. */
-  | { readonly kind: 'appended'; readonly tick: Tick; readonly node: NodeId; readonly index: number };
+  | { readonly kind: 'appended'; readonly index: number }
+);

@@ -1,3 +1,10 @@
+/**
+ * How the messages, notes and events that predate the default layout are hashed. Do not change this file:
+ * recorded digests (the hashes that identify runs) depend on it. New kinds need no entry.
+ *
+ * An entry is a seed for hashing all fields, a seed followed by the fields to hash, or a function. All numbers
+ * here are arbitrary seeds. Some repeat, which at worst lets two different runs share a digest.
+ */
 import type { SingleMessage } from '../core/message.ts';
 import type { Note } from '../core/note.ts';
 import type { Operation, OperationResult } from '../core/operation.ts';
@@ -5,17 +12,13 @@ import type { WatchEvent } from '../core/watch/watch-event.ts';
 import { absorb, hashText } from '../lib/hash.ts';
 import type { AnyNote } from './custom-protocol.ts';
 import type { RareEvent } from './event.ts';
-import { hashListing, position, selection } from './fields/listing.ts';
+import { hashListing, selection, watchPosition } from './fields/listing.ts';
 import { heartbeatsField, wavesField } from './fields/members.ts';
 import { hashRecord, hashVersion, keyVersion } from './fields/record.ts';
 import type { LegacyHashLayouts } from './fields/table.ts';
 
-/**
- * Custom hash layouts for the message kinds that predate the default layout; see `LegacyHashLayouts` for the
- * notation. The numbers are arbitrary seeds. Do not change anything in this file: recorded digests (the
- * hashes that identify runs) depend on it. New kinds need no entry.
- */
 export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
+  // Failure detectors.
   join: 1,
   joined: 20,
   // Gossip is by far the most frequent message, so it bypasses the generic loop over fields.
@@ -29,6 +32,7 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   rumours: 65,
   exchange: [66, 'records', 'cluster'],
   exchanged: [67, 'records', 'cluster'],
+  // Ring ownership.
   epoch: 61,
   ring: 62,
   'ring-wanted': 63,
@@ -39,6 +43,7 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   'epoch-accepted': 68,
   report: 69,
   reported: 70,
+  // Client operations, hints and listings.
   replicate: [3, 'replicas', 'incarnations', 'request', 'verb', 'record'],
   replicated: 4,
   unheard: 71,
@@ -54,10 +59,12 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   hinted: 54,
   scan: 41,
   scanned: [42, 'request', 'keys'],
+  // Watches.
   follow: [71, 'selection', 'watch', 'incarnation', 'after', 'limit'],
   followed: 72,
   peek: 73,
   peeked: 74,
+  // Background repair.
   offer: 9,
   recall: 50,
   recalled: [51, 'upTo', 'after', 'entries', 'promises', 'lostKeys'],
@@ -75,6 +82,7 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
       omittedSlices.reduce(absorb, withSlices),
     );
   },
+  // Caches.
   borrow: [81, 'key', 'queryNumber', 'incarnation', 'isRead', 'known'],
   lent: ({ queryNumber, incarnation, record, isUnchanged, willNotify }) => {
     const hash = absorb(absorb(82, queryNumber), incarnation);
@@ -148,7 +156,7 @@ export const LEGACY_EVENT_HASHES: LegacyHashLayouts<RareEvent, 'kind' | 'tick' |
     return page.keys.reduce((hash, key) => hashText(key, hash), next) ^ request;
   },
   'watch-opened': ({ selection: watchedKeys, watch, after = [] }) =>
-    position.digest(selection.digest(watch, watchedKeys), after),
+    watchPosition.digest(selection.digest(watch, watchedKeys), after),
   'watch-told': ({ told, watch }) => hashWatchEvent(told) ^ watch,
   'watch-closed': ({ watch }) => watch,
 };
@@ -169,7 +177,7 @@ function hashOutcome(outcome: OperationResult): number {
 }
 
 function hashWatchEvent(event: WatchEvent): number {
-  if (event.kind === 'reached') return position.digest(2, event.position);
+  if (event.kind === 'reached') return watchPosition.digest(2, event.position);
   const { key, value, version } = event;
   const hash = hashText(key, hashText(value ?? '', value === null ? 1 : 0));
   return absorb(hash, version === undefined ? 0 : hashVersion(version));

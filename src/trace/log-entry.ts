@@ -17,19 +17,19 @@ export const logEntryField = unionByIndex<LogEntry>({
   drop: { key },
   promise: { key, ballot: version },
   // Members, and hinted handoff.
-  member: { member: node, present: flag, seat },
+  member: { member: node, present: flag, seat }, // A seat is a zone and a weight.
   hint: { owner: node, record: storedRecord, until: tick },
-  'hint-over': { owner: node, key, version },
-  met: { node },
+  'hint-over': { owner: node, key, version }, // Removes a hint.
+  met: { node }, // A node was seen for the first time.
   // Tombstone purging, and recovery from a damaged disk.
-  purge: { slice: uint, floor: version, keys: list(key) },
-  lost: { key: maybe(key) },
-  relearned: { losses: uint },
-  counter: { counter: uint },
-  'peer-relearned': { node, incarnation: uint },
+  purge: { slice: uint, floor: version, keys: list(key) }, // A hash bucket and its highest purged version.
+  lost: { key: maybe(key) }, // Stands for an unreadable entry.
+  relearned: { losses: uint }, // This many lost entries have been recovered.
+  counter: { counter: uint }, // New versions must be above this.
+  'peer-relearned': { node, incarnation: uint }, // This node has helped a peer recover.
   // Consensus on the ring's owners.
-  epoch: { epoch, anew: flag },
+  epoch: { epoch, anew: flag }, // With `anew`, the node discards its data.
   vote: { vote },
-  abstain: { upTo: uint },
-  'ring-change-request': { request: ringChangeRequest, isOver: flag },
+  abstain: { upTo: uint }, // The node must not vote on epochs up to this one.
+  'ring-change-request': { request: ringChangeRequest, isOver: flag }, // `isOver` closes the request.
 });

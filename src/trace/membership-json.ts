@@ -1,3 +1,4 @@
+/** Unpacks the payloads of the `swim` and `waves` failure detectors, for JSON and for explanations. */
 import type { RECORD_WORDS as RecordWords } from '../core/membership/swim/record.ts';
 import type { Waves } from '../core/membership/waves/waves.ts';
 
@@ -7,7 +8,7 @@ const MEMBERS_PER_WORD = 32;
 /** A member's states in the SWIM failure detector, indexed by their encoding. */
 const STANDINGS = ['alive', 'suspected', 'down'] as const;
 
-/** One member record of a SWIM message, unpacked. */
+/** One member record of a SWIM message. The names are those of the trace format. */
 interface MemberRecordJson {
   readonly member: number;
   readonly incarnation: number;
@@ -20,7 +21,7 @@ interface MemberRecordJson {
   readonly accuser: number;
 }
 
-/** Unpacks the member records of a SWIM message, which take `RECORD_WORDS` words each. */
+/** Unpacks the member records of a SWIM message. `core/membership/swim/record.ts` defines their layout. */
 export function memberRecordsToJson(words: Int32Array): readonly MemberRecordJson[] {
   return Array.from({ length: words.length / RECORD_WORDS }, (_, index) => {
     const [member = 0, incarnation = 0, refutation = 0, seat = 0, standing = 0, accuser = 0] = words.subarray(

@@ -4,8 +4,8 @@ import type { AnyMessage } from './custom-protocol.ts';
 import { flag, uint } from './fields/basic.ts';
 import { list, maybe } from './fields/compound.ts';
 import type { Field } from './fields/field.ts';
-import type { Table } from './fields/table.ts';
-import { formatByTable, hashByTable, unionFromTable } from './fields/table.ts';
+import type { VariantTable } from './fields/table.ts';
+import { createUnionHasher, formatByTable, unionFromTable } from './fields/table.ts';
 import { formatShortList } from './format/record.ts';
 import { LEGACY_MESSAGE_HASHES } from './legacy-hashes.ts';
 import { MEMBERSHIP_MESSAGES } from './messages/membership.ts';
@@ -14,7 +14,7 @@ import { REPAIR_MESSAGES } from './messages/repair.ts';
 import { REQUEST_MESSAGES } from './messages/requests.ts';
 import { WATCH_AND_CACHE_MESSAGES } from './messages/watch-and-cache.ts';
 
-/** The definitions of the store's messages, grouped by subsystem. */
+/** The definitions of the store's messages, in the four groups that the dashboard's diagram can filter by. */
 export const MESSAGE_FAMILIES = {
   members: MEMBERSHIP_MESSAGES,
   operations: { ...REQUEST_MESSAGES, ...WATCH_AND_CACHE_MESSAGES },
@@ -23,15 +23,14 @@ export const MESSAGE_FAMILIES = {
 };
 
 /**
- * The definition (code, fields and text) of every message between nodes of the store. All nodes in a cluster
- * must agree on the codes and fields, so they compare `MESSAGE_FORMAT` when they connect.
+ * The definition (code, fields and text) of every message between nodes of the store. All nodes must agree on
+ * the codes and fields, so they compare `MESSAGE_FORMAT` (`live/grpc/frame.ts`) when they connect.
  */
-export const MESSAGES: Table<SingleMessage> = {
-  ...MEMBERSHIP_MESSAGES,
-  ...REQUEST_MESSAGES,
-  ...WATCH_AND_CACHE_MESSAGES,
-  ...REPAIR_MESSAGES,
-  ...OWNERSHIP_MESSAGES,
+export const MESSAGES: VariantTable<SingleMessage> = {
+  ...MESSAGE_FAMILIES.members,
+  ...MESSAGE_FAMILIES.operations,
+  ...MESSAGE_FAMILIES.repair,
+  ...MESSAGE_FAMILIES.ownership,
 };
 
 type Bundle = Extract<Message, { readonly kind: 'bundle' }>;
@@ -78,7 +77,7 @@ const MESSAGE_SEED_OFFSET = 0x100;
 const CUSTOM_MESSAGE_SEED = 90;
 const BUNDLE_SEED = 43;
 
-const hashSingleMessage = hashByTable(MESSAGES, LEGACY_MESSAGE_HASHES, MESSAGE_SEED_OFFSET);
+const hashSingleMessage = createUnionHasher(MESSAGES, LEGACY_MESSAGE_HASHES, MESSAGE_SEED_OFFSET);
 
 /** Returns a 32-bit hash of a message, for the run's digest. Kind `guest` is a message of a custom protocol. */
 export function hashMessage(message: AnyMessage): number {
@@ -90,7 +89,7 @@ export function hashMessage(message: AnyMessage): number {
   return message.inEpoch === undefined ? hash : absorb(hash, message.inEpoch);
 }
 
-/** Returns a short human-readable description of a message. */
+/** Returns a short description of a message. That of a custom protocol (`guest`) is its JSON. */
 export function formatMessage(message: AnyMessage): string {
   if (message.kind === 'guest') return message.text;
   if (message.kind !== 'bundle') return formatByTable(MESSAGES, message);

@@ -5,8 +5,8 @@ import { list, omittedFromJson, optional } from './fields/compound.ts';
 import { key, node, request } from './fields/ids.ts';
 import { verb } from './fields/operation.ts';
 import { value, version } from './fields/record.ts';
-import type { Table } from './fields/table.ts';
-import { hashByTable, unionFromTable } from './fields/table.ts';
+import type { VariantTable } from './fields/table.ts';
+import { createUnionHasher, unionFromTable } from './fields/table.ts';
 import { keyName, nodeName, valueName, versionName } from './format/name.ts';
 import { LEGACY_NOTE_HASHES } from './legacy-hashes.ts';
 
@@ -27,29 +27,31 @@ const operationFields = {
  * The code, fields and text of every kind of note. A note is an event that a node reports about itself,
  * purely for the trace. Each text is written to follow the node's name. See `Note` in `core` for what the
  * kinds mean.
+ *
+ * A code seeds the note's hash, so it must never change. A new kind takes any unused one.
  */
-export const NOTES: Table<AnyNote> = {
-  'group-started': { code: 0x11, fields: {}, text: () => 'starts the group' },
+export const NOTES: VariantTable<AnyNote> = {
+  'group-started': { code: 0x11, fields: {}, format: () => 'starts the group' },
   'join-requested': {
     code: 0x12,
     fields: { introducer: node },
-    text: ({ introducer }) => `asks ${nodeName(introducer)} for admission`,
+    format: ({ introducer }) => `asks ${nodeName(introducer)} for admission`,
   },
   'join-refused': {
     code: 0x53,
     fields: { introducer: node, cluster: text },
-    text: ({ introducer, cluster }) =>
+    format: ({ introducer, cluster }) =>
       `is refused by ${nodeName(introducer)}, which belongs to cluster '${cluster}'`,
   },
   'claim-granted': {
     code: 0x56,
     fields: { incarnation: uint },
-    text: ({ incarnation }) => `begins as incarnation ${incarnation}`,
+    format: ({ incarnation }) => `begins as incarnation ${incarnation}`,
   },
   'claim-refused': {
     code: 0x54,
     fields: { by: node, because: oneOf(['taken', 'outdated']) },
-    text: ({ by, because }) =>
+    format: ({ by, because }) =>
       because === 'taken'
         ? `is refused by ${nodeName(by)}, because another process runs as this node`
         : `has an older disk than ${nodeName(by)} remembers, and relearns what it should hold`,
@@ -57,93 +59,94 @@ export const NOTES: Table<AnyNote> = {
   superseded: {
     code: 0x55,
     fields: { incarnation: uint },
-    text: () => 'is superseded: a majority of the owners knows a later process of this node',
+    format: () => 'is superseded: a majority of the owners knows a later process of this node',
   },
   'member-joined': {
     code: 0x13,
     fields: { member: node },
-    text: ({ member }) => `${nodeName(member)} has joined`,
+    format: ({ member }) => `${nodeName(member)} has joined`,
   },
   'member-suspected': {
     code: 0x14,
     fields: { member: node },
-    text: ({ member }) => `${nodeName(member)} is suspected`,
+    format: ({ member }) => `${nodeName(member)} is suspected`,
   },
   'member-cleared': {
     code: 0x15,
     fields: { member: node },
-    text: ({ member }) => `${nodeName(member)} is no longer suspected`,
+    format: ({ member }) => `${nodeName(member)} is no longer suspected`,
   },
   'member-removed': {
     code: 0x16,
     fields: { member: node },
-    text: ({ member }) => `${nodeName(member)} is removed`,
+    format: ({ member }) => `${nodeName(member)} is removed`,
   },
   'operation-judged': {
     code: 0x17,
     fields: operationFields,
-    text: (note) => `judged ${formatOperation(note)}`,
+    format: (note) => `judged ${formatOperation(note)}`,
   },
   'operation-decided': {
     code: 0x18,
     fields: operationFields,
-    text: (note) => `decided ${formatOperation(note)}`,
+    format: (note) => `decided ${formatOperation(note)}`,
   },
   'records-sent': {
     code: 0x19,
     fields: { target: node, records: uint },
-    text: ({ target, records: recordCount }) => `sent ${recordCount} records to ${nodeName(target)}`,
+    format: ({ target, records: recordCount }) => `sent ${recordCount} records to ${nodeName(target)}`,
   },
   'record-dropped': {
     code: 0x1a,
     fields: { key },
-    text: (note) => `dropped its surplus copy of ${keyName(note.key)}`,
+    format: (note) => `dropped its surplus copy of ${keyName(note.key)}`,
   },
   'record-expired': {
     code: 0x52,
     fields: { key, version },
-    text: (note) => `deletes ${keyName(note.key)}, which has expired, as ${versionName(note.version)}`,
+    format: (note) => `deletes ${keyName(note.key)}, which has expired, as ${versionName(note.version)}`,
   },
   'tombstone-purged': {
     code: 0x50,
     fields: { key, version },
-    text: (note) => `purged the tombstone of ${keyName(note.key)} (${versionName(note.version)})`,
+    format: (note) => `purged the tombstone of ${keyName(note.key)} (${versionName(note.version)})`,
   },
   'value-refuted': {
     code: 0x51,
     fields: { key, version },
-    text: (note) =>
+    format: (note) =>
       `dropped ${keyName(note.key)} as ${versionName(note.version)}, whose tombstone was purged`,
   },
   'log-shortened': {
     code: 0x40,
     fields: { from: uint, to: uint },
-    text: ({ from, to }) => `replaced ${from} entries of its log by a snapshot of ${to}`,
+    format: ({ from, to }) => `replaced ${from} entries of its log by a snapshot of ${to}`,
   },
   'losses-relearned': {
     code: 0x41,
     fields: { members: uint },
-    text: ({ members: memberCount }) => `has relearned from ${memberCount} members what its disk had lost`,
+    format: ({ members: memberCount }) => `has relearned from ${memberCount} members what its disk had lost`,
   },
   'hint-kept': {
     code: 0x42,
     fields: { owner: node, key },
-    text: (note) => `keeps a hint of ${keyName(note.key)} for ${nodeName(note.owner)}`,
+    format: (note) => `keeps a hint of ${keyName(note.key)} for ${nodeName(note.owner)}`,
   },
   'hint-dropped': {
     code: 0x43,
     fields: { owner: node, key, reason: oneOf(['full', 'expired', 'owner-left']) },
-    text: (note) => `drops its hint of ${keyName(note.key)} for ${nodeName(note.owner)}: ${note.reason}`,
+    format: (note) => `drops its hint of ${keyName(note.key)} for ${nodeName(note.owner)}: ${note.reason}`,
   },
   'hints-sent': {
     code: 0x44,
     fields: { target: node, records: uint },
-    text: ({ target, records: recordCount }) => `sends ${recordCount} hinted records to ${nodeName(target)}`,
+    format: ({ target, records: recordCount }) =>
+      `sends ${recordCount} hinted records to ${nodeName(target)}`,
   },
   'epoch-adopted': {
     code: 0x45,
     fields: { epoch: uint, owners: list(node), target: optional(list(node)) },
-    text: ({ epoch, owners, target }) => {
+    format: ({ epoch, owners, target }) => {
       const targetText = target === undefined ? '' : `, soon ${target.map(nodeName).join(' ')}`;
       return `is in epoch ${epoch} of the ring: ${owners.map(nodeName).join(' ')}${targetText}`;
     },
@@ -151,60 +154,53 @@ export const NOTES: Table<AnyNote> = {
   'owners-given-up': {
     code: 0x46,
     fields: { owners: list(node), arcs: uint, of: uint },
-    text: ({ owners, arcs: riskyArcCount, of: totalArcCount }) =>
+    format: ({ owners, arcs: riskyArcCount, of: totalArcCount }) =>
       `changes the ring without ${owners.map(nodeName).join(' ')}; latest writes may be lost in ${riskyArcCount} of ${totalArcCount} ranges`,
   },
   'copy-kept': {
     code: 0x4a,
     fields: { key, prefetched: flag },
-    text: (note) => `caches a copy of ${keyName(note.key)}${note.prefetched ? ', prefetched' : ''}`,
+    format: (note) => `caches a copy of ${keyName(note.key)}${note.prefetched ? ', prefetched' : ''}`,
   },
   'copy-evicted': {
     code: 0x47,
     fields: { key },
-    text: (note) => `evicts its cached copy of ${keyName(note.key)}`,
+    format: (note) => `evicts its cached copy of ${keyName(note.key)}`,
   },
   'record-evicted': {
     code: 0x49,
     fields: { key },
-    text: (note) => `is full, and evicts ${keyName(note.key)}`,
+    format: (note) => `is full, and evicts ${keyName(note.key)}`,
   },
   'lease-waited-out': {
     code: 0x48,
     fields: { key, holder: node },
-    text: (note) => `waited until the lease of ${nodeName(note.holder)} on ${keyName(note.key)} was over`,
+    format: (note) => `waited until the lease of ${nodeName(note.holder)} on ${keyName(note.key)} was over`,
   },
-  // The remaining kinds come from custom protocols.
-  said: { code: 0x60, fields: { text }, text: (note) => note.text },
+  // The remaining kinds come from custom protocols. Here a `claim` is the message of an assertion.
+  said: { code: 0x60, fields: { text }, format: (note) => note.text },
   decided: {
     code: 0x61,
     // The outcome is stored as JSON text, and appears in the trace as the value itself.
     fields: { matter: text, outcome: { ...text, toJson: JSON.parse } },
-    text: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
+    format: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
   },
-  'claim-held': { code: 0x63, fields: { claim: text }, text: ({ claim }) => `assertion '${claim}' holds` },
+  'claim-held': { code: 0x63, fields: { claim: text }, format: ({ claim }) => `assertion '${claim}' holds` },
   'claim-failed': {
     code: 0x62,
     fields: { claim: text, place: text },
-    text: ({ claim, place }) => `assertion '${claim}' fails (${place})`,
+    format: ({ claim, place }) => `assertion '${claim}' fails (${place})`,
   },
 };
 
 /** The codec of a note. */
 export const noteField = unionFromTable(NOTES);
 
-/** Returns a 32-bit hash of a note, for the run's digest. */
-export const hashNote = hashByTable(NOTES, LEGACY_NOTE_HASHES);
+/** Returns a 32-bit hash of a note, for the run's digest. Older kinds keep the hashes they always had. */
+export const hashNote = createUnionHasher(NOTES, LEGACY_NOTE_HASHES);
 
-function formatOperation({
-  verb,
-  key,
-  value,
-  version,
-  cached,
-  success,
-  request,
-}: Extract<Note, { readonly kind: 'operation-judged' | 'operation-decided' }>): string {
+function formatOperation(note: Extract<Note, { readonly kind: `operation-${string}` }>): string {
+  const { verb, key, value, version, cached, success, request } = note;
   const versionText = version === undefined ? '' : ` as ${versionName(version)}`;
   const sourceText = cached === true ? ' from its cache' : '';
   const result = success ? 'success' : 'fail';

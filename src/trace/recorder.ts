@@ -4,7 +4,7 @@ import type { Timer } from '../core/timer.ts';
 import type { AnyMessage, AnyNote } from './custom-protocol.ts';
 import type { EventReader } from './digest.ts';
 import { Digest } from './digest.ts';
-import type { DropReason, PacketEvent, RareEvent, TraceEvent } from './event.ts';
+import type { DropReason, RareEvent, TraceEvent } from './event.ts';
 import { hashMessage } from './message.ts';
 import { hashNote } from './note.ts';
 import { hashRareEvent, RARE_EVENTS } from './rare-event.ts';
@@ -18,7 +18,8 @@ export interface RecorderOptions {
   readonly reader?: EventReader;
 }
 
-// Event kinds as they are packed into the digest.
+// Event kinds as they are packed into the digest. The values are arbitrary but fixed. An `EventReader` that
+// counts packets needs the exported ones.
 export const SENT = 1;
 const DROPPED = 2;
 export const RECEIVED = 3;
@@ -66,7 +67,7 @@ export class Recorder {
     }
     this.digest.add(SENT, tick, node, to, this.#lastSentHash);
     this.sentCount += 1;
-    this.#onEvent?.({ kind: 'sent', tick, node, to, message } satisfies PacketEvent);
+    this.#onEvent?.({ kind: 'sent', tick, node, to, message });
   }
 
   /** Records a multicast as one packet per receiver. */
@@ -76,14 +77,14 @@ export class Recorder {
 
   dropped(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage, reason: DropReason): void {
     this.digest.add(DROPPED, tick, node, to, DROP_CODES[reason]);
-    this.#onEvent?.({ kind: 'dropped', tick, node, to, message, reason } satisfies PacketEvent);
+    this.#onEvent?.({ kind: 'dropped', tick, node, to, message, reason });
   }
 
   /** Records a delivery. The message is not hashed again, since `sent` has done that. */
   received(tick: Tick, node: NodeId, from: NodeId, message: AnyMessage): void {
     this.digest.add(RECEIVED, tick, node, from, NONE);
     this.receivedCount += 1;
-    this.#onEvent?.({ kind: 'received', tick, node, from, message } satisfies PacketEvent);
+    this.#onEvent?.({ kind: 'received', tick, node, from, message });
   }
 
   /** Records that a timer fired. Only timers of custom protocols have a `name`. */
@@ -97,7 +98,7 @@ export class Recorder {
   /** Records that a log entry became durable. */
   appended(tick: Tick, node: NodeId, index: number): void {
     this.digest.add(APPENDED, tick, node, index, NONE);
-    this.#onEvent?.({ kind: 'appended', tick, node, index } satisfies PacketEvent);
+    this.#onEvent?.({ kind: 'appended', tick, node, index });
   }
 
   /**

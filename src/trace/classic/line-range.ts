@@ -4,10 +4,7 @@ export interface LineNumbers {
   readonly before: number;
 }
 
-/**
- * Filters a text that is streamed in arbitrary chunks down to a range of lines. Used to grade one of several
- * runs in a log.
- */
+/** Filters a text, streamed in any chunks, down to a range of lines. Used to grade one run of a log. */
 export class LineRange {
   readonly #from: number;
   readonly #before: number;

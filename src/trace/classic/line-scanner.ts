@@ -76,10 +76,7 @@ export class LineScanner {
     return this.readNumber() === 0 && value > 0 ? value : NO_MATCH;
   }
 
-  /**
-   * Returns the text before the next `delimiter` and moves past it. Returns undefined, without moving, if not
-   * found.
-   */
+  /** Returns the text before the next `delimiter` and moves past it, or returns undefined without moving. */
   readUntil(delimiter: string): string | undefined {
     const firstCharCode = delimiter.charCodeAt(0);
     const lastPosition = this.#end - delimiter.length;

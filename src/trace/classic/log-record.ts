@@ -6,41 +6,41 @@ import type { OperationKind } from '../../core/operation.ts';
  */
 export type LogRecord =
   /** The line `APP`: a node's membership layer was created. */
-  | { readonly kind: 'app'; readonly node: number; readonly tick: number }
+  | LogLine<'app'>
   /** The line `APP MP2`: a node's key-value store was created. */
-  | { readonly kind: 'app-store'; readonly node: number; readonly tick: number }
-  | { readonly kind: 'group-started'; readonly node: number; readonly tick: number }
-  | { readonly kind: 'join-requested'; readonly node: number; readonly tick: number }
+  | LogLine<'app-store'>
+  | LogLine<'group-started'>
+  | LogLine<'join-requested'>
   | MemberRecord
-  | { readonly kind: 'failed'; readonly node: number; readonly tick: number }
+  /** The node has crashed. */
+  | LogLine<'failed'>
   | OperationRecord
   | AnswerRecord;
 
-/** `node` has added `member` to its member list, or removed it. */
-export interface MemberRecord {
-  readonly kind: 'joined' | 'removed';
+interface LogLine<Kind extends string> {
+  readonly kind: Kind;
   readonly node: number;
   readonly tick: number;
+}
+
+/** `node` has added `member` to its member list, or removed it. */
+export interface MemberRecord extends LogLine<'joined' | 'removed'> {
   readonly member: number;
 }
 
-/** A client request to the coordinator `node`. `value` is the value to write, or the one that a read should return. */
-export interface OperationRecord {
-  readonly kind: 'operation';
-  readonly node: number;
-  readonly tick: number;
+/** A client request to the coordinator `node`. */
+export interface OperationRecord extends LogLine<'operation'> {
   readonly verb: OperationKind;
   readonly key: string;
+  /** The value to write, or the one that a read should return. Null if the line names none. */
   readonly value: string | null;
 }
 
-/** The result of an operation at a replica (`server`) or at its coordinator. */
-export interface AnswerRecord {
-  readonly kind: 'server' | 'coordinator';
-  readonly node: number;
-  readonly tick: number;
+/** The result of a request at a replica (`server`) or at its coordinator. */
+export interface AnswerRecord extends LogLine<'server' | 'coordinator'> {
   readonly verb: OperationKind;
   readonly success: boolean;
+  /** The transaction ID, which all results of one request share. */
   readonly transId: number;
   readonly key: string;
   readonly value: string | null;

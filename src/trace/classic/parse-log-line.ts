@@ -10,8 +10,17 @@ const VERBS: readonly { readonly verb: OperationKind; readonly requestPrefix: st
   { verb: 'delete', requestPrefix: 'DELETE OPERATION KEY: ' },
 ];
 
+/** The fixed texts of a node's startup. `APP` announces its membership layer, and `APP MP2` its store. */
+const STARTUP_KINDS = new Map<string, 'app' | 'app-store' | 'group-started' | 'join-requested'>([
+  ['APP', 'app'],
+  ['APP MP2', 'app-store'],
+  ['Starting up group...', 'group-started'],
+  ['Trying to join...', 'join-requested'],
+]);
+
 /**
- * Parses one line of a classic `dbg.log`, which has the form `ADDRESS [TICK] TEXT`.
+ * Parses one line of `dbg.log`, the log of the university course whose testcases Orrery runs. A line has the
+ * form `ADDRESS [TICK] TEXT`.
  * @param defaultNode the node to assume if the address is missing; by default the address is required
  * @returns undefined if the line is not recognized, or if a time in its text disagrees with `[TICK]`
  */
@@ -25,31 +34,17 @@ export function parseLogLine(scanner: LineScanner, defaultNode = NO_MATCH): LogR
   const tick = scanner.readNumber();
   if (tick === NO_MATCH || !scanner.skipText(']')) return undefined;
   scanner.skipBlanks();
-  if (scanner.skipText('server: ')) return parseAnswer(scanner, 'server', node, tick);
-  if (scanner.skipText('coordinator: ')) return parseAnswer(scanner, 'coordinator', node, tick);
-  if (scanner.skipText('Node ')) return parseMember(scanner, node, tick);
+  if (scanner.skipText('server: ')) return parseResult(scanner, 'server', node, tick);
+  if (scanner.skipText('coordinator: ')) return parseResult(scanner, 'coordinator', node, tick);
+  if (scanner.skipText('Node ')) return parseNodeEvent(scanner, node, tick);
   for (const { verb, requestPrefix } of VERBS)
-    if (scanner.skipText(requestPrefix)) return parseOperation(scanner, verb, node, tick);
-  return parseStartup(scanner.readRest(), node, tick);
-}
-
-function parseStartup(text: string, node: number, tick: number): LogRecord | undefined {
-  switch (text) {
-    case 'APP':
-      return { kind: 'app', node, tick };
-    case 'APP MP2':
-      return { kind: 'app-store', node, tick };
-    case 'Starting up group...':
-      return { kind: 'group-started', node, tick };
-    case 'Trying to join...':
-      return { kind: 'join-requested', node, tick };
-    default:
-      return undefined;
-  }
+    if (scanner.skipText(requestPrefix)) return parseRequest(scanner, verb, node, tick);
+  const kind = STARTUP_KINDS.get(scanner.readRest());
+  return kind === undefined ? undefined : { kind, node, tick };
 }
 
 /** Parses the text after `Node `: a failure, or `ADDRESS joined at time 12`, or the same with `removed`. */
-function parseMember(scanner: LineScanner, node: number, tick: number): LogRecord | undefined {
+function parseNodeEvent(scanner: LineScanner, node: number, tick: number): LogRecord | undefined {
   if (scanner.skipText('failed at time')) return parseFailure(scanner, node, tick);
   const member = scanner.readNode();
   if (member === NO_MATCH) return undefined;
@@ -58,7 +53,7 @@ function parseMember(scanner: LineScanner, node: number, tick: number): LogRecor
   return scanner.readNumber() === tick && scanner.atEnd ? { kind, node, tick, member } : undefined;
 }
 
-/** Accepts both `=100` and ` = 100`, because the course program spaces single and multiple failures differently. */
+/** Accepts both `=100` and ` = 100`, because the course's own program writes both. */
 function parseFailure(scanner: LineScanner, node: number, tick: number): LogRecord | undefined {
   scanner.skipBlanks();
   if (!scanner.skipText('=')) return undefined;
@@ -67,7 +62,7 @@ function parseFailure(scanner: LineScanner, node: number, tick: number): LogReco
 }
 
 /** Parses a result such as `read success at time 150, transID=3, key=k, value=v`. The value is optional. */
-function parseAnswer(
+function parseResult(
   scanner: LineScanner,
   kind: 'server' | 'coordinator',
   node: number,
@@ -83,10 +78,11 @@ function parseAnswer(
   const magnitude = scanner.readNumber();
   if (magnitude === NO_MATCH || !scanner.skipText(', key=')) return undefined;
   const transId = sign * magnitude;
-  const key = scanner.readUntil(', value=');
-  return key === undefined
+  // `readUntil` consumes nothing if its delimiter is missing.
+  const keyBeforeValue = scanner.readUntil(', value=');
+  return keyBeforeValue === undefined
     ? { kind, node, tick, verb, success, transId, key: scanner.readRest(), value: null }
-    : { kind, node, tick, verb, success, transId, key, value: scanner.readRest() };
+    : { kind, node, tick, verb, success, transId, key: keyBeforeValue, value: scanner.readRest() };
 }
 
 function readVerb(scanner: LineScanner): OperationKind | undefined {
@@ -95,7 +91,7 @@ function readVerb(scanner: LineScanner): OperationKind | undefined {
 }
 
 /** Parses `k VALUE: v at time: 100`, or `k at time: 100` for a request without a value. */
-function parseOperation(
+function parseRequest(
   scanner: LineScanner,
   verb: OperationKind,
   node: number,

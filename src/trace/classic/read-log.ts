@@ -1,12 +1,12 @@
 import { removeTerminalCodes } from '../../lib/terminal-codes.ts';
-import { LineScanner, NO_MATCH } from './line-scanner.ts';
+import { LineScanner } from './line-scanner.ts';
 import type { LogRecord } from './log-record.ts';
 import { parseLogLine } from './parse-log-line.ts';
 
 /** The course program writes its very first record, ` [0] APP`, without an address. It belongs to this node. */
 export const FIRST_NODE = 1;
 
-/** The first line of each log. */
+/** The first line of each log: a constant that the course's own program writes. */
 export const HEADER = '131';
 /** Matches the start of a line, `7.0.0.0:0 [12] `, with any spacing. */
 const ADDRESS_AND_TICK = /^([\d.]+:\d+)\s*(\[\d+\])\s*/;
@@ -73,10 +73,7 @@ export class LogReader {
     this.#partialLine = text.slice(start);
   }
 
-  /**
-   * After `end`: whether the log seems truncated, that is, it ends in an unterminated line that is not a
-   * valid record.
-   */
+  /** After `end`: whether the log seems truncated, as it ends in an unterminated line that is no record. */
   get isCutOff(): boolean {
     return this.#isCutOff;
   }
@@ -105,8 +102,8 @@ export class LogReader {
     }
     this.#onLine?.(text.slice(start, end).trimStart().replace(ADDRESS_AND_TICK, '$1 $2 '));
     this.#scanner.begin(text, start, end);
-    // Only the first record may lack its address, see `FIRST_NODE`.
-    const record = parseLogLine(this.#scanner, this.#recordCount === 0 ? FIRST_NODE : NO_MATCH);
+    const defaultNode = this.#recordCount === 0 ? FIRST_NODE : undefined;
+    const record = parseLogLine(this.#scanner, defaultNode);
     if (record === undefined) {
       this.#unknownLineCount += 1;
       return;

@@ -6,8 +6,8 @@ import { FIRST_NODE, HEADER, LogReader } from './read-log.ts';
 /** The line range of one run within a log, and a summary of what happened in it. */
 export interface LoggedRun extends LineNumbers {
   /**
-   * If the run lacks a trailing newline, the number of its last line (from 1, within the run), which has the
-   * next run's header stuck to its end.
+   * Each log starts with the header line `131`. If this run lacks a trailing newline, the next run's header
+   * is stuck to its last line, and this is that line's number (from 1, within the run).
    */
   readonly gluedLine: number | undefined;
   /** The kinds of operations in the run. */
@@ -16,7 +16,7 @@ export interface LoggedRun extends LineNumbers {
   readonly failed: ReadonlySet<number>;
 }
 
-/** Matches a run's first record as some programs write it, without an address. */
+/** Matches a run's first record, the startup line `APP`, as some programs write it: without an address. */
 const START_WITHOUT_ADDRESS = /^\[\d+\]\s*APP$/;
 
 /**
@@ -57,18 +57,18 @@ export class RunFinder {
   #onLine(line: string): void {
     this.#previousLine = this.#currentLine;
     this.#currentLine = { text: line, number: this.#reader.lineNumber };
-    if (START_WITHOUT_ADDRESS.test(line)) this.#startNode(FIRST_NODE);
+    if (START_WITHOUT_ADDRESS.test(line)) this.#onNodeStart(FIRST_NODE);
   }
 
   #onRecord(record: LogRecord): void {
-    if (record.kind === 'app') this.#startNode(record.node);
+    if (record.kind === 'app') this.#onNodeStart(record.node);
     const run = this.#runs.at(-1) ?? this.#beginRun();
     run.hasTicked ||= record.tick > 0;
     if (record.kind === 'operation') run.verbs.add(record.verb);
     if (record.kind === 'failed') run.failed.add(record.node);
   }
 
-  #startNode(node: number): void {
+  #onNodeStart(node: number): void {
     const lastRun = this.#runs.at(-1);
     const isNewRun = lastRun === undefined || (lastRun.hasTicked && lastRun.startedNodes.has(node));
     const run = isNewRun ? this.#beginRun() : lastRun;

@@ -1,9 +1,8 @@
+/** Codecs for primitive values. Each `Field` defines a type's binary encoding, its hash and its JSON form. */
 import { absorb, hashText } from '../../lib/hash.ts';
 import type { Field } from './field.ts';
 
-// Codecs for primitive values. Each `Field` defines a type's binary encoding, its hash and its JSON form.
-
-/** An integer from 0 to 2^53 − 1. */
+/** An integer from 0 to 2^53 − 1. Only its low 32 bits enter the hash. */
 export const uint: Field<number> = {
   write: (writer, value) => writer.uint(value),
   read: (reader) => reader.uint(),
@@ -29,7 +28,7 @@ export const flag: Field<boolean> = {
   write: (writer, value) => writer.byte(value ? 1 : 0),
   read: (reader) => {
     const byte = reader.byte();
-    return byte > 1 ? reader.refuse(`a flag is ${byte}`) : byte === 1;
+    return byte > 1 ? reader.refuse(`a flag is ${byte}, expected 0 or 1`) : byte === 1;
   },
   digest: (hash, value) => absorb(hash, value ? 1 : 0),
   toJson: (value) => value,
@@ -38,7 +37,7 @@ export const flag: Field<boolean> = {
 /** For an optional property that is either `true` or absent. */
 export const trueIfPresent: Field<true> = {
   write: (writer) => writer.byte(1),
-  read: (reader) => reader.byte() === 1 || reader.refuse('not true'),
+  read: (reader) => reader.byte() === 1 || reader.refuse('a flag that must be 1 has another value'),
   digest: (hash) => absorb(hash, 1),
   toJson: (value) => value,
 };
@@ -49,8 +48,9 @@ export function oneOf<const Value extends string>(values: readonly Value[]): Fie
     write: (writer, value) => writer.byte(values.indexOf(value)),
     read: (reader) => {
       const byte = reader.byte();
-      return values[byte] ?? reader.refuse(`there is no word ${byte}`);
+      return values[byte] ?? reader.refuse(`unknown enum index ${byte}`);
     },
+    // Counts from 1, which keeps it apart from the 0 that `maybe` hashes for a missing value.
     digest: (hash, value) => absorb(hash, values.indexOf(value) + 1),
     toJson: (value) => value,
   };
@@ -74,4 +74,4 @@ export function narrow<General, T extends General>(
   };
 }
 
-export const atLeastOne = narrow(uint, (value): value is number => value >= 1, 'a number above 0');
+export const positiveInt = narrow(uint, (value): value is number => value >= 1, 'a number above 0');

@@ -1,3 +1,7 @@
+/**
+ * Codecs for the store's identifier types; decoding validates their ranges. Each is named after the property
+ * that usually holds it, so that a table can say `fields: { request, key }`.
+ */
 import type { Key, NodeId, RequestId } from '../../core/ids.ts';
 import type { Seat } from '../../core/membership/seat.ts';
 import type { Tick } from '../../core/time.ts';
@@ -6,11 +10,9 @@ import { narrow, text, uint } from './basic.ts';
 import { orNull } from './compound.ts';
 import type { Field } from './field.ts';
 
-// Codecs for the store's identifier types. Decoding validates their ranges.
-
 const MAX_NODE_ID = 0x7fff_ffff;
+/** A seat packs a node's zone (below 2^20) and weight as `zone * WEIGHT_LIMIT + weight`. */
 const SEAT_LIMIT = 0x4000_0000;
-/** A seat packs a node's zone and weight as `zone * WEIGHT_LIMIT + weight`. See `core/membership/seat.ts`. */
 const WEIGHT_LIMIT = 1024;
 
 const isNode = (value: number): value is NodeId => value >= 1 && value <= MAX_NODE_ID;
@@ -28,10 +30,7 @@ export const maybeRequest: Field<RequestId | undefined> = {
   digest: (hash, value) => absorb(hash, value ?? -1),
 };
 
-/**
- * A request ID as a sign byte and a magnitude. Negative IDs mark requests that a node made itself, such as
- * prefetches.
- */
+/** A request ID as a sign byte and a magnitude. A node's own requests, such as prefetches, are negative. */
 export const signedRequest: Field<RequestId> = {
   ...request,
   write: (writer, value) => {
@@ -48,8 +47,5 @@ export const key: Field<Key> = {
   ...narrow(text, (value): value is Key => typeof value === 'string', 'a key'),
   digest: (hash, value) => absorb(hash, hashText(value, 0)),
 };
-/**
- * A key whose characters are mixed directly into the running hash. Recorded digests depend on which variant
- * is used.
- */
+/** Mixes the characters directly into the running hash, as some recorded digests need. Prefer `key`. */
 export const keyByCharacters: Field<Key> = { ...key, digest: text.digest };

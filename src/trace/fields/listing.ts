@@ -1,17 +1,16 @@
+/** Codecs for listings (requests for a page of keys) and watches (subscriptions to changes). */
 import type { ListedKey, Listing } from '../../core/listing/listing.ts';
 import type { Selection, WatchPosition } from '../../core/watch/watch-event.ts';
 import { absorb, hashText } from '../../lib/hash.ts';
-import { atLeastOne, flag, text, trueIfPresent, uint } from './basic.ts';
+import { flag, positiveInt, text, trueIfPresent, uint } from './basic.ts';
 import { list, maybe, optional } from './compound.ts';
 import type { Field } from './field.ts';
 import { key, node } from './ids.ts';
 import { object } from './object.ts';
 import { keyVersion, version } from './record.ts';
 
-// Codecs for listings (requests for a page of keys) and watches (subscriptions to changes).
-
 export const listing = object<Listing>(
-  { prefix: text, after: maybe(key), limit: atLeastOne },
+  { prefix: text, after: maybe(key), limit: positiveInt },
   { digest: (hash, value) => absorb(hash, hashListing(value)) },
 );
 
@@ -25,12 +24,12 @@ export function hashListing({ prefix, after, limit }: Listing): number {
  * the write, and hashing `live` too would change the digests of runs.
  */
 export const listedKey = object<ListedKey>({ key, version, live: flag }, { digest: keyVersion.digest });
-/** The keys that a watch covers: all with a prefix, or a single one. */
+/** The keys that a watch covers: all with a prefix, or a single one (`exactly` in the trace format). */
 export const selection = object<Selection>(
   { prefix: text, isSingleKey: optional({ ...trueIfPresent, jsonName: 'exactly' }) },
   { digest: (hash, { prefix, isSingleKey }) => absorb(hashText(prefix, hash), isSingleKey === true ? 1 : 0) },
 );
 /** How far a watch has read each member's stream of changes. */
-export const position: Field<WatchPosition> = list(
+export const watchPosition: Field<WatchPosition> = list(
   object<WatchPosition[number]>({ member: node, incarnation: uint, upTo: uint }),
 );

@@ -2,14 +2,14 @@ import type { HeartbeatList, NO_NEWS as NoNews } from '../../core/membership/hea
 import type { Waves } from '../../core/membership/waves/waves.ts';
 import { absorb, hashColumns } from '../../lib/hash.ts';
 import { memberRecordsToJson, wavesToJson } from '../membership-json.ts';
-import { atLeastOne } from './basic.ts';
+import { positiveInt } from './basic.ts';
 import type { ByteReader, Field } from './field.ts';
 import { node, seat, tick } from './ids.ts';
 
 const INT32_BYTES = 4;
 /** The smallest encoded row: three one-byte varints (node, incarnation, seat) and two int32s. */
 const MIN_ROW_BYTES = 3 + 2 * INT32_BYTES;
-/** Duplicated from `core`, because `trace` may import only its types. */
+/** The heartbeat of a member of which nothing recent is known. `trace` may import only types from `core`. */
 const NO_NEWS: typeof NoNews = -1;
 /** A seat packs a member's zone and weight. The default is no zone and weight 1. */
 const DEFAULT_SEAT = 1;
@@ -74,39 +74,41 @@ function requireAscending(id: number, previousId: number, reader: ByteReader): n
   return id > previousId ? id : reader.refuse(`member ${id} after ${previousId}, expected ascending order`);
 }
 
-/** The codec of the member records in SWIM messages, which are packed into 32-bit words. */
-export const memberRecordsField: Field<Int32Array> = {
+const int32Array: Field<Int32Array> = {
   write: (writer, words) => {
     writer.uint(words.length);
     for (const word of words) writer.int32(word);
   },
   read: (reader) => Int32Array.from({ length: reader.count(INT32_BYTES) }, () => reader.int32()),
   digest: (hash, words) => words.reduce(absorb, hash),
-  toJson: memberRecordsToJson,
+  toJson: (words) => Array.from(words),
 };
+
+/** The codec of the member records in SWIM messages, which are packed into 32-bit words. */
+export const memberRecordsField: Field<Int32Array> = { ...int32Array, toJson: memberRecordsToJson };
 
 /**
  * The codec of `Waves`: for each recent tick, a bitmap of the nodes that have sent a heartbeat since then.
  * `words` is a shared buffer, so only the slice from `start` is encoded.
  */
 export const wavesField: Field<Waves> = {
-  write: (writer, { newestTick, count, wordsPerWave, words, start }) => {
+  write: (writer, { newestTick, count: waveCount, wordsPerWave, words, start }) => {
     writer.uint(newestTick);
     writer.uint(wordsPerWave);
-    memberRecordsField.write(writer, words.subarray(start, start + count * wordsPerWave));
+    int32Array.write(writer, words.subarray(start, start + waveCount * wordsPerWave));
   },
   read: (reader) => {
     const newestTick = tick.read(reader);
-    const wordsPerWave = atLeastOne.read(reader);
-    const words = memberRecordsField.read(reader);
+    const wordsPerWave = positiveInt.read(reader);
+    const words = int32Array.read(reader);
     const waveCount = words.length / wordsPerWave;
     if (!Number.isInteger(waveCount))
       reader.refuse(`${words.length} words are not a multiple of the wave size ${wordsPerWave}`);
     return { newestTick, count: waveCount, wordsPerWave, words, start: 0 };
   },
   // Hashes only a sample. The newest wave contains just the sender, so the one before it is more informative.
-  digest: (hash, { newestTick, count, wordsPerWave, words, start }) => {
-    const secondNewest = start + Math.max(0, count - 2) * wordsPerWave;
+  digest: (hash, { newestTick, count: waveCount, wordsPerWave, words, start }) => {
+    const secondNewest = start + Math.max(0, waveCount - 2) * wordsPerWave;
     return absorb(absorb(absorb(hash, newestTick), words[start] ?? 0), words[secondNewest] ?? 0);
   },
   toJson: wavesToJson,

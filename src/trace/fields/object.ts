@@ -1,9 +1,10 @@
+/** Builds the codecs (`Field`) of objects and unions from the codecs of their properties. */
 import { assert, missing } from '../../lib/assert.ts';
 import { absorb } from '../../lib/hash.ts';
 import type { OptionalField } from './compound.ts';
 import type { Field } from './field.ts';
 
-/** The codec for one property: an `OptionalField` if the property is optional, and otherwise a plain `Field`. */
+/** The codec for one property. A property is optional if the empty object is assignable to its `Pick`. */
 type FieldOf<T, Name extends keyof T> =
   Record<never, never> extends Pick<T, Name> ? OptionalField<Exclude<T[Name], undefined>> : Field<T[Name]>;
 
@@ -19,8 +20,7 @@ export type Variant<T extends Tagged, K extends T['kind']> = Extract<T, { readon
 type Variants<T extends Tagged> = { readonly [K in T['kind']]: Fields<Omit<Variant<T, K>, 'kind'>> };
 
 /**
- * Builds the codec of an object type from the codecs of its properties, which are encoded and hashed in
- * order.
+ * Builds the codec of an object type. Its properties are encoded and hashed in order.
  * @param overrides replaces the default hash or JSON form
  */
 export function object<T extends object>(
@@ -47,13 +47,14 @@ export function unionByCode<T extends Tagged>(
   const byKind = new Map<string, { readonly code: number; readonly field: Field<T> }>();
   const byCode: Field<T>[] = [];
   for (const { kind, code, fields } of variants) {
-    assert(byCode[code] === undefined, `a second kind has the code of ${kind}:`, code);
+    assert(byCode[code] === undefined, `the code of ${kind} is already in use:`, code);
     byCode[code] = createObjectField<T>(fields, kind);
     byKind.set(kind, { code, field: byCode[code] });
   }
+  const getVariant = ({ kind }: T) => byKind.get(kind) ?? missing('kind', kind);
   return {
     write: (writer, value) => {
-      const variant = byKind.get(value.kind) ?? missing('kind', value.kind);
+      const variant = getVariant(value);
       writer.byte(variant.code);
       variant.field.write(writer, value);
     },
@@ -63,10 +64,10 @@ export function unionByCode<T extends Tagged>(
       return variant.read(reader);
     },
     digest: (hash, value) => {
-      const variant = byKind.get(value.kind) ?? missing('kind', value.kind);
+      const variant = getVariant(value);
       return variant.field.digest(absorb(hash, variant.code), value);
     },
-    toJson: (value) => (byKind.get(value.kind) ?? missing('kind', value.kind)).field.toJson(value),
+    toJson: (value) => getVariant(value).field.toJson(value),
   };
 }
 
@@ -120,8 +121,9 @@ function createObjectField<T extends object>(fields: object, kind?: string): Fie
 type BinaryCodec<T> = Pick<Field<T>, 'write' | 'read'>;
 
 /**
- * Generates `write` and `read` functions that access each field by name. A loop over the table would make the
- * property access megamorphic, which is several times slower in V8.
+ * Generates `write` and `read` functions that access each property by name, as in `f0.write(writer,
+ * row["key"])`, where `f0` is the first property's codec and `row` is the object. A loop over the table would
+ * make the access megamorphic, which is several times slower in V8.
  */
 function compileCodec<T>(properties: readonly Property[], kind: string | undefined): BinaryCodec<T> {
   const variables = properties.map(({ name, isOptional }, index) => ({

@@ -1,3 +1,4 @@
+/** Codecs for client requests and their results. The order of kinds and properties is their encoding. */
 import type { KeyPage } from '../../core/listing/listing.ts';
 import type { Operation, OperationResult, Token } from '../../core/operation.ts';
 import type { Ticks } from '../../core/time.ts';
@@ -5,22 +6,21 @@ import type { WatchEvent } from '../../core/watch/watch-event.ts';
 import { flag, narrow, oneOf, text, uint } from './basic.ts';
 import { list, maybe, omittedFromJson, optional, orNull } from './compound.ts';
 import { key, tick } from './ids.ts';
-import { position } from './listing.ts';
+import { watchPosition } from './listing.ts';
 import { object, unionByIndex } from './object.ts';
 import { value, version } from './record.ts';
-
-// Codecs for client requests to the store and for their results.
 
 export const verb = oneOf(['create', 'update', 'put', 'delete', 'read', 'cas']);
 
 const ttl = optional(narrow(uint, (ticks): ticks is Ticks => ticks >= 0, 'a span of ticks'));
 const requestOptions = {
   level: optional(oneOf(['one', 'quorum', 'linearizable', 'cas'])),
+  // An idempotency token. `repeated`: the client has sent this write before.
   token: optional(object<Token>({ id: text, repeated: flag })),
   sloppy: optional(flag),
 };
 
-/** An operation that a client asks a coordinator to perform. */
+// `text` is always a string, while `value` may be null.
 export const operation = unionByIndex<Operation>({
   create: { key, value: text, ttl, ...requestOptions },
   read: { key, ...requestOptions },
@@ -47,5 +47,5 @@ export const keyPage = unionByIndex<KeyPage>({
 /** An event that a watch sends to its client. */
 export const watchEvent = unionByIndex<WatchEvent>({
   changed: { key, value, version: orNull(version) },
-  reached: { position },
+  reached: { position: watchPosition },
 });

@@ -1,3 +1,4 @@
+/** Codecs for records and versions, named after their properties so that tables can say `{ key, version }`. */
 import type { Lineage, StoredRecord } from '../../core/record.ts';
 import type { NodeIncarnation } from '../../core/replication/target-incarnations.ts';
 import type { KeyVersion, Version } from '../../core/version.ts';
@@ -9,18 +10,15 @@ import { key, node, tick } from './ids.ts';
 import type { Fields } from './object.ts';
 import { object } from './object.ts';
 
-// Codecs for the store's records and their versions.
-
 export const version = object<Version>(
   { counter: uint, writer: node, incarnation: uint, expired: optional(trueIfPresent) },
-  { digest: (hash, value) => absorb(hash, hashVersion(value)) },
+  { digest: (hash, content) => absorb(hash, hashVersion(content)) },
 );
 
 /** Hashes a version on its own, starting from the arbitrary seed 1. */
 export function hashVersion({ counter, writer, incarnation, expired }: Version): number {
   const hash = absorb(absorb(absorb(1, counter), writer), incarnation);
-  // Invert the hash, so that an expired value's tombstone differs from the value. Recorded digests depend on
-  // this.
+  // Invert it, so that an expired value's tombstone differs from the value. Recorded digests depend on this.
   return expired === true ? ~hash : hash;
 }
 
@@ -39,6 +37,7 @@ export const value: Field<string | null> = {
 /** The most recent compare-and-set writes of a key, kept so that a retried write is not applied twice. */
 const lineage = object<Lineage>({
   recent: list(object({ id: text, version })),
+  // Writes up to this version may have been dropped from `recent`.
   forgotten: optional(version),
 });
 
@@ -52,7 +51,7 @@ export const RECORD_FIELDS: Fields<StoredRecord> = {
 };
 
 export const storedRecord = object<StoredRecord>(RECORD_FIELDS, {
-  digest: (hash, value) => absorb(hash, hashRecord(value)),
+  digest: (hash, record) => absorb(hash, hashRecord(record)),
 });
 
 /** Hashes a record. The lineage is skipped, because it follows from the earlier writes. */
@@ -65,7 +64,7 @@ export function hashRecord({ key, version, value, expires }: StoredRecord): numb
 
 export const keyVersion = object<KeyVersion>({ key, version });
 
-/** The incarnation (boot number) of each node that a request is meant for. Other incarnations ignore the request. */
+/** The incarnation (boot) of each node that a request is meant for. Not part of the released JSON trace. */
 export const targetIncarnations = optional(
   omittedFromJson(list(object<NodeIncarnation>({ node, incarnation: uint }))),
 );

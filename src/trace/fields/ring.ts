@@ -1,3 +1,4 @@
+/** Codecs for ring membership. An epoch is one numbered set of owners; nodes agree on the next by Paxos. */
 import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
 import type { EpochVote } from '../../core/ownership/epoch-proposal.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
@@ -9,17 +10,12 @@ import { node, seat } from './ids.ts';
 import { object, unionByIndex } from './object.ts';
 import { version } from './record.ts';
 
-// Codecs for ring membership. An epoch is one numbered set of ring owners; nodes use Paxos to agree on the next.
-
-/** A node that holds a part of the ring. `since` and `stays` are epoch numbers; see `Owner`. */
+/** A ring owner: its zone and weight, and the epochs in which it joined and last had a removal cancelled. */
 const owner = object<Owner>({ id: node, seat, since: uint, stays: optional(uint) });
 
 const owners = list(owner);
 
-/**
- * `target` is the next set of owners, while a change is pending. The hash is custom, as recorded digests
- * require.
- */
+/** `target` is the next set of owners, during a change. Recorded digests hash `paused` before the owners. */
 export const epoch = object<Epoch>(
   { cluster: text, number: uint, owners, target: optional(owners), paused: optional(trueIfPresent) },
   {

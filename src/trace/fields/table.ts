@@ -2,7 +2,7 @@
  * Derives the binary codec, the hash and the text of a discriminated union from one table that defines all its
  * variants. For example, the table of messages has this entry:
  *
- *     fetch: { code: 25, fields: { request, key }, text: (message) => `fetch ${message.key}` }
+ *     fetch: { code: 25, fields: { request, key }, format: (message) => `fetch ${message.key}` }
  */
 import { missing } from '../../lib/assert.ts';
 import type { Field } from './field.ts';
@@ -16,14 +16,14 @@ interface VariantDefinition<T extends Tagged, Omitted extends PropertyKey = 'kin
   /** The codec of each property, in the order in which the properties are encoded and hashed. */
   readonly fields: Fields<Omit<T, Omitted>>;
   /** Formats a value for people. */
-  readonly text: (value: T) => string;
+  readonly format: (value: T) => string;
 }
 
 /**
  * A definition for every variant of the union `T`, by kind.
  * @template Omitted properties that the caller handles itself, and that have no entry in `fields`
  */
-export type Table<T extends Tagged, Omitted extends PropertyKey = 'kind'> = {
+export type VariantTable<T extends Tagged, Omitted extends PropertyKey = 'kind'> = {
   readonly [K in T['kind']]: VariantDefinition<Variant<T, K>, Omitted>;
 };
 
@@ -43,7 +43,7 @@ type HashLayout<T, FieldName = string> =
 
 /** Builds the codec of a union: the variant's code, then its fields. */
 export function unionFromTable<T extends Tagged, Omitted extends PropertyKey>(
-  table: Table<T, Omitted>,
+  table: VariantTable<T, Omitted>,
 ): Field<T> {
   const definitions = Object.entries(eraseVariantTypes(table));
   return unionByCode(definitions.map(([kind, { code, fields }]) => ({ kind, code, fields })));
@@ -52,10 +52,10 @@ export function unionFromTable<T extends Tagged, Omitted extends PropertyKey>(
 /**
  * Builds a hash function for a union. By default it hashes all fields of a variant, seeded with its code.
  * @param legacyLayouts the variants that are hashed differently
- * @param seedOffset is added to the default seeds
+ * @param seedOffset is added to the default seeds, to keep them apart from the legacy seeds
  */
-export function hashByTable<T extends Tagged, Omitted extends PropertyKey>(
-  table: Table<T, Omitted>,
+export function createUnionHasher<T extends Tagged, Omitted extends PropertyKey>(
+  table: VariantTable<T, Omitted>,
   legacyLayouts: LegacyHashLayouts<T, Omitted>,
   seedOffset = 0,
 ): (value: T) => number {
@@ -79,18 +79,18 @@ function createHasher<T extends Tagged>(
   return (value) => digest(seed, value);
 }
 
-/** Formats a value with the `text` function of its variant. */
+/** Formats a value with the `format` function of its variant. */
 export function formatByTable<T extends Tagged, Omitted extends PropertyKey>(
-  table: Table<T, Omitted>,
+  table: VariantTable<T, Omitted>,
   value: T,
 ): string {
-  return (eraseVariantTypes(table)[value.kind] ?? missing('kind', value.kind)).text(value);
+  return (eraseVariantTypes(table)[value.kind] ?? missing('kind', value.kind)).format(value);
 }
 
 /**
  * Types each definition as if it accepted the whole union, because TypeScript cannot correlate a value's `kind`
  * with the matching definition. Safe as long as a definition is only given values of its own kind.
  */
-function eraseVariantTypes<T extends Tagged, Omitted extends PropertyKey>(table: Table<T, Omitted>) {
+function eraseVariantTypes<T extends Tagged, Omitted extends PropertyKey>(table: VariantTable<T, Omitted>) {
   return table as unknown as Readonly<Record<string, VariantDefinition<T>>>;
 }

@@ -1,7 +1,6 @@
+/** Formats nodes, keys, values and versions for people. User data is truncated and sanitized. */
 import type { NodeId } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
-
-// Formats nodes, keys, values and versions for human-readable output. User data is truncated and sanitized.
 
 const MAX_CHARACTERS = 40;
 const MAX_BODY_CHARACTERS = 160;
@@ -21,7 +20,7 @@ export function bodyName(text: string): string {
   return shorten(text, MAX_BODY_CHARACTERS);
 }
 
-/** Matches everything after the first line of a key that is a whole HTTP request. */
+/** Matches all but the first line of an HTTP request, which the simulated HTTP services use as a key. */
 const HTTP_HEADERS = /(?<=^[A-Z]+ \/[^\n]*)\n.*$/s;
 
 /** Formats a key, truncated if it is long. An HTTP request is reduced to its first line. */

@@ -1,3 +1,4 @@
+/** Formats the contents of messages for people: stored records, and the member records of SWIM. */
 import type { StoredRecord } from '../../core/record.ts';
 import type { KeyVersion } from '../../core/version.ts';
 import { memberRecordsToJson } from '../membership-json.ts';
@@ -24,10 +25,13 @@ export function formatKeyVersions(entries: readonly KeyVersion[]): string {
   return formatShortList(entries.map(({ key, version }) => `${keyName(key)} as ${versionName(version)}`));
 }
 
-/** Formats the member updates in a message of the SWIM failure detector, skipping the sender's own (always first). */
-export function formatMembers(words: Int32Array): string {
+/**
+ * Formats the member updates in a SWIM message, skipping the sender's own (always first). For example, `n3
+ * suspected by n5 (1.0)` means that n3, in its first boot and after 0 refutations, did not answer n5.
+ */
+export function formatMembers(packedRecords: Int32Array): string {
   return formatShortList(
-    memberRecordsToJson(words)
+    memberRecordsToJson(packedRecords)
       .slice(1)
       .map(({ member, standing, incarnation, refutation, accuser }) => {
         const accuserText = accuser === NO_ACCUSER ? '' : ` by ${nodeName(accuser)}`;

@@ -7,7 +7,7 @@ import { optional } from '../fields/compound.ts';
 import { object } from '../fields/object.ts';
 import { version } from '../fields/record.ts';
 import { accepted, epoch, ringChangeRequest } from '../fields/ring.ts';
-import type { Table } from '../fields/table.ts';
+import type { VariantTable } from '../fields/table.ts';
 import { nodeName, versionName } from '../format/name.ts';
 
 /** In a Paxos rejection: the higher ballot that the sender has already promised. */
@@ -16,29 +16,29 @@ const processIdentity = object<ProcessIdentity>({ incarnation: uint, nonce: { ..
 
 /**
  * Wire codes, fields and trace texts for the messages by which nodes agree on the ring's owners, one numbered
- * epoch at a time, using Paxos. `claim` and `claimed` decide which process may run as a given node. The
- * message types are documented in `core`.
+ * epoch at a time, using Paxos. `claim` and `claimed` decide which process may run as a given node. See
+ * `OwnershipMessage` and `IdentityMessage` in `core`. `jsonName` keeps a name of the released trace format.
  */
 export const OWNERSHIP_MESSAGES = {
-  // `slot` is the number of the epoch being decided. `jsonName` keeps a name of the released trace format.
-  epoch: { code: 12, fields: { number: uint }, text: ({ number }) => `knows epoch ${number}` },
-  ring: { code: 13, fields: { epoch }, text: (message) => `ring of ${formatEpoch(message.epoch)}` },
-  'ring-wanted': { code: 14, fields: {}, text: () => 'ring wanted' },
+  epoch: { code: 12, fields: { number: uint }, format: ({ number }) => `knows epoch ${number}` },
+  ring: { code: 13, fields: { epoch }, format: (message) => `ring of ${formatEpoch(message.epoch)}` },
+  'ring-wanted': { code: 14, fields: {}, format: () => 'ring wanted' },
   // A ring change request. The kind name is part of the released trace format.
   wish: {
     code: 15,
     fields: { wish: ringChangeRequest },
-    text: (message) => `ring change request: ${formatRingChangeRequest(message.wish)}`,
+    format: (message) => `ring change request: ${formatRingChangeRequest(message.wish)}`,
   },
+  // `slot` is the number of the epoch being decided.
   'prepare-epoch': {
     code: 16,
     fields: { slot: uint, ballot: version },
-    text: ({ slot, ballot }) => `prepare epoch ${slot} under ${versionName(ballot)}`,
+    format: ({ slot, ballot }) => `prepare epoch ${slot} under ${versionName(ballot)}`,
   },
   'epoch-promised': {
     code: 17,
     fields: { slot: uint, ballot: version, accepted: optional(accepted), higher },
-    text: (message) => {
+    format: (message) => {
       const { slot, ballot } = message;
       if (message.higher !== undefined)
         return `no promise for epoch ${slot}: ${versionName(message.higher)} is higher`;
@@ -50,47 +50,49 @@ export const OWNERSHIP_MESSAGES = {
   'accept-epoch': {
     code: 18,
     fields: { ballot: version, epoch },
-    text: (message) => `accept ${formatEpoch(message.epoch)} under ${versionName(message.ballot)}`,
+    format: (message) => `accept ${formatEpoch(message.epoch)} under ${versionName(message.ballot)}`,
   },
   'epoch-accepted': {
     code: 19,
     fields: { slot: uint, ballot: version, higher },
-    text: (message) =>
+    format: (message) =>
       message.higher === undefined
         ? `accepted epoch ${message.slot}`
         : `not accepted epoch ${message.slot}: ${versionName(message.higher)} is higher`,
   },
+  // The ring leader asks an owner whether it has handed over its records, and the owner confirms it.
   report: {
     code: 20,
     fields: { epoch: uint },
-    text: (message) => `report: have you sent all records that move in epoch ${message.epoch}?`,
+    format: (message) => `report: have you sent all records that move in epoch ${message.epoch}?`,
   },
   reported: {
     code: 21,
     fields: { epoch: uint },
-    text: (message) => `reported: has sent all records that move in epoch ${message.epoch}`,
+    format: (message) => `reported: has sent all records that move in epoch ${message.epoch}`,
   },
   claim: {
     code: 53,
     fields: {
       claimant: { ...processIdentity, jsonName: 'own' },
       predecessor: optional({ ...processIdentity, jsonName: 'before' }),
-      relearns: optional(trueIfPresent),
+      relearns: optional(trueIfPresent), // The claimant will recover its data from the other owners.
       logLength: uint,
     },
-    text: ({ claimant, logLength }) =>
+    format: ({ claimant, logLength }) =>
       `claim: the node is incarnation ${claimant.incarnation}, its log has ${logLength} entries`,
   },
   claimed: {
     code: 54,
     fields: {
       claimant: { ...processIdentity, jsonName: 'own' },
+      // `taken`: another process runs as this node. `outdated`: the claimant's disk is an old copy.
       verdict: oneOf(['granted', 'taken', 'outdated']),
       newestIncarnation: { ...uint, jsonName: 'newest' },
     },
-    text: ({ claimant, verdict }) => `claim of incarnation ${claimant.incarnation}: ${verdict}`,
+    format: ({ claimant, verdict }) => `claim of incarnation ${claimant.incarnation}: ${verdict}`,
   },
-} satisfies Partial<Table<SingleMessage>>;
+} satisfies Partial<VariantTable<SingleMessage>>;
 
 function formatRingChangeRequest(request: RingChangeRequest): string {
   switch (request.kind) {

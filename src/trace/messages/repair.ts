@@ -5,7 +5,7 @@ import { list, maybe, optional } from '../fields/compound.ts';
 import { keyByCharacters, maybeRequest, node, request } from '../fields/ids.ts';
 import { object } from '../fields/object.ts';
 import { keyVersion, storedRecord, version } from '../fields/record.ts';
-import type { Table } from '../fields/table.ts';
+import type { VariantTable } from '../fields/table.ts';
 import { keyName, nodeName } from '../format/name.ts';
 import { formatKeyVersions, formatRecord } from '../format/record.ts';
 
@@ -15,32 +15,32 @@ const treeHash = object<TreeHash>(
   { toJson: ({ treeNode, high, low }) => [treeNode, high, low] },
 );
 
-/** A paging cursor: the last key of a page, or undefined before the first page and after the last. */
+/** A paging cursor: the last key of a page, or undefined at either end. Hashed as recorded digests need. */
 const cursor = { ...maybe(keyByCharacters), digest: (hash: number, key = '') => hashText(key, hash) };
 /** The keys and versions in one slice (a fixed part of the key space). */
 const sliceList = object<SliceList>({ slice: uint, floor: optional(version), entries: list(keyVersion) });
 
 /**
  * Wire codes, fields and trace texts for the messages that restore missing replicas: hinted handoff (`hint`),
- * rebalancing (`offer`), recovery after disk damage (`recall`) and anti-entropy (`compare`). The message
- * types are documented in `core`.
+ * rebalancing (`offer`), recovery after disk damage (`recall`) and anti-entropy (`compare`). Each reply is
+ * the past tense of its request. `core/message.ts` documents all fields.
  */
 export const REPAIR_MESSAGES = {
   hint: {
     code: 33,
     // Unlike elsewhere, a missing request is omitted from JSON instead of being null.
     fields: { request: { ...maybeRequest, toJson: (value) => value }, owner: node, record: storedRecord },
-    text: (message) => `hint for ${nodeName(message.owner)}: ${formatRecord(message.record)}`,
+    format: (message) => `hint for ${nodeName(message.owner)}: ${formatRecord(message.record)}`,
   },
   hinted: {
     code: 34,
     fields: { request, owner: node },
-    text: (message) => `hinted for ${nodeName(message.owner)} (operation ${message.request})`,
+    format: (message) => `hinted for ${nodeName(message.owner)} (operation ${message.request})`,
   },
   offer: {
     code: 41,
     fields: { entries: list(keyVersion), promises: optional(list(keyVersion)) },
-    text: ({ entries, promises }) => {
+    format: ({ entries, promises }) => {
       const promisesText = promises === undefined ? '' : `, has promised ${formatKeyVersions(promises)}`;
       return `offer ${formatKeyVersions(entries)}${promisesText}`;
     },
@@ -48,7 +48,8 @@ export const REPAIR_MESSAGES = {
   recall: {
     code: 42,
     fields: { after: cursor, incarnation: uint },
-    text: ({ after }) => `recall: what should I hold${after === undefined ? '' : ` after ${keyName(after)}`}`,
+    format: ({ after }) =>
+      `recall: what should I hold${after === undefined ? '' : ` after ${keyName(after)}`}`,
   },
   recalled: {
     code: 43,
@@ -61,19 +62,20 @@ export const REPAIR_MESSAGES = {
       lostKeys: optional({ ...list(keyByCharacters), jsonName: 'doubted' }),
       members: list(node),
     },
-    text: ({ entries, upTo }) =>
+    format: ({ entries, upTo }) =>
       `recalled ${formatKeyVersions(entries)}${upTo === undefined ? '' : ', and there is more'}`,
   },
   offered: {
     code: 44,
     fields: { held: list(keyVersion), wanted: list(keyVersion) },
-    text: ({ held, wanted }) =>
+    format: ({ held, wanted }) =>
       `offered: holds ${formatKeyVersions(held)}, wants ${formatKeyVersions(wanted)}`,
   },
+  // `ring` is a fingerprint of the sender's ring, `counter` its version counter, and `nodes` are tree hashes.
   compare: {
     code: 45,
     fields: { round: uint, ring: int32, counter: uint, nodes: list(treeHash) },
-    text: ({ nodes, round }) => `compare ${nodes.length} hashes (round ${round})`,
+    format: ({ nodes, round }) => `compare ${nodes.length} hashes (round ${round})`,
   },
   compared: {
     code: 46,
@@ -86,7 +88,7 @@ export const REPAIR_MESSAGES = {
       slices: list(sliceList),
       omittedSlices: { ...list(uint), jsonName: 'left' },
     },
-    text: ({ round, nodes, slices }) => {
+    format: ({ round, nodes, slices }) => {
       if (nodes.length + slices.length === 0) return `compared: all the same (round ${round})`;
       const entriesText = formatKeyVersions(slices.flatMap(({ entries }) => entries));
       return slices.length === 0
@@ -94,4 +96,4 @@ export const REPAIR_MESSAGES = {
         : `compared: ${slices.length} slices differ, holds ${entriesText} (round ${round})`;
     },
   },
-} satisfies Partial<Table<SingleMessage>>;
+} satisfies Partial<VariantTable<SingleMessage>>;

@@ -5,12 +5,15 @@ import { key, maybeRequest, node, request } from '../fields/ids.ts';
 import { listedKey, listing } from '../fields/listing.ts';
 import { verb } from '../fields/operation.ts';
 import { storedRecord, targetIncarnations, version } from '../fields/record.ts';
-import type { Table } from '../fields/table.ts';
+import type { VariantTable } from '../fields/table.ts';
 import { formatListing } from '../format/listing.ts';
 import { keyName, versionName } from '../format/name.ts';
 import { formatRecord, formatShortList } from '../format/record.ts';
 
-/** What a replica did with a write. */
+/**
+ * What a replica did with a write: applied it, or refused it because the key is `absent` or `exists`, or
+ * because it has a newer record (`superseded`) or has `promised` a higher ballot.
+ */
 const judgement = oneOf(['applied', 'absent', 'exists', 'superseded', 'promised']);
 
 const writeVerb = oneOf(['create', 'update', 'put', 'delete']);
@@ -21,7 +24,8 @@ const higher = optional(version);
 /**
  * Wire codes, fields and trace texts for the messages between a coordinator and the replicas of a key: writes
  * (`replicate`), reads (`fetch`), repair (`store`), Paxos for compare-and-set (`prepare`, `accept`) and key
- * listings (`scan`). Each is followed by its reply. The message types are documented in `core`.
+ * listings (`scan`). Each is followed by its reply. `core/message.ts` documents them. Codes are unique across
+ * all tables of messages, so a gap here is a code of another table.
  */
 export const REQUEST_MESSAGES = {
   replicate: {
@@ -34,34 +38,34 @@ export const REQUEST_MESSAGES = {
       atomic: optional(trueIfPresent),
       incarnations: targetIncarnations,
     },
-    text: (message) => `${message.verb} ${formatRecord(message.record)} (operation ${message.request})`,
+    format: (message) => `${message.verb} ${formatRecord(message.record)} (operation ${message.request})`,
   },
   replicated: {
     code: 23,
     fields: { request, judgement, version: orNull(version) },
-    text: (message) => `${message.judgement} (operation ${message.request})`,
+    format: (message) => `${message.judgement} (operation ${message.request})`,
   },
   // The reply to a `replicate` whose coordinator did not know the replica's incarnation.
   unheard: {
     code: 24,
     fields: { request, incarnation: uint },
-    text: (message) => `send again to incarnation ${message.incarnation} (operation ${message.request})`,
+    format: (message) => `send again to incarnation ${message.incarnation} (operation ${message.request})`,
   },
   fetch: {
     code: 25,
     fields: { request, key, incarnations: targetIncarnations },
-    text: (message) => `fetch ${keyName(message.key)} (operation ${message.request})`,
+    format: (message) => `fetch ${keyName(message.key)} (operation ${message.request})`,
   },
   fetched: {
     code: 26,
     fields: { request, record: orNull(storedRecord), promised: optional(version) },
-    text: ({ record, request }) => `fetched ${formatRecord(record)} (operation ${request})`,
+    format: ({ record, request }) => `fetched ${formatRecord(record)} (operation ${request})`,
   },
   store: {
     code: 27,
     // `request` is absent if the records come from rebalancing (stabilization) instead of a read repair.
     fields: { request: maybeRequest, records: list(storedRecord), incarnations: targetIncarnations },
-    text: ({ records, request }) => {
+    format: ({ records, request }) => {
       const purpose = request === undefined ? 'stabilization' : `read repair, operation ${request}`;
       return `store ${formatShortList(records.map(formatRecord))} (${purpose})`;
     },
@@ -69,7 +73,7 @@ export const REQUEST_MESSAGES = {
   stored: {
     code: 28,
     fields: { request, promised: optional(version) },
-    text: ({ promised, request }) => {
+    format: ({ promised, request }) => {
       const result = promised === undefined ? 'stored' : 'not stored, a higher ballot is promised';
       return `${result} (read repair, operation ${request})`;
     },
@@ -77,12 +81,12 @@ export const REQUEST_MESSAGES = {
   prepare: {
     code: 29,
     fields: { request: maybeRequest, key, ballot: version, incarnations: targetIncarnations },
-    text: (message) => `prepare ${keyName(message.key)} under ${versionName(message.ballot)}`,
+    format: (message) => `prepare ${keyName(message.key)} under ${versionName(message.ballot)}`,
   },
   promised: {
     code: 30,
     fields: { request: maybeRequest, ballot: version, record: orNull(storedRecord), higher },
-    text: ({ ballot, record, higher }) =>
+    format: ({ ballot, record, higher }) =>
       higher === undefined
         ? `promised ${versionName(ballot)}, holds ${formatRecord(record)}`
         : `no promise of ${versionName(ballot)}: ${versionName(higher)} is higher`,
@@ -90,13 +94,13 @@ export const REQUEST_MESSAGES = {
   accept: {
     code: 31,
     fields: { request: maybeRequest, verb, record: storedRecord, replicas, incarnations: targetIncarnations },
-    text: ({ record, request }) =>
+    format: ({ record, request }) =>
       `accept ${formatRecord(record)}${request === undefined ? '' : ` (operation ${request})`}`,
   },
   accepted: {
     code: 32,
     fields: { request: maybeRequest, ballot: version, higher },
-    text: ({ ballot, higher }) =>
+    format: ({ ballot, higher }) =>
       higher === undefined
         ? `accepted ${versionName(ballot)}`
         : `not accepted ${versionName(ballot)}: ${versionName(higher)} is higher`,
@@ -104,14 +108,14 @@ export const REQUEST_MESSAGES = {
   scan: {
     code: 35,
     fields: { request, listing },
-    text: (message) => `scan for ${formatListing(message.listing)} (listing ${message.request})`,
+    format: (message) => `scan for ${formatListing(message.listing)} (listing ${message.request})`,
   },
   scanned: {
     code: 36,
     fields: { request, keys: list(listedKey), done: flag },
-    text: ({ request, keys, done }) => {
+    format: ({ request, keys, done }) => {
       const names = keys.map(({ key, live }) => `${keyName(key)}${live ? '' : ' deleted'}`);
       return `scanned: ${formatShortList(names)}${done ? ', no more' : ''} (listing ${request})`;
     },
   },
-} satisfies Partial<Table<SingleMessage>>;
+} satisfies Partial<VariantTable<SingleMessage>>;

@@ -4,7 +4,7 @@ import { list, optional, orNull } from '../fields/compound.ts';
 import { keyByCharacters as key, request, signedRequest } from '../fields/ids.ts';
 import { selection } from '../fields/listing.ts';
 import { keyVersion, storedRecord, targetIncarnations, version } from '../fields/record.ts';
-import type { Table } from '../fields/table.ts';
+import type { VariantTable } from '../fields/table.ts';
 import { formatSelection } from '../format/listing.ts';
 import { keyName, valueName, versionName } from '../format/name.ts';
 import { formatRecord } from '../format/record.ts';
@@ -12,26 +12,26 @@ import { formatRecord } from '../format/record.ts';
 /**
  * Wire codes, fields and trace texts for two groups of messages. Watches poll nodes for changed keys
  * (`follow`) and then read them (`peek`). Coordinators fill their caches (`borrow`), and replicas invalidate
- * them (`revoke`). The message types are documented in `core`.
+ * them (`revoke`). `core/message.ts` documents them. Their keys are hashed as recorded digests need.
  */
 export const WATCH_AND_CACHE_MESSAGES = {
-  // `after` and `upTo` are positions in a node's stream of changes.
+  // `watch` is the watch's ID. `after` and `upTo` are positions in a node's stream of changes.
   follow: {
     code: 37,
     fields: { watch: request, selection, incarnation: uint, after: uint, limit: uint },
-    text: ({ watch, selection, after }) =>
+    format: ({ watch, selection, after }) =>
       `follow ${formatSelection(selection)} after change ${after} (watch ${watch})`,
   },
   followed: {
     code: 38,
     fields: { watch: request, incarnation: uint, after: uint, upTo: uint, changed: list(keyVersion) },
-    text: ({ watch, changed, upTo }) =>
+    format: ({ watch, changed, upTo }) =>
       `followed: ${formatKeys(changed.map(({ key }) => key))} up to change ${upTo} (watch ${watch})`,
   },
   peek: {
     code: 39,
     fields: { watch: request, poll: uint, keys: list(key) },
-    text: ({ watch, keys }) => `peek at ${formatKeys(keys)} (watch ${watch})`,
+    format: ({ watch, keys }) => `peek at ${formatKeys(keys)} (watch ${watch})`,
   },
   peeked: {
     code: 40,
@@ -42,12 +42,13 @@ export const WATCH_AND_CACHE_MESSAGES = {
       // Here and below, `jsonName` keeps a field's name in the released trace format.
       absentKeys: { ...list(key), jsonName: 'nothing' },
     },
-    text: ({ watch, records, absentKeys }) => {
+    format: ({ watch, records, absentKeys }) => {
       const recordTexts = records.map(({ key, version }) => `${keyName(key)} as ${versionName(version)}`);
       const absentTexts = absentKeys.map((key) => `nothing of ${keyName(key)}`);
       return `peeked: ${[...recordTexts, ...absentTexts].join(', ')} (watch ${watch})`;
     },
   },
+  // `incarnation` is the sender's, `incarnations` are the replicas', and `known` is the cached version.
   borrow: {
     code: 47,
     fields: {
@@ -58,7 +59,7 @@ export const WATCH_AND_CACHE_MESSAGES = {
       known: optional(version),
       incarnations: targetIncarnations,
     },
-    text: ({ key, queryNumber, known }) => {
+    format: ({ key, queryNumber, known }) => {
       const condition = known === undefined ? '' : ` unless it is ${versionName(known)}`;
       return `borrow ${keyName(key)}${condition} (${formatQuery(queryNumber)})`;
     },
@@ -72,7 +73,7 @@ export const WATCH_AND_CACHE_MESSAGES = {
       isUnchanged: optional({ ...trueIfPresent, jsonName: 'same' }),
       willNotify: { ...flag, jsonName: 'shared' },
     },
-    text: ({ record, isUnchanged, willNotify, queryNumber }) => {
+    format: ({ record, isUnchanged, willNotify, queryNumber }) => {
       const recordText = isUnchanged === true ? 'the same' : formatRecord(record);
       return `lent ${recordText}${willNotify ? ', and will report changes' : ''} (${formatQuery(queryNumber)})`;
     },
@@ -80,7 +81,7 @@ export const WATCH_AND_CACHE_MESSAGES = {
   revoke: {
     code: 49,
     fields: { key, version, record: optional(storedRecord) },
-    text: ({ key, version, record }) => {
+    format: ({ key, version, record }) => {
       const valueText = record === undefined ? '' : `: it is ${valueName(record.value)}`;
       return `revoke copies of ${keyName(key)} older than ${versionName(version)}${valueText}`;
     },
@@ -88,15 +89,15 @@ export const WATCH_AND_CACHE_MESSAGES = {
   revoked: {
     code: 50,
     fields: { key, version },
-    text: ({ key, version }) => `revoked copies of ${keyName(key)} older than ${versionName(version)}`,
+    format: ({ key, version }) => `revoked copies of ${keyName(key)} older than ${versionName(version)}`,
   },
-  'hot-keys-wanted': { code: 51, fields: {}, text: () => 'which keys do your clients read?' },
+  'hot-keys-wanted': { code: 51, fields: {}, format: () => 'which keys do your clients read?' },
   'hot-keys': {
     code: 52,
     fields: { keys: list(key) },
-    text: ({ keys }) => `hot keys: ${keys.map(keyName).join(', ')}`,
+    format: ({ keys }) => `hot keys: ${keys.map(keyName).join(', ')}`,
   },
-} satisfies Partial<Table<SingleMessage>>;
+} satisfies Partial<VariantTable<SingleMessage>>;
 
 /** A query carries the number of the client operation that caused it. Prefetches have negative numbers. */
 function formatQuery(queryNumber: number): string {
