@@ -9,7 +9,7 @@ import type { WatchOptions } from './watch/watch.ts';
 
 /**
  * An event that the driver (the simulator or the live server) passes to `Node.step`. `now` is the node's own
- * clock, which never runs backward.
+ * clock, which never runs backward. `request` and `watch` are IDs that the driver chooses.
  */
 export type Input =
   /** The first input after each boot. */
@@ -37,12 +37,8 @@ export type Input =
   /** A client starts a watch, which lasts until `unwatched` or until this node stops. */
   | ({ readonly kind: 'watched'; readonly now: Tick } & WatchOptions)
   /** Flow control: the client of a watch is ready for `more` additional events. */
-  | {
-      readonly kind: 'watch-wanted';
-      readonly now: Tick;
-      readonly watch: RequestId;
-      readonly more: number;
-    }
+  | { readonly kind: 'watch-wanted'; readonly now: Tick; readonly watch: RequestId; readonly more: number }
+  /** A client ends its watch. */
   | { readonly kind: 'unwatched'; readonly now: Tick; readonly watch: RequestId }
   /** An operator requests a change of the ring. */
   | { readonly kind: 'ring-change-requested'; readonly now: Tick; readonly change: RingChangeRequest }

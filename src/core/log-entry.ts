@@ -8,7 +8,10 @@ import type { Hint } from './repair/hint-store.ts';
 import type { NodeIncarnation } from './replication/target-incarnations.ts';
 import type { Version } from './version.ts';
 
-/** An entry of a node's write-ahead log. `DurableState.apply` defines the effect of each kind. */
+/**
+ * An entry of a node's write-ahead log. `DurableState.apply` defines the effect of each kind. `--storage
+ * json` writes entries as they are, so the names of kinds and fields are fixed.
+ */
 export type LogEntry =
   | { readonly kind: 'put'; readonly record: StoredRecord }
   /** Removes a record from this replica without leaving a tombstone. */
@@ -24,10 +27,7 @@ export type LogEntry =
   | { readonly kind: 'epoch'; readonly epoch: Epoch; readonly anew: boolean }
   /** This node's Paxos promise or acceptance for the next epoch. */
   | { readonly kind: 'vote'; readonly vote: EpochVote }
-  /**
-   * A damaged disk may have lost this node's votes on epochs through `upTo`, so it must not vote on them
-   * again.
-   */
+  /** The disk may have lost this node's votes on epochs through `upTo`, so it must not vote on them again. */
   | { readonly kind: 'abstain'; readonly upTo: number }
   /** An operator's ring change request. Logged again with `isOver` once it is fulfilled or obsolete. */
   | { readonly kind: 'ring-change-request'; readonly request: RingChangeRequest; readonly isOver: boolean }
@@ -35,18 +35,10 @@ export type LogEntry =
   | ({ readonly kind: 'hint' } & Hint)
   /**
    * Removes a hint that was delivered or has expired. With an empty key, this entry instead records which
-   * process runs as a node (see `identity/process-entry.ts`).
+   * process runs as a node, because version 0.1.0 would reject a new kind (see `toProcessEntry`).
    */
-  | {
-      readonly kind: 'hint-over';
-      readonly owner: NodeId;
-      readonly key: Key;
-      readonly version: Version;
-    }
-  /**
-   * This node has promised its peers not to start a write at or below this version counter, even after a
-   * restart.
-   */
+  | { readonly kind: 'hint-over'; readonly owner: NodeId; readonly key: Key; readonly version: Version }
+  /** A promise to the peers not to start a write at or below this version counter, even after a restart. */
   | { readonly kind: 'counter'; readonly counter: number }
   /**
    * This node helped a peer recover from a damaged disk. From now on it ignores requests that target an
@@ -54,24 +46,18 @@ export type LogEntry =
    */
   | ({ readonly kind: 'peer-relearned' } & NodeIncarnation)
   /**
-   * This node saw `node` for the first time. That resets all purge floors, because keys have changed owners.
+   * Purges the tombstones of `keys` from one slice (hash bucket) of the key space, and sets the slice's purge
+   * floor: records at or below that version will not be stored again.
    */
+  | { readonly kind: 'purge'; readonly slice: number; readonly floor: Version; readonly keys: readonly Key[] }
+  /** This node saw `node` for the first time. That resets all purge floors, as keys have changed owners. */
   | { readonly kind: 'met'; readonly node: NodeId }
-  /**
-   * Purges the tombstones of `keys`. Records in the same slice at or below `floor` will not be stored again.
-   */
-  | {
-      readonly kind: 'purge';
-      readonly slice: number;
-      readonly floor: Version;
-      readonly keys: readonly Key[];
-    }
   /**
    * A placeholder that the driver inserts during recovery for an unreadable entry. The key is known only if
    * the entry was in a snapshot, which lists its keys separately. Snapshots preserve these placeholders.
    */
   | { readonly kind: 'lost'; readonly key: Key | undefined }
-  /** The node has recovered the contents of its `losses` lost entries from the other owners. */
+  /** Recovery from the other owners is complete. `losses` is the number of lost entries that it covers. */
   | { readonly kind: 'relearned'; readonly losses: number };
 
 /** The log that a node reads at startup: the latest complete snapshot, and the entries after it. */

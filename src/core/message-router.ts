@@ -15,12 +15,13 @@ type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessag
 /**
  * Dispatches messages about records to the components of a `Node`. It also guards the replica: a request is
  * dropped without a reply if it is addressed to another incarnation (boot) of this node, or if a damaged disk
- * may have lost its key.
+ * may have lost its key. `message.ts` explains each kind of message, and `node-parts.ts` each component.
  */
 export class MessageRouter {
   readonly #id: NodeId;
   readonly #incarnation: number;
   readonly #parts: NodeParts;
+  readonly #canAnswerFor = (key: Key): boolean => this.#parts.relearning.canAnswerFor(key);
 
   constructor(id: NodeId, incarnation: number, parts: NodeParts) {
     this.#id = id;
@@ -31,10 +32,11 @@ export class MessageRouter {
   receive(from: NodeId, message: ReplicaMessage, now: Tick, effects: Effects): void {
     const parts = this.#parts;
     switch (message.kind) {
+      // Client operations: requests to this replica, and the replies to this coordinator.
       case 'replicate':
         parts.clock.observe(message.record.version);
         if (!this.#isAddressedToThisIncarnation(message))
-          return this.#sendIncarnation(from, message, effects);
+          return this.#sendIncarnationIfUnknown(from, message, effects);
         if (!this.#mayReply(message, message.record.key, now)) return;
         parts.replica.onReplicate(from, message, effects);
         return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
@@ -44,7 +46,7 @@ export class MessageRouter {
       case 'stored':
       case 'promised':
       case 'accepted':
-        return parts.requests.receiveReply(from, message, now, effects);
+        return parts.dispatcher.receiveReply(from, message, now, effects);
       case 'fetch':
         if (!this.#mayReply(message, message.key, now)) return;
         parts.capacity?.recordUse(message.key);
@@ -60,21 +62,18 @@ export class MessageRouter {
         return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
       case 'store':
         return this.#handleStore(from, message, now, effects);
+      // Key listings.
       case 'scan':
         return this.#handleScan(from, message, now, effects);
       case 'scanned':
         return parts.lister.onScanned(from, message, effects);
+      // Watches.
       case 'follow':
       case 'followed':
       case 'peek':
       case 'peeked':
-        return parts.watches.receive(
-          from,
-          message,
-          (key) => parts.relearning.canAnswerFor(key),
-          now,
-          effects,
-        );
+        return parts.watches.receive(from, message, this.#canAnswerFor, now, effects);
+      // Background repair: rebalancing, hinted handoff, recovery from a damaged disk, and anti-entropy.
       case 'offer':
         return parts.replica.onOffer(from, message, now, effects);
       case 'offered':
@@ -84,7 +83,7 @@ export class MessageRouter {
       case 'hint':
         return parts.hintedHandoff.storeHint(from, message, now, effects);
       case 'hinted':
-        return parts.requests.coordinator.onHinted(message.request, message.owner, effects);
+        return parts.dispatcher.coordinator.onHinted(message.request, message.owner, effects);
       case 'recall':
         return parts.relearningSource.onRecall(from, message, effects);
       case 'recalled':
@@ -95,7 +94,7 @@ export class MessageRouter {
       case 'compared':
         return parts.antiEntropy?.onCompared(from, message, now, effects);
       default:
-        return this.#receiveCacheMessage(from, message, now, effects);
+        return this.#handleCacheMessage(from, message, now, effects);
     }
   }
 
@@ -111,7 +110,7 @@ export class MessageRouter {
     effects.send(from, { kind: 'scanned', request, ...scanKeys(store, listing, now) });
   }
 
-  #receiveCacheMessage(from: NodeId, message: CacheMessage, now: Tick, effects: Effects): void {
+  #handleCacheMessage(from: NodeId, message: CacheMessage, now: Tick, effects: Effects): void {
     if (message.kind === 'borrow') {
       if (!this.#mayReply(message, message.key, now)) return;
       this.#parts.capacity?.recordUse(message.key);
@@ -125,17 +124,17 @@ export class MessageRouter {
     now: Tick,
     effects: Effects,
   ): void {
-    const { clock, replica, requests, stabilizer, view } = this.#parts;
+    const { clock, replica, dispatcher, stabilizer, view } = this.#parts;
     for (const { version } of message.records) clock.observe(version);
     const mayReply = message.records.every(({ key }) => this.#mayReply(message, key, now));
     // Always store the records. If this node may not reply, drop the request ID so that the acknowledgement
     // does not count toward a read quorum.
     const messageToStore = mayReply ? message : { ...message, request: undefined };
     const blockedKeys = replica.onStore(from, messageToStore, effects);
-    // A background repair that a promise blocks needs a consensus round. After a read repair, the coordinator
-    // of the read runs that round itself.
+    // A replica that has promised a Paxos ballot refuses older records, so only a consensus round can repair
+    // it. After a read repair, the coordinator of the read runs that round itself.
     if (message.request === undefined)
-      for (const key of blockedKeys) requests.consensus.repropose(key, now, effects);
+      for (const key of blockedKeys) dispatcher.consensus.repropose(key, now, effects);
     for (const { key } of message.records)
       stabilizer.onRecordArrived(key, view.getReplicas(key), now, effects);
   }
@@ -148,14 +147,18 @@ export class MessageRouter {
    * Tells a coordinator that does not know this node's incarnation to resend the write. A write addressed to
    * an earlier incarnation gets no reply, because that incarnation may already have answered it.
    */
-  #sendIncarnation(from: NodeId, message: Extract<Message, { kind: 'replicate' }>, effects: Effects): void {
+  #sendIncarnationIfUnknown(
+    from: NodeId,
+    message: Extract<Message, { kind: 'replicate' }>,
+    effects: Effects,
+  ): void {
     if (findTargetIncarnation(message, this.#id) === UNKNOWN_INCARNATION)
       effects.send(from, { kind: 'unheard', request: message.request, incarnation: this.#incarnation });
   }
 
   /**
    * Returns false if cache leases granted by an earlier incarnation may still be active, if the request
-   * targets an outdated incarnation, or if the disk may have lost the key.
+   * targets some other replica as it was before it lost data, or if this node's disk may have lost the key.
    */
   #mayReply(request: TargetIncarnations, key: Key, now: Tick): boolean {
     const { relearningSource, relearning, caching } = this.#parts;

@@ -19,7 +19,8 @@ export type WriteJudgement = 'applied' | 'absent' | 'exists' | 'superseded' | 'p
 
 /**
  * A message between two nodes of the store. Messages are deeply immutable, because the simulator passes the
- * same object to every receiver. `src/trace/messages` defines how each kind is serialized.
+ * same object to every receiver. `src/trace/messages` defines how each kind is serialized. The names of kinds
+ * and fields are those of the trace format; a reply is usually named by the past tense of its request.
  */
 export type Message = (
   | SingleMessage
@@ -156,10 +157,7 @@ type RequestMessage =
   | { readonly kind: 'hinted'; readonly request: RequestId; readonly owner: NodeId }
   /** Asks a member for its first keys in the range of `listing`. Sent to all members. */
   | { readonly kind: 'scan'; readonly request: RequestId; readonly listing: Listing }
-  /**
-   * The reply to `scan`: sorted keys, including tombstones, up to the limit. `done` is true if no more
-   * follow.
-   */
+  /** The reply to `scan`: sorted keys, with tombstones, up to the limit. `done`: no more follow. */
   | {
       readonly kind: 'scanned';
       readonly request: RequestId;
@@ -199,6 +197,7 @@ export type WatchMessage =
   | {
       readonly kind: 'peek';
       readonly watch: RequestId;
+      /** Numbers the watch's `peek` rounds. The reply echoes it. */
       readonly poll: number;
       readonly keys: readonly Key[];
     }
@@ -240,12 +239,7 @@ export type CacheMessage =
       readonly willNotify: boolean;
     }
   /** Tells a cache that the key has a newer version. With coherence `update`, the new record is included. */
-  | {
-      readonly kind: 'revoke';
-      readonly key: Key;
-      readonly version: Version;
-      readonly record?: StoredRecord;
-    }
+  | { readonly kind: 'revoke'; readonly key: Key; readonly version: Version; readonly record?: StoredRecord }
   /** The reply to `revoke`: the cache will not use a copy older than `version`, even one still in flight. */
   | { readonly kind: 'revoked'; readonly key: Key; readonly version: Version }
   /** Asks another cache which keys its clients read, in order to prefetch them. */
@@ -262,9 +256,7 @@ type RepairMessage =
   | {
       readonly kind: 'offer';
       readonly entries: readonly KeyVersion[];
-      /**
-       * The highest promised ballots, which the new owners of the keys must honor. A key may have no record.
-       */
+      /** The highest promised ballots, which the keys' new owners must honor. A key may have no record. */
       readonly promises?: readonly KeyVersion[];
     }
   /** Sent by a replica that lost log entries: asks for the next page of keys that it should have. */
@@ -313,10 +305,7 @@ type RepairMessage =
       readonly settled: boolean;
       readonly nodes: readonly TreeHash[];
       readonly slices: readonly SliceList[];
-      /**
-       * The tree nodes of differing slices that did not fit in this message. The receiver asks for them
-       * again.
-       */
+      /** The tree nodes of differing slices that did not fit. The receiver asks for them again. */
       readonly omittedSlices: readonly number[];
     };
 
@@ -350,10 +339,7 @@ export const KINDS_WITH_EPOCH: ReadonlySet<Message['kind']> = new Set<Message['k
   'lent',
 ]);
 
-/**
- * One node of a hash tree: its index in breadth-first order, and the 64-bit hash of its subtree in two
- * halves.
- */
+/** One node of a hash tree: its breadth-first index, and the 64-bit hash of its subtree in two halves. */
 export interface TreeHash {
   readonly treeNode: number;
   readonly high: number;

@@ -1,4 +1,4 @@
-import { Caching } from './cache/caching.ts';
+import { CacheRouter } from './cache/cache-router.ts';
 import { CapacityLimit } from './cache/capacity-limit.ts';
 import { Relearning } from './durability/relearning.ts';
 import { RelearningSource } from './durability/relearning-source.ts';
@@ -27,7 +27,7 @@ import type { Tick } from './time.ts';
 import { Watches } from './watch/watches.ts';
 
 /** The components of a `Node`, in four layers. Each layer is constructed from the layers before it. */
-export type NodeParts = StorageParts & ClusterParts & ClientParts & ReplicaParts;
+export type NodeParts = StorageParts & ClusterParts & CoordinatorParts & ReplicaParts;
 
 /** Durable storage. */
 interface StorageParts {
@@ -46,21 +46,24 @@ interface ClusterParts {
 }
 
 /** The coordinator role: handles client requests. */
-interface ClientParts {
+interface CoordinatorParts {
   readonly clock: VersionClock;
-  readonly requests: RequestDispatcher;
+  readonly dispatcher: RequestDispatcher;
   readonly lister: KeyLister;
   readonly watches: Watches;
   /** Undefined if caches are off. */
-  readonly caching: Caching | undefined;
+  readonly caching: CacheRouter | undefined;
 }
 
 /** The replica role: serves coordinators, and keeps the other replicas of its records in sync. */
 interface ReplicaParts {
   readonly replica: Replica;
+  /** Answers the Paxos rounds of compare-and-set. */
   readonly acceptor: Acceptor;
+  /** Moves records to their new replicas after a ring change. */
   readonly stabilizer: Stabilizer;
   readonly hintedHandoff: HintedHandoff;
+  /** Recovers this node's records after disk damage. `relearningSource` helps other nodes do so. */
   readonly relearning: Relearning;
   readonly relearningSource: RelearningSource;
   /** Undefined if anti-entropy is off. */
@@ -85,13 +88,13 @@ interface NodeCallbacks {
 export function createNodeParts(
   options: NodeOptions,
   identity: Identity | undefined,
-  node: NodeCallbacks,
+  callbacks: NodeCallbacks,
 ): NodeParts {
   const storage = createStorageParts(options, identity);
-  const cluster = createClusterParts(options, identity, storage, node);
-  const clients = createClientParts(options, storage, cluster, node);
-  const replica = createReplicaParts(options, storage, cluster, clients);
-  return { ...storage, ...cluster, ...clients, ...replica };
+  const cluster = createClusterParts(options, identity, storage, callbacks);
+  const coordinator = createCoordinatorParts(options, storage, cluster, callbacks);
+  const replica = createReplicaParts(options, storage, cluster, coordinator);
+  return { ...storage, ...cluster, ...coordinator, ...replica };
 }
 
 function createStorageParts(
@@ -108,15 +111,15 @@ function createClusterParts(
   options: NodeOptions,
   identity: Identity | undefined,
   { log }: StorageParts,
-  node: NodeCallbacks,
+  callbacks: NodeCallbacks,
 ): ClusterParts {
   const { id, incarnation, seat = PLAIN_SEAT, introducers, settings, openStream } = options;
   const knownMembers = settings.rememberMembers ? log.state.members : [];
-  const remembered = new Map([...knownMembers].sort(([a], [b]) => a - b));
+  const membersBeforeRestart = new Map([...knownMembers].sort(([a], [b]) => a - b));
   const membership = new Membership(
-    { id, incarnation, seat, introducers, settings, remembered, random: openStream('gossip') },
-    node.now(),
-    node.onMemberChanged,
+    { id, incarnation, seat, introducers, settings, membersBeforeRestart, random: openStream('gossip') },
+    callbacks.now(),
+    callbacks.onMemberChanged,
   );
   const view = new RingView({
     detector: membership.view,
@@ -141,43 +144,43 @@ function createClusterParts(
     knownNodes: () => membership.view.others(),
     requestMembers: (...args) => membership.requestMembers(...args),
     getCurrentRing: () => view.currentRing,
-    hasHandedOver: node.hasHandedOver,
-    onEpochAdopted: node.onEpochAdopted,
+    hasHandedOver: callbacks.hasHandedOver,
+    onEpochAdopted: callbacks.onEpochAdopted,
   });
   return { membership, view, ownership };
 }
 
-function createClientParts(
+function createCoordinatorParts(
   { id, incarnation, settings, openStream }: NodeOptions,
   { log, store }: StorageParts,
   { view }: ClusterParts,
   { effects, now }: NodeCallbacks,
-): ClientParts {
+): CoordinatorParts {
   // A restarted node may reuse a counter, so versions include its incarnation. Scenarios turn
   // `versionNamesLife` off to reproduce that bug: every boot then writes as incarnation 1.
   const writerIncarnation = settings.versionNamesLife ? incarnation : 1;
   const observesVersions = !settings.versionsByClock;
   const clock = new VersionClock(id, writerIncarnation, observesVersions);
-  clock.observeCounter(log.state.counter);
+  clock.observeCounter(log.state.maxVersionCounter);
   const openRandom = () => openStream('register');
-  const requests = new RequestDispatcher({ id, incarnation, settings, view, clock, openRandom }, store);
-  const read = requests.request.bind(requests);
+  const dispatcher = new RequestDispatcher({ id, incarnation, settings, view, clock, openRandom }, store);
+  const readUncached = dispatcher.start.bind(dispatcher);
   const caching =
     settings.cacheCoherence === 'off'
       ? undefined
-      : new Caching({ id, incarnation, settings, view, store, log, effects, now, read });
+      : new CacheRouter({ id, incarnation, settings, view, store, log, effects, now, readUncached });
   const lister = new KeyLister(settings, view);
   const watches = new Watches({ incarnation, settings, view, store });
-  return { clock, requests, lister, watches, caching };
+  return { clock, dispatcher, lister, watches, caching };
 }
 
 function createReplicaParts(
   { id, incarnation, settings }: NodeOptions,
   { log, store }: StorageParts,
   { view }: ClusterParts,
-  { clock, requests }: ClientParts,
+  { clock, dispatcher }: CoordinatorParts,
 ): ReplicaParts {
-  const repropose: Repropose = (...args) => requests.consensus.repropose(...args);
+  const repropose: Repropose = (...args) => dispatcher.consensus.repropose(...args);
   // Anti-entropy needs the replica, which needs anti-entropy's purge guard, so `replica` is bound late.
   const takeUnrequested: Replica['takeUnrequested'] = (entries, now) => replica.takeUnrequested(entries, now);
   const stabilizer = new Stabilizer(id, settings, view, store);

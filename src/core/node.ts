@@ -11,7 +11,7 @@ import type { NodeOptions } from './node-options.ts';
 import type { NodeParts } from './node-parts.ts';
 import { createNodeParts } from './node-parts.ts';
 import type { MemberChange } from './note.ts';
-import { NOTE_KINDS } from './note.ts';
+import { MEMBER_NOTE_KINDS } from './note.ts';
 import type { Operation } from './operation.ts';
 import { UNAVAILABLE } from './operation.ts';
 import type { Epoch } from './ownership/epoch.ts';
@@ -49,6 +49,7 @@ export class Node {
     this.id = id;
     this.#now = now;
     this.#settings = settings;
+    // Fencing stamps messages with the sender's epoch, so that nodes with another ring do not act on them.
     const isFenced = settings.agreedRing && settings.fenceEpochs;
     const addEpoch = (message: Message): Message => stampEpoch(this.#parts.ownership?.epochNumber, message);
     this.#effects = new Loopback(id, isFenced ? addEpoch : undefined);
@@ -99,7 +100,7 @@ export class Node {
 
   /** Whether the node was asked to leave the ring and no longer owns any part of it. */
   get hasLeft(): boolean {
-    return this.#parts.ownership?.hasLeft === true && !this.#parts.view.isMember(this.id);
+    return this.#parts.ownership?.wasAskedToLeave === true && !this.#parts.view.isMember(this.id);
   }
 
   /** Returns the IDs of the ring members in this node's view, in ascending order. */
@@ -126,12 +127,12 @@ export class Node {
 
   /** Returns the extra time that an operation gets for transferring a large value. */
   getTransferTicks(operation: Operation): Ticks {
-    return this.#parts.requests.getTransferTicks(operation);
+    return this.#parts.dispatcher.getTransferTicks(operation);
   }
 
   /** Returns the durable record of a key. */
   getRecord(key: Key): StoredRecord | undefined {
-    return this.#parts.store.get(key);
+    return this.#parts.store.getDurable(key);
   }
 
   /** Returns the keys of all records, including tombstones, in code-unit order. */
@@ -184,8 +185,9 @@ export class Node {
       case 'requested':
         return this.#handleRequest(input.request, input.operation, input.now);
       case 'requested-keys':
+        // After disk damage, the node may not know who owns which keys.
         if (!parts.relearning.knowsRing) return effects.replyKeys(input.request, UNAVAILABLE);
-        return parts.lister.request(input.request, input.listing, effects);
+        return parts.lister.start(input.request, input.listing, effects);
       case 'requested-many':
         this.#beginBatch();
         for (const { request, operation } of input.requests)
@@ -209,13 +211,13 @@ export class Node {
   }
 
   #handleRequest(request: RequestId, operation: Operation, now: Tick): void {
-    const { relearning, caching, requests } = this.#parts;
+    const { relearning, caching, dispatcher } = this.#parts;
     const effects = this.#effects;
     if (!relearning.knowsRing || this.#lacksOwners(operation, now))
       return effects.reply(request, UNAVAILABLE);
     if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);
     else if (caching?.cache.read(request, operation, now, effects) === true) return;
-    requests.request(request, operation, now, effects);
+    dispatcher.start(request, operation, now, effects);
   }
 
   /** Whether to reject a write because the ring has too few owners. Reads and level `one` are exempt. */
@@ -261,10 +263,10 @@ export class Node {
         parts.caching?.onTimer(request, now, effects);
         parts.watches.onTimer(request, effects);
         parts.lister.onTimeout(request, effects);
-        return parts.requests.onTimer(request, now, effects);
+        return parts.dispatcher.onTimer(request, now, effects);
       }
       case 'register':
-        return parts.requests.consensus.onTimer(instance, now, effects);
+        return parts.dispatcher.consensus.onTimer(instance, now, effects);
       default:
         return unreachable(purpose);
     }
@@ -276,7 +278,7 @@ export class Node {
     // Fast path: most messages are gossip, which needs no epoch check.
     if (message.kind === 'gossip' || isMembershipMessage(message))
       return parts.membership.receive(from, message, now, effects);
-    // `admitMessage` rejects or buffers the message if it returns false.
+    // A message from another epoch is rejected or buffered instead of admitted.
     if (message.inEpoch !== undefined && parts.ownership?.admitMessage(from, message, effects) === false)
       return;
     if (message.kind === 'bundle') {
@@ -292,16 +294,16 @@ export class Node {
 
   #onMemberChanged(change: MemberChange, member: NodeId): void {
     const effects = this.#effects;
-    effects.note({ kind: NOTE_KINDS[change], member });
+    effects.note({ kind: MEMBER_NOTE_KINDS[change], member });
     if (change !== 'joined' && change !== 'removed') return;
-    const { membership, log, ownership, requests, lister } = this.#parts;
+    const { membership, log, ownership, dispatcher, lister } = this.#parts;
     const present = change === 'joined';
     const seat = membership.view.getSeat(member);
     if (this.#settings.rememberMembers) log.append({ kind: 'member', member, present, seat }, effects);
     if (ownership === undefined) this.#rebuildRingFromMembers(change, member);
     else if (present) ownership.onMemberJoined(member, seat, this.#now);
     if (present) return;
-    requests.coordinator.onMemberRemoved(member, effects);
+    dispatcher.coordinator.onMemberRemoved(member, effects);
     lister.onMemberRemoved(member, effects);
   }
 
@@ -332,16 +334,14 @@ export class Node {
     parts.stabilizer.onRingChanged(effects);
     parts.antiEntropy?.onEpochChanged();
     parts.caching?.cache.onRingChanged(now, effects);
-    parts.requests.onRingChanged(now, effects);
+    parts.dispatcher.onRingChanged(now, effects);
     parts.lister.onRingChanged(effects);
     parts.watches.onRingChanged(effects);
     for (const { from, message } of parts.ownership?.takeEarlyMessages() ?? [])
       this.#dispatch(from, message, now);
   }
 
-  /**
-   * Whether this node has sent its records to their new replicas, and all cache leases on them have ended.
-   */
+  /** Whether this node has sent its records to their new replicas, and all cache leases have ended. */
   #hasHandedOver(): boolean {
     const { stabilizer, caching } = this.#parts;
     return stabilizer.hasHandedOver && caching?.directory.mayHaveLeases(this.#now) !== true;

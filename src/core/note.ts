@@ -8,9 +8,11 @@ export type MemberChange = 'joined' | 'suspected' | 'cleared' | 'removed';
 
 /**
  * A diagnostic event that a node writes to the trace through `Effects.note`. Checkers and reports read notes;
- * they never affect the run.
+ * they never affect the run. The names of kinds and fields are those of the trace format. An "owner" is a
+ * node that stores a share of the keys.
  */
 export type Note =
+  /** This node starts a new cluster instead of joining one. */
   | { readonly kind: 'group-started' }
   | { readonly kind: 'join-requested'; readonly introducer: NodeId }
   /** The introducer belongs to another cluster. */
@@ -109,14 +111,8 @@ export function createReadNote(
   version?: Version,
 ): Note {
   const value = record?.value ?? null;
-  const note = {
-    kind: 'operation-judged',
-    request,
-    verb: 'read',
-    success: value !== null,
-    key,
-    value,
-  } as const;
+  const success = value !== null;
+  const note = { kind: 'operation-judged', request, verb: 'read', success, key, value } as const;
   // The spread goes last, because V8 builds such objects much faster.
   return version === undefined ? note : { version, ...note };
 }
@@ -125,7 +121,7 @@ export function createReadNote(
  * Maps each member change to its note kind. Large clusters record millions of these notes, and string
  * literals compare faster than strings concatenated at run time.
  */
-export const NOTE_KINDS = {
+export const MEMBER_NOTE_KINDS = {
   joined: 'member-joined',
   suspected: 'member-suspected',
   cleared: 'member-cleared',

@@ -6,7 +6,7 @@ import { ticks } from './time.ts';
 
 /**
  * The settings for the seven classic testcases, which come from a university course and are graded by its
- * rules: gossip every tick, a quorum of two out of three replicas, and no disk.
+ * rules: gossip every tick, a quorum of two out of three replicas, and no disk. Each 0 turns a feature off.
  */
 export const CLASSIC: Settings = {
   detector: 'heartbeat',
@@ -76,119 +76,106 @@ export const CLASSIC: Settings = {
 };
 
 /**
- * The settings for live clusters, where one tick is one millisecond. Each comment starts with the unit and
- * the range allowed in scenario files, followed by the reason for the value.
+ * The settings for live clusters, where one tick is one millisecond. `Settings` says what each one means, and
+ * `scenario/file/settings-fields.ts` which values a scenario may give it. The comments here give reasons.
  */
 export const LAN: Settings = {
   detector: 'heartbeat',
   cluster: '',
-  // ms, 100 … 5 000. A node sends and receives six heartbeat lists per second, regardless of cluster size.
+  // A node sends and receives six heartbeat lists per second, regardless of cluster size.
   gossipIntervalTicks: ticks(500),
-  // Peers, 2 … 10. The newest heartbeat reaches all nodes after about 2 ln N / fanout rounds: 1.6 s for 100
-  // nodes, 2 s at worst.
+  // The newest heartbeat reaches all nodes after about 2 ln N / fanout rounds: 1.6 s for 100, 2 s at worst.
   gossipFanout: 3,
   suspectBySending: true,
-  // ms, at most 3 000 − gossipIntervalTicks, because silence is checked once per round and all nodes must
-  // suspect a failed member within 3 s. Must exceed the 2 s that a heartbeat may take, or healthy members
-  // flap.
+  // At most 3 s − gossipIntervalTicks, because silence is checked once per round and all nodes must suspect a
+  // failed member within 3 s. Must exceed the 2 s that a heartbeat may take, or healthy members flap.
   suspectAfterTicks: ticks(2_500),
-  // ms, at most 8 000 − gossipIntervalTicks, so that all nodes remove a failed member within 8 s. Over three
-  // times the slowest heartbeat, because removing a briefly paused node would move its keys twice.
+  // At most 8 s − gossipIntervalTicks, so that all nodes remove a failed member within 8 s. Over three times
+  // the slowest heartbeat, because removing a briefly paused node would move its keys twice.
   removeAfterTicks: ticks(7_500),
-  // ms, 100 … 60 000. Four rounds of gossip.
+  // Four rounds of gossip.
   joinRetryTicks: ticks(2_000),
   agreedRing: true,
-  // ms, 20 … 60 000. Longer than two round trips plus two syncs, the minimum for one Paxos ballot.
+  // Longer than two round trips plus two syncs, the minimum for one Paxos ballot.
   ringIntervalTicks: ticks(500),
-  // ms, 0 … 24 h. 5 min: removing an owner copies all its records to other nodes, which is not worth it for a
-  // reboot.
+  // 5 min: removing an owner copies all its records to other nodes, which is not worth it for a reboot.
   evictAfterTicks: ticks(300_000),
-  // ms, 1 000 … 600 000. Outlasts false suspicions, because rolling back and retrying a join moves records
-  // twice.
+  // Outlasts false suspicions, because rolling back and retrying a join moves records twice.
   joinPatienceTicks: ticks(20_000),
-  // Nodes, 1 … 10 000. One, so that a single node can serve.
+  // One, so that a single node can serve.
   expectedOwners: 1,
-  // Records, 16 … 65 536. An offer of this size is a few tens of KB. The next offer follows after
-  // stabilizeDelayTicks, so this also throttles rebalancing.
+  // This many records make an offer of a few tens of KB. The next offer follows after stabilizeDelayTicks, so
+  // this also throttles rebalancing.
   offersAtOnce: 1_024,
-  // Replicas, 1 … 7. An even number tolerates no more failures than the odd one below it.
+  // An even number tolerates no more failures than the odd one below it.
   replicas: 3,
   // ⌊replicas / 2⌋ + 1, so that R + W > N and any two quorums overlap.
   quorum: 2,
-  // ms, 50 … 10 000. Ten times a slow round trip plus two slow syncs. Keeps replies after a node failure
-  // within the documented 250 ms.
+  // Ten times a slow round trip plus two slow syncs. Keeps replies after a failure within 250 ms.
   operationTimeoutTicks: ticks(200),
-  // Tokens, 64 … 1 024. A node's share of the ring varies by 1 / √tokens, or 6%. With three replicas, the
-  // fullest of 100 nodes stores 1.09 times the mean.
+  // A node's share of the ring varies by 1 / √tokens, or 6%. With three replicas, the fullest of 100 nodes
+  // stores 1.09 times the mean.
   tokensPerNode: 256,
-  // ms, 1 … 1 000. A few round trips, so that members that leave together are handled together.
+  // A few round trips, so that members that leave together are handled together.
   stabilizeDelayTicks: ticks(10),
-  // ms, four rounds of gossip. Nodes notice a change a few rounds apart, and should not both send the same
-  // records.
+  // Four rounds of gossip. Nodes notice a change a few rounds apart, and should not send the same records.
   stabilizeStaggerTicks: ticks(2_000),
-  // ms, 10 … 10 000. Several round trips plus a sync. A shorter delay would retry while the reply is in
-  // flight.
+  // Several round trips plus a sync. A shorter delay would retry while the reply is in flight.
   offerRetryTicks: ticks(60),
-  // Rounds, 1 … 100. Every 2 s one removed member gets gossip, so that the parts of a healed partition find
-  // each other.
+  // Every 2 s one removed member gets gossip, so that the parts of a healed partition find each other.
   knockEveryRounds: 4,
-  // ms, 100 … 5 000. A failed member is probed with probability 1 − 1/e per round, so only one failure in
-  // 20,000 goes unnoticed for ten rounds (2 s). Adding 0.2 s for the reply and 0.6 s for the rumour, all
-  // nodes suspect it within 3 s.
+  // A failed member is probed with probability 1 − 1/e per round, so only one failure in 20,000 goes
+  // unnoticed for ten rounds (2 s). Adding 0.2 s for the reply and 0.6 s for the rumour, all nodes suspect it
+  // within 3 s.
   probeIntervalTicks: ticks(200),
-  // ms, at most 2/5 of the interval, so that indirect probes complete within the round.
+  // At most 2/5 of the interval, so that indirect probes complete within the round.
   probeTimeoutTicks: ticks(80),
   probeInStep: false,
-  // Nodes, 0 … 10. With 10 % loss, one probe in 3 000 of a healthy member fails.
+  // With 10 % loss, one probe in 3 000 of a healthy member fails.
   indirectProbes: 3,
-  // Lifeguard's α, 1 … 20: 1 s for 10 members, 2 s for 100. Time for two rumours, the suspicion and its
-  // refutation, to reach all nodes.
+  // 1 s for 10 members, 2 s for 100: time for a suspicion and its refutation to reach all nodes.
   suspicionMultiplier: 5,
-  // Lifeguard's β, 1 … 20: 6 s for 10 members while no other node suspects, 12 s for 100.
+  // 6 s for 10 members while no other node suspects, 12 s for 100.
   suspicionMaxMultiplier: 6,
-  // Members, 0 … 10. Three, so that a few nodes with bad links cannot cause a quick removal.
+  // Three, so that a few nodes with bad links cannot cause a quick removal.
   suspicionConfirmations: 3,
-  // Multiplier, 0 … 8. Lets a node that is paused half of the time still receive the replies to its probes.
+  // Lets a node that is paused half of the time still receive the replies to its probes.
   healthLimit: 8,
-  // λ, 1 … 10. With two, a rumour misses a member with probability N⁻³, or N⁻² at 40 % loss.
+  // With two, a rumour misses a member with probability N⁻³, or N⁻² at 40 % loss.
   rumourMultiplier: 2,
-  // ms, 20 … 1 000. About seven consecutive messages reach 100 members: 0.7 s.
+  // About seven consecutive messages reach 100 members: 0.7 s.
   rumourIntervalTicks: ticks(100),
-  // Records, 1 … 100. Each takes about 10 bytes, so a message stays below 500 bytes.
+  // Each takes about 10 bytes, so a message stays below 500 bytes.
   rumoursPerMessage: 32,
-  // ms, 1 000 … 600 000. The load is 10 bytes a second for each of 60 members.
+  // Grows for clusters above 63 members. Up to there, sending the list costs at most 21 bytes a second.
   exchangeIntervalTicks: ticks(30_000),
   introductionTicks: ticks(0),
-  // ms, 60 000 … 2^31. 24 h, longer than partitions last. Probing removed members costs one message a second.
+  // 24 h, longer than partitions last. Probing removed members costs one message a second.
   forgetAfterTicks: ticks(86_400_000),
-  // ms, 3 h: a tombstone outlives every hint.
+  // 3 h: a tombstone outlives every hint.
   hintLifeTicks: ticks(10_800_000),
-  // ms, at least ten rounds of gossip.
+  // At least ten rounds of gossip.
   antiEntropyIntervalTicks: ticks(6_000),
-  // ms, 50 … 60 000. Bounds the delay caused by a lost message. Each watch sends one small message to every
-  // member per interval.
+  // Bounds the delay caused by a lost message. Each watch sends one small message per member and interval.
   watchIntervalTicks: ticks(500),
-  // Keys, 0 … 1 000 000, about 100 bytes each. Should exceed the number of keys that change within a round
-  // trip, because every replica reports the same change.
+  // About 100 bytes each. Should exceed the number of keys that change within a round trip, because every
+  // replica reports the same change.
   watchMemoryKeys: 1_024,
   readCountsAnswers: true,
-  // Reading before a conditional write costs one more round trip, but avoids a timeout while one replica is
-  // down.
+  // Reading before a conditional write costs a round trip, but avoids a timeout while a replica is down.
   judgeByQuorum: true,
   level: 'quorum',
   readAsksAll: true,
   nextReplicaTicks: ticks(25),
   ballotPatienceTicks: ticks(60),
   ballotBackoffTicks: ticks(10),
-  // Entries, 0 … 1 000 000. Replaying this many at startup takes tens of milliseconds, so a shorter log is
-  // not worth compacting.
+  // Replaying this many at startup takes tens of milliseconds, so a shorter log is not worth compacting.
   snapshotAfterEntries: 10_000,
-  // Ratio, 1 … 1 000. With 2, the log is at most twice as long as necessary, and write amplification is at
-  // most 2.
+  // The log is at most twice as long as necessary, and write amplification is at most 2.
   snapshotGrowth: 2,
-  // Bytes, 0 … 2^40. 64 MiB, after which comparing hash trees is cheaper than replaying hints.
+  // 64 MiB, after which comparing hash trees is cheaper than replaying hints.
   hintBytes: 67_108_864,
-  // ms, 100 … 60 000. Many round trips with a sync, so that a slow owner does not count as failed.
+  // Many round trips with a sync, so that a slow owner does not count as failed.
   hintReplayTicks: ticks(1_000),
   ...PROTECTED,
   ...LAN_CACHE,

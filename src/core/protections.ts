@@ -1,16 +1,12 @@
 /**
  * Safety mechanisms of the store, each of which prevents one kind of data loss or wrong reply. A scenario can
  * turn one off to reproduce that bug; `testcases/museum` has an example of each. Live nodes always use
- * `PROTECTED`.
+ * `PROTECTED`. The names are fields of scenario files.
  */
 export interface Protections {
-  /**
-   * Messages between ring owners carry their epoch (ring configuration number), and stale ones are rejected.
-   */
+  /** Messages between owners carry their epoch (ring configuration number), and stale ones are rejected. */
   readonly fenceEpochs: boolean;
-  /**
-   * During a ring change, a request needs a quorum in both the old and the new ring, not just in the new one.
-   */
+  /** During a ring change, a request needs a quorum in both the old and the new ring. */
   readonly jointQuorums: boolean;
   /** The ring leader completes a change only after enough old owners have handed over their records. */
   readonly countOldOwners: boolean;
@@ -18,9 +14,7 @@ export interface Protections {
   readonly discardWhenOut: boolean;
   /** A tombstone is purged only once all owners are known to have it, rather than by age alone. */
   readonly purgeCompares: boolean;
-  /**
-   * A node remembers the highest purged version in each slice of the key space, and rejects older records.
-   */
+  /** A node remembers the highest purged version in each slice of the keys, and rejects older records. */
   readonly purgeFloor: boolean;
   /** A read returns a value only after a quorum stores it (read repair). */
   readonly readWriteBack: boolean;
@@ -41,20 +35,15 @@ export interface Protections {
   readonly fenceRestarts: boolean;
   /** Versions include the writer's incarnation, because a restarted node may reuse a counter. */
   readonly versionNamesLife: boolean;
-  /**
-   * A deliberate bug, false in `PROTECTED`: a write takes its version from the coordinator's clock, even if
-   * the coordinator has seen a higher version.
-   */
-  readonly versionsByClock: boolean;
-  /**
-   * A deliberate bug, false in `PROTECTED`: hints count toward the quorum of every write, not just sloppy
-   * ones.
-   */
-  readonly countHints: boolean;
-  /**
-   * A replica whose disk lost entries answers no requests until it has recovered them from the other owners.
-   */
+  /** A replica whose disk lost entries answers no requests until it has recovered them from its peers. */
   readonly vouchForWhole: boolean;
+
+  // Deliberate bugs. Unlike the protections above, these are safe when false.
+
+  /** A write takes its version from the coordinator's clock, even if that has seen a higher version. */
+  readonly versionsByClock: boolean;
+  /** Hints count toward the quorum of every write, not just sloppy ones. */
+  readonly countHints: boolean;
 }
 
 /** All protections on, and all deliberate bugs off. */

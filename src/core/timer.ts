@@ -4,23 +4,22 @@ export type { Timer } from '../lib/numbers.ts';
 
 /** Identifies the component of a node that a timer belongs to. Reordering this list changes run digests. */
 const PURPOSES = [
-  'join',
-  'gossip',
-  'stabilize',
-  'operation',
-  'anti-entropy',
-  'relearn',
-  'register',
-  'hand-off',
-  'ring',
+  'join', // Membership
+  'gossip', // The failure detector, which numbers its own instances
+  'stabilize', // Stabilizer
+  'operation', // Whichever component handles the request; the instance is its ID
+  'anti-entropy', // AntiEntropy (instance 0) and Expiry (1)
+  'relearn', // Relearning
+  'register', // ConsensusRegister; the instance is a proposal's ID
+  'hand-off', // HintedHandoff
+  'ring', // Ownership
 ] as const;
 
 type TimerPurpose = (typeof PURPOSES)[number];
 
 /**
  * Creates a timer ID by packing a purpose and an instance into one integer, which avoids an allocation per
- * timer. For `operation` timers the instance is the request ID, which is negative for the node's own
- * requests.
+ * timer. The instance is negative for the node's own requests.
  */
 export function timer(purpose: TimerPurpose, instance = 0): Timer {
   return (instance * PURPOSES.length + PURPOSES.indexOf(purpose)) as Timer;
@@ -40,9 +39,6 @@ export function timerInstance(timer: Timer): number {
   return Math.floor(timer / PURPOSES.length);
 }
 
-/**
- * Timer decoders to inject into the event formatters of `src/trace`, which may import only types from the
- * core.
- */
+/** For the event formatters of `src/trace`, which may import only types from the core. */
 export const TIMER_NAMES = { getPurpose: timerPurpose, getInstance: timerInstance };
 export type TimerNames = typeof TIMER_NAMES;

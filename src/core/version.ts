@@ -15,10 +15,7 @@ export interface Version {
   readonly expired?: true;
 }
 
-/**
- * Returns a negative number if `a` is older than `b`, a positive number if it is newer, and 0 if they are
- * equal.
- */
+/** Returns a negative number if `a` is older than `b`, a positive one if it is newer, and 0 if equal. */
 export function compareVersion(a: Version, b: Version): number {
   if (a.counter !== b.counter) return a.counter - b.counter;
   if (a.writer !== b.writer) return a.writer - b.writer;
@@ -26,10 +23,7 @@ export function compareVersion(a: Version, b: Version): number {
   return Number(a.expired === true) - Number(b.expired === true);
 }
 
-/**
- * Formats a version as `counter@writer.incarnation`, such as `640@4.1`, with a trailing `+` if `expired` is
- * set.
- */
+/** Formats a version as `counter@writer.incarnation`, such as `640@4.1`, followed by `+` if `expired`. */
 export function formatVersion(version: Version): string {
   return `${version.counter}@${version.writer}.${version.incarnation}${version.expired === true ? '+' : ''}`;
 }

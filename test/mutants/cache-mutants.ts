@@ -33,7 +33,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'any-lender-will-do',
     file: 'src/core/cache/cache-query.ts',
-    find: 'message.willNotify && this.#leasePoll.addReply(from, records, absentKeys).length > 0',
+    find: 'message.willNotify && this.#notifyPoll.addReply(from, records, absentKeys).length > 0',
     replace: 'message.willNotify',
     breaks: 'a copy is cached although only one replica has granted a lease',
   },
@@ -47,7 +47,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'revoked-question-counts',
     file: 'src/core/cache/cache.ts',
-    find: '    for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;\n    const copy',
+    find: '    this.#markQueriesOutdated(key);\n    const copy',
     replace: '    const copy',
     breaks: 'a copy that was revoked while it was in flight is cached',
   },

@@ -5,15 +5,15 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'promise-before-durable',
     file: 'src/core/replication/acceptor.ts',
-    find: 'this.#store.acknowledge({ to: from, message: reply, keys: [key], notes }, effects);',
+    find: 'this.#store.log.sendWhenDurable({ to: from, message: reply, keys: [key], notes }, effects);',
     replace: 'for (const said of notes) effects.note(said);\n    effects.send(from, reply);',
     breaks: 'a replica sends a promise before it is durable',
   },
   {
     name: 'accepted-below-promise',
     file: 'src/core/replication/acceptor.ts',
-    find: 'const higher = isDuplicate ? undefined : this.#findHigherBallot(key, version);',
-    replace: 'const higher = undefined;',
+    find: 'const higherBallot = isDuplicate ? undefined : this.#findHigherBallot(key, version);',
+    replace: 'const higherBallot = undefined;',
     breaks: 'a replica accepts a proposal below the ballot that it has promised',
   },
   {
@@ -61,8 +61,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'forgotten-means-never',
     file: 'src/core/replication/consensus-proposal.ts',
-    find: 'if (lineageLength > 0 && mayHaveBeenApplied(proposal, newest)) {',
-    replace: 'if (false) {',
+    find: 'if (maxLineageWrites > 0 && mayHaveBeenApplied(proposal, newest))',
+    replace: 'if (false)',
     breaks: 'a request that the record does not list any more is taken for one that was never applied',
   },
   {
@@ -75,8 +75,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'sent-change-not-buried',
     file: 'src/core/replication/consensus-proposal.ts',
-    find: 'isUnanimous && firstSentBallot === undefined && proposal.request',
-    replace: 'isUnanimous && proposal.request',
+    find: 'isUnanimous && firstSentBallot === undefined && !proposal.isRepair',
+    replace: 'isUnanimous && !proposal.isRepair',
     breaks:
       'a condition is reported as failed while an earlier ballot of the same request may still be chosen',
   },
@@ -90,15 +90,15 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'condition-not-checked',
     file: 'src/core/replication/consensus-proposal.ts',
-    find: 'const reason = checkPrecondition(operation, value);',
+    find: 'const reason = checkPrecondition(operation, newest?.value ?? null);',
     replace: 'const reason = undefined;',
     breaks: 'a conditional write ignores its condition',
   },
   {
     name: 'ballot-short-by-one',
     file: 'src/core/replication/consensus-register.ts',
-    find: "findQuorum(view, proposal.operation.key, 'majority')",
-    replace: "findQuorum(view, proposal.operation.key, 'one')",
+    find: "buildQuorum(view, proposal.operation.key, 'majority')",
+    replace: "buildQuorum(view, proposal.operation.key, 'one')",
     breaks: 'a ballot is won without a majority',
   },
   {
@@ -113,8 +113,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'atomic-majority-short-by-one',
     file: 'src/core/replication/atomic-register.ts',
-    find: "findQuorum(this.#view, key, 'majority')",
-    replace: "findQuorum(this.#view, key, 'one')",
+    find: "buildQuorum(this.#view, key, 'majority')",
+    replace: "buildQuorum(this.#view, key, 'one')",
     breaks: 'atomic reads and puts are done without a majority',
   },
   {
@@ -141,8 +141,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'atomic-read-without-write-back',
     file: 'src/core/replication/atomic-register.ts',
-    find: 'if (newest === undefined || isUnanimous || !this.#settings.readWriteBack) {',
-    replace: 'if (true) {',
+    find: 'if (newest === undefined || isUnanimous || !this.#settings.readWriteBack)',
+    replace: 'if (true)',
     breaks: 'an atomic read answers with what only one replica may hold',
   },
   {

@@ -34,7 +34,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
     name: 'members-not-remembered',
     file: 'src/core/node-parts.ts',
     find: 'settings.rememberMembers ? log.state.members : []',
-    replace: '[]',
+    replace: '[...log.state.members].slice(0, 0)',
     breaks: 'a restarted node takes the first members that it meets for the whole ring',
   },
   {
@@ -47,14 +47,14 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
   {
     name: 'refusal-not-remembered',
     file: 'src/core/replication/replica.ts',
-    find: 'this.#refusals.find(record) ?? judgeReplicate(message, knownVersions);',
-    replace: 'judgeReplicate(message, knownVersions);',
+    find: 'this.#refusals.find(record) ?? judgeWithPromises(message, knownVersions);',
+    replace: 'judgeWithPromises(message, knownVersions);',
     breaks: 'a replica applies the duplicate of a write that it has refused',
   },
   {
     name: 'rot-vouched-for',
     file: 'src/core/durability/relearning.ts',
-    find: 'if (lostKeys.size === 0 || !this.#settings.vouchForWhole) return true;',
+    find: 'if (this.canAnswerForAll) return true;',
     replace: 'return true;',
     breaks: 'a replica whose disk lost entries answers as if nothing had been written',
   },
@@ -69,14 +69,14 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
     name: 'relearnt-page-not-held',
     file: 'src/core/durability/relearning.ts',
     find: 'if (missingEntries.length > 0) {',
-    replace: 'if (false) {',
+    replace: 'if (missingEntries.length < 0) {',
     breaks:
       'a replica whose disk lost entries serves again before it has received the records that peers listed',
   },
   {
     name: 'relearnt-without-comparing',
     file: 'src/core/durability/relearning.ts',
-    find: ' && this.#hasFinishedAntiEntropy(member);',
+    find: ' && this.#hasFinishedAntiEntropy(peer);',
     replace: ';',
     breaks: 'a replica whose disk lost a deletion keeps what the others have purged',
   },

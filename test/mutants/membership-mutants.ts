@@ -41,7 +41,7 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   {
     name: 'join-with-stale-beat',
     file: 'src/core/membership/heartbeat-detector.ts',
-    find: "const message = { kind: 'join', incarnation, beat } as const;",
+    find: "const message = { kind: 'join', incarnation, beat: heartbeat } as const;",
     replace: "const message = { kind: 'join', incarnation: 1, beat: 0 } as const;",
     breaks: 'a restarted node asks for admission with its first incarnation',
     escapes: 'its next round of gossip has the right incarnation',

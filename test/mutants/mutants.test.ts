@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { transformSync } from 'esbuild';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { runHunt } from './hunt.ts';
 import { applyMutant } from './mutant.ts';
 import { HUNTS, MUTANTS } from './subjects.ts';
+import { findTypeErrors } from './type-errors.ts';
 
 test('the text of each mutant occurs in its file exactly once, and is changed', (t) => {
   for (const mutant of MUTANTS) {
@@ -16,11 +16,19 @@ test('the text of each mutant occurs in its file exactly once, and is changed', 
   }
 });
 
-test('a mutant is still a program', (t) => {
-  for (const mutant of MUTANTS) {
-    const source = readFileSync(join(repositoryRoot, mutant.file), 'utf8');
-    t.notThrows(() => transformSync(applyMutant(mutant, source) ?? '', { loader: 'ts' }), mutant.name);
-  }
+test('a mutant still type-checks, so that it breaks what it says and does not merely throw', (t) => {
+  t.deepEqual(findTypeErrors(MUTANTS), []);
+});
+
+test('a replacement that names a missing member, has a wrong type or is no program is noticed', (t) => {
+  const mutant = { file: 'src/core/version.ts', find: 'return a.writer - b.writer;', breaks: '' };
+  const errors = findTypeErrors([
+    { ...mutant, name: 'sound', replace: 'return b.writer - a.writer;' },
+    { ...mutant, name: 'member', replace: 'return a.author;' },
+    { ...mutant, name: 'type', replace: 'return a;' },
+    { ...mutant, name: 'syntax', replace: 'return (;' },
+  ]);
+  t.deepEqual([...new Set(errors.map((error) => error.split(':')[0]))], ['member', 'type', 'syntax']);
 });
 
 test('each mutant has a name of its own, touches the core, and there are enough of them', (t) => {

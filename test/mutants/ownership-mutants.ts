@@ -35,14 +35,14 @@ const DECIDING: readonly Mutant[] = [
   {
     name: 'vote-before-durable',
     file: `${OWNERSHIP}/epoch-consensus.ts`,
-    find: 'this.#log.acknowledge({ to: from, message: reply }, effects);',
+    find: 'this.#options.log.sendWhenDurable({ to: from, message: reply }, effects);',
     replace: 'effects.send(from, reply);',
     breaks: 'a voter sends its vote before it is durable',
   },
   {
     name: 'vote-forgotten-at-restart',
     file: `${OWNERSHIP}/epoch-consensus.ts`,
-    find: 'this.#vote = options.log.state.vote;',
+    find: 'this.#vote = options.log.state.epochVote;',
     replace: '',
     breaks: 'a restarted node has forgotten its vote',
   },
@@ -63,8 +63,8 @@ const DECIDING: readonly Mutant[] = [
   {
     name: 'hopeless-change-goes-on',
     file: `${OWNERSHIP}/ring-leader.ts`,
-    find: 'if (this.#hasJoinFailed(epoch, leaving, now))',
-    replace: 'if (leaving.length < 0)',
+    find: 'if (this.#hasJoinFailed(epoch, leave, now))',
+    replace: 'if (leave.length < 0)',
     breaks: 'a change waits for ever for a joining node that is gone',
   },
   {
@@ -117,7 +117,7 @@ const ASKING: readonly Mutant[] = [
   {
     name: 'not-asked-again',
     file: 'src/core/node.ts',
-    find: 'parts.requests.onRingChanged(now, effects);',
+    find: 'parts.dispatcher.onRingChanged(now, effects);',
     replace: '',
     breaks: 'open requests are not sent again when a new epoch takes effect',
   },
@@ -158,7 +158,7 @@ const HANDING_OVER: readonly Mutant[] = [
     file: `${OWNERSHIP}/ring-leader.ts`,
     find: 'if (finishedReplicas.length < Math.min(this.#requiredReplicas(epoch), remainingReplicas.length))\n        return false;',
     replace:
-      'if (finishedReplicas.length + ring.preferenceListOfArc(arc, replicas).length - remainingReplicas.length < this.#requiredReplicas(epoch)) return false;',
+      'if (finishedReplicas.length + Math.min(this.#settings.replicas, ring.size) - remainingReplicas.length < this.#requiredReplicas(epoch)) return false;',
     breaks: 'replicas that were declared lost count as handed over, so the remaining ones need not hand over',
   },
   {
@@ -192,14 +192,14 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'late-report-counts',
     file: `${OWNERSHIP}/ownership.ts`,
-    find: 'if (message.epoch === number) this.#leader.recordHandOver(from, number);',
-    replace: 'this.#leader.recordHandOver(from, number);',
+    find: 'if (message.epoch === epochNumber) this.#leader.recordHandOver(from, epochNumber);',
+    replace: 'this.#leader.recordHandOver(from, epochNumber);',
     breaks: 'a late report of the previous change counts for the present one',
   },
   {
     name: 'reports-of-the-change-before',
     file: `${OWNERSHIP}/ring-leader.ts`,
-    find: 'if (this.#handoverEpoch !== epoch) this.#finishedOwners.clear();',
+    find: 'if (this.#handoverEpoch !== epochNumber) this.#finishedOwners.clear();',
     replace: '',
     breaks: 'an owner that has handed over once counts in every later change',
   },
@@ -214,9 +214,8 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'handed-over-to-newcomers-only',
     file: 'src/core/repair/plan-offers.ts',
-    find: 'targets: isMoved ? nextReplicas.filter((replica) => replica !== self) : [],',
-    replace:
-      'targets: isMoved ? nextReplicas.filter((replica) => replica === self && replica !== self) : [],',
+    find: 'targets: isMoved ? newReplicas.filter((replica) => replica !== self) : [],',
+    replace: 'targets: isMoved ? newReplicas.filter((replica) => replica === self && replica !== self) : [],',
     breaks: 'a replica that stays one is not asked whether it holds what a change hands over',
   },
   {

@@ -5,7 +5,7 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-by-age',
     file: 'src/core/repair/tombstone-purge.ts',
-    find: 'const comparedAt = purgeCompares ? findOldestSettledComparison(results) : now;',
+    find: 'const comparedAt = purgeCompares ? findOldestComparisonTick(results) : now;',
     replace: 'const comparedAt = now;',
     breaks: 'a tombstone is purged by its age alone, even while a replica is away',
   },
@@ -41,7 +41,7 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'floor-for-everybody',
     file: 'src/core/repair/purge-floors.ts',
-    find: 'return this.#fullMembership.ring?.preferenceList(key, this.#settings.replicas).includes(member) ?? false;',
+    find: 'const fullRing = this.#fullMembership.findFullRing();\n    return fullRing?.preferenceList(key, this.#settings.replicas).includes(member) ?? false;',
     replace: 'return true;',
     breaks: 'a node that only stands in for an owner refuses records below its floor, which it never held',
   },
@@ -76,7 +76,7 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-value-confirmed',
     file: 'src/core/replication/replica.ts',
-    find: 'if (message.request !== undefined && record.value !== null) return [];',
+    find: 'if (isPurged && isReadRepair && record.value !== null) return [];',
     replace: '',
     breaks: 'a replica confirms the read repair of a purged value',
   },

@@ -47,8 +47,8 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'dropped-at-first-confirmation',
     file: 'src/core/repair/stabilizer.ts',
-    find: 'if (!this.#offers.confirm(from, key) || this.#offers.isPending(key)) continue;',
-    replace: 'if (!this.#offers.confirm(from, key)) continue;',
+    find: 'if (!this.#offers.remove(from, key) || this.#offers.isPending(key)) continue;',
+    replace: 'if (!this.#offers.remove(from, key)) continue;',
     breaks: 'a former owner drops its copy when one replica has confirmed, not all',
   },
   {

@@ -12,8 +12,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'quorum-short-by-one',
     file: 'src/core/replication/coordinator.ts',
-    find: 'return findQuorum(this.#view, operation.key, chooseQuorumSize(operation, this.#settings));',
-    replace: "return findQuorum(this.#view, operation.key, 'one');",
+    find: 'return buildQuorum(this.#view, operation.key, chooseQuorumSize(operation, this.#settings));',
+    replace: "return buildQuorum(this.#view, operation.key, 'one');",
     breaks: 'reads and writes ask for one replica less, and for holders one less',
   },
   {
@@ -47,8 +47,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'answer-counted-twice',
     file: 'src/core/replication/pending-operation.ts',
-    find: 'const index = this.#findSilentIndex(reply.from);',
-    replace: "const index = this.#replyStates.indexOf('silent');",
+    find: 'const index = this.#findAwaitedIndex(reply.from);',
+    replace: "const index = this.#replyStates.indexOf('awaited');",
     breaks: 'a packet that arrives twice counts as two replicas',
   },
   {
@@ -82,8 +82,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'outdated-answer-counts',
     file: 'src/core/replication/write-reply.ts',
-    find: "return judgement === 'applied' ? order !== 0 : isOvertaken(message) && order < 0;",
-    replace: 'return false;',
+    find: 'const order = compareVersion(version, record.version);',
+    replace: 'const order = 0;',
     breaks: 'an answer to the first try of a write counts for the second',
   },
   {
@@ -103,8 +103,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'older-copy-wins',
     file: 'src/core/replication/replica.ts',
-    find: 'else if (isNewer(record, storedRecord)) this.#store.put(record, effects);',
-    replace: 'else this.#store.put(record, effects);',
+    find: 'if (!isPurged && isNewer(record, storedRecord)) this.#store.put(record, effects);',
+    replace: 'if (!isPurged) this.#store.put(record, effects);',
     breaks: 'a copy that comes late replaces what is newer',
   },
   {

@@ -28,7 +28,7 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'refutation-kept-secret',
     file: `${SWIM}/member-updates.ts`,
-    find: 'health.adjustScore(1);\n    gossip.queueNews(table.self, effects);',
+    find: 'health.adjustScore(1);\n    gossip.queueRumour(table.self, effects);',
     replace: 'health.adjustScore(1);',
     breaks: 'a refutation is not gossiped, and travels only with probes',
     escapes: 'every message begins with the record of its sender, so probes spread it within one pass',
@@ -36,7 +36,7 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'refuted-suspicion-runs-on',
     file: `${SWIM}/member-updates.ts`,
-    find: 'if (standing !== suspected) suspicions.end(member);',
+    find: 'if (status !== suspected) suspicions.end(member);',
     replace: '',
     breaks: 'a suspicion ends in a removal although it was refuted',
   },
@@ -50,8 +50,8 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'suspicion-for-good',
     file: `${SWIM}/member-updates.ts`,
-    find: 'for (const member of suspicions.findExpired(now)) {',
-    replace: 'for (const member of suspicions.findExpired(0 as Tick)) {',
+    find: 'suspicions.findExpired(now)',
+    replace: 'suspicions.findExpired(0 as Tick)',
     breaks: 'a suspected member is never removed',
   },
   {
@@ -64,8 +64,8 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'whole-tables-kill',
     file: `${SWIM}/member-updates.ts`,
-    find: 'if (isFullList && standing === down && table.isMember(words[offset + MEMBER] as NodeId))',
-    replace: 'if (isFullList && standing === down && words[offset] === 0)',
+    find: 'if (isFullList && status === down && table.isMember(words[offset + MEMBER] as NodeId))',
+    replace: 'if (isFullList && status === down && words[offset] === 0)',
     breaks: 'the sides of a healed partition take over each other’s removals of live members',
   },
   {
@@ -73,7 +73,7 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
     file: `${SWIM}/member-table.ts`,
     find: '(words[offset + INCARNATION] as number) - knownRecord.incarnation ||',
     replace:
-      '(knownRecord.standing === down && standing !== down ? -1 : 0) ||\n      (words[offset + INCARNATION] as number) - knownRecord.incarnation ||',
+      '(knownRecord.status === down && status !== down ? -1 : 0) ||\n      (words[offset + INCARNATION] as number) - knownRecord.incarnation ||',
     breaks: 'a removed member never comes back, neither by a refutation nor by a new incarnation',
   },
   {
@@ -86,8 +86,8 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'helpers-answer-lost',
     file: `${SWIM}/indirect-probes.ts`,
-    find: "this.#gossip.send(request.asker, { kind: 'probed', sequence: request.sequence, records }, effects);",
-    replace: 'records.slice(0, 0);',
+    find: "this.#gossip.sendProbeMessage(request.requester, 'probed', request.requesterSequence, effects);",
+    replace: 'this.#gossip.takeRecordsFor(request.requester);',
     breaks: 'the reply to an indirect probe is not passed on to the node that asked for it',
   },
   {
@@ -144,7 +144,7 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'rumours-not-passed-on',
     file: `${SWIM}/member-updates.ts`,
-    find: 'if (!this.#isNewcomer) gossip.queueNews(member, effects);',
+    find: 'if (!this.#isNewcomer) gossip.queueRumour(member, effects);',
     replace: '',
     breaks: 'a node does not pass on the rumours that it receives',
   },

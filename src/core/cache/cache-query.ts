@@ -6,9 +6,6 @@ import type { KeyQuorum } from '../replication/key-quorum.ts';
 import type { Tick } from '../time.ts';
 import { QuorumPoll } from '../watch/quorum-poll.ts';
 
-/** A `QuorumPoll` has a number for the messages of watches. Cache queries are matched by request ID instead. */
-const UNUSED_POLL_NUMBER = 0;
-
 /** The outcome of a successful `CacheQuery`. `record` is undefined if the quorum has no record of the key. */
 export interface QueryResult {
   readonly record: StoredRecord | undefined;
@@ -30,14 +27,12 @@ export class CacheQuery {
   readonly operation: Operation | undefined;
   /** The record that is already cached. Replicas with the same version do not send it again. */
   readonly cachedRecord: StoredRecord | undefined;
-  /**
-   * Set if the key changed during the query. The result may still answer the read, but must not be cached.
-   */
+  /** Set by `Cache` if the key changes meanwhile. The result may then answer the read, but is not cached. */
   isOutdated = false;
   /** Counts all replies, to find a version that a quorum agrees on. */
   readonly #recordPoll: QuorumPoll;
   /** Counts only the replies that promise to report the next change. */
-  readonly #leasePoll: QuorumPoll;
+  readonly #notifyPoll: QuorumPoll;
 
   constructor(
     options: Pick<CacheQuery, 'request' | 'key' | 'requestedAt' | 'keyQuorum' | 'operation' | 'cachedRecord'>,
@@ -48,17 +43,22 @@ export class CacheQuery {
     this.keyQuorum = options.keyQuorum;
     this.operation = options.operation;
     this.cachedRecord = options.cachedRecord;
-    this.#recordPoll = new QuorumPoll(UNUSED_POLL_NUMBER, [options.key], () => options.keyQuorum);
-    this.#leasePoll = new QuorumPoll(UNUSED_POLL_NUMBER, [options.key], () => options.keyQuorum);
+    this.#recordPoll = new QuorumPoll([options.key], () => options.keyQuorum);
+    this.#notifyPoll = new QuorumPoll([options.key], () => options.keyQuorum);
   }
 
-  /** Counts a reply. Returns the result if the reply completes a quorum. */
+  get isPrefetch(): boolean {
+    return this.operation === undefined;
+  }
+
+  /** Counts a replica's reply (`lent`). Returns the result if the reply completes a quorum. */
   addReply(from: NodeId, message: Extract<Message, { kind: 'lent' }>): QueryResult | undefined {
     const record = message.isUnchanged === true ? this.cachedRecord : message.record;
     const records = record === undefined ? [] : [record];
     const absentKeys = record === undefined ? [this.key] : [];
+    // A poll returns the keys on which a quorum now agrees: here this one key, or none.
     const willQuorumNotify =
-      message.willNotify && this.#leasePoll.addReply(from, records, absentKeys).length > 0;
+      message.willNotify && this.#notifyPoll.addReply(from, records, absentKeys).length > 0;
     const [confirmed] = this.#recordPoll.addReply(from, records, absentKeys);
     return confirmed === undefined
       ? undefined

@@ -4,7 +4,7 @@ import { ticks } from '../time.ts';
 
 /**
  * Settings for the read caches at coordinators, and for the size limit of replicas. A "copy" is a cached
- * record.
+ * record. The names are fields of scenario files; `scenario/file/settings-fields.ts` has the allowed ranges.
  */
 export interface CacheSettings {
   /** How caches are kept coherent with the replicas. `off` disables caching. */
@@ -29,12 +29,14 @@ export interface CacheSettings {
   readonly capacityBytes: number;
 }
 
-/** The defaults of the `classic` profile. */
+const MIB = 1024 * 1024;
+
+/** The defaults for the testcases of the university course (profile `classic`). */
 export const CLASSIC_CACHE: CacheSettings = {
   cacheCoherence: 'off',
   cachePrefetch: 'none',
   cacheEntries: 1_024,
-  cacheBytes: 1_048_576,
+  cacheBytes: MIB,
   cacheTtlTicks: ticks(20),
   leaseTicks: ticks(10),
   leaseMarginTicks: ticks(1),
@@ -43,24 +45,20 @@ export const CLASSIC_CACHE: CacheSettings = {
   capacityBytes: 0,
 };
 
-/** The defaults of the `lan` profile. The comments give the unit and the range allowed in scenario files. */
+/** The defaults for live clusters (profile `lan`), where a tick is one millisecond. */
 export const LAN_CACHE: CacheSettings = {
   cacheCoherence: 'off',
   cachePrefetch: 'none',
-  // Copies, 1 … 10 000 000.
   cacheEntries: 65_536,
-  // Bytes of keys and values, 1 … 2^40.
-  cacheBytes: 67_108_864,
-  // ms, 1 … 600 000. Bounds how stale a cached read can be.
+  cacheBytes: 64 * MIB,
+  // Bounds how stale a cached read can be.
   cacheTtlTicks: ticks(2_000),
-  // ms, 10 … 60 000. Less than half of operationTimeoutTicks, because a write may have to wait out the lease
-  // of an unreachable coordinator and must still reach its quorum in time.
+  // Less than half of operationTimeoutTicks, because a write may have to wait out the lease of an unreachable
+  // coordinator and must still reach its quorum in time.
   leaseTicks: ticks(80),
-  // ms. Allows for clocks that run up to 5% fast or slow, which drift by up to 8.4 ms during an 80 ms lease.
+  // Allows for clocks that run up to 5% fast or slow, which drift by up to 8.4 ms during an 80 ms lease.
   leaseMarginTicks: ticks(10),
-  // Keys, 1 … 64.
   prefetchDepth: 4,
-  // Values, 0 … 10 000 000, and bytes, 0 … 2^40.
   capacityEntries: 0,
   capacityBytes: 0,
 };

@@ -6,7 +6,7 @@ import type { Operation } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
 import { isExpired } from '../record.ts';
 import { replyToClient, toReadResult } from '../replication/client-reply.ts';
-import { findQuorum } from '../replication/key-quorum.ts';
+import { buildQuorum } from '../replication/key-quorum.ts';
 import { targetIncarnations } from '../replication/target-incarnations.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
@@ -36,7 +36,7 @@ export interface CacheParts {
   readonly settings: Settings;
   readonly view: RingView;
   /** Starts a normal read that bypasses the cache. */
-  readonly read: (request: RequestId, operation: Operation, now: Tick, effects: Effects) => void;
+  readonly readUncached: (request: RequestId, operation: Operation, now: Tick, effects: Effects) => void;
 }
 
 /**
@@ -46,7 +46,7 @@ export interface CacheParts {
  * 2. On a miss, the cache sends `borrow` to the key's replicas. If a majority returns the same version, that
  *    version answers the read and is cached.
  * 3. If the replicas disagree or time out, the read falls back to the normal protocol, which repairs them.
- * 4. Depending on `cacheCoherence`, replicas send `revoke` when the record changes.
+ * 4. Depending on `cacheCoherence` (`Coherence` lists the modes), replicas send `revoke` after a change.
  *
  * Invariant: every copy fetched this way is a version that a majority stored.
  */
@@ -57,8 +57,8 @@ export class Cache {
   readonly #prefetcher: Prefetcher;
   /** Prefetches use negative request IDs, counting down from -2. `CopyDirectory` uses -1. */
   #lastPrefetchId = -1;
-  /** False while the `warm-start` strategy has yet to ask a peer for its hot keys. */
-  #isWarmedUp: boolean;
+  /** True while the `warm-start` strategy has yet to ask a peer for its hot keys. */
+  #needsHotKeys: boolean;
 
   constructor(parts: CacheParts) {
     const { cacheCoherence, cacheEntries, cacheBytes, cachePrefetch } = parts.settings;
@@ -66,7 +66,7 @@ export class Cache {
     this.#copies = new Lru({ entries: cacheEntries, bytes: cacheBytes });
     this.#prefetcher = new Prefetcher(parts.settings);
     // With `validate`, every read contacts the replicas anyway, so warming up would gain nothing.
-    this.#isWarmedUp = cachePrefetch !== 'warm-start' || cacheCoherence === 'validate';
+    this.#needsHotKeys = cachePrefetch === 'warm-start' && cacheCoherence !== 'validate';
   }
 
   /** The number of cached records, including expired ones. */
@@ -89,17 +89,17 @@ export class Cache {
     else if (!this.#queryReplicas(request, key, operation, now, effects)) return false;
     for (const keyToPrefetch of keysToPrefetch)
       this.#prefetch(keyToPrefetch, now, effects, { refresh: keyToPrefetch === key });
-    if (!this.#isWarmedUp) this.#requestHotKeys(effects);
+    if (this.#needsHotKeys) this.#requestHotKeys(effects);
     return true;
   }
 
   /** Invalidates a key that this node is about to write, so that its clients read their own writes. */
   onWriteStarted(key: Key): void {
     this.#copies.delete(key);
-    for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
+    this.#markQueriesOutdated(key);
   }
 
-  /** Handles a replica's reply to `borrow`. */
+  /** Handles a replica's reply to `borrow`. Its `queryNumber` is the request ID of the query. */
   onLent(from: NodeId, message: Extract<Message, { kind: 'lent' }>, now: Tick, effects: Effects): void {
     const query = this.#queries.get(message.queryNumber);
     // Request IDs restart with each boot, so a reply to an earlier incarnation could match a new query.
@@ -112,12 +112,10 @@ export class Cache {
       this.#fallBackToNormalRead(query, now, effects);
   }
 
-  /**
-   * Handles a replica's notice of a newer version: drops the copy, or replaces it if the record is included.
-   */
+  /** Handles a replica's notice of a newer version: drops the copy, or replaces it with the record sent. */
   onRevoke(from: NodeId, message: Extract<Message, { kind: 'revoke' }>, effects: Effects): void {
     const { key, version, record } = message;
-    for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
+    this.#markQueriesOutdated(key);
     const copy = this.#copies.peek(key);
     const isOlder =
       copy !== undefined && (copy.record === undefined || compareVersion(copy.record.version, version) < 0);
@@ -161,10 +159,18 @@ export class Cache {
     );
   }
 
-  #finishQuery(query: CacheQuery, { record, mayBeCached }: QueryResult, effects: Effects): void {
-    const { request, operation, keyQuorum } = query;
+  #markQueriesOutdated(key: Key): void {
+    for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
+  }
+
+  #removeQuery(request: RequestId, effects: Effects): void {
     this.#queries.delete(request);
     effects.cancelTimer(timer('operation', request));
+  }
+
+  #finishQuery(query: CacheQuery, { record, mayBeCached }: QueryResult, effects: Effects): void {
+    const { request, operation, keyQuorum } = query;
+    this.#removeQuery(request, effects);
     const { cacheCoherence } = this.#parts.settings;
     // `mayBeCached` requires a quorum that will report the next change. With `ttl` and `validate`, replicas
     // never report changes, so it is enough that no change was seen during the query.
@@ -176,20 +182,15 @@ export class Cache {
   }
 
   /** Caches the result of a query, unless a newer version is already cached. */
-  #keepCopy(
-    { key, requestedAt, operation }: CacheQuery,
-    record: StoredRecord | undefined,
-    effects: Effects,
-  ): void {
-    const { settings } = this.#parts;
+  #keepCopy(query: CacheQuery, record: StoredRecord | undefined, effects: Effects): void {
+    const { key, requestedAt, isPrefetch: isUnreadPrefetch } = query;
     const cachedVersion = this.#copies.peek(key)?.record?.version;
     if (
       cachedVersion !== undefined &&
       (record === undefined || compareVersion(record.version, cachedVersion) < 0)
     )
       return;
-    const lifetime = getCopyLifetime(settings);
-    const isUnreadPrefetch = operation === undefined;
+    const lifetime = getCopyLifetime(this.#parts.settings);
     // The lifetime counts from the request, so the copy expires here before the replicas consider it expired.
     const copy = { record, requestedAt, expiresAt: addTicks(requestedAt, lifetime), isUnreadPrefetch };
     this.#put(key, copy, effects);
@@ -206,13 +207,16 @@ export class Cache {
   #prefetch(key: Key, now: Tick, effects: Effects, { refresh }: { readonly refresh: boolean }): void {
     const copy = this.#copies.peek(key);
     if (!refresh && copy !== undefined && now < copy.expiresAt) return;
-    const openPrefetches = [...this.#queries.values()].filter(({ operation }) => operation === undefined);
+    const openPrefetches = [...this.#queries.values()].filter((query) => query.isPrefetch);
     if (openPrefetches.length >= MAX_PREFETCHES || openPrefetches.some((query) => query.key === key)) return;
     this.#lastPrefetchId -= 1;
     this.#queryReplicas(this.#lastPrefetchId as RequestId, key, /* operation */ undefined, now, effects);
   }
 
-  /** Sends `borrow` to the key's replicas. Returns false if there are too few for a majority. */
+  /**
+   * Sends `borrow` to the key's replicas. Returns false if there are too few for a majority.
+   * @param operation the client's read, or undefined for a prefetch
+   */
   #queryReplicas(
     request: RequestId,
     key: Key,
@@ -221,17 +225,13 @@ export class Cache {
     effects: Effects,
   ): boolean {
     const { view, settings, incarnation } = this.#parts;
-    const keyQuorum = findQuorum(view, key, 'majority');
+    const keyQuorum = buildQuorum(view, key, 'majority');
     if (keyQuorum.isImpossible) return false;
     const cachedRecord = this.#copies.peek(key)?.record;
-    this.#queries.set(
-      request,
-      new CacheQuery({ request, key, requestedAt: now, keyQuorum, operation, cachedRecord }),
-    );
-    effects.setTimer(
-      timer('operation', request),
-      Math.ceil(settings.operationTimeoutTicks / TIMEOUT_DIVISOR) as Ticks,
-    );
+    const query = new CacheQuery({ request, key, requestedAt: now, keyQuorum, operation, cachedRecord });
+    this.#queries.set(request, query);
+    const timeout = Math.ceil(settings.operationTimeoutTicks / TIMEOUT_DIVISOR) as Ticks;
+    effects.setTimer(timer('operation', request), timeout);
     const message: Message = {
       kind: 'borrow',
       queryNumber: request,
@@ -246,18 +246,17 @@ export class Cache {
   }
 
   #fallBackToNormalRead({ request, operation }: CacheQuery, now: Tick, effects: Effects): void {
-    this.#queries.delete(request);
-    effects.cancelTimer(timer('operation', request));
-    if (operation !== undefined) this.#parts.read(request, operation, now, effects);
+    this.#removeQuery(request, effects);
+    if (operation !== undefined) this.#parts.readUncached(request, operation, now, effects);
   }
 
   /** Asks the next live member by ID for its most recently read keys, in order to warm up the cache. */
   #requestHotKeys(effects: Effects): void {
     const { id, view } = this.#parts;
-    const presentMembers = view.others.filter((node) => view.isPresentMember(node));
+    const presentMembers = view.others.filter((node) => view.isLiveMember(node));
     const peer = presentMembers.find((node) => node > id) ?? presentMembers[0];
     if (peer === undefined) return;
-    this.#isWarmedUp = true;
+    this.#needsHotKeys = false;
     effects.send(peer, { kind: 'hot-keys-wanted' });
   }
 }

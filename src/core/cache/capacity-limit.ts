@@ -23,7 +23,7 @@ export class CapacityLimit {
     const toLimit = (setting: number) => (setting === 0 ? Number.POSITIVE_INFINITY : setting);
     this.#lru = new Lru({ entries: toLimit(capacityEntries), bytes: toLimit(capacityBytes) });
     this.#store = store;
-    const recoveredRecords = [...store.records()].sort((a, b) => compareText(a.key, b.key));
+    const recoveredRecords = [...store.durableRecords()].sort((a, b) => compareText(a.key, b.key));
     for (const record of recoveredRecords) this.#add(record);
     store.addListener((key, _, record) => {
       if (record === undefined || record.value === null) {

@@ -10,9 +10,7 @@ import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import { tracksCopies } from './cache-settings.ts';
 
-/**
- * The pseudo request ID of the revocation timer. Negative IDs belong to the node itself rather than a client.
- */
+/** The pseudo request ID of the revocation timer. Negative IDs are the node's own, not a client's. */
 const LEASE_TIMER_REQUEST = -1;
 const LEASE_TIMER = timer('operation', LEASE_TIMER_REQUEST);
 /** How many times an unanswered revocation is sent per lease duration. */
@@ -137,10 +135,7 @@ export class CopyDirectory {
     return false;
   }
 
-  /**
-   * Called for every `operation` timer. On its own timer, drops expired leases and resends the other
-   * revocations.
-   */
+  /** Called for every `operation` timer. On its own, drops expired leases and resends other revocations. */
   onTimer(request: RequestId, now: Tick, effects: Effects): void {
     if (request !== LEASE_TIMER_REQUEST) return;
     for (const [key, revocation] of [...this.#revocations]) {
@@ -178,10 +173,7 @@ export class CopyDirectory {
     return new Map([...(holders ?? [])].filter(([, expiresAt]) => expiresAt > now));
   }
 
-  /**
-   * Removes keys whose copies have all expired. Runs only when the map has doubled, for amortized constant
-   * cost.
-   */
+  /** Removes keys whose copies have all expired. Runs only when the map has doubled, to amortize the cost. */
   #removeExpired(now: Tick): void {
     if (this.#holders.size < this.#nextSweepSize) return;
     for (const [key, holders] of this.#holders)

@@ -46,8 +46,7 @@ export class Prefetcher {
     if (cacheCoherence === 'validate') return [];
     switch (cachePrefetch) {
       case 'sequential':
-        // Read ahead on a miss, and again whenever a prefetched key is read, which shows that the guess was
-        // right.
+        // Read ahead on a miss, and whenever a prefetched key is read, which shows that the guess was right.
         return copy === undefined || copy.isUnreadPrefetch ? nextNumberedKeys(key, prefetchDepth) : [];
       case 'refresh-ahead':
         return copy !== undefined && expiresSoon(copy, now) ? [key] : [];
@@ -59,9 +58,7 @@ export class Prefetcher {
     }
   }
 
-  /**
-   * Records `key` as the successor of the previous read, and returns the chain of its own known successors.
-   */
+  /** Records `key` as the successor of the previous read, and returns the chain of its known successors. */
   #followSuccessors(key: Key, depth: number): readonly Key[] {
     // The table is limited only by its number of entries, so each counts as 0 bytes.
     if (this.#previousKey !== undefined && this.#previousKey !== key)

@@ -21,7 +21,7 @@ export type RecordListener = (
 
 /**
  * Everything that a node has persisted: the result of applying its durable log entries in order.
- * `WriteAheadLog` rebuilds it at startup and keeps it current.
+ * `WriteAheadLog` rebuilds it at startup and keeps it current. `LogEntry` explains each kind of entry.
  *
  * Invariant: applying `toEntries()` to an empty state reproduces this state, so a snapshot is just a shorter
  * log.
@@ -33,21 +33,21 @@ export class DurableState {
   /** The other members of the ring, with their zones and weights. */
   readonly members = new Map<NodeId, Seat>();
   hints = new HintStore();
-  /** The keys of unreadable log entries. Contains `undefined` if the key of such an entry is unknown. */
+  /** The keys of unreadable log entries. Includes `undefined` if `hasUnidentifiedLoss`. */
   readonly lostKeys = new Set<Key | undefined>();
   /** One `lost` placeholder per unreadable entry. Several may have the same key. */
   readonly #lostEntries: LogEntry[] = [];
 
-  /** The current agreed set of ring owners. Undefined if there is none yet or `agreedRing` is off. */
+  /** The agreed set of ring owners. Undefined if there is none yet, or if nodes use no agreed ring. */
   epoch: Epoch | undefined;
   /** This node's latest Paxos vote on an epoch. */
-  vote: EpochVote | undefined;
+  epochVote: EpochVote | undefined;
   /** The node must not vote on epochs up to this number, because it may have lost earlier votes on them. */
   abstainUpTo = 0;
   /** The open ring change requests from operators, by `requestKey`. */
   readonly changeRequests = new Map<string, RingChangeRequest>();
-  /** Every node that this node has ever seen as a member. Only used if `agreedRing` is off. */
-  readonly metNodes = new Set<NodeId>();
+  /** Every node that this node has ever seen as a member. Only kept if nodes use no agreed ring. */
+  readonly everSeenNodes = new Set<NodeId>();
   /** The highest version of a purged tombstone in each slice (hash bucket) of the key space. */
   readonly #purgeFloors = new Map<number, Version>();
   /** The peers that this node has helped recover from a damaged disk, with their incarnation at the time. */
@@ -55,7 +55,7 @@ export class DurableState {
   /** The latest process known to run as each node, including this one. */
   readonly processes = new Map<NodeId, ProcessIdentity>();
   /** The highest counter of any version or ballot ever logged, even if its record has since been deleted. */
-  counter = 0;
+  maxVersionCounter = 0;
   /** Called after each change of a record. */
   readonly listeners: RecordListener[] = [];
 
@@ -66,24 +66,16 @@ export class DurableState {
 
   /** The number of entries that `toEntries()` would return. */
   get size(): number {
-    const { records, promises, members, hints, metNodes, relearnedIncarnations } = this;
-    const recordEntries = records.size + promises.size + hints.size;
-    const epochEntries =
-      Number(this.epoch !== undefined) + Number(this.vote !== undefined) + Number(this.abstainUpTo > 0);
-    const otherEntries =
-      members.size +
-      metNodes.size +
-      relearnedIncarnations.size +
-      this.processes.size +
-      this.changeRequests.size +
-      Number(this.counter > 0);
-    return recordEntries + epochEntries + otherEntries + this.lostEntryCount + this.#purgeFloors.size;
+    let count = this.records.size + this.promises.size + this.hints.size + this.#purgeFloors.size;
+    count +=
+      this.members.size + this.everSeenNodes.size + this.relearnedIncarnations.size + this.processes.size;
+    count += this.changeRequests.size + this.lostEntryCount;
+    // These take one entry each, if they are set.
+    count += Number(this.epoch !== undefined) + Number(this.epochVote !== undefined);
+    return count + Number(this.abstainUpTo > 0) + Number(this.maxVersionCounter > 0);
   }
 
-  /**
-   * Whether the disk has lost an entry whose key is unknown. That entry could have been anything, even a
-   * vote.
-   */
+  /** Whether the disk has lost an entry whose key is unknown. It could have been anything, even a vote. */
   get hasUnidentifiedLoss(): boolean {
     return this.lostKeys.has(undefined);
   }
@@ -106,7 +98,7 @@ export class DurableState {
       case 'epoch':
         return this.#adoptEpoch(entry);
       case 'vote':
-        this.vote = entry.vote;
+        this.epochVote = entry.vote;
         return;
       case 'abstain':
         this.abstainUpTo = entry.upTo;
@@ -118,7 +110,7 @@ export class DurableState {
       case 'hint':
         return this.hints.put(entry);
       case 'hint-over': {
-        // This kind of entry doubles as the record of a process identity; see `toProcessEntry`.
+        // Process identities are stored in this kind too, because version 0.1.0 would reject a new kind.
         const process = fromProcessEntry(entry);
         if (process !== undefined) this.processes.set(entry.owner, process);
         else this.hints.remove(entry.owner, entry.key, entry.version);
@@ -134,7 +126,7 @@ export class DurableState {
       case 'counter':
         return this.#observeCounter(entry.counter);
       case 'met':
-        this.metNodes.add(entry.node);
+        this.everSeenNodes.add(entry.node);
         // A new node takes over some keys, and does not know their purge floors.
         this.#purgeFloors.clear();
         return;
@@ -144,9 +136,8 @@ export class DurableState {
         for (const key of entry.keys) this.#setRecord(key, undefined);
         return;
       case 'relearned':
-        // If more entries were lost after that recovery began, the losses are still open.
-        if (entry.losses !== this.lostEntryCount) return;
-        this.#clearLosses();
+        // `losses` is the count of recovered entries. If more were lost since, recovery is not over.
+        if (entry.losses === this.lostEntryCount) this.#finishRecovery();
         return;
       default:
         unreachable(entry);
@@ -154,14 +145,14 @@ export class DurableState {
   }
 
   /**
-   * Adopts an epoch. Clears the purge floors, because the new owners of the keys do not know them. With
-   * `anew`, the node lost ownership at some point, and also discards its records, promises and hints.
+   * Clears the purge floors, because the new owners of the keys do not know them. A node that lost ownership
+   * at some point also discards its records, promises and hints.
    */
   #adoptEpoch({ epoch, anew: mustDiscardData }: Extract<LogEntry, { kind: 'epoch' }>): void {
     this.epoch = epoch;
     this.#purgeFloors.clear();
     if (!mustDiscardData) return;
-    this.#clearLosses();
+    this.#finishRecovery();
     this.promises.clear();
     this.hints = new HintStore();
     for (const key of [...this.records.keys()]) this.#setRecord(key, undefined);
@@ -171,7 +162,7 @@ export class DurableState {
    * Marks all losses as recovered. Votes cannot be recovered, so after a loss of unknown content the node
    * abstains from the next two epochs: it may have adopted the first and voted on the second.
    */
-  #clearLosses(): void {
+  #finishRecovery(): void {
     if (this.hasUnidentifiedLoss) this.abstainUpTo = (this.epoch?.number ?? 0) + 2;
     this.lostKeys.clear();
     this.#lostEntries.length = 0;
@@ -192,7 +183,7 @@ export class DurableState {
   }
 
   #observeCounter(counter: number): void {
-    if (counter > this.counter) this.counter = counter;
+    if (counter > this.maxVersionCounter) this.maxVersionCounter = counter;
   }
 
   #setRecord(key: Key, newRecord: StoredRecord | undefined): void {
@@ -204,7 +195,7 @@ export class DurableState {
 
   /** Returns the entries of a snapshot of this state. */
   toEntries(): readonly LogEntry[] {
-    const { epoch, vote, abstainUpTo } = this;
+    const { epoch, epochVote: vote, abstainUpTo, maxVersionCounter: counter } = this;
     const entries: LogEntry[] = [
       // The order matters: `epoch` and `met` entries clear the purge floors, so `purge` entries follow them.
       ...this.#lostEntries,
@@ -215,7 +206,7 @@ export class DurableState {
         this.changeRequests.values(),
         (request): LogEntry => ({ kind: 'ring-change-request', request, isOver: false }),
       ),
-      ...Array.from(this.metNodes, (node): LogEntry => ({ kind: 'met', node })),
+      ...Array.from(this.everSeenNodes, (node): LogEntry => ({ kind: 'met', node })),
       ...Array.from(
         this.relearnedIncarnations,
         ([node, incarnation]): LogEntry => ({ kind: 'peer-relearned', node, incarnation }),
@@ -237,7 +228,7 @@ export class DurableState {
     ];
     // Records make up nearly all entries, so push them directly instead of copying them through a spread.
     for (const record of this.records.values()) entries.push({ kind: 'put', record });
-    if (this.counter > 0) entries.push({ kind: 'counter', counter: this.counter });
+    if (counter > 0) entries.push({ kind: 'counter', counter });
     return entries;
   }
 }

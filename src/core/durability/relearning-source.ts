@@ -41,9 +41,7 @@ export class RelearningSource {
     this.#relearnedIncarnations = new Map(options.log.state.relearnedIncarnations);
   }
 
-  /**
-   * Returns false if the request must be rejected: it targets an incarnation from before a replica relearned.
-   */
+  /** Returns false for a request that targets an incarnation from before a replica relearned. */
   acceptsTargets({ incarnations }: TargetIncarnations): boolean {
     if (incarnations === undefined || this.#relearnedIncarnations.size === 0) return true;
     return incarnations.every(
@@ -57,39 +55,41 @@ export class RelearningSource {
    */
   onRecall(from: NodeId, message: Extract<Message, { kind: 'recall' }>, effects: Effects): void {
     const { after, incarnation } = message;
-    const { lostKeys, hasUnidentifiedLoss } = this.#log.state;
+    const { hasUnidentifiedLoss } = this.#log.state;
     // Do not reply to non-members: an empty page would wrongly tell them that they have nothing to relearn.
     if (hasUnidentifiedLoss || !this.#view.isMember(from)) return;
     this.#rejectEarlierIncarnations(from, incarnation, effects);
-    const isRemainingKeyOfSender = (key: Key | undefined): key is Key =>
+    this.#log.sendWhenDurable({ to: from, message: this.#buildPage(from, after) }, effects);
+  }
+
+  /** Lists the versions and Paxos promises of the first keys after `after` that belong on `replica`. */
+  #buildPage(replica: NodeId, after: Key | undefined): Message {
+    const { lostKeys } = this.#log.state;
+    const isWanted = (key: Key | undefined): key is Key =>
       key !== undefined &&
       (after === undefined || compareText(key, after) > 0) &&
-      this.#view.getReplicas(key).includes(from);
-    const senderKeys = this.#store.keysWithPromises().filter(isRemainingKeyOfSender);
-    const page = senderKeys.slice(0, KEYS_PER_PAGE);
+      this.#view.getReplicas(key).includes(replica);
+    const sortedKeys = this.#store.keysWithRecordOrPromise().filter(isWanted);
+    const page = sortedKeys.slice(0, KEYS_PER_PAGE);
     // `upTo` is the cursor for the next page, and is undefined on the last one.
-    const upTo = senderKeys.length > KEYS_PER_PAGE ? page.at(-1) : undefined;
-    // Include records that are not durable yet. They were accepted before this node began to reject the
-    // earlier incarnation.
-    const entries = listVersions(page, (key) => this.#store.newest(key)?.version);
-    const promises = listVersions(page, (key) => this.#store.getPromise(key));
-    const members = [this.#self, ...this.#view.others];
+    const upTo = sortedKeys.length > KEYS_PER_PAGE ? page.at(-1) : undefined;
     const lostKeysOfPage = [...lostKeys]
-      .filter(isRemainingKeyOfSender)
+      .filter(isWanted)
       .filter((key) => upTo === undefined || compareText(key, upTo) <= 0)
       .sort(compareText);
-    const reply: Message = {
+    return {
       kind: 'recalled',
       after,
-      entries,
-      promises,
+      // Includes records that are not durable yet: they were accepted before the rejections began.
+      entries: listVersions(page, (key) => this.#store.getNewest(key)?.version),
+      promises: listVersions(page, (key) => this.#store.getPromise(key)),
       upTo,
-      members,
+      // The replica may have lost its own list of members, and must ask all of them.
+      members: [this.#self, ...this.#view.others],
       // Send the list whenever this node has losses, even if none is on this page. It warns the receiver that
       // this node no longer knows which deletions it has purged.
       ...(lostKeys.size === 0 ? {} : { lostKeys: lostKeysOfPage }),
     };
-    this.#log.acknowledge({ to: from, message: reply }, effects);
   }
 
   #rejectEarlierIncarnations(node: NodeId, incarnation: number, effects: Effects): void {

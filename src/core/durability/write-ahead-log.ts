@@ -9,10 +9,7 @@ import { Outbox } from '../outbox.ts';
 import type { Settings } from '../settings.ts';
 import { DurableState } from './durable-state.ts';
 
-/**
- * The estimated memory in bytes for an unsynced entry and its waiting acknowledgement, excluding key and
- * value.
- */
+/** The estimated bytes of an unsynced entry and its waiting acknowledgement, excluding key and value. */
 const ENTRY_BYTES = 500;
 
 /** A message that must not be sent until everything that the node has appended so far is durable. */
@@ -30,7 +27,7 @@ type LogSettings = Pick<Settings, 'snapshotAfterEntries' | 'snapshotGrowth' | 'a
 /**
  * The node's side of its write-ahead log. The driver does the actual disk I/O.
  *
- * 1. `append` passes an entry to the driver, and `acknowledge` queues a message behind it.
+ * 1. `append` passes an entry to the driver, and `sendWhenDurable` queues a message behind it.
  * 2. The driver syncs the entry and calls back through `markDurable`.
  * 3. The entry is applied to `state`, and the messages that were waiting for it are sent.
  *
@@ -104,10 +101,10 @@ export class WriteAheadLog {
   }
 
   /** Sends the message now, or as soon as everything appended before is durable. */
-  acknowledge(acknowledgement: Acknowledgement, effects: Effects): void {
+  sendWhenDurable(acknowledgement: Acknowledgement, effects: Effects): void {
     if (this.#batch !== undefined) this.#batch.push(acknowledgement);
     else if (this.#unsyncedEntries.length === 0 || !this.#settings.acknowledgeDurable)
-      this.send(acknowledgement, effects);
+      this.sendWithoutSync(acknowledgement, effects);
     else this.#waitingAcknowledgements.push({ index: this.#nextIndex - 1, acknowledgement });
   }
 
@@ -129,7 +126,7 @@ export class WriteAheadLog {
       if (acknowledgement.keys !== undefined) keys.push(...acknowledgement.keys);
     }
     outbox.sendAll((to, message) => {
-      this.acknowledge({ to, message, notes, keys }, effects);
+      this.sendWhenDurable({ to, message, notes, keys }, effects);
       // The notes of the whole batch are recorded once, with the first message.
       notes = [];
     });
@@ -148,7 +145,7 @@ export class WriteAheadLog {
     const waiting = this.#waitingAcknowledgements;
     for (let next = waiting.first; next !== undefined && next.index <= index; next = waiting.first) {
       waiting.shift();
-      this.send(next.acknowledgement, effects);
+      this.sendWithoutSync(next.acknowledgement, effects);
     }
     this.#snapshotIfLong(effects);
   }
@@ -164,17 +161,14 @@ export class WriteAheadLog {
   }
 
   /** Sends the message without waiting for the disk, unless `interceptAcknowledgement` takes it over. */
-  send(acknowledgement: Acknowledgement, effects: Effects): void {
+  sendWithoutSync(acknowledgement: Acknowledgement, effects: Effects): void {
     if (this.interceptAcknowledgement?.(acknowledgement) === true) return;
     const { to, message, notes } = acknowledgement;
     if (notes !== undefined) for (const note of notes) effects.note(note);
     effects.send(to, message);
   }
 
-  /**
-   * Starts a snapshot when the log is long relative to the state, which keeps the amortized cost per entry
-   * constant.
-   */
+  /** Starts a snapshot when the log is long relative to the state, for a constant amortized cost. */
   #snapshotIfLong(effects: Effects): void {
     const { snapshotAfterEntries, snapshotGrowth } = this.#settings;
     if (snapshotAfterEntries === 0 || this.#snapshotInProgress !== undefined) return;

@@ -11,6 +11,13 @@ import { toProcessEntry } from './process-entry.ts';
 
 type ClaimedMessage = Extract<IdentityMessage, { readonly kind: 'claimed' }>;
 
+/** What a claim says about the claimant's disk. */
+interface DiskState {
+  readonly predecessor: ProcessIdentity | undefined;
+  readonly isOutdated: boolean;
+  readonly logLength: number;
+}
+
 /**
  * A starting process's claim to the node ID on its disk. Claims keep two processes from running as the same
  * node after a data directory has been copied or restored from a backup.
@@ -38,6 +45,7 @@ export class Claim {
   /** The latest reply from each owner. */
   readonly #verdicts = new Map<NodeId, { readonly verdict: ClaimVerdict; readonly receivedAt: Tick }>();
 
+  /** @param processNonce a random number that tells this process from others with a copy of the same disk */
   constructor(options: NodeOptions, processNonce: number, log: WriteAheadLog, now: Tick) {
     const { id, incarnation, founders = [], settings } = options;
     this.#options = options;
@@ -46,7 +54,7 @@ export class Claim {
     this.#initialLogLength = log.durableLength;
     this.#startedAt = now;
     this.#process = {
-      // The driver's boot count may be behind what the log records, so never go below the predecessor's.
+      // The boot count in `options` may be behind what the log records, so stay above the predecessor's.
       incarnation: Math.max(incarnation, (this.#predecessor?.incarnation ?? 0) + 1),
       nonce: processNonce,
     };
@@ -63,24 +71,18 @@ export class Claim {
     return this.#process.incarnation;
   }
 
-  /**
-   * Whether the disk turned out to be outdated, so that the node must recover its data from the other owners.
-   */
+  /** Whether the disk turned out to be outdated, so that the node must recover from the other owners. */
   get isDiskOutdated(): boolean {
     return this.#isDiskOutdated;
   }
 
-  /**
-   * Returns whether an owner has recently refused the claim because another process is running as this node.
-   */
+  /** Returns whether an owner has recently refused the claim because another process runs as this node. */
   isTaken(now: Tick): boolean {
     return this.#registrars.some((id) => this.#isRefusedBy(id, now));
   }
 
-  /**
-   * Logs this process's identity, so that the next process on this disk can prove that it is the successor.
-   */
-  start(effects: Effects): void {
+  /** Logs this process's identity, so that the next one on this disk can prove to be its successor. */
+  logIdentity(effects: Effects): void {
     this.#log.append(toProcessEntry(this.#options.id, this.#process), effects);
   }
 
@@ -91,12 +93,13 @@ export class Claim {
   sendClaim(effects: Effects): void {
     const disk = {
       predecessor: this.#predecessor,
-      relearns: this.#isDiskOutdated,
+      isOutdated: this.#isDiskOutdated,
       logLength: this.#initialLogLength,
     };
     for (const to of this.#registrars) {
       effects.send(to, { kind: 'epoch', number: this.#epoch?.number ?? 0 });
-      if (this.#verdicts.get(to)?.verdict !== 'granted') this.#sendClaimTo(to, disk, effects);
+      if (this.#verdicts.get(to)?.verdict === 'granted') continue;
+      this.#sendClaimTo(to, disk, effects);
     }
   }
 
@@ -105,9 +108,9 @@ export class Claim {
    * older copy of this disk, and introduces this process to new owners.
    */
   reportLogLength(effects: Effects): void {
-    const { durableLength: logLength } = this.#log;
-    for (const to of this.#registrars)
-      this.#sendClaimTo(to, { predecessor: this.#process, relearns: false, logLength }, effects);
+    // This process is now the last one to have used the disk, so it names itself as the predecessor.
+    const disk = { predecessor: this.#process, isOutdated: false, logLength: this.#log.durableLength };
+    for (const to of this.#registrars) this.#sendClaimTo(to, disk, effects);
   }
 
   /** Adopts `epoch` if it is newer and belongs to this cluster. */
@@ -128,21 +131,17 @@ export class Claim {
    * Called when an owner knows of a newer disk for this node. Marks the log as damaged, which triggers
    * recovery, and restarts the claim with a higher incarnation.
    */
-  restartAsOutdated(newestIncarnation: number, effects: Effects): void {
+  reclaimAsOutdated(newestIncarnation: number, effects: Effects): void {
+    // A lost entry without a key means that any key may be affected.
     if (!this.#isDiskOutdated) this.#log.append({ kind: 'lost', key: undefined }, effects);
     this.#isDiskOutdated = true;
-    this.#process = {
-      ...this.#process,
-      incarnation: Math.max(newestIncarnation, this.#process.incarnation) + 1,
-    };
+    const incarnation = Math.max(newestIncarnation, this.#process.incarnation) + 1;
+    this.#process = { ...this.#process, incarnation };
     this.#verdicts.clear();
-    this.start(effects);
+    this.logIdentity(effects);
   }
 
-  /**
-   * Returns whether the claim is granted by the current owners and, during a ring change, by the target
-   * owners.
-   */
+  /** Returns whether the current owners and, during a ring change, the target owners grant the claim. */
   isGranted(now: Tick): boolean {
     if (this.#epoch === undefined) return false;
     const { owners, target = owners } = this.#epoch;
@@ -155,9 +154,7 @@ export class Claim {
     return 2 * this.#countVerdicts(otherOwners, 'outdated') > otherOwners.length;
   }
 
-  /**
-   * Returns whether a majority of the other `owners` agree or, after a wait, a majority including this node.
-   */
+  /** Returns whether a majority of the other `owners` agree or, after a wait, a majority with this node. */
   #isGrantedBy(owners: readonly Owner[], now: Tick): boolean {
     const otherOwners = this.#excludeSelf(owners);
     const grantCount = this.#countVerdicts(otherOwners, 'granted');
@@ -186,31 +183,20 @@ export class Claim {
     return owners.map(({ id }) => id).filter((id) => id !== this.#options.id);
   }
 
-  /**
-   * The nodes to ask: the other owners of the newest known epoch, or the introducers if no epoch is known.
-   */
+  /** The nodes to ask: the other owners of the newest known epoch, or else the introducers. */
   get #registrars(): readonly NodeId[] {
     if (this.#epoch !== undefined) return this.#excludeSelf(presentAndFutureOwners(this.#epoch));
     return this.#options.introducers.filter((id) => id !== this.#options.id);
   }
 
-  #sendClaimTo(
-    to: NodeId,
-    disk: {
-      readonly predecessor: ProcessIdentity | undefined;
-      readonly relearns: boolean;
-      readonly logLength: number;
-    },
-    effects: Effects,
-  ): void {
-    const { predecessor, relearns, logLength } = disk;
+  #sendClaimTo(to: NodeId, { predecessor, isOutdated, logLength }: DiskState, effects: Effects): void {
     const message: IdentityMessage = {
       kind: 'claim',
       claimant: this.#process,
       ...(predecessor === undefined ? {} : { predecessor }),
-      ...(relearns ? { relearns } : {}),
+      ...(isOutdated ? { relearns: true } : {}),
       logLength,
     };
-    this.#log.acknowledge({ to, message }, effects);
+    this.#log.sendWhenDurable({ to, message }, effects);
   }
 }

@@ -5,7 +5,7 @@ import { Node } from '../node.ts';
 import type { NodeOptions } from '../node-options.ts';
 import { UNAVAILABLE } from '../operation.ts';
 import type { Epoch } from '../ownership/epoch.ts';
-import { replyWithEpoch } from '../ownership/epoch-fence.ts';
+import { handleEpochGossip } from '../ownership/epoch-fence.ts';
 import type { Tick } from '../time.ts';
 import { timer } from '../timer.ts';
 import { Identity } from './identity.ts';
@@ -13,7 +13,7 @@ import { Identity } from './identity.ts';
 type Received = Extract<Input, { readonly kind: 'received' }>;
 
 /**
- * The timer for resending the claim. A timer purpose of its own would renumber all timer IDs (see `timer`),
+ * The timer for resending the claim. A timer purpose of its own would renumber all timer IDs (`timer.ts`),
  * and so change run digests. Sharing the ring timer is safe, because `Node` does not exist before the grant.
  */
 const CLAIM_RETRY_TIMER = timer('ring');
@@ -71,19 +71,19 @@ export class GatedNode {
     return this.#node === undefined && this.#identity?.claim.isTaken(now) === true;
   }
 
-  step(input: Input, driverEffects: Effects): void {
-    if (this.#node !== undefined) this.#node.step(input, driverEffects);
-    else if (this.#identity !== undefined) this.#stepBeforeGrant(this.#identity, input, driverEffects);
+  step(input: Input, effects: Effects): void {
+    if (this.#node !== undefined) this.#node.step(input, effects);
+    else if (this.#identity !== undefined) this.#stepBeforeGrant(this.#identity, input, effects);
   }
 
   #stepBeforeGrant(identity: Identity, input: Input, effects: Effects): void {
     const { now } = input;
     switch (input.kind) {
       case 'started':
-        identity.claim.start(effects);
-        return this.#sendClaim(identity, now, effects);
+        identity.claim.logIdentity(effects);
+        return this.#claimOrStart(identity, now, effects);
       case 'elapsed':
-        return this.#sendClaim(identity, now, effects);
+        return this.#claimOrStart(identity, now, effects);
       case 'received':
         this.#receiveBeforeGrant(identity, input, effects);
         return this.#startIfGranted(identity, now, effects);
@@ -105,7 +105,6 @@ export class GatedNode {
 
   #receiveBeforeGrant(identity: Identity, { from, message, now }: Received, effects: Effects): void {
     const { claim } = identity;
-    const { epoch } = claim;
     switch (message.kind) {
       case 'claim':
       case 'claimed': {
@@ -117,21 +116,22 @@ export class GatedNode {
         return claim.updateEpoch(message.epoch);
       case 'epoch':
       case 'ring-wanted':
-        return replyWithEpoch(from, message, epoch, effects);
+        return handleEpochGossip(from, message, claim.epoch, effects);
       default:
       // Ignored, as if the node were down.
     }
   }
 
-  #sendClaim(identity: Identity, now: Tick, effects: Effects): void {
+  /** Sends the claim and schedules a retry. Starts the node if no more replies are needed. */
+  #claimOrStart(identity: Identity, now: Tick, effects: Effects): void {
     identity.claim.sendClaim(effects);
-    // Claims have no retry setting of their own. Like offers of records, they are resent until answered.
+    // Claims have no retry setting of their own, so they borrow that of rebalancing.
     effects.setTimer(CLAIM_RETRY_TIMER, this.#options.settings.offerRetryTicks);
     this.#startIfGranted(identity, now, effects);
   }
 
   #startIfGranted(identity: Identity, now: Tick, effects: Effects): void {
-    if (!identity.updateGranted(now)) return;
+    if (!identity.checkGranted(now)) return;
     effects.note({ kind: 'claim-granted', incarnation: this.incarnation });
     this.#node = new Node({ ...this.#options, incarnation: this.incarnation }, now, identity);
     this.#node.step({ kind: 'started', now }, effects);

@@ -1,6 +1,6 @@
 /**
  * Identifies one process that runs as a node. The random nonce distinguishes processes that were started from
- * copies of the same disk, and therefore have the same incarnation.
+ * copies of the same disk, and therefore have the same incarnation (boot count).
  */
 export interface ProcessIdentity {
   readonly incarnation: number;
@@ -8,8 +8,8 @@ export interface ProcessIdentity {
 }
 
 /**
- * An owner's reply to a claim. `taken`: another process is running as this node. `outdated`: the claimant's
- * disk is an old copy.
+ * The reply of a ring owner (a node that stores a share of the keys) to a claim. `taken`: another process is
+ * running as this node. `outdated`: the claimant's disk is an old copy.
  */
 export type ClaimVerdict = 'granted' | 'taken' | 'outdated';
 
@@ -21,18 +21,15 @@ export type IdentityMessage =
       readonly claimant: ProcessIdentity;
       /** The previous process that used this disk; absent if the disk records none. */
       readonly predecessor?: ProcessIdentity;
-      /**
-       * Set if the claimant knows that its disk is incomplete, and will recover its data from the other
-       * owners.
-       */
+      /** Set if the claimant knows that its disk is incomplete, and will recover from the other owners. */
       readonly relearns?: true;
       /**
-       * The total number of entries ever appended to the log. Until the claim is granted, this is the count
-       * at startup.
+       * The number of entries ever appended to the log; until the grant, the count at startup. A lower count
+       * than the owner has heard before reveals an old copy of the disk.
        */
       readonly logLength: number;
     }
-  /** The reply to `claim`. */
+  /** The reply to `claim`, which may be a refusal. */
   | {
       readonly kind: 'claimed';
       /** Echoed from the claim that this message answers. */

@@ -18,8 +18,9 @@ export class Identity {
   readonly claim: Claim;
   readonly #registrar: Registrar;
   #isGranted = false;
-  #isSuperseded = false;
+  #hasNotedSuperseded = false;
 
+  /** @param processNonce a random number that tells this process from others with a copy of the same disk */
   constructor(options: NodeOptions, processNonce: number, now: Tick) {
     this.log = new WriteAheadLog(options.recovered, options.settings);
     this.claim = new Claim(options, processNonce, this.log, now);
@@ -27,7 +28,7 @@ export class Identity {
   }
 
   /** Returns whether the claim has been granted. Once true, it stays true. */
-  updateGranted(now: Tick): boolean {
+  checkGranted(now: Tick): boolean {
     this.#isGranted ||= this.claim.isGranted(now);
     return this.#isGranted;
   }
@@ -40,18 +41,18 @@ export class Identity {
     if (!isNewVerdict || verdict === 'granted') return;
     effects.note({ kind: 'claim-refused', by: from, because: verdict });
     // After the grant, `outdated` means that a later process has taken over, which `onTimer` checks for.
-    if (verdict === 'outdated' && !this.#isGranted) this.claim.restartAsOutdated(newestIncarnation, effects);
+    if (verdict === 'outdated' && !this.#isGranted) this.claim.reclaimAsOutdated(newestIncarnation, effects);
   }
 
   /**
-   * Called once per ring interval after the grant. Records a `superseded` note if a later process has taken
-   * over.
+   * Called every `ringIntervalTicks` after the grant. Reports the log's length, so that the owners can
+   * recognize an older copy of this disk. Records a `superseded` note if a later process has taken over.
    */
   onTimer(epoch: Epoch | undefined, effects: Effects): void {
     if (epoch !== undefined) this.claim.updateEpoch(epoch);
     this.claim.reportLogLength(effects);
-    if (this.#isSuperseded || !this.claim.isSuperseded) return;
-    this.#isSuperseded = true;
+    if (this.#hasNotedSuperseded || !this.claim.isSuperseded) return;
+    this.#hasNotedSuperseded = true;
     effects.note({ kind: 'superseded', incarnation: this.claim.incarnation });
   }
 }

@@ -9,8 +9,8 @@ type ClaimMessage = Extract<IdentityMessage, { readonly kind: 'claim' }>;
 
 /**
  * Remembers which process runs as each other node, and answers claims: requests from a starting process to
- * run as a node (see `Claim`). A claim is normally granted if the claimant's disk was last used by the
- * remembered process, and its log is at least as long as that process last reported.
+ * run as a node (see `Claim` and `ClaimVerdict`). A claim is normally granted if the remembered process is
+ * the claimant's predecessor (the last to use its disk), and the log is as long as that process last reported.
  */
 export class Registrar {
   readonly #log: WriteAheadLog;
@@ -39,22 +39,17 @@ export class Registrar {
       }
     }
     const newestIncarnation = this.#knownProcesses.get(from)?.incarnation ?? 0;
-    this.#log.acknowledge(
-      { to: from, message: { kind: 'claimed', claimant, verdict, newestIncarnation } },
-      effects,
-    );
+    const reply: IdentityMessage = { kind: 'claimed', claimant, verdict, newestIncarnation };
+    this.#log.sendWhenDurable({ to: from, message: reply }, effects);
   }
 
-  #judge(
-    from: NodeId,
-    { claimant, predecessor, relearns, logLength }: ClaimMessage,
-    isNodeUp: boolean,
-  ): ClaimVerdict {
+  #judge(from: NodeId, claim: ClaimMessage, isNodeUp: boolean): ClaimVerdict {
+    const { claimant, predecessor, relearns: willRecoverData, logLength } = claim;
     const knownProcess = this.#knownProcesses.get(from);
     if (knownProcess === undefined || isSameProcess(knownProcess, claimant)) return 'granted';
-    // A claimant that will recover its data needs no up-to-date disk, but must not displace a running
-    // process.
-    if (relearns === true && claimant.incarnation > knownProcess.incarnation)
+    // A claimant that will recover its data needs no up-to-date disk, but must not displace a running process.
+    // With the same nonce (a random number per process) it is that process, claiming a higher incarnation.
+    if (willRecoverData === true && claimant.incarnation > knownProcess.incarnation)
       return isNodeUp && claimant.nonce !== knownProcess.nonce ? 'taken' : 'granted';
     // This node is behind: other owners have granted a later incarnation in the meantime.
     if (predecessor !== undefined && predecessor.incarnation > knownProcess.incarnation) return 'granted';

@@ -22,7 +22,7 @@ export class KeyLister {
     this.#view = view;
   }
 
-  request(request: RequestId, listing: Listing, effects: Effects): void {
+  start(request: RequestId, listing: Listing, effects: Effects): void {
     effects.setTimer(timer('operation', request), this.#settings.operationTimeoutTicks);
     this.#scanMembers(request, listing, effects);
   }

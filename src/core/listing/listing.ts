@@ -1,9 +1,7 @@
 import type { Key } from '../ids.ts';
 import type { Version } from '../version.ts';
 
-/**
- * A request for one page of keys: those that start with `prefix` and sort after `after` in code-unit order.
- */
+/** A request for one page of keys: those that start with `prefix` and follow `after` in code-unit order. */
 export interface Listing {
   readonly prefix: string;
   /** The `next` cursor of the previous page, or undefined for the first page. */

@@ -20,10 +20,7 @@ export class PendingListing {
   readonly #repliedMembers = new Set<NodeId>();
   readonly #awaitedMembers: Set<NodeId>;
   readonly #newestByKey = new Map<Key, ListedKey>();
-  /**
-   * The smallest key at which a reply was truncated. Results are complete only up to it; undefined if no
-   * reply was truncated.
-   */
+  /** The smallest key at which a reply was truncated, if any. Results are complete only up to it. */
   #completeUpTo: Key | undefined;
   /** How many leading arcs of the ring already have a quorum of replies. */
   #coveredArcCount = 0;
@@ -60,10 +57,7 @@ export class PendingListing {
     return this.#newestByKey.get(key)?.version;
   }
 
-  /**
-   * Returns the page if it is complete, a failure if it never can be, and undefined while replies are
-   * outstanding.
-   */
+  /** Returns the page if it is complete, a failure if it never can be, and otherwise undefined. */
   page(): KeyPage | undefined {
     if (this.#hasQuorumForAllArcs()) return this.#buildPage();
     return this.#awaitedMembers.size === 0 ? UNAVAILABLE : undefined;
@@ -88,9 +82,7 @@ export class PendingListing {
     return true;
   }
 
-  /**
-   * Deleted keys count toward the limit, so that the page boundary does not depend on which replicas replied.
-   */
+  /** Deleted keys count toward the limit, so that the page ends alike whichever replicas have replied. */
   #buildPage(): KeyPage {
     const completeUpTo = this.#completeUpTo;
     const completeKeys = [...this.#newestByKey.values()]

@@ -4,10 +4,7 @@ import { recordAt } from '../record.ts';
 import type { Tick } from '../time.ts';
 import type { ListedKey, Listing } from './listing.ts';
 
-/**
- * One replica's share of a key listing: its first matching keys, including tombstones. `done` if no more
- * follow.
- */
+/** One replica's share of a listing: its first matching keys, with tombstones. `done` if no more follow. */
 export interface ScannedKeys {
   readonly keys: readonly ListedKey[];
   readonly done: boolean;

@@ -49,7 +49,7 @@ export interface DetectorOptions {
   readonly introducers: readonly NodeId[];
   readonly settings: Settings;
   /** The other members that this node knew before it restarted, sorted by ID. Empty at the first boot. */
-  readonly remembered: ReadonlyMap<NodeId, Seat>;
+  readonly membersBeforeRestart: ReadonlyMap<NodeId, Seat>;
   /** The random stream `node/<id>/gossip`. */
   readonly random: RandomStream;
 }
@@ -60,14 +60,9 @@ export interface DetectorOptions {
  */
 export interface FailureDetector {
   readonly view: MembershipView;
-  /**
-   * @param isReady true if the node need not wait to be admitted, because it is an introducer or remembers
-   * members
-   */
-  start(isReady: boolean, now: Tick, effects: Effects): void;
-  /**
-   * Asks a node to admit this one and send its member list. The reply is `joined`, `exchanged` or `waves`.
-   */
+  /** @param isAdmitted true if the node need not wait for an introducer: it is one, or remembers members */
+  start(isAdmitted: boolean, now: Tick, effects: Effects): void;
+  /** Asks a node to admit this one and send its members. The reply is `joined`, `exchanged` or `waves`. */
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void;
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void;
   /** Called when one of the detector's timers fires. `instance` identifies the timer. */

@@ -1,22 +1,22 @@
+/** Shared by the `heartbeat` and `waves` failure detectors: peer selection, and memory for messages. */
 import type { RandomStream } from '../../lib/random.ts';
 import { sampleBelow } from '../../lib/random.ts';
 import type { NodeId } from '../ids.ts';
 
-// Shared by the `heartbeat` and `waves` failure detectors: peer selection, and memory for gossip messages.
-
 /**
  * Picks `fanout` distinct peers uniformly at random for one gossip round, or all peers if there are fewer.
- * @param group the members: `size` includes this node, and `other` indexes the rest
+ * @param group the members: `size` includes this node, and `otherAt` indexes the rest
+ * @param round the number of the round, which selects its random numbers from the stream
  */
 export function drawPeers(
-  group: { readonly size: number; readonly other: (index: number) => NodeId },
+  group: { readonly size: number; readonly otherAt: (index: number) => NodeId },
   fanout: number,
   random: RandomStream,
   round: number,
 ): readonly NodeId[] {
   const peers = sampleBelow(group.size - 1, fanout, random, round);
   // Replace the indexes with node IDs in place, to avoid a second array.
-  for (let index = 0; index < peers.length; index += 1) peers[index] = group.other(peers[index] as number);
+  for (let index = 0; index < peers.length; index += 1) peers[index] = group.otherAt(peers[index] as number);
   return peers as readonly number[] as readonly NodeId[];
 }
 
@@ -27,7 +27,7 @@ const BLOCK_WORDS = 4096;
  * A bump allocator for the payloads of gossip messages, because small typed arrays cost more to allocate than
  * to fill. Reserved ranges are never reused; a block is garbage-collected once no message refers to it.
  */
-export class ListBuffer {
+export class WordAllocator {
   /** The block that holds the most recent reservation. */
   words = new Int32Array(0);
   #usedWords = 0;

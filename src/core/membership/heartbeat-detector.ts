@@ -29,36 +29,37 @@ export class HeartbeatDetector implements FailureDetector {
   #nextRoundAt = 0;
 
   constructor(options: DetectorOptions, now: Tick, listener: MembershipListener) {
-    const { id, incarnation, seat, remembered } = options;
     this.#options = options;
-    this.view = new HeartbeatTable({ id, incarnation, seat, now, remembered }, options.settings, listener);
+    this.view = new HeartbeatTable({ ...options, now }, options.settings, listener);
   }
 
-  start(isReady: boolean, now: Tick, effects: Effects): void {
-    if (isReady) this.#startGossip(now, effects);
+  start(isAdmitted: boolean, now: Tick, effects: Effects): void {
+    if (isAdmitted) this.#startGossip(now, effects);
   }
 
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void {
     const { incarnation, seat } = this.#options;
     // Increment the heartbeat on each attempt, so that the introducer does not ignore a retry as old news.
-    const beat = this.view.incrementHeartbeat(now);
-    const message = { kind: 'join', incarnation, beat } as const;
+    const heartbeat = this.view.incrementHeartbeat(now);
+    const message = { kind: 'join', incarnation, beat: heartbeat } as const;
+    // The seat (zone and weight) is left out if it is the default.
     effects.send(introducer, this.#withCluster(seat === PLAIN_SEAT ? message : { ...message, seat }));
   }
 
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
     switch (message.kind) {
       case 'join':
-        this.view.admit(from, message.incarnation, message.seat ?? PLAIN_SEAT, message.beat, now);
-        effects.send(from, this.#withCluster({ kind: 'joined', members: this.#buildGossipList(now) }));
+        this.view.recordHeartbeat(from, message.incarnation, message.seat ?? PLAIN_SEAT, message.beat, now);
+        effects.send(
+          from,
+          this.#withCluster({ kind: 'joined', members: this.#advanceAndListHeartbeats(now) }),
+        );
         return;
       case 'joined':
         this.view.merge(message.members, now);
-        this.#startGossip(now, effects);
-        return;
+        return this.#startGossip(now, effects);
       case 'gossip':
-        this.view.merge(message.members, now);
-        return;
+        return this.view.merge(message.members, now);
       default:
       // The remaining kinds belong to the other detectors.
     }
@@ -68,39 +69,34 @@ export class HeartbeatDetector implements FailureDetector {
   onTimer(_instance: number, now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     this.#round += 1;
-    const message = this.#withCluster({ kind: 'gossip', members: this.#buildGossipList(now) });
+    const message = this.#withCluster({ kind: 'gossip', members: this.#advanceAndListHeartbeats(now) });
     this.#nextRoundAt = now + settings.gossipIntervalTicks;
     effects.sendAll(drawPeers(this.view, settings.gossipFanout, random, this.#round), message);
-    const { knockEveryRounds: contactRemovedEvery } = settings;
-    if (contactRemovedEvery > 0 && this.#round % contactRemovedEvery === 0)
-      this.#contactRemovedMember(message, effects);
+    this.#contactRemovedMember(message, effects);
     effects.setTimer(GOSSIP_TIMER, settings.gossipIntervalTicks);
   }
 
   /**
    * Increments the own heartbeat, updates the members' states, and returns the list to gossip. If the round
-   * is late, this process was paused and could not receive heartbeats, so that time does not count as
-   * silence.
-   * Source: Dadgar, Phillips and Currey, Lifeguard, 2018, §IV.
+   * is late, this process was paused and could not receive heartbeats, so that time does not count as silence
+   * (setting `excuseByOwnLag`). Source: Dadgar, Phillips and Currey, Lifeguard, 2018, §IV.
    */
-  #buildGossipList(now: Tick): HeartbeatList {
+  #advanceAndListHeartbeats(now: Tick): HeartbeatList {
     if (this.#options.settings.excuseByOwnLag && this.#isGossiping && now > this.#nextRoundAt) {
       this.view.extendDeadlines(now - this.#nextRoundAt, now);
       this.#nextRoundAt = now;
     }
     this.view.incrementHeartbeat(now);
-    return this.view.checkMembers(now);
+    return this.view.checkAndListMembers(now);
   }
 
-  /** Also gossips to a random removed member, in case it has restarted or a partition has healed. */
+  /** Every few rounds, also gossips to a random removed member, in case it is reachable again. */
   #contactRemovedMember(message: MembershipMessage, effects: Effects): void {
-    const { random } = this.#options;
-    const removedMembers = this.view.removed();
-    const index = drawBelow(removedMembers.length, random, {
-      purpose: REMOVED_MEMBER_DRAW,
-      round: this.#round,
-    });
-    const member = removedMembers[index];
+    const { random, settings } = this.#options;
+    const round = this.#round;
+    if (settings.knockEveryRounds === 0 || round % settings.knockEveryRounds !== 0) return;
+    const removed = this.view.removed();
+    const member = removed[drawBelow(removed.length, random, { purpose: REMOVED_MEMBER_DRAW, round })];
     if (member !== undefined) effects.send(member as NodeId, message);
   }
 
@@ -110,12 +106,12 @@ export class HeartbeatDetector implements FailureDetector {
     this.#isGossiping = true;
     this.#nextRoundAt = now + this.#options.settings.gossipIntervalTicks;
     effects.setTimer(GOSSIP_TIMER, this.#options.settings.gossipIntervalTicks);
-    if (this.#options.remembered.size > 0) this.#announceRestart(now, effects);
+    if (this.#options.membersBeforeRestart.size > 0) this.#announceRestart(now, effects);
   }
 
   /** Gossips to all members at once after a restart, so that they address requests to the new incarnation. */
   #announceRestart(now: Tick, effects: Effects): void {
-    const message = this.#withCluster({ kind: 'gossip', members: this.#buildGossipList(now) });
+    const message = this.#withCluster({ kind: 'gossip', members: this.#advanceAndListHeartbeats(now) });
     effects.sendAll([...this.view.others()] as NodeId[], message);
   }
 

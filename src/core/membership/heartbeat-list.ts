@@ -1,6 +1,6 @@
 import { hashColumns } from '../../lib/hash.ts';
 import type { Tick } from '../time.ts';
-import { plainSeats } from './seat.ts';
+import { createDefaultSeats } from './seat.ts';
 
 /**
  * The members that a heartbeat list covers, as parallel arrays with one row per member. Immutable, so that
@@ -30,17 +30,14 @@ export interface HeartbeatList {
   readonly start: number;
 }
 
-/**
- * Sentinel heartbeat for a member about which the sender has no recent news. It is lower than every real
- * heartbeat.
- */
+/** The heartbeat of a member about which the sender has no recent news. Lower than every real one. */
 export const NO_NEWS = -1;
 
 /** Creates `MemberRows`. By default, members have no zone and weight 1. */
 export function createMemberRows(
   ids: Int32Array,
   incarnations: Int32Array,
-  seats = plainSeats(ids.length),
+  seats = createDefaultSeats(ids.length),
 ): MemberRows {
   return { ids, incarnations, seats, fingerprint: hashColumns(ids, incarnations) };
 }

@@ -6,7 +6,7 @@ import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
 import { earliest, isAfter } from '../time.ts';
 import type { MembershipListener, MembershipView } from './detector.ts';
-import { ListBuffer } from './gossip-round.ts';
+import { WordAllocator } from './gossip-round.ts';
 import type { HeartbeatList, MemberRows } from './heartbeat-list.ts';
 import { areSameRows, createMemberRows, mergeHeartbeats, NO_NEWS } from './heartbeat-list.ts';
 import type { Seat } from './seat.ts';
@@ -15,11 +15,12 @@ import { PLAIN_SEAT } from './seat.ts';
 /** The node that owns the table, as of startup. */
 interface BootingNode {
   readonly id: NodeId;
+  /** The node's zone and weight. */
   readonly incarnation: number;
   readonly seat: Seat;
   readonly now: Tick;
   /** The other members that this node knew before it restarted, with their zones and weights. */
-  readonly remembered?: ReadonlyMap<NodeId, Seat>;
+  readonly membersBeforeRestart?: ReadonlyMap<NodeId, Seat>;
 }
 
 // The states of a member.
@@ -33,11 +34,13 @@ const REMOVED = 2;
  * (including this one), sorted by node ID.
  *
  * - `merge` adopts every heartbeat in a gossiped list that is higher than the known one.
- * - `checkMembers` suspects members that have been silent for `suspectAfterTicks`, and removes them after
- *   `removeAfterTicks`. A newer heartbeat makes a member alive again.
+ * - `checkAndListMembers` suspects members that have been silent for `suspectAfterTicks`, and removes them
+ *   after `removeAfterTicks`. A newer heartbeat makes a member alive again.
  *
- * Invariant: within one incarnation (boot), a member's heartbeat only increases, so lists may arrive in any
- * order.
+ * A list of n members has the heartbeat of a row at `words[start + row]`, and the tick at which it was sent at
+ * `words[start + n + row]`. A heartbeat of `NO_NEWS` is below all real ones, so it is never adopted.
+ *
+ * Invariant: within one incarnation (boot), a heartbeat only increases, so lists may arrive in any order.
  *
  * No shared clock is needed, because the receiver converts the ticks in a list to its own clock. Only the low
  * 32 bits of each tick are stored, so compared ticks must be less than 2^31 apart (24 days at 1 ms).
@@ -54,42 +57,41 @@ export class HeartbeatTable implements MembershipView {
   /** When that heartbeat was sent. Removal counts from this time. */
   #sentAt: Int32Array<ArrayBuffer>;
   #states: Int32Array<ArrayBuffer>;
-  /**
-   * The first `#silentCount` entries are the rows that were not `ALIVE` at the last check, in ascending
-   * order.
-   */
+  /** The first `#silentCount` entries are the rows that were not `ALIVE` at the last check, ascending. */
   #silentRows: Int32Array;
   #silentCount = 0;
   /** The latest incarnations that peers have reported for nodes without a recent heartbeat. */
   readonly #reportedIncarnations = new Map<NodeId, number>();
-  #size: number;
+  #memberCount: number;
   /** The cached result of `others`. */
   #others: Int32Array | undefined;
   #selfRow: number;
-  readonly #listBuffer = new ListBuffer();
+  readonly #wordAllocator = new WordAllocator();
 
   constructor(self: BootingNode, settings: Settings, listener: MembershipListener) {
     this.self = self.id;
     this.#settings = settings;
     this.#listener = listener;
-    const ids = Int32Array.from([self.id, ...(self.remembered?.keys() ?? [])]).sort();
+    const ids = Int32Array.from([self.id, ...(self.membersBeforeRestart?.keys() ?? [])]).sort();
     const isOwnId = (id: number) => id === self.id;
     this.#memberRows = createMemberRows(
       ids,
       ids.map((id) => (isOwnId(id) ? self.incarnation : UNKNOWN_INCARNATION)),
-      ids.map((id) => (isOwnId(id) ? self.seat : (self.remembered?.get(id as NodeId) ?? PLAIN_SEAT))),
+      ids.map((id) =>
+        isOwnId(id) ? self.seat : (self.membersBeforeRestart?.get(id as NodeId) ?? PLAIN_SEAT),
+      ),
     );
     this.#beats = Int32Array.from(ids, (id) => (isOwnId(id) ? 0 : NO_NEWS));
     this.#receivedAt = Int32Array.from(ids, () => self.now);
     this.#sentAt = Int32Array.from(ids, () => self.now);
     this.#states = Int32Array.from(ids, () => ALIVE);
     this.#silentRows = new Int32Array(ids.length);
-    this.#size = ids.length;
+    this.#memberCount = ids.length;
     this.#selfRow = lowerBound(ids, self.id);
   }
 
   get size(): number {
-    return this.#size;
+    return this.#memberCount;
   }
 
   members(): Int32Array {
@@ -97,11 +99,12 @@ export class HeartbeatTable implements MembershipView {
   }
 
   others(): Int32Array {
-    return this.#others ?? this.#findOthers();
+    this.#others ??= this.members().filter((id) => id !== this.self);
+    return this.#others;
   }
 
   /** Returns `others()[index]`. */
-  other(index: number): NodeId {
+  otherAt(index: number): NodeId {
     return this.others()[index] as NodeId;
   }
 
@@ -142,7 +145,7 @@ export class HeartbeatTable implements MembershipView {
   }
 
   /** Adds the heartbeat from a join request. */
-  admit(id: NodeId, incarnation: number, seat: Seat, beat: number, now: Tick): void {
+  recordHeartbeat(id: NodeId, incarnation: number, seat: Seat, beat: number, now: Tick): void {
     const memberRows = createMemberRows(Int32Array.of(id), Int32Array.of(incarnation), Int32Array.of(seat));
     this.merge({ memberRows, createdAt: now, words: Int32Array.of(beat, now), start: 0 }, now);
   }
@@ -181,10 +184,7 @@ export class HeartbeatTable implements MembershipView {
     return beat;
   }
 
-  /**
-   * Called after this node was paused. Moves all timestamps forward, so that the pause does not count as
-   * silence.
-   */
+  /** Called after this node was paused. Moves all timestamps forward, so that the pause is not silence. */
   extendDeadlines(pauseTicks: number, now: Tick): void {
     for (let row = 0; row < this.#receivedAt.length; row += 1) {
       this.#receivedAt[row] = earliest(now, (this.#receivedAt[row] as number) + pauseTicks);
@@ -196,14 +196,14 @@ export class HeartbeatTable implements MembershipView {
    * Suspects or removes the members that have been silent for too long, and returns the list to gossip.
    * Silent members appear in the list as `NO_NEWS`.
    */
-  checkMembers(now: Tick): HeartbeatList {
+  checkAndListMembers(now: Tick): HeartbeatList {
     const suspectBefore = now - this.#settings.suspectAfterTicks;
     const removeBefore = now - this.#settings.removeAfterTicks;
     const lastSignOfLife = this.#settings.suspectBySending ? this.#sentAt : this.#receivedAt;
     const rowCount = lastSignOfLife.length;
     this.#silentCount = 0;
-    const start = this.#listBuffer.reserve(2 * rowCount);
-    const { words } = this.#listBuffer;
+    const start = this.#wordAllocator.reserve(2 * rowCount);
+    const { words } = this.#wordAllocator;
     for (let row = 0; row < rowCount; row += 1) {
       words[start + row] = this.#beats[row] as number;
       words[start + rowCount + row] = this.#sentAt[row] as number;
@@ -217,18 +217,10 @@ export class HeartbeatTable implements MembershipView {
     return { memberRows: this.#memberRows, createdAt: now, words, start };
   }
 
-  #findOthers(): Int32Array {
-    this.#others = this.members().filter((id) => id !== this.self);
-    return this.#others;
-  }
-
-  /**
-   * The slow path of `merge`, for a list with different rows: matches rows by node ID, and adds unknown
-   * members.
-   */
+  /** The slow path of `merge`, for a list with different rows: matches rows by ID, and adds new members. */
   #mergeById(list: HeartbeatList, clockOffset: number, now: Tick): void {
     const { ids, incarnations } = list.memberRows;
-    this.#addUnknownMembers(list, clockOffset, now);
+    this.#addMembersAndIncarnations(list, clockOffset, now);
     const ownRows = this.#memberRows;
     const beats = this.#beats;
     const receivedAt = this.#receivedAt;
@@ -253,11 +245,8 @@ export class HeartbeatTable implements MembershipView {
     }
   }
 
-  /**
-   * Adds unknown members and newer incarnations from `list`, unless their heartbeats are old enough for
-   * removal.
-   */
-  #addUnknownMembers(list: HeartbeatList, clockOffset: number, now: Tick): void {
+  /** Adds unknown members and newer incarnations, unless their heartbeats are old enough for removal. */
+  #addMembersAndIncarnations(list: HeartbeatList, clockOffset: number, now: Tick): void {
     const { ids, incarnations } = list.memberRows;
     const ownRows = this.#memberRows;
     // By the sender's clock, like the ticks in the list.
@@ -274,11 +263,8 @@ export class HeartbeatTable implements MembershipView {
       const hasNews = words[start + listRow] !== NO_NEWS;
       if (!hasNews || !isAfter(words[start + ids.length + listRow] as number, removeBefore)) {
         // Too old to make the node a member, but requests to it must still address its latest incarnation.
-        const latestIncarnation = Math.max(
-          this.#reportedIncarnations.get(id as NodeId) ?? UNKNOWN_INCARNATION,
-          incarnations[listRow] as number,
-        );
-        this.#reportedIncarnations.set(id as NodeId, latestIncarnation);
+        const reported = this.#reportedIncarnations.get(id as NodeId) ?? UNKNOWN_INCARNATION;
+        this.#reportedIncarnations.set(id as NodeId, Math.max(reported, incarnations[listRow] as number));
         continue;
       }
       if (!isKnownMember) unknownRows.push(listRow);
@@ -302,7 +288,7 @@ export class HeartbeatTable implements MembershipView {
     if (state === ALIVE) return;
     this.#states[row] = ALIVE;
     if (state === REMOVED) {
-      this.#size += 1;
+      this.#memberCount += 1;
       this.#others = undefined;
     }
     this.#listener(state === REMOVED ? 'joined' : 'cleared', this.#memberRows.ids[row] as NodeId);
@@ -315,7 +301,7 @@ export class HeartbeatTable implements MembershipView {
     if (!isRemoved && state === SUSPECTED) return;
     this.#states[row] = isRemoved ? REMOVED : SUSPECTED;
     if (isRemoved) {
-      this.#size -= 1;
+      this.#memberCount -= 1;
       this.#others = undefined;
     }
     this.#listener(isRemoved ? 'removed' : 'suspected', this.#memberRows.ids[row] as NodeId);
@@ -328,18 +314,20 @@ export class HeartbeatTable implements MembershipView {
 
   /**
    * Inserts rows for new members into every column.
-   * @param unknownRows the indexes in `listRows` of the members to add, in ascending order
+   * @param unknownRows the indexes in `listMembers` of the members to add, in ascending order
    */
-  #insertRows(listRows: MemberRows, unknownRows: readonly number[], now: Tick): void {
+  #insertRows(listMembers: MemberRows, unknownRows: readonly number[], now: Tick): void {
     const { ids, incarnations, seats } = this.#memberRows;
     // For each new member, the existing row that it goes in front of.
-    const insertionRows = unknownRows.map((unknownRow) => this.#findRow(listRows.ids[unknownRow] as number));
+    const insertionRows = unknownRows.map((unknownRow) =>
+      this.#findRow(listMembers.ids[unknownRow] as number),
+    );
     const insertCopies = (column: Int32Array, listColumn: Int32Array) =>
       insertValues(column, insertionRows, (index) => listColumn[unknownRows[index] as number] as number);
     this.#memberRows = createMemberRows(
-      insertCopies(ids, listRows.ids),
-      insertCopies(incarnations, listRows.incarnations),
-      insertCopies(seats, listRows.seats),
+      insertCopies(ids, listMembers.ids),
+      insertCopies(incarnations, listMembers.incarnations),
+      insertCopies(seats, listMembers.seats),
     );
     this.#beats = insertValues(this.#beats, insertionRows, () => NO_NEWS);
     this.#receivedAt = insertValues(this.#receivedAt, insertionRows, () => now);
@@ -351,22 +339,19 @@ export class HeartbeatTable implements MembershipView {
     this.#silentRows.set(
       oldSilentRows.map((row) => row + insertionRows.filter((insertionRow) => insertionRow <= row).length),
     );
-    this.#size += unknownRows.length;
+    this.#memberCount += unknownRows.length;
     this.#others = undefined;
     this.#selfRow = this.#findRow(this.self);
-    for (const unknownRow of unknownRows) this.#listener('joined', listRows.ids[unknownRow] as NodeId);
+    for (const unknownRow of unknownRows) this.#listener('joined', listMembers.ids[unknownRow] as NodeId);
   }
 
-  /**
-   * Adopts a member's newer incarnation. If its zone or weight has changed, so has the ring: report it as
-   * joined.
-   */
-  #updateIncarnation(row: number, listRows: MemberRows, listRow: number): void {
+  /** Adopts a member's newer incarnation. A new zone or weight changes the ring, so it counts as a join. */
+  #updateIncarnation(row: number, listMembers: MemberRows, listRow: number): void {
     const incarnations = this.#memberRows.incarnations.slice();
     const seats = this.#memberRows.seats.slice();
-    const hasSeatChanged = seats[row] !== listRows.seats[listRow];
-    incarnations[row] = listRows.incarnations[listRow] as number;
-    seats[row] = listRows.seats[listRow] as number;
+    const hasSeatChanged = seats[row] !== listMembers.seats[listRow];
+    incarnations[row] = listMembers.incarnations[listRow] as number;
+    seats[row] = listMembers.seats[listRow] as number;
     this.#memberRows = createMemberRows(this.#memberRows.ids, incarnations, seats);
     // Heartbeats restart with each incarnation, so the next one must count as newer.
     this.#beats[row] = NO_NEWS;

@@ -4,8 +4,8 @@ import type { Seat } from './seat.ts';
 import type { Waves } from './waves/waves.ts';
 
 /**
- * The messages of the failure detectors. Deeply immutable. In SWIM messages, `records` holds piggybacked
- * member updates in the packed format of `swim/record.ts`.
+ * The messages of the failure detectors. Deeply immutable; the names are those of the trace format. In SWIM
+ * messages, `records` holds piggybacked member updates in the packed format of `swim/record.ts`.
  */
 export type MembershipMessage = MembershipContent & {
   /** The sender's cluster name, or absent if it is empty. Messages from other clusters are ignored. */
@@ -27,7 +27,7 @@ type MembershipContent =
   | { readonly kind: 'refused' }
   /** `heartbeat` detector: periodic gossip. */
   | { readonly kind: 'gossip'; readonly members: HeartbeatList }
-  /** `waves` detector: periodic gossip, and the reply to `join`. */
+  /** `waves` detector (heartbeats as bit sets): periodic gossip, and the reply to `join`. */
   | { readonly kind: 'waves'; readonly waves: Waves }
   /** SWIM ping. */
   | { readonly kind: 'probe'; readonly sequence: number; readonly records: Int32Array }
@@ -45,8 +45,8 @@ type MembershipContent =
   /** SWIM gossip, which gets no reply. */
   | { readonly kind: 'rumours'; readonly records: Int32Array }
   /**
-   * SWIM state sync: carries all of the sender's records. With `since`, a position in an introducer's
-   * history, both this message and the reply carry only recent updates.
+   * SWIM state sync: carries all of the sender's records. With `since`, a position in an introducer's log of
+   * member changes (`MemberHistory`), both this message and the reply carry only recent updates.
    */
   | { readonly kind: 'exchange'; readonly records: Int32Array; readonly since?: number }
   /** The reply to `exchange`. `upTo` is the value to send as `since` next time. */

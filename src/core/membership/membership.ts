@@ -29,10 +29,10 @@ export class Membership {
   #isAdmitted = false;
 
   constructor(options: DetectorOptions, now: Tick, listener: MembershipListener) {
-    const { id, introducers, remembered, settings, random } = options;
+    const { id, introducers, membersBeforeRestart, settings, random } = options;
     this.#options = options;
     this.#detector = new DETECTORS[settings.detector](options, now, listener);
-    const contacts = new Set([...introducers, ...remembered.keys()]);
+    const contacts = new Set([...introducers, ...membersBeforeRestart.keys()]);
     contacts.delete(id);
     this.#introducerSchedule = new IntroducerSchedule([...contacts], settings, random);
   }
@@ -42,12 +42,12 @@ export class Membership {
   }
 
   start(now: Tick, effects: Effects): void {
-    const { introducers, id, remembered } = this.#options;
-    for (const member of remembered.keys()) effects.note({ kind: 'member-joined', member });
+    const { introducers, id, membersBeforeRestart } = this.#options;
+    for (const member of membersBeforeRestart.keys()) effects.note({ kind: 'member-joined', member });
     const isIntroducer = introducers.includes(id);
     if (isIntroducer) effects.note({ kind: 'group-started' });
     // A restarted node that remembers members can gossip to them without waiting for an introducer.
-    this.#detector.start(isIntroducer || remembered.size > 0, now, effects);
+    this.#detector.start(isIntroducer || membersBeforeRestart.size > 0, now, effects);
     this.#requestAdmission(now, effects);
   }
 

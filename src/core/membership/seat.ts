@@ -2,9 +2,9 @@ import { assert } from '../../lib/assert.ts';
 import type { Brand } from '../../lib/numbers.ts';
 
 /**
- * A member's placement parameters for the hash ring: its zone (failure domain) and its weight. They are
- * packed as `zone * WEIGHT_LIMIT + weight`, so that an `Int32Array` can hold them. A seat changes only on a
- * restart.
+ * What decides a member's share of the hash ring: its zone (failure domain) and its weight. They are packed
+ * as `zone * WEIGHT_LIMIT + weight`, so that an `Int32Array` can hold them; that is also why the getters take
+ * any number. A seat changes only on a restart.
  */
 export type Seat = Brand<number, 'Seat'>;
 
@@ -35,7 +35,6 @@ export function getWeight(seat: number): number {
   return seat % WEIGHT_LIMIT;
 }
 
-/** Returns an array of `count` default seats. */
-export function plainSeats(count: number): Int32Array {
+export function createDefaultSeats(count: number): Int32Array {
   return new Int32Array(count).fill(PLAIN_SEAT);
 }

@@ -28,6 +28,14 @@ const MIN_TIMEOUT_INTERVALS = 2;
 /** The exclusive upper bound of the jitter. */
 const JITTER_INTERVALS = 4;
 
+interface EpochConsensusOptions {
+  readonly id: NodeId;
+  readonly incarnation: number;
+  readonly intervalTicks: Ticks;
+  readonly log: WriteAheadLog;
+  readonly random: RandomStream;
+}
+
 /**
  * Single-decree Paxos on the next epoch (numbered set of ring owners). Every current owner is a voter, and
  * the ring leader is also the proposer. The "slot" is the number of the epoch being decided.
@@ -40,11 +48,7 @@ const JITTER_INTERVALS = 4;
  * Invariant: a vote is durable before it is sent, so at most one epoch is decided per slot.
  */
 export class EpochConsensus {
-  readonly #id: NodeId;
-  readonly #incarnation: number;
-  readonly #intervalTicks: Ticks;
-  readonly #log: WriteAheadLog;
-  readonly #random: RandomStream;
+  readonly #options: EpochConsensusOptions;
   /** The latest vote, which may not be durable yet. */
   #vote: EpochVote | undefined;
   /** How many proposals this node has made. Each attempt draws a different random timeout. */
@@ -55,19 +59,9 @@ export class EpochConsensus {
   /** The tick at which the open proposal is abandoned. */
   #proposalDeadline = 0;
 
-  constructor(options: {
-    readonly id: NodeId;
-    readonly incarnation: number;
-    readonly intervalTicks: Ticks;
-    readonly log: WriteAheadLog;
-    readonly random: RandomStream;
-  }) {
-    this.#id = options.id;
-    this.#incarnation = options.incarnation;
-    this.#intervalTicks = options.intervalTicks;
-    this.#log = options.log;
-    this.#random = options.random;
-    this.#vote = options.log.state.vote;
+  constructor(options: EpochConsensusOptions) {
+    this.#options = options;
+    this.#vote = options.log.state.epochVote;
   }
 
   /** Returns whether this node has a proposal in flight that has not timed out. */
@@ -75,17 +69,12 @@ export class EpochConsensus {
     return this.#proposal !== undefined && now < this.#proposalDeadline;
   }
 
-  /**
-   * Forgets the open proposal. Called when another epoch takes effect, because the proposed epoch number is
-   * then taken.
-   */
+  /** Forgets the open proposal. Called when another epoch takes effect, since its number is then taken. */
   abandonProposal(): void {
     this.#proposal = undefined;
   }
 
-  /**
-   * Starts a new ballot for `proposedEpoch`. Voters in `lostVoters` are permanently gone and are not asked.
-   */
+  /** Starts a new ballot for `proposedEpoch`. The `lostVoters` are permanently gone and are not asked. */
   propose(
     proposedEpoch: Epoch,
     voters: readonly NodeId[],
@@ -93,20 +82,19 @@ export class EpochConsensus {
     now: Tick,
     effects: Effects,
   ): void {
+    const { id, incarnation, intervalTicks, random } = this.#options;
     this.#attemptCount += 1;
     const intervals =
-      MIN_TIMEOUT_INTERVALS + drawBelow(JITTER_INTERVALS, this.#random, { round: this.#attemptCount });
-    this.#proposalDeadline = addTicks(now, (intervals * this.#intervalTicks) as Ticks);
+      MIN_TIMEOUT_INTERVALS + drawBelow(JITTER_INTERVALS, random, { round: this.#attemptCount });
+    this.#proposalDeadline = addTicks(now, (intervals * intervalTicks) as Ticks);
     this.#highestCounter += 1;
-    const ballot = { counter: this.#highestCounter, writer: this.#id, incarnation: this.#incarnation };
+    const ballot = { counter: this.#highestCounter, writer: id, incarnation };
     this.#proposal = new EpochProposal(ballot, proposedEpoch, voters, lostVoters);
     for (const voter of this.#proposal.voters)
       effects.send(voter, { kind: 'prepare-epoch', slot: proposedEpoch.number, ballot });
   }
 
-  /**
-   * Handles a Paxos message. Returns the decided epoch if this message completes a majority of acceptances.
-   */
+  /** Handles a Paxos message. Returns the decided epoch if this completes a majority of acceptances. */
   receive(from: NodeId, message: EpochConsensusMessage, effects: Effects): Epoch | undefined {
     this.#observe(message.ballot);
     switch (message.kind) {
@@ -129,10 +117,7 @@ export class EpochConsensus {
     }
   }
 
-  /**
-   * Casts `nextVote` and replies once it is durable. If `nextVote` is undefined, refuses with the higher
-   * ballot.
-   */
+  /** Casts `nextVote` and replies once it is durable. Without a vote, refuses with the higher ballot. */
   #replyToProposer(nextVote: EpochVote | undefined, from: NodeId, reply: VoterReply, effects: Effects): void {
     if (!this.mayVote(reply.slot)) return;
     if (nextVote === undefined) {
@@ -140,8 +125,8 @@ export class EpochConsensus {
       return effects.send(from, higher === undefined ? reply : { ...reply, higher });
     }
     this.#vote = nextVote;
-    this.#log.append({ kind: 'vote', vote: nextVote }, effects);
-    this.#log.acknowledge({ to: from, message: reply }, effects);
+    this.#options.log.append({ kind: 'vote', vote: nextVote }, effects);
+    this.#options.log.sendWhenDurable({ to: from, message: reply }, effects);
   }
 
   /** Counts a voter's reply to the open proposal. Starts phase 2, or returns the epoch once it is decided. */
@@ -159,11 +144,9 @@ export class EpochConsensus {
     return undefined;
   }
 
-  /**
-   * Returns false if a damaged disk may have lost this node's vote for `slot`. The node must then abstain.
-   */
+  /** Returns false if a damaged disk may have lost this node's vote for `slot`, so that it must abstain. */
   mayVote(slot: number): boolean {
-    const { hasUnidentifiedLoss, abstainUpTo } = this.#log.state;
+    const { hasUnidentifiedLoss, abstainUpTo } = this.#options.log.state;
     return !hasUnidentifiedLoss && slot > abstainUpTo;
   }
 

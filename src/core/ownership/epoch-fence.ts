@@ -1,3 +1,8 @@
+/**
+ * The parts of epoch fencing, which keeps nodes with different rings (epochs) from mixing their quorums.
+ * Senders stamp messages with their epoch number. `Ownership.admitMessage` rejects those from earlier epochs,
+ * and buffers those from later ones. Gossip lets a node that is behind catch up.
+ */
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
@@ -5,22 +10,20 @@ import { KINDS_WITH_EPOCH } from '../message.ts';
 import type { Epoch } from './epoch.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
 
-/**
- * The capacity of `EarlyMessages`. On overflow the oldest message is dropped, as if the network had lost it.
- */
+/** On overflow, the oldest early message is dropped, as if the network had lost it. */
 const MAX_EARLY_MESSAGES = 1024;
 
 /**
- * Sets `inEpoch` on an outgoing message, so that the receiver can detect a sender with a different view of
- * the ring. A new message is modified in place to avoid a copy. A message that is already stamped may be
- * shared with receivers, so it is copied.
- * @param epoch the sender's epoch number, or undefined if `agreedRing` is off
+ * Sets `inEpoch` on an outgoing message. A new message is modified in place to avoid a copy. A message that
+ * is already stamped may be shared with receivers, so it is copied.
+ * @param epochNumber the sender's, or undefined if `agreedRing` is off
  */
-export function stampEpoch(epoch: number | undefined, message: Message): Message {
-  if (epoch === undefined || message.inEpoch === epoch || !KINDS_WITH_EPOCH.has(message.kind)) return message;
+export function stampEpoch(epochNumber: number | undefined, message: Message): Message {
+  if (epochNumber === undefined || message.inEpoch === epochNumber || !KINDS_WITH_EPOCH.has(message.kind))
+    return message;
   // This type drops `readonly` from `inEpoch`, to allow the assignment.
   const stamped: { inEpoch?: number } = message.inEpoch === undefined ? message : { ...message };
-  stamped.inEpoch = epoch;
+  stamped.inEpoch = epochNumber;
   return stamped as Message;
 }
 
@@ -42,11 +45,11 @@ export class EarlyMessages {
 }
 
 /**
- * Handles epoch gossip: sends this node's epoch to a peer that is behind or asks for it, and requests the
- * epoch of a peer that is ahead.
+ * Sends this node's whole epoch (`ring`) to a peer that asks for it or gossips a lower number (`epoch`), and
+ * requests the epoch of a peer that is ahead.
  * @param epoch this node's current epoch, if it has one
  */
-export function replyWithEpoch(
+export function handleEpochGossip(
   from: NodeId,
   message: Extract<OwnershipMessage, { readonly kind: 'epoch' | 'ring-wanted' }>,
   epoch: Epoch | undefined,

@@ -3,10 +3,7 @@ import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import type { Epoch } from './epoch.ts';
 
-/**
- * A Paxos acceptor's state for the next epoch (numbered set of ring owners). Durable before the acceptor
- * replies.
- */
+/** A Paxos acceptor's state for the next epoch (numbered set of ring owners). Durable before it replies. */
 export interface EpochVote {
   /** The number of the epoch being voted on. */
   readonly slot: number;

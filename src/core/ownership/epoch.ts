@@ -37,26 +37,27 @@ export interface Epoch {
   readonly number: number;
   /** Sorted by ID. */
   readonly owners: readonly Owner[];
+  /** The owners after the pending change, sorted by ID. */
   readonly target?: readonly Owner[];
   /** Set while an operator has paused the pending change. No records are moved. */
   readonly paused?: true;
 }
 
 /** Creates epoch 1, in which the founders own the ring. Every founder computes the same one on its own. */
-export function createFirstEpoch(founders: readonly Pick<Owner, 'id' | 'seat'>[], cluster: string): Epoch {
-  assert(founders.length > 0, 'a group has founders');
+export function createFirstEpoch(
+  founders: readonly Pick<Owner, 'id' | 'seat'>[],
+  clusterName: string,
+): Epoch {
+  assert(founders.length > 0, 'a cluster needs at least one founder');
   const foundersHash = founders.map(({ id }) => id).reduce(absorb, founders.length);
   return {
-    cluster: `${cluster}/${finish(foundersHash)}`,
+    cluster: `${clusterName}/${finish(foundersHash)}`,
     number: 1,
     owners: sortOwners(founders.map(({ id, seat }) => ({ id, seat, since: 1 }))),
   };
 }
 
-/**
- * Returns whether an epoch belongs to this node's cluster. A node that has no epoch yet can compare only the
- * cluster name.
- */
+/** Returns whether an epoch is of this node's cluster. A node without an epoch can compare only the name. */
 export function isSameCluster(
   { cluster }: Epoch,
   clusterName: string,
@@ -72,10 +73,8 @@ export function presentAndFutureOwners(epoch: Epoch): readonly Owner[] {
   let allOwners = ownersByEpoch.get(epoch);
   if (allOwners === undefined) {
     const { owners, target = [] } = epoch;
-    allOwners = sortOwners([
-      ...owners,
-      ...target.filter(({ id }) => !owners.some((owner) => owner.id === id)),
-    ]);
+    const joining = target.filter(({ id }) => !owners.some((owner) => owner.id === id));
+    allOwners = sortOwners([...owners, ...joining]);
     ownersByEpoch.set(epoch, allOwners);
   }
   return allOwners;

@@ -1,14 +1,14 @@
+/**
+ * The transitions between epochs (numbered ring configurations) that `RingLeader` can propose. Each function
+ * returns the next epoch, or undefined if the transition does not apply. `Owner` explains `since` and `stays`.
+ */
 import type { NodeId } from '../ids.ts';
-import type { Seat } from '../membership/seat.ts';
 import type { Epoch, Owner } from './epoch.ts';
 import { sortOwners } from './epoch.ts';
 
-// The transitions between epochs (numbered ring configurations) that `RingLeader` can propose. Each function
-// returns the next epoch, or undefined if the transition does not apply.
-
 /** The nodes to add to and remove from the ring. */
 export interface RingChange {
-  readonly join: readonly { readonly id: NodeId; readonly seat: Seat }[];
+  readonly join: readonly Pick<Owner, 'id' | 'seat'>[];
   readonly leave: readonly NodeId[];
 }
 
@@ -34,8 +34,7 @@ export function completeChange({ cluster, number, target }: Epoch): Epoch | unde
   return target === undefined ? undefined : { cluster, number: number + 1, owners: target };
 }
 
-/** Rolls back the pending change. */
-export function undoChange({ cluster, number, owners, target }: Epoch): Epoch | undefined {
+export function rollBackChange({ cluster, number, owners, target }: Epoch): Epoch | undefined {
   return target === undefined ? undefined : { cluster, number: number + 1, owners };
 }
 
@@ -44,11 +43,13 @@ export function undoChange({ cluster, number, owners, target }: Epoch): Epoch | 
  * which voids the leave requests made up to now.
  */
 export function cancelChange(epoch: Epoch): Epoch | undefined {
-  const { number, target = [] } = epoch;
-  const next = undoChange(epoch);
-  const isLeaving = ({ id }: Owner) => !target.some((owner) => owner.id === id);
+  const next = rollBackChange(epoch);
   if (next === undefined) return undefined;
-  const owners = next.owners.map((owner) => (isLeaving(owner) ? { ...owner, stays: number } : owner));
+  const { number: cancelledInEpoch, target = [] } = epoch;
+  const isLeaving = ({ id }: Owner) => !target.some((owner) => owner.id === id);
+  const owners = next.owners.map((owner) =>
+    isLeaving(owner) ? { ...owner, stays: cancelledInEpoch } : owner,
+  );
   return { ...next, owners };
 }
 

@@ -1,24 +1,21 @@
+/** What follows from the number of ring owners: the quorum size, and whether writes wait for more owners. */
 import type { Epoch } from './epoch.ts';
 
 /**
  * Returns the quorum size (W and R): a majority of a key's replicas.
- * @param replicas the configured replication factor
  * @param ownerCount the number of ring owners, which caps the actual number of replicas
  */
-export function majorityOfReplicas(replicas: number, ownerCount: number): number {
-  return Math.floor(Math.min(replicas, ownerCount) / 2) + 1;
+export function majorityOfReplicas(replicationFactor: number, ownerCount: number): number {
+  return Math.floor(Math.min(replicationFactor, ownerCount) / 2) + 1;
 }
 
-/** Returns whether the ring has too few owners for a majority of `replicas`, with no ring change pending. */
-export function isTooSmall({ owners, target }: Epoch, replicas: number): boolean {
-  const fullQuorum = Math.floor(replicas / 2) + 1;
+/** False while a change is pending, because operations then also need a quorum of its `target` owners. */
+export function hasTooFewOwnersForQuorum({ owners, target }: Epoch, replicationFactor: number): boolean {
+  const fullQuorum = Math.floor(replicationFactor / 2) + 1;
   return target === undefined && owners.length < fullQuorum;
 }
 
-/**
- * Returns whether a new cluster (epoch 1) has fewer owners than `expectedOwners`, with no ring change
- * pending.
- */
+/** Returns whether a new cluster (epoch 1) has too few owners, and no change is pending that adds some. */
 export function lacksExpectedOwners({ number, owners, target }: Epoch, expectedOwners: number): boolean {
   return number === 1 && target === undefined && owners.length < expectedOwners;
 }

@@ -20,10 +20,7 @@ export type OwnershipMessage =
   | { readonly kind: 'ring-wanted' }
   /** Sends a ring change request to the ring leader. The name `wish` is part of the released trace format. */
   | { readonly kind: 'wish'; readonly wish: RingChangeRequest }
-  /**
-   * Paxos phase 1 for epoch number `slot`: asks a voter to reject lower ballots and report what it has
-   * accepted.
-   */
+  /** Paxos phase 1 for epoch `slot`: asks a voter to reject lower ballots, and say what it has accepted. */
   | { readonly kind: 'prepare-epoch'; readonly slot: number; readonly ballot: Version }
   /** The reply to `prepare-epoch`. */
   | {
@@ -61,6 +58,7 @@ const KINDS: Readonly<Record<OwnershipMessage['kind'], true>> = {
   'epoch-promised': true,
   'accept-epoch': true,
   'epoch-accepted': true,
+  // From `IdentityMessage`.
   claim: true,
   claimed: true,
 };

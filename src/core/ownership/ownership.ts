@@ -15,9 +15,9 @@ import type { Epoch, Owner } from './epoch.ts';
 import { createFirstEpoch, findOwner, isSameCluster, presentAndFutureOwners } from './epoch.ts';
 import type { EpochConsensusMessage } from './epoch-consensus.ts';
 import { EpochConsensus } from './epoch-consensus.ts';
-import { EarlyMessages, replyWithEpoch } from './epoch-fence.ts';
+import { EarlyMessages, handleEpochGossip } from './epoch-fence.ts';
 import { OperatorRequests } from './operator-requests.ts';
-import { isTooSmall, lacksExpectedOwners } from './owner-count.ts';
+import { hasTooFewOwnersForQuorum, lacksExpectedOwners } from './owner-count.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
 import { isInPendingChange } from './ring-change-request.ts';
@@ -31,6 +31,7 @@ const GOSSIP_PEER_DRAW = 1;
 interface OwnershipOptions {
   readonly id: NodeId;
   readonly incarnation: number;
+  /** This node's zone and weight. */
   readonly seat: Seat;
   readonly settings: Settings;
   /** Undefined if processes do not have to claim their node ID. */
@@ -45,23 +46,15 @@ interface OwnershipOptions {
   readonly random: RandomStream;
   /** Returns whether the local failure detector considers a node to be up. */
   readonly isUp: (node: NodeId) => boolean;
-  /**
-   * Returns the other nodes known to the failure detector, sorted. The same array is returned until they
-   * change.
-   */
+  /** Returns the other nodes that the failure detector knows, sorted: the same array until they change. */
   readonly knownNodes: () => Int32Array;
   /** Asks a node for its member list. */
   readonly requestMembers: (node: NodeId, now: Tick, effects: Effects) => void;
   /** Returns the ring of the current owners, ignoring any pending change. */
   readonly getCurrentRing: () => Ring;
-  /**
-   * Returns whether all records that this node had at the start of the epoch have reached their new replicas.
-   */
+  /** Returns whether all records that this node had when the epoch began have reached their new replicas. */
   readonly hasHandedOver: () => boolean;
-  /**
-   * Called when a new epoch takes effect. `mustDiscardData` is true if this node lost ownership at some point
-   * since its previous epoch, so that its records may be stale.
-   */
+  /** Called when a new epoch takes effect. `mustDiscardData`: the node lost ownership in between. */
   readonly onEpochAdopted: (mustDiscardData: boolean) => void;
 }
 
@@ -88,7 +81,7 @@ export class Ownership {
   readonly #operatorRequests: OperatorRequests;
   /** An epoch that has been appended to the log but is not durable yet. */
   #epochBeingAdopted: Epoch | undefined;
-  #hasLeft = false;
+  #wasAskedToLeave = false;
   /** After its join was rolled back, this node does not ask to join again before this tick. */
   #joinNotBefore = 0;
   /** The cached result of `#findPeers`, with the inputs that it was computed from. */
@@ -112,7 +105,7 @@ export class Ownership {
       intervalTicks: settings.ringIntervalTicks,
     });
     this.#operatorRequests = new OperatorRequests(log);
-    this.#updateHasLeft();
+    this.#updateWasAskedToLeave();
   }
 
   /** The epoch in effect on this node; undefined until the node learns of one. */
@@ -125,11 +118,9 @@ export class Ownership {
     return this.epoch?.number ?? 0;
   }
 
-  /**
-   * Whether an operator has asked this node to leave the ring. If so, it does not rejoin until it restarts.
-   */
-  get hasLeft(): boolean {
-    return this.#hasLeft;
+  /** Whether an operator has asked this node to leave the ring. It then does not rejoin until it restarts. */
+  get wasAskedToLeave(): boolean {
+    return this.#wasAskedToLeave;
   }
 
   /**
@@ -138,10 +129,10 @@ export class Ownership {
    */
   leaderStatus(): { readonly holder: NodeId; readonly missing: readonly NodeId[] | undefined } | undefined {
     const { epoch } = this;
-    const holder = epoch === undefined ? undefined : this.#leader.findLeader(epoch);
-    if (epoch === undefined || holder === undefined) return undefined;
-    const isLeadingChange = holder === this.#options.id && epoch.target !== undefined;
-    return { holder, missing: isLeadingChange ? this.#leader.ownersHandingOver(epoch) : undefined };
+    const leader = epoch === undefined ? undefined : this.#leader.findLeader(epoch);
+    if (epoch === undefined || leader === undefined) return undefined;
+    const isLeadingChange = leader === this.#options.id && epoch.target !== undefined;
+    return { holder: leader, missing: isLeadingChange ? this.#leader.ownersHandingOver(epoch) : undefined };
   }
 
   /** Starts the periodic timer. A founder with a fresh disk also creates the first epoch. */
@@ -164,9 +155,9 @@ export class Ownership {
     const { replicas, expectedOwners } = this.#options.settings;
     if (epoch === undefined) return false;
     if (lacksExpectedOwners(epoch, expectedOwners)) return true;
-    if (!isTooSmall(epoch, replicas)) return false;
+    if (!hasTooFewOwnersForQuorum(epoch, replicas)) return false;
     // A node outside the ring waits for its own join. An owner waits only if it can vote a joining node in.
-    if (findOwner(epoch, this.#options.id) === undefined) return this.#ownJoinRequest(epoch, now).length > 0;
+    if (findOwner(epoch, this.#options.id) === undefined) return this.#wantsToJoin(epoch, now);
     return this.#consensus.mayVote(epoch.number + 1) && this.#leader.hasOpenJoinRequest(epoch);
   }
 
@@ -176,13 +167,13 @@ export class Ownership {
    */
   onMemberJoined(node: NodeId, seat: Seat, now: Tick): void {
     const { epoch } = this;
-    if (epoch?.number !== 1 || !isTooSmall(epoch, this.#options.settings.replicas)) return;
+    if (epoch?.number !== 1 || !hasTooFewOwnersForQuorum(epoch, this.#options.settings.replicas)) return;
     if (findOwner(epoch, node) === undefined) this.#leader.addRequest({ kind: 'join', node, seat }, now);
   }
 
   /** Accepts a ring change request from an operator. */
   requestChange(request: RingChangeRequest, now: Tick, effects: Effects): void {
-    if (request.kind === 'leave' && request.node === this.#options.id) this.#hasLeft = true;
+    if (request.kind === 'leave' && request.node === this.#options.id) this.#wasAskedToLeave = true;
     this.#operatorRequests.add(request, effects);
     this.#sendChangeRequests(now, effects);
   }
@@ -192,7 +183,10 @@ export class Ownership {
     const { settings, identity } = this.#options;
     this.#gossipRoundCount += 1;
     const { epoch } = this;
-    if (epoch !== undefined) this.#leader.updatePresence(epoch, now);
+    if (epoch !== undefined) {
+      this.#leader.updateAbsences(epoch, now);
+      this.#leader.pruneRequests(epoch, now);
+    }
     identity?.onTimer(epoch, effects);
     this.#gossip(now, effects);
     this.#sendChangeRequests(now, effects);
@@ -207,45 +201,45 @@ export class Ownership {
    * while this node asks for the newer epoch.
    */
   admitMessage(from: NodeId, message: Message, effects: Effects): boolean {
-    const { epoch, epochNumber: number } = this;
-    const { inEpoch = number } = message;
+    const { epoch, epochNumber } = this;
+    const { inEpoch = epochNumber } = message;
     // While a newer epoch is waiting for the disk, even messages of the current one are held back.
-    if (inEpoch === number && this.#epochBeingAdopted === undefined) return true;
-    if (epoch !== undefined && inEpoch < number) {
+    if (inEpoch === epochNumber && this.#epochBeingAdopted === undefined) return true;
+    if (epoch !== undefined && inEpoch < epochNumber) {
       effects.send(from, { kind: 'ring', epoch });
       return false;
     }
     this.#earlyMessages.add(from, message);
-    if (inEpoch > (this.#epochBeingAdopted?.number ?? number)) effects.send(from, { kind: 'ring-wanted' });
+    if (inEpoch > (this.#epochBeingAdopted?.number ?? epochNumber))
+      effects.send(from, { kind: 'ring-wanted' });
     return false;
   }
 
-  /**
-   * Removes and returns the buffered messages, or returns none if yet another epoch is about to take effect.
-   */
+  /** Removes and returns the buffered messages, unless yet another epoch is about to take effect. */
   takeEarlyMessages(): readonly { readonly from: NodeId; readonly message: Message }[] {
     return this.#epochBeingAdopted === undefined ? this.#earlyMessages.takeAll() : [];
   }
 
   receive(from: NodeId, message: OwnershipMessage, now: Tick, effects: Effects): void {
-    const { epoch, epochNumber: number } = this;
+    const { epoch, epochNumber } = this;
     const { identity, isUp } = this.#options;
     switch (message.kind) {
-      case 'epoch':
+      case 'epoch': // Gossip of the sender's epoch number.
       case 'ring-wanted':
-        return replyWithEpoch(from, message, epoch, effects);
-      case 'ring':
+        return handleEpochGossip(from, message, epoch, effects);
+      case 'ring': // A whole epoch.
         return this.#adopt(message.epoch, now, effects);
-      case 'wish':
+      case 'wish': // A ring change request.
         return this.#leader.addRequest(message.wish, now);
       case 'report': {
-        const isCurrentEpoch = message.epoch === number && this.#epochBeingAdopted === undefined;
+        // The leader asks whether this node has handed over its records. `reported` says yes.
+        const isCurrentEpoch = message.epoch === epochNumber && this.#epochBeingAdopted === undefined;
         if (isCurrentEpoch && this.#options.hasHandedOver())
-          effects.send(from, { kind: 'reported', epoch: number });
+          effects.send(from, { kind: 'reported', epoch: epochNumber });
         return;
       }
       case 'reported':
-        if (message.epoch === number) this.#leader.recordHandOver(from, number);
+        if (message.epoch === epochNumber) this.#leader.recordHandOver(from, epochNumber);
         return;
       case 'claim':
       case 'claimed':
@@ -256,12 +250,12 @@ export class Ownership {
   }
 
   #receiveConsensus(from: NodeId, message: EpochConsensusMessage, now: Tick, effects: Effects): void {
-    const { epoch, epochNumber: number } = this;
-    const slot = message.kind === 'accept-epoch' ? message.epoch.number : message.slot;
+    const { epoch, epochNumber } = this;
+    const votedNumber = message.kind === 'accept-epoch' ? message.epoch.number : message.slot;
     // That epoch is already decided, so the sender only needs to catch up.
-    if (epoch !== undefined && slot <= number) return effects.send(from, { kind: 'ring', epoch });
+    if (epoch !== undefined && votedNumber <= epochNumber) return effects.send(from, { kind: 'ring', epoch });
     // A node may vote only on the epoch that directly follows its own.
-    if (slot > number + 1) return effects.send(from, { kind: 'ring-wanted' });
+    if (votedNumber > epochNumber + 1) return effects.send(from, { kind: 'ring-wanted' });
     const decidedEpoch = this.#consensus.receive(from, message, effects);
     if (decidedEpoch === undefined || epoch === undefined) return;
     const recipients = new Set(
@@ -307,6 +301,7 @@ export class Ownership {
     const { epoch } = this;
     const detectedNodes = knownNodes();
     const peers = this.#findPeers(epoch, detectedNodes);
+    // The arguments of `draw` only select a number from the stream. The zeros are unused coordinates.
     const randomValue = draw(random, 0, this.#gossipRoundCount, GOSSIP_PEER_DRAW, 0);
     const peer = peers[scale(randomValue, peers.length)];
     if (peer === undefined) return;
@@ -315,9 +310,7 @@ export class Ownership {
       requestMembers(peer, now, effects);
   }
 
-  /**
-   * Returns the other nodes known from the epoch, the failure detector or the configuration, sorted by ID.
-   */
+  /** Returns the other nodes known from the epoch, the failure detector or the configuration, sorted. */
   #findPeers(epoch: Epoch | undefined, detectedNodes: Int32Array): readonly NodeId[] {
     const cache = this.#peerCache;
     if (cache.epoch === epoch && cache.detectedNodes === detectedNodes) return cache.peers;
@@ -330,54 +323,53 @@ export class Ownership {
     return peers;
   }
 
-  /**
-   * Sends the open ring change requests to the leader, skipping those that the pending change already covers.
-   */
+  /** Sends the open ring change requests to the leader, except those that the pending change covers. */
   #sendChangeRequests(now: Tick, effects: Effects): void {
     const { epoch } = this;
     if (epoch === undefined) return;
-    const requests = this.#operatorRequests.removeFulfilled(epoch, effects);
-    this.#updateHasLeft();
+    const { id, seat, replaces } = this.#options;
+    const requests = [...this.#operatorRequests.removeFulfilled(epoch, effects)];
+    this.#updateWasAskedToLeave();
+    if (this.#wantsToJoin(epoch, now))
+      requests.push({ kind: 'join', node: id, seat, ...(replaces.length === 0 ? {} : { replaces }) });
     const leader = this.#leader.findLeader(epoch);
-    for (const request of [...requests, ...this.#ownJoinRequest(epoch, now)]) {
+    for (const request of requests) {
       if (isInPendingChange(request, epoch) || leader === undefined) continue;
-      if (leader === this.#options.id) this.#leader.addRequest(request, now);
+      if (leader === id) this.#leader.addRequest(request, now);
       else effects.send(leader, { kind: 'wish', wish: request });
     }
   }
 
   /**
-   * While this node is an owner, derives `#hasLeft` from the durable leave request. That way the flag
-   * survives a restart, and is cleared if an operator cancels the request.
+   * While this node is an owner, derives the flag from the durable leave request. That way it survives a
+   * restart, and is cleared if an operator cancels the request.
    */
-  #updateHasLeft(): void {
+  #updateWasAskedToLeave(): void {
     const { id } = this.#options;
-    if (findOwner(this.epoch, id) !== undefined) this.#hasLeft = this.#operatorRequests.hasLeaveRequest(id);
+    if (findOwner(this.epoch, id) !== undefined)
+      this.#wasAskedToLeave = this.#operatorRequests.hasLeaveRequest(id);
   }
 
-  /**
-   * Returns a list with this node's join request. The list is empty if the node is or is becoming an owner,
-   * was asked to leave, or recently had its join rolled back.
-   */
-  #ownJoinRequest(epoch: Epoch, now: Tick): readonly RingChangeRequest[] {
-    const { id, seat, replaces } = this.#options;
-    if (findOwner(epoch, id) !== undefined || this.#hasLeft || now < this.#joinNotBefore) return [];
-    return [{ kind: 'join', node: id, seat, ...(replaces.length === 0 ? {} : { replaces }) }];
+  #wantsToJoin(epoch: Epoch, now: Tick): boolean {
+    const isOwnerOrJoining = findOwner(epoch, this.#options.id) !== undefined;
+    return !isOwnerOrJoining && !this.#wasAskedToLeave && now >= this.#joinNotBefore;
   }
 
-  /**
-   * Runs on the leader: proposes the next epoch if one is due, and otherwise polls the owners for their
-   * handover.
-   */
+  /** Runs on the leader: proposes the next epoch if one is due, or else polls the owners' handovers. */
   #advanceChange(epoch: Epoch, now: Tick, effects: Effects): void {
     if (this.#epochBeingAdopted !== undefined || this.#consensus.isProposing(now)) return;
     const ring = this.#options.getCurrentRing();
     const nextEpoch = this.#leader.planNextEpoch(epoch, ring, now);
     if (nextEpoch !== undefined) {
       const lostOwners = this.#leader.lostOwners(epoch);
-      const arcs = this.#leader.countEndangeredArcs(epoch, ring);
+      const endangeredArcCount = this.#leader.countEndangeredArcs(epoch, ring);
       if (lostOwners.length > 0)
-        effects.note({ kind: 'owners-given-up', owners: lostOwners, arcs, of: ring.arcCount });
+        effects.note({
+          kind: 'owners-given-up',
+          owners: lostOwners,
+          arcs: endangeredArcCount,
+          of: ring.arcCount,
+        });
       const voters = epoch.owners.map((owner) => owner.id);
       return this.#consensus.propose(nextEpoch, voters, lostOwners, now, effects);
     }

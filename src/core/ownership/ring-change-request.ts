@@ -6,11 +6,11 @@ import type { RingChange } from './next-epoch.ts';
 
 /**
  * A request to change the owners of the ring. The sender keeps resending it to the ring leader until it is
- * resolved. `epoch` is the number of the epoch in which the request was made. Requests are stored and logged
- * as JSON, so their field names are part of released formats.
+ * resolved. `epoch` is the number of the `Epoch` (agreed set of owners) in which the request was made.
+ * Requests are stored and logged as JSON, so their field names are part of released formats.
  */
 export type RingChangeRequest =
-  /** Adds a node. `replaces` lists permanently lost nodes to remove in the same change. */
+  /** Adds a node with its zone and weight (`seat`). `replaces` lists lost nodes to remove along with it. */
   | {
       readonly kind: 'join';
       readonly node: NodeId;
@@ -37,11 +37,9 @@ export function isResolved(request: RingChangeRequest, currentEpoch: Epoch): boo
   switch (request.kind) {
     case 'leave':
       return !appliesToOwner(findOwner(currentEpoch, request.node), requestedIn);
-    case 'halt': {
-      const { halt: shouldPause } = request;
-      if (!shouldPause) return isResumed(currentEpoch, requestedIn);
+    case 'halt':
+      if (!request.halt) return isResumed(currentEpoch, requestedIn);
       return currentEpoch.number !== requestedIn || currentEpoch.paused === true;
-    }
     case 'cancel':
       return currentEpoch.number !== requestedIn;
   }
@@ -58,14 +56,14 @@ function appliesToOwner(owner: Owner | undefined, requestedIn: number): boolean 
 }
 
 /**
- * Whether a request to resume is fulfilled. If the very next epoch is paused, that may be the result of an
- * earlier pause request, so the request stays open. A pause in any later epoch was requested afterwards.
+ * Whether a request to resume is fulfilled. For a request made in epoch 5, a paused epoch 6 may result from
+ * an earlier pause request, so the request stays open. A pause in epoch 7 or later was requested afterwards.
  */
 function isResumed({ number, paused }: Epoch, requestedIn: number): boolean {
   return number > requestedIn && (paused !== true || number > requestedIn + 1);
 }
 
-/** Whether completing the pending change will fulfil the request. */
+/** Whether the pending change, which makes `target` the owners, will fulfil the request. */
 export function isInPendingChange(request: RingChangeRequest, { target }: Epoch): boolean {
   if (target === undefined || request.kind === 'cancel' || request.kind === 'halt' || isLossReport(request))
     return false;
@@ -85,9 +83,7 @@ export function combineRequests(requests: readonly RingChangeRequest[]): RingCha
   return { join: join.filter(({ id }) => !leave.includes(id)), leave };
 }
 
-/**
- * Whether the request reports a permanently lost node. Such a request stays open until the change completes.
- */
+/** Whether the request reports a permanently lost node. It then stays open until the change completes. */
 export function isLossReport(
   request: RingChangeRequest,
 ): request is Extract<RingChangeRequest, { readonly kind: 'leave' }> {

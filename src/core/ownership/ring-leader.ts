@@ -4,7 +4,13 @@ import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
 import type { Epoch } from './epoch.ts';
 import { presentAndFutureOwners } from './epoch.ts';
-import { beginChange, cancelChange, completeChange, pauseOrResumeChange, undoChange } from './next-epoch.ts';
+import {
+  beginChange,
+  cancelChange,
+  completeChange,
+  pauseOrResumeChange,
+  rollBackChange,
+} from './next-epoch.ts';
 import { majorityOfReplicas } from './owner-count.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
 import {
@@ -20,10 +26,7 @@ type RingLeaderSettings = Pick<
   'replicas' | 'ringIntervalTicks' | 'evictAfterTicks' | 'joinPatienceTicks' | 'countOldOwners'
 >;
 
-/**
- * Senders repeat their requests every ring interval. A request expires after this many intervals without a
- * repeat.
- */
+/** Senders repeat their requests every ring interval. One expires after this many without a repeat. */
 const REQUEST_LIFETIME_INTERVALS = 8;
 
 /**
@@ -31,7 +34,8 @@ const REQUEST_LIFETIME_INTERVALS = 8;
  * `Ownership` acts on its plans only on the leader: the live owner with the lowest ID.
  *
  * The leader makes one change at a time. It:
- * - begins a change when a node or operator requests one, or when an owner has been down for too long;
+ * - begins a change, by naming the future owners as the epoch's `target`, when a node or operator requests
+ *   one, or when an owner has been down for too long;
  * - completes the change once enough old owners have handed over their records;
  * - rolls the change back if a joining node fails or an operator cancels it.
  *
@@ -45,7 +49,7 @@ export class RingLeader {
   /** When each absent owner was first seen down. The wait restarts if an operator cancels the owner's removal. */
   readonly #absences = new Map<
     NodeId,
-    { readonly noticedAt: Tick; readonly removalCancelledIn: number | undefined }
+    { readonly noticedAt: Tick; readonly removalCancelledInEpoch: number | undefined }
   >();
   /** The owners that have finished their handover in the epoch `#handoverEpoch`. */
   readonly #finishedOwners = new Set<NodeId>();
@@ -62,22 +66,27 @@ export class RingLeader {
 
   /** Returns whether there is an open join request from a node that is not an owner yet. */
   hasOpenJoinRequest(epoch: Epoch): boolean {
-    return [...this.#requests.values()].some(
-      ({ request }) => request.kind === 'join' && !isResolved(request, epoch),
-    );
+    return this.#openRequests.some((request) => request.kind === 'join' && !isResolved(request, epoch));
   }
 
-  /** Updates which owners are absent, and drops requests that are resolved, in progress or expired. */
-  updatePresence(epoch: Epoch, now: Tick): void {
+  get #openRequests(): readonly RingChangeRequest[] {
+    return Array.from(this.#requests.values(), ({ request }) => request);
+  }
+
+  updateAbsences(epoch: Epoch, now: Tick): void {
     const owners = presentAndFutureOwners(epoch);
-    for (const { id, stays: removalCancelledIn } of owners) {
+    for (const { id, stays: removalCancelledInEpoch } of owners) {
       const absence = this.#absences.get(id);
       if (this.#isUp(id)) this.#absences.delete(id);
-      else if (absence === undefined || absence.removalCancelledIn !== removalCancelledIn)
-        this.#absences.set(id, { noticedAt: now, removalCancelledIn });
+      else if (absence === undefined || absence.removalCancelledInEpoch !== removalCancelledInEpoch)
+        this.#absences.set(id, { noticedAt: now, removalCancelledInEpoch });
     }
     for (const id of this.#absences.keys())
       if (!owners.some((owner) => owner.id === id)) this.#absences.delete(id);
+  }
+
+  /** Drops the requests that are resolved, in progress or expired. */
+  pruneRequests(epoch: Epoch, now: Tick): void {
     const expiredBefore = now - REQUEST_LIFETIME_INTERVALS * this.#settings.ringIntervalTicks;
     for (const [key, { request, receivedAt }] of this.#requests)
       if (receivedAt < expiredBefore || isResolved(request, epoch) || isInPendingChange(request, epoch))
@@ -90,9 +99,9 @@ export class RingLeader {
   }
 
   /** Records that an owner has sent all of its records to their new replicas. */
-  recordHandOver(from: NodeId, epoch: number): void {
-    if (this.#handoverEpoch !== epoch) this.#finishedOwners.clear();
-    this.#handoverEpoch = epoch;
+  recordHandOver(from: NodeId, epochNumber: number): void {
+    if (this.#handoverEpoch !== epochNumber) this.#finishedOwners.clear();
+    this.#handoverEpoch = epochNumber;
     this.#finishedOwners.add(from);
   }
 
@@ -105,28 +114,30 @@ export class RingLeader {
 
   /** Returns the owners that are down and that an operator has declared permanently lost. */
   lostOwners({ owners }: Epoch): readonly NodeId[] {
-    const requests = [...this.#requests.values()].map(({ request }) => request).filter(isLossReport);
+    const requests = this.#openRequests.filter(isLossReport);
     return owners
       .map(({ id }) => id)
       .filter((id) => !this.#isUp(id) && requests.some(({ node }) => node === id));
   }
 
   /**
-   * Counts the arcs (key ranges) that may have lost writes, because too many of their replicas were declared
-   * lost.
+   * Counts the arcs (key ranges) that may have lost writes, as too many replicas were declared lost.
    * @param ring the ring of the current owners
    */
   countEndangeredArcs(epoch: Epoch, ring: Ring): number {
     const lostOwners = this.lostOwners(epoch);
-    const { replicas } = this.#settings;
-    let endangeredCount = 0;
-    for (let arc = 0; lostOwners.length > 0 && arc < ring.arcCount; arc += 1) {
-      const remainingReplicas = ring
-        .preferenceListOfArc(arc, replicas)
+    if (lostOwners.length === 0) return 0;
+    const requiredCount = this.#requiredReplicas(epoch);
+    return [...this.#listRemainingReplicas(ring, lostOwners)].filter(({ length }) => length < requiredCount)
+      .length;
+  }
+
+  /** Yields the replicas of each arc, without the lost ones. */
+  *#listRemainingReplicas(ring: Ring, lostOwners: readonly NodeId[]): Iterable<readonly NodeId[]> {
+    for (let arc = 0; arc < ring.arcCount; arc += 1)
+      yield ring
+        .preferenceListOfArc(arc, this.#settings.replicas)
         .filter((node) => !lostOwners.includes(node));
-      if (remainingReplicas.length < this.#requiredReplicas(epoch)) endangeredCount += 1;
-    }
-    return endangeredCount;
   }
 
   /**
@@ -134,15 +145,14 @@ export class RingLeader {
    * @param ring the ring of the current owners
    */
   planNextEpoch(epoch: Epoch, ring: Ring, now: Tick): Epoch | undefined {
-    const requests = [...this.#requests.values()].map(({ request }) => request);
+    const requests = this.#openRequests;
+    const { join, leave } = combineRequests(requests);
     if (epoch.target === undefined) {
-      const { join, leave } = combineRequests(requests);
       return beginChange(epoch, { join, leave: [...leave, ...this.#ownersToRemove(epoch, now)] });
     }
     // A change is pending. In order of precedence: cancel it, roll it back, pause or resume it, complete it.
-    const { leave: leaving } = combineRequests(requests);
     if (requests.some(({ kind }) => kind === 'cancel')) return cancelChange(epoch);
-    if (this.#hasJoinFailed(epoch, leaving, now)) return undoChange(epoch);
+    if (this.#hasJoinFailed(epoch, leave, now)) return rollBackChange(epoch);
     // A `halt` request pauses or resumes. One from a later epoch must wait until this node has caught up.
     const pauseRequest = requests.find((request) => request.kind === 'halt' && request.epoch <= epoch.number);
     if (pauseRequest?.kind === 'halt') return pauseOrResumeChange(epoch, pauseRequest.halt);
@@ -179,15 +189,10 @@ export class RingLeader {
    * replicas survive, all of them are required.
    */
   #isHandoverComplete(epoch: Epoch, ring: Ring): boolean {
-    const { replicas, countOldOwners } = this.#settings;
     // This protection is off only to reproduce the loss of writes that it prevents.
-    if (!countOldOwners) return true;
+    if (!this.#settings.countOldOwners) return true;
     if (this.#handoverEpoch !== epoch.number) return false;
-    const lostOwners = this.lostOwners(epoch);
-    for (let arc = 0; arc < ring.arcCount; arc += 1) {
-      const remainingReplicas = ring
-        .preferenceListOfArc(arc, replicas)
-        .filter((node) => !lostOwners.includes(node));
+    for (const remainingReplicas of this.#listRemainingReplicas(ring, this.lostOwners(epoch))) {
       const finishedReplicas = remainingReplicas.filter((node) => this.#finishedOwners.has(node));
       if (finishedReplicas.length < Math.min(this.#requiredReplicas(epoch), remainingReplicas.length))
         return false;

@@ -24,10 +24,8 @@ import type { Stabilizer } from './stabilizer.ts';
 import type { ComparisonResult } from './tombstone-purge.ts';
 import { TombstonePurge } from './tombstone-purge.ts';
 
-const ROUND_TIMER = timer('anti-entropy');
-/**
- * A soft limit on the keys in one reply: slices are never split, and none is added once the limit is reached.
- */
+const PERIODIC_TIMER = timer('anti-entropy');
+/** A soft limit on the keys in a reply: slices are never split, and none is added beyond the limit. */
 const MAX_ENTRIES_PER_REPLY = 1024;
 /** The maximum number of records requested in one message. */
 const MAX_KEYS_PER_REQUEST = 256;
@@ -55,7 +53,8 @@ interface AntiEntropyParts {
  *    are newer on the peer, and offers the records that are newer here.
  *
  * The same timer drives the expiry of values and the purging of tombstones. Invariant: a tombstone is purged
- * only after a comparison with every member has found its slice identical.
+ * only after a comparison with every member has found its slice identical. The highest purged version of a
+ * slice is its "purge floor"; a record at or below it that a node lacks has been deleted (`PurgeFloors`).
  * Source: DeCandia et al., Dynamo, SOSP 2007, §4.7.
  */
 export class AntiEntropy {
@@ -67,13 +66,15 @@ export class AntiEntropy {
   readonly #clock: VersionClock;
   readonly #stabilizer: Stabilizer;
   readonly #takeUnrequested: AntiEntropyParts['takeUnrequested'];
+  /** One Merkle tree per peer, over the keys that both nodes own. */
   readonly #trees: SharedTrees;
+  /** Knows whether every node that might store an old value is present. */
   readonly #fullMembership: FullMembership;
   readonly #purgeFloors: PurgeFloors;
   readonly #tombstonePurge: TombstonePurge;
   readonly #expiry: Expiry;
   /** The comparisons in progress, by peer. */
-  readonly #rounds = new Map<NodeId, ComparisonRound>();
+  readonly #comparisons = new Map<NodeId, ComparisonRound>();
   /** The result of the last completed comparison with each peer. Cleared when the ring changes. */
   readonly #resultsByPeer = new Map<NodeId, ComparisonResult>();
   /** The highest version counter that this class has appended to the log. */
@@ -97,14 +98,14 @@ export class AntiEntropy {
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
     this.#expiry = new Expiry(self, settings, view, store, parts.stabilizer, parts.repropose);
-    for (const key of store.keys()) this.#onRecordChanged(key, undefined, store.get(key));
+    for (const key of store.keys()) this.#onRecordChanged(key, undefined, store.getDurable(key));
     store.addListener((key, before, after) => this.#onRecordChanged(key, before, after));
   }
 
   start(effects: Effects): void {
     this.#fullMembership.add(this.#self, effects);
-    this.#fullMembership.update();
-    this.#scheduleNextRound(effects);
+    this.#fullMembership.rememberRingIfComplete();
+    this.#scheduleTimer(effects);
   }
 
   #onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
@@ -138,75 +139,81 @@ export class AntiEntropy {
 
   /** Like `onRingChanged`, but also clears the purge floors, which the new owners of the keys do not know. */
   onEpochChanged(): void {
-    this.#fullMembership.reset();
+    this.#fullMembership.forgetRing();
     this.#purgeFloors.clear();
     this.onRingChanged();
   }
 
-  /**
-   * Retries unanswered requests, runs expiry and purging, and starts a comparison with the next member.
-   * @param instance identifies the timer: 0 is the round timer, and 1 belongs to `Expiry`
-   */
+  /** Does the periodic work. Timer `instance` 0 is `PERIODIC_TIMER`; the other one belongs to `Expiry`. */
   onTimer(instance: number, now: Tick, effects: Effects): void {
-    if (instance !== 0) return this.#expiry.expireNext(now, effects);
-    for (const round of [...this.#rounds.values()]) {
-      const action = round.checkTimeout(now, this.#settings.offerRetryTicks);
-      if (action === 'give up' || !this.#view.isMember(round.peer)) this.#rounds.delete(round.peer);
-      else if (action === 'repeat') this.#sendComparison(round, now, effects);
+    if (instance !== 0) return this.#expiry.expireBatch(now, effects);
+    this.#retryComparisons(now, effects);
+    this.#fullMembership.rememberRingIfComplete();
+    this.#expiry.sweep(now, effects);
+    const getResults = () => (this.#isSettled ? this.#resultsOfAllMembers() : undefined);
+    this.#tombstonePurge.onTimer(getResults, now, effects);
+    this.#compareWithNextPeer(now, effects);
+    this.#scheduleTimer(effects);
+  }
+
+  #retryComparisons(now: Tick, effects: Effects): void {
+    for (const comparison of [...this.#comparisons.values()]) {
+      const action = comparison.checkTimeout(now, this.#settings.offerRetryTicks);
+      if (action === 'give up' || !this.#view.isMember(comparison.peer))
+        this.#comparisons.delete(comparison.peer);
+      else if (action === 'repeat') this.#sendComparison(comparison, now, effects);
     }
-    this.#fullMembership.update();
-    this.#expiry.onTimer(now, effects);
-    this.#tombstonePurge.onTimer(
-      () => (this.#isSettled ? this.#resultsOfAllMembers() : undefined),
-      now,
-      effects,
-    );
-    const peer = this.#nextPeer();
-    if (peer !== undefined && !this.#rounds.has(peer)) {
-      const round = new ComparisonRound(peer, now);
-      this.#rounds.set(peer, round);
-      this.#sendComparison(round, now, effects);
-    }
-    this.#scheduleNextRound(effects);
+  }
+
+  /** Starts a comparison with the next member, round-robin by ID, unless one is still in progress. */
+  #compareWithNextPeer(now: Tick, effects: Effects): void {
+    const { others } = this.#view;
+    const peer = others.find((member) => member > this.#lastPeerId) ?? others[0];
+    this.#lastPeerId = peer ?? 0;
+    if (peer === undefined || this.#comparisons.has(peer)) return;
+    const comparison = new ComparisonRound(peer, now);
+    this.#comparisons.set(peer, comparison);
+    this.#sendComparison(comparison, now, effects);
   }
 
   /** Handles a peer's `compare`, and replies with the differences. */
   onCompare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, effects: Effects): void {
-    const { round, ring, counter } = message;
+    const { round: requestNumber, ring: ringFingerprint, counter, nodes: treeHashes } = message;
     this.#clock.observeCounter(counter);
     // Nodes with different views of the ring disagree on which keys they share, so they compare nothing.
-    const peerHashes = ring === this.#view.fingerprint ? message.nodes : [];
+    const peerHashes = ringFingerprint === this.#view.fingerprint ? treeHashes : [];
     const differences = this.#describeDifferences(from, peerHashes);
     const reply: Message = {
       kind: 'compared',
-      round,
+      round: requestNumber,
       ...this.#ringAndCounter,
       settled: this.#isSettled,
       ...differences,
     };
     this.#persistCounter(effects);
-    this.#log.acknowledge({ to: from, message: reply }, effects);
+    this.#log.sendWhenDurable({ to: from, message: reply }, effects);
   }
 
   /** For each of the peer's hashes that differs here, lists the child hashes or, for a leaf, the slice's keys. */
   #describeDifferences(peer: NodeId, peerHashes: readonly TreeHash[]) {
-    const nodes: TreeHash[] = [];
+    const childHashes: TreeHash[] = [];
     const slices: SliceList[] = [];
-    const omittedSlices: number[] = [];
+    const omittedLeaves: number[] = [];
     const tree = this.#trees.treeWith(peer);
     let entryCount = 0;
     for (const hash of peerHashes) {
       if (tree.isSame(hash)) continue;
       const slice = sliceOfLeaf(hash.treeNode);
-      if (slice === undefined) nodes.push(...tree.getChildren(hash.treeNode));
-      else if (entryCount >= MAX_ENTRIES_PER_REPLY) omittedSlices.push(hash.treeNode);
+      if (slice === undefined) childHashes.push(...tree.getChildren(hash.treeNode));
+      else if (entryCount >= MAX_ENTRIES_PER_REPLY) omittedLeaves.push(hash.treeNode);
       else {
         const entries = this.#trees.entries(slice, peer);
+        const floor = this.#purgeFloors.getFloor(slice);
         entryCount += entries.length;
-        slices.push(withFloor({ slice, entries }, this.#purgeFloors.getFloor(slice)));
+        slices.push(floor === undefined ? { slice, entries } : { floor, slice, entries });
       }
     }
-    return { nodes, slices, omittedSlices };
+    return { nodes: childHashes, slices, omittedSlices: omittedLeaves };
   }
 
   /**
@@ -215,14 +222,12 @@ export class AntiEntropy {
    */
   #persistCounter(effects: Effects): void {
     const { counter } = this.#clock;
-    if (counter <= Math.max(this.#loggedCounter, this.#log.state.counter)) return;
+    if (counter <= Math.max(this.#loggedCounter, this.#log.state.maxVersionCounter)) return;
     this.#loggedCounter = counter;
     this.#log.append({ kind: 'counter', counter }, effects);
   }
 
-  /**
-   * Handles a peer's reply: repairs the slices that it lists, and descends into the tree nodes that differ.
-   */
+  /** Handles a peer's reply: repairs the slices that it lists, and descends where the trees differ. */
   onCompared(
     from: NodeId,
     message: Extract<Message, { kind: 'compared' }>,
@@ -230,24 +235,21 @@ export class AntiEntropy {
     effects: Effects,
   ): void {
     this.#clock.observeCounter(message.counter);
-    const round = this.#rounds.get(from);
-    if (round === undefined || round.requestNumber !== message.round) return;
+    const comparison = this.#comparisons.get(from);
+    if (comparison === undefined || comparison.requestNumber !== message.round) return;
     if (message.ring !== this.#view.fingerprint) {
-      this.#rounds.delete(from);
+      this.#comparisons.delete(from);
       return;
     }
+    const { startedAt, differingSlices } = comparison;
     const tree = this.#trees.treeWith(from);
     const differingNodes = message.nodes.filter((hash) => !tree.isSame(hash)).map(({ treeNode }) => treeNode);
     for (const sliceList of message.slices)
-      if (!this.#reconcile(from, sliceList, now, effects)) round.differingSlices.add(sliceList.slice);
-    round.addReply([...differingNodes, ...message.omittedSlices]);
-    if (round.isFinished) this.#finishRound(round, message.settled);
-    else this.#sendComparison(round, now, effects);
-  }
-
-  #finishRound({ peer, startedAt, differingSlices }: ComparisonRound, isSettled: boolean): void {
-    this.#rounds.delete(peer);
-    this.#resultsByPeer.set(peer, { startedAt, isSettled, differingSlices });
+      if (!this.#reconcile(from, sliceList, now, effects)) differingSlices.add(sliceList.slice);
+    comparison.addReply([...differingNodes, ...message.omittedSlices]);
+    if (!comparison.isFinished) return this.#sendComparison(comparison, now, effects);
+    this.#comparisons.delete(from);
+    this.#resultsByPeer.set(from, { startedAt, isSettled: message.settled, differingSlices });
   }
 
   /**
@@ -258,45 +260,42 @@ export class AntiEntropy {
   #reconcile(peer: NodeId, { slice, entries, floor }: SliceList, now: Tick, effects: Effects): boolean {
     const peerEntries = new Map(entries.map((entry) => [entry.key, entry]));
     const keysToOffer: Key[] = [];
-    let isEqual = true;
+    let hadDeletedValue = false;
     for (const { key, version } of this.#trees.entries(slice, peer)) {
       const peerEntry = peerEntries.get(key);
       const isPurgedByPeer =
         peerEntry === undefined && isAtOrBelowFloor(version, floor) && this.#purgeFloors.appliesTo(key, peer);
-      if (isPurgedByPeer) isEqual = this.#dropPurged(key, effects) && isEqual;
+      if (isPurgedByPeer) hadDeletedValue = this.#dropDeletedValue(key, effects) || hadDeletedValue;
       else if (peerEntry === undefined || compareVersion(version, peerEntry.version) > 0)
         keysToOffer.push(key);
     }
     const entriesToRequest = entries.filter((entry) => {
-      const record = this.#store.newest(entry.key);
+      const record = this.#store.getNewest(entry.key);
       // A missing record is not requested if this node has purged its tombstone.
       if (record === undefined) return this.#purgeFloors.findBlockingFloor(entry) === undefined;
       return compareVersion(record.version, entry.version) < 0;
     });
     this.#stabilizer.offer(peer, keysToOffer, now, effects);
     this.#requestRecords(peer, this.#takeUnrequested(entriesToRequest, now), effects);
-    return isEqual && keysToOffer.length === 0 && entriesToRequest.length === 0;
+    return !hadDeletedValue && keysToOffer.length === 0 && entriesToRequest.length === 0;
   }
 
   /**
    * Handles a key that the peer has purged but this node still stores. A value is dropped, because the purged
    * tombstone had deleted it. A tombstone is kept until this node purges it too.
-   * @returns true if there was no value to repair
+   * @returns whether there was such a value, even if it cannot be dropped yet
    */
-  #dropPurged(key: Key, effects: Effects): boolean {
-    const record = this.#store.get(key);
-    if (record === undefined || record.value === null) return true;
+  #dropDeletedValue(key: Key, effects: Effects): boolean {
+    const record = this.#store.getDurable(key);
+    if (record === undefined || record.value === null) return false;
     // A newer record is waiting to become durable. Dropping the key would lose that write too.
-    if (this.#store.newest(key) !== record) return false;
+    if (this.#store.getNewest(key) !== record) return true;
     effects.note({ kind: 'value-refuted', key, version: record.version });
     this.#store.drop(key, effects);
-    return false;
+    return true;
   }
 
-  /**
-   * Whether this node may purge: all nodes are present, and it has no records to send and no unrecovered
-   * losses.
-   */
+  /** Whether this node may purge: all nodes are present, and it has nothing to send or to recover. */
   get #isSettled(): boolean {
     return this.#fullMembership.isComplete && this.#stabilizer.isIdle && this.#log.state.lostKeys.size === 0;
   }
@@ -308,9 +307,7 @@ export class AntiEntropy {
       : undefined;
   }
 
-  /**
-   * The sender's ring fingerprint and version counter, which every `compare` and `compared` message carries.
-   */
+  /** The ring fingerprint and version counter, which every `compare` and `compared` message carries. */
   get #ringAndCounter(): { readonly ring: number; readonly counter: number } {
     return { ring: this.#view.fingerprint, counter: this.#clock.counter };
   }
@@ -323,38 +320,29 @@ export class AntiEntropy {
     }
   }
 
-  #sendComparison(round: ComparisonRound, now: Tick, effects: Effects): void {
-    const tree = this.#trees.treeWith(round.peer);
+  #sendComparison(comparison: ComparisonRound, now: Tick, effects: Effects): void {
+    const tree = this.#trees.treeWith(comparison.peer);
     // A retry keeps the number of its request, so that a late reply to the first attempt still counts.
-    if (round.isAnswered) this.#requestCount += 1;
-    const nodes = round.nextRequest(this.#requestCount, now).map((treeNode) => tree.hashAt(treeNode));
+    if (comparison.isAnswered) this.#requestCount += 1;
+    const treeHashes = comparison
+      .nextRequest(this.#requestCount, now)
+      .map((treeNode) => tree.hashAt(treeNode));
+    const { peer, requestNumber } = comparison;
     const { ring, counter } = this.#ringAndCounter;
-    effects.send(round.peer, { kind: 'compare', round: round.requestNumber, ring, counter, nodes });
+    effects.send(peer, { kind: 'compare', round: requestNumber, ring, counter, nodes: treeHashes });
   }
 
-  /** Picks the next member to compare with, round-robin by ID. */
-  #nextPeer(): NodeId | undefined {
-    const others = this.#view.others;
-    const next = others.find((member) => member > this.#lastPeerId) ?? others[0];
-    this.#lastPeerId = next ?? 0;
-    return next;
-  }
-
-  /** Schedules the rounds so that every member is compared once within the interval. */
-  #scheduleNextRound(effects: Effects): void {
+  /** Spaces the comparisons so that every member is compared once within the interval. */
+  #scheduleTimer(effects: Effects): void {
     const { antiEntropyIntervalTicks, offerRetryTicks } = this.#settings;
     const intervalPerPeer = Math.floor(antiEntropyIntervalTicks / Math.max(1, this.#view.others.length));
     // A node cannot serve its lost keys until it has compared with its peers, so hurry.
     const delay =
       this.#log.state.lostKeys.size > 0 ? Math.min(intervalPerPeer, offerRetryTicks) : intervalPerPeer;
-    effects.setTimer(ROUND_TIMER, ticks(Math.max(1, delay)));
+    effects.setTimer(PERIODIC_TIMER, ticks(Math.max(1, delay)));
   }
 }
 
 function isAtOrBelowFloor(version: Version, floor: Version | undefined): boolean {
   return floor !== undefined && compareVersion(version, floor) <= 0;
-}
-
-function withFloor(sliceList: SliceList, floor: Version | undefined): SliceList {
-  return floor === undefined ? sliceList : { floor, ...sliceList };
 }

@@ -11,14 +11,12 @@ import { timer } from '../timer.ts';
 import { compareVersion } from '../version.ts';
 import type { Stabilizer } from './stabilizer.ts';
 
-/**
- * The timer for the next batch of expired keys. It shares the anti-entropy purpose, which uses instance 0.
- */
+/** The timer for `expireBatch`. `AntiEntropy` receives it, and tells it from its own by the 1. */
 const EXPIRY_TIMER = timer('anti-entropy', 1);
 
 /**
  * Deletes values whose time to live has run out, even if nobody reads them. The primary replica of the key
- * writes a tombstone and offers it to the other replicas. Driven by the timer of `AntiEntropy`.
+ * writes a tombstone, which `Stabilizer` sends to the other replicas. `AntiEntropy` calls `sweep` periodically.
  *
  * A read at level `quorum` or above that finds an expired value writes the same tombstone to a quorum before
  * it replies. Otherwise clock skew could make the value reappear for a later reader.
@@ -53,18 +51,19 @@ export class Expiry {
   /** Tracks the expiry time of a key's durable record. */
   onRecordChanged(key: Key, record: StoredRecord | undefined): void {
     if (record?.expires !== undefined) this.#expiresAtByKey.set(key, record.expires);
+    // The size check skips a hash lookup per write while no value has a time to live.
     else if (this.#expiresAtByKey.size > 0) this.#expiresAtByKey.delete(key);
   }
 
   /** Collects the expired keys, unless some are still queued, and processes the first batch. */
-  onTimer(now: Tick, effects: Effects): void {
+  sweep(now: Tick, effects: Effects): void {
     if (this.#expiredKeys.length === 0)
       for (const [key, expiresAt] of this.#expiresAtByKey) if (expiresAt <= now) this.#expiredKeys.push(key);
-    this.expireNext(now, effects);
+    this.expireBatch(now, effects);
   }
 
   /** Processes one batch of expired keys. Batching keeps a mass expiry from blocking client requests. */
-  expireNext(now: Tick, effects: Effects): void {
+  expireBatch(now: Tick, effects: Effects): void {
     // The batches have the same size and spacing as those of rebalancing.
     const { offersAtOnce, stabilizeDelayTicks } = this.#settings;
     for (const key of this.#expiredKeys.splice(0, offersAtOnce)) this.#expire(key, now, effects);
@@ -73,7 +72,7 @@ export class Expiry {
 
   #expire(key: Key, now: Tick, effects: Effects): void {
     const [primary, ...otherReplicas] = this.#view.getReplicas(key);
-    const record = this.#store.newest(key);
+    const record = this.#store.getNewest(key);
     if (primary !== this.#self || record === undefined || !isExpired(record, now)) return;
     const tombstone = recordAt(record, now);
     const promised = this.#store.getPromise(key);

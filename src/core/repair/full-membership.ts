@@ -7,8 +7,10 @@ import type { RingView } from '../ring/ring-view.ts';
 /**
  * Tracks whether every node that might store an old value is present. Tombstones may only be purged then.
  *
- * With `agreedRing`, that means all owners are up and no ring change is pending. Otherwise it means every
+ * With an agreed ring, that means all owners are up and no ring change is pending. Otherwise it means every
  * node that this node has ever seen, because a removed node may return with values whose tombstones are gone.
+ *
+ * It also remembers the ring of such a moment, which tells the true replicas of a key from stand-ins.
  */
 export class FullMembership {
   readonly #isRingAgreed: boolean;
@@ -24,10 +26,10 @@ export class FullMembership {
     this.#isRingAgreed = isRingAgreed;
     this.#view = view;
     this.#log = log;
-    for (const member of log.state.metNodes) this.#everSeenNodes.add(member);
+    for (const member of log.state.everSeenNodes) this.#everSeenNodes.add(member);
   }
 
-  /** Durably records a member, and returns true if it had never been seen. A no-op with `agreedRing`. */
+  /** Durably records a member, and returns true if it had never been seen. A no-op with an agreed ring. */
   add(member: NodeId, effects: Effects): boolean {
     if (this.#isRingAgreed || this.#everSeenNodes.has(member)) return false;
     this.#everSeenNodes.add(member);
@@ -39,7 +41,7 @@ export class FullMembership {
 
   /** Whether all nodes are present. */
   get isComplete(): boolean {
-    if (this.#isRingAgreed) return this.#view.isComplete;
+    if (this.#isRingAgreed) return this.#view.isStableAndAllUp;
     const { members } = this.#view;
     // The view returns the same array until its members change.
     if (this.#checkedMembers !== members) {
@@ -49,24 +51,19 @@ export class FullMembership {
     return this.#isComplete;
   }
 
-  /** Forgets the remembered ring. Called when a new epoch takes effect. */
-  reset(): void {
+  /** Called when a new epoch takes effect. */
+  forgetRing(): void {
     this.#fullRing = undefined;
   }
 
-  /**
-   * Remembers the ring if all nodes are present. Call this regularly, so that such a moment is not missed.
-   */
-  update(): void {
+  /** Call this regularly, so that a moment in which all nodes are present is not missed. */
+  rememberRingIfComplete(): void {
     if (this.#fullRing === undefined && this.isComplete) this.#fullRing = this.#view.ring;
   }
 
-  /**
-   * The ring with all nodes present, or undefined if this node has not seen it since startup or the last
-   * reset.
-   */
-  get ring(): ReplicaPlacement | undefined {
-    this.update();
+  /** Returns the ring with all nodes present, if this node has seen it since startup and `forgetRing`. */
+  findFullRing(): ReplicaPlacement | undefined {
+    this.rememberRingIfComplete();
     return this.#fullRing;
   }
 }

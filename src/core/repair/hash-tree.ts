@@ -26,9 +26,7 @@ export function sliceOfLeaf(treeNode: number): number | undefined {
   return treeNode < FIRST_LEAF ? undefined : treeNode - FIRST_LEAF;
 }
 
-/**
- * The value to XOR into a slice when one of its keys changes. It is the same for every tree that has the key.
- */
+/** The value to XOR into a slice when one of its keys changes. The same for every tree that has the key. */
 interface TreeChange {
   readonly slice: number;
   readonly high: number;

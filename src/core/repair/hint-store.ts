@@ -12,10 +12,7 @@ export interface Hint {
   readonly until: Tick;
 }
 
-/**
- * The in-memory index of a node's durable hints, with the newest hint per owner and key. Part of
- * `DurableState`.
- */
+/** The index of a node's durable hints, with the newest hint per owner and key. Part of `DurableState`. */
 export class HintStore {
   readonly #byOwner = new Map<NodeId, Map<Key, Hint>>();
   #size = 0;
@@ -44,10 +41,7 @@ export class HintStore {
     return this.#byOwner.get(owner)?.get(key);
   }
 
-  /**
-   * Adds a hint, unless there is already a newer one for the same owner and key. Hints can arrive out of
-   * order.
-   */
+  /** Adds a hint, unless there is a newer one for the same owner and key: hints can arrive out of order. */
   put(hint: Hint): void {
     const { owner, record } = hint;
     const previousHint = this.get(owner, record.key);
@@ -57,7 +51,7 @@ export class HintStore {
     const hints = this.#byOwner.get(owner) ?? new Map<Key, Hint>();
     this.#byOwner.set(owner, hints.set(record.key, hint));
     this.#size += 1;
-    this.#bytes += hintBytes(record);
+    this.#bytes += sizeOfHint(record);
   }
 
   /** Removes a hint, unless it is newer than `version`. */
@@ -69,7 +63,7 @@ export class HintStore {
     hints.delete(key);
     if (hints.size === 0) this.#byOwner.delete(owner);
     this.#size -= 1;
-    this.#bytes -= hintBytes(hint.record);
+    this.#bytes -= sizeOfHint(hint.record);
   }
 
   *[Symbol.iterator](): Iterator<Hint> {
@@ -78,7 +72,7 @@ export class HintStore {
 }
 
 /** Returns the UTF-8 size of a record's key and value. */
-export function hintBytes({ key, value }: StoredRecord): number {
+export function sizeOfHint({ key, value }: StoredRecord): number {
   return utf8Length(key) + utf8Length(value ?? '');
 }
 

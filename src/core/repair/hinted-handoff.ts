@@ -11,7 +11,7 @@ import { timer } from '../timer.ts';
 import type { KeyVersion } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import type { Hint } from './hint-store.ts';
-import { hintBytes } from './hint-store.ts';
+import { sizeOfHint } from './hint-store.ts';
 
 const HAND_OFF_TIMER = timer('hand-off');
 const MAX_BATCH_SIZE = 256;
@@ -49,30 +49,28 @@ export class HintedHandoff {
     if (this.#log.state.hints.size > 0) this.#schedule(effects);
   }
 
-  /**
-   * Stores a hint unless this node has the same or a newer one. For a sloppy write, confirms once it is
-   * durable.
-   */
+  /** Stores a hint unless this node has the same or a newer one. */
   storeHint(from: NodeId, message: Extract<Message, { kind: 'hint' }>, now: Tick, effects: Effects): void {
     const { request, owner, record } = message;
     const { hints } = this.#log.state;
     const existingHint = hints.get(owner, record.key);
     if (existingHint === undefined || compareVersion(existingHint.record.version, record.version) < 0) {
-      const bytes = hintBytes(record);
+      const bytes = sizeOfHint(record);
       if (hints.bytes + this.#pendingBytes + bytes > this.#settings.hintBytes) {
         effects.note({ kind: 'hint-dropped', owner, key: record.key, reason: 'full' });
         return;
       }
       this.#pendingBytes += bytes;
-      const until = addTicks(now, this.#settings.hintLifeTicks);
-      this.#log.append({ kind: 'hint', owner, record, until }, effects, () => {
+      const expiresAt = addTicks(now, this.#settings.hintLifeTicks);
+      this.#log.append({ kind: 'hint', owner, record, until: expiresAt }, effects, () => {
         this.#pendingBytes -= bytes;
       });
       effects.note({ kind: 'hint-kept', owner, key: record.key });
       this.#schedule(effects);
     }
+    // Only a sloppy write, whose hints count toward its quorum, has a request that waits for confirmation.
     if (request !== undefined)
-      this.#log.acknowledge({ to: from, message: { kind: 'hinted', request, owner } }, effects);
+      this.#log.sendWhenDurable({ to: from, message: { kind: 'hinted', request, owner } }, effects);
   }
 
   /** Drops expired hints, and sends the next batch to each owner that is up. */
@@ -81,12 +79,12 @@ export class HintedHandoff {
     const { hints } = this.#log.state;
     for (const hint of [...hints]) {
       if (this.#isExpired(hint, now)) this.#dropHint(hint, 'expired', effects);
-      // Without an agreed ring, a removed member may come back as an owner, so its hints are kept.
+      // Only an agreed ring tells that an owner has left for good. Otherwise it may be back for its hints.
       else if (this.#settings.agreedRing && !this.#view.isMember(hint.owner))
         this.#dropHint(hint, 'owner-left', effects);
     }
     for (const owner of hints.owners())
-      if (this.#view.isPresentMember(owner)) this.#sendBatch(owner, now, effects);
+      if (this.#view.isLiveMember(owner)) this.#sendBatch(owner, now, effects);
     if (hints.size > 0 || this.#pendingBytes > 0) this.#schedule(effects);
   }
 
@@ -123,9 +121,7 @@ export class HintedHandoff {
     effects.send(owner, { kind: 'store', request: undefined, records });
   }
 
-  /**
-   * A hint that would outlive a new one also counts as expired, because the clock must have been set back.
-   */
+  /** A hint that would outlive a new one also counts as expired: the clock must have been set back. */
   #isExpired({ until: expiresAt }: Hint, now: Tick): boolean {
     return expiresAt <= now || expiresAt > addTicks(now, this.#settings.hintLifeTicks);
   }

@@ -3,37 +3,37 @@ import type { Key, NodeId } from '../ids.ts';
 import type { Tick } from '../time.ts';
 
 /**
- * The unconfirmed offers of a `Stabilizer`. An offer tells a replica that it should have a certain key, and
- * is resent until the replica confirms it.
+ * The offers of a `Stabilizer` that are pending. An offer tells a replica that it should have a certain key,
+ * and is resent until the replica confirms it.
  */
 export class PendingOffers {
-  /** When each offer is next due, by receiver and key. */
+  /** When each offer is next due, by replica and key. */
   readonly #dueTicks = new Map<NodeId, Map<Key, number>>();
   #size = 0;
-  /** The offers added since the last call to `keepOnly`. */
-  #newOffers: (readonly [to: NodeId, key: Key])[] = [];
+  /** The offers added since the last call to `keepOnly` or `filterNew`. */
+  #newOffers: (readonly [replica: NodeId, key: Key])[] = [];
 
-  /** The number of open offers. A key offered to two replicas counts twice. */
+  /** The number of pending offers. A key offered to two replicas counts twice. */
   get size(): number {
     return this.#size;
   }
 
-  /** Adds an offer that is first sent at tick `dueAt`. A no-op if the offer is already open. */
-  add(to: NodeId, key: Key, dueAt: number): void {
-    let keys = this.#dueTicks.get(to);
+  /** Adds an offer that is first sent at tick `dueAt`. A no-op if the offer is already pending. */
+  add(replica: NodeId, key: Key, dueAt: number): void {
+    let keys = this.#dueTicks.get(replica);
     if (keys === undefined) {
       keys = new Map();
-      this.#dueTicks.set(to, keys);
+      this.#dueTicks.set(replica, keys);
     }
     if (keys.has(key)) return;
     keys.set(key, dueAt);
     this.#size += 1;
-    this.#newOffers.push([to, key]);
+    this.#newOffers.push([replica, key]);
   }
 
-  /** Closes an offer. Returns whether it was open. */
-  confirm(to: NodeId, key: Key): boolean {
-    const wasPending = this.#dueTicks.get(to)?.delete(key) ?? false;
+  /** Returns whether the offer was pending. */
+  remove(replica: NodeId, key: Key): boolean {
+    const wasPending = this.#dueTicks.get(replica)?.delete(key) ?? false;
     if (wasPending) this.#size -= 1;
     return wasPending;
   }
@@ -44,46 +44,40 @@ export class PendingOffers {
     return false;
   }
 
-  /**
-   * Closes the offers for which `isNeeded` returns false.
-   * @param scope `new` checks only the offers added since the last call
-   */
-  keepOnly(isNeeded: (key: Key, to: NodeId) => boolean, scope: 'all' | 'new' = 'all'): void {
-    if (scope === 'new')
-      for (const [to, key] of this.#newOffers) if (!isNeeded(key, to)) this.confirm(to, key);
-    if (scope === 'all')
-      for (const [to, keys] of this.#dueTicks)
-        for (const key of [...keys.keys()]) if (!isNeeded(key, to)) this.confirm(to, key);
+  /** Removes the offers for which `isNeeded` returns false. */
+  keepOnly(isNeeded: (key: Key, replica: NodeId) => boolean): void {
+    for (const [replica, keys] of this.#dueTicks)
+      for (const key of [...keys.keys()]) if (!isNeeded(key, replica)) this.remove(replica, key);
     this.#newOffers = [];
   }
 
-  /** Returns whether any open offer satisfies `condition`. */
-  some(condition: (key: Key, to: NodeId) => boolean): boolean {
-    for (const [to, keys] of this.#dueTicks)
-      for (const key of keys.keys()) if (condition(key, to)) return true;
+  /** Like `keepOnly`, but checks only the new offers. Enough if `isNeeded` has not changed for the others. */
+  filterNew(isNeeded: (key: Key, replica: NodeId) => boolean): void {
+    for (const [replica, key] of this.#newOffers) if (!isNeeded(key, replica)) this.remove(replica, key);
+    this.#newOffers = [];
+  }
+
+  some(condition: (key: Key, replica: NodeId) => boolean): boolean {
+    for (const [replica, keys] of this.#dueTicks)
+      for (const key of keys.keys()) if (condition(key, replica)) return true;
     return false;
   }
 
-  /** Groups the open offers by key: returns the replicas that have yet to confirm each key. */
-  targetsByKey(): ReadonlyMap<Key, readonly NodeId[]> {
-    const targets = new Map<Key, NodeId[]>();
-    for (const [to, keys] of this.#dueTicks) {
-      for (const key of keys.keys()) {
-        const nodes = targets.get(key);
-        if (nodes === undefined) targets.set(key, [to]);
-        else nodes.push(to);
-      }
-    }
-    return targets;
+  /** Returns the replicas that have yet to confirm each key. */
+  replicasByKey(): ReadonlyMap<Key, readonly NodeId[]> {
+    const replicasByKey = new Map<Key, NodeId[]>();
+    for (const [replica, keys] of this.#dueTicks)
+      for (const key of keys.keys()) replicasByKey.set(key, [...(replicasByKey.get(key) ?? []), replica]);
+    return replicasByKey;
   }
 
   /**
-   * Returns the offers that are due as sorted `[receiver, keys]` pairs, and reschedules them for `retryAfter`
-   * ticks later. Each receiver gets at most `maxKeys` keys, those that have waited longest.
+   * Returns the offers that are due as sorted `[replica, keys]` pairs, and reschedules them for `retryAfter`
+   * ticks later. Each replica gets at most `maxKeys` keys, those that have waited longest.
    */
   takeDue(now: Tick, retryAfter: number, maxKeys: number): readonly (readonly [NodeId, readonly Key[]])[] {
     const batches: [NodeId, Key[]][] = [];
-    for (const [to, keys] of this.#dueTicks) {
+    for (const [replica, keys] of this.#dueTicks) {
       const batch: Key[] = [];
       for (const [key, dueAt] of keys) {
         if (batch.length >= maxKeys) break;
@@ -94,7 +88,7 @@ export class PendingOffers {
         keys.delete(key);
         keys.set(key, now + retryAfter);
       }
-      if (batch.length > 0) batches.push([to, batch.sort(compareText)]);
+      if (batch.length > 0) batches.push([replica, batch.sort(compareText)]);
     }
     return batches.sort(([a], [b]) => a - b);
   }

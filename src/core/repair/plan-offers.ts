@@ -1,6 +1,9 @@
 import type { NodeId } from '../ids.ts';
 
-/** The replicas to which `Stabilizer` should offer a key after a ring change, and when. */
+/**
+ * The replicas to which `Stabilizer` should offer a key because of a ring change, and when. An offer names a
+ * key and its version; the record follows only if the replica asks for it.
+ */
 export interface OfferPlan {
   /** The replicas that may be missing the key. */
   readonly targets: readonly NodeId[];
@@ -12,20 +15,20 @@ const NO_OFFERS: OfferPlan = { targets: [], rank: 0 };
 
 /**
  * Plans the offers of node `self` for one key while a ring change is pending. If the key's replicas change at
- * all, it is offered to all of the next replicas, because each must confirm having it.
+ * all, it is offered to all of the new replicas, because each must confirm having it.
  */
-export function planHandOver(
+export function planOffersBeforeChange(
   self: NodeId,
   oldReplicas: readonly NodeId[],
-  nextReplicas: readonly NodeId[],
+  newReplicas: readonly NodeId[],
 ): OfferPlan {
   const isMoved =
-    oldReplicas.length !== nextReplicas.length ||
-    oldReplicas.some((replica) => !nextReplicas.includes(replica));
+    oldReplicas.length !== newReplicas.length ||
+    oldReplicas.some((replica) => !newReplicas.includes(replica));
   // The old replicas go in their order of preference. Any other node goes after them all.
   const rank = oldReplicas.indexOf(self);
   return {
-    targets: isMoved ? nextReplicas.filter((replica) => replica !== self) : [],
+    targets: isMoved ? newReplicas.filter((replica) => replica !== self) : [],
     rank: rank === -1 ? oldReplicas.length : rank,
   };
 }
@@ -35,22 +38,12 @@ export function planHandOver(
  * offers the key to the added replicas. Any other node offers it to all replicas, because it may drop its
  * copy only once they all have the key.
  */
-export function planOffers(
+export function planOffersAfterChange(
   self: NodeId,
   oldReplicas: readonly NodeId[],
   newReplicas: readonly NodeId[],
 ): OfferPlan {
-  return newReplicas.includes(self) && isSubset(newReplicas, oldReplicas)
-    ? NO_OFFERS
-    : planOffersAfterMove(self, oldReplicas, newReplicas);
-}
-
-/** The case of `planOffers` in which this node is not a replica, or some replica is new. */
-function planOffersAfterMove(
-  self: NodeId,
-  oldReplicas: readonly NodeId[],
-  newReplicas: readonly NodeId[],
-): OfferPlan {
+  if (newReplicas.includes(self) && isSubset(newReplicas, oldReplicas)) return NO_OFFERS;
   const survivors = newReplicas.filter((replica) => oldReplicas.includes(replica));
   if (!newReplicas.includes(self)) return { targets: newReplicas, rank: survivors.length };
   const rank = survivors.indexOf(self);
@@ -61,7 +54,7 @@ function planOffersAfterMove(
   };
 }
 
-/** Returns whether `superset` contains all of `subset`. Optimized for the common case of equal lists. */
+/** Not `every` with `includes`: this runs for each write, and the lists are nearly always equal. */
 function isSubset(subset: readonly NodeId[], superset: readonly NodeId[]): boolean {
   for (let index = 0; index < subset.length; index += 1) {
     const node = subset[index] as NodeId;

@@ -42,10 +42,7 @@ export class PurgeFloors {
     this.#raisedFloors.clear();
   }
 
-  /**
-   * For a key without a local record: returns the floor that rules out this version, or undefined if none
-   * does.
-   */
+  /** For a key without a local record: returns the floor that rules out this version, if there is one. */
   findBlockingFloor({ key, version }: KeyVersion): Version | undefined {
     if (this.#raisedFloors.size === 0 && !this.#state.hasPurgeFloors) return undefined;
     const floor = this.getFloor(sliceOfKey(key));
@@ -61,6 +58,7 @@ export class PurgeFloors {
    * owners refuse it.
    */
   appliesTo(key: Key, member: NodeId): boolean {
-    return this.#fullMembership.ring?.preferenceList(key, this.#settings.replicas).includes(member) ?? false;
+    const fullRing = this.#fullMembership.findFullRing();
+    return fullRing?.preferenceList(key, this.#settings.replicas).includes(member) ?? false;
   }
 }

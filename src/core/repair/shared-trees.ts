@@ -5,6 +5,7 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { KeyVersion, Version } from '../version.ts';
+import { listVersions } from '../version.ts';
 import { computeChange, HashTree } from './hash-tree.ts';
 import { SliceIndex } from './slice-index.ts';
 
@@ -37,7 +38,7 @@ export class SharedTrees {
     this.#self = self;
     this.#view = view;
     this.#store = store;
-    this.#slices = new SliceIndex((key) => store.get(key) !== undefined);
+    this.#slices = new SliceIndex((key) => store.getDurable(key) !== undefined);
   }
 
   /** Called when the durable record of a key is added, replaced or removed. */
@@ -62,13 +63,8 @@ export class SharedTrees {
 
   /** Returns the keys and versions in a slice that this node shares with `peer`, sorted by key. */
   entries(slice: number, peer: NodeId): readonly KeyVersion[] {
-    const sharedEntries: KeyVersion[] = [];
-    for (const key of this.#slices.getKeys(slice).toSorted(compareText)) {
-      const record = this.#store.get(key);
-      if (record !== undefined && this.#isShared(key, peer))
-        sharedEntries.push({ key, version: record.version });
-    }
-    return sharedEntries;
+    const sharedKeys = this.#slices.getKeys(slice).filter((key) => this.#isShared(key, peer));
+    return listVersions(sharedKeys.sort(compareText), (key) => this.#store.getDurable(key)?.version);
   }
 
   #rebuild(): void {
@@ -76,7 +72,7 @@ export class SharedTrees {
     this.#trees.clear();
     this.#pendingChanges.clear();
     for (const key of this.#slices.allKeys())
-      this.#applyChange(key, { before: undefined, after: this.#store.get(key)?.version });
+      this.#applyChange(key, { before: undefined, after: this.#store.getDurable(key)?.version });
   }
 
   #applyPendingChanges(): void {

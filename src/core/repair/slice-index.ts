@@ -3,9 +3,7 @@ import { sliceOfKey } from './hash-tree.ts';
 
 interface Slice {
   keys: Key[];
-  /**
-   * The number of removals since the last cleanup. Until then, `keys` may have removed or duplicate entries.
-   */
+  /** The number of removals since the last cleanup. Until then, `keys` may have stale or repeated entries. */
   staleCount: number;
 }
 

@@ -12,15 +12,13 @@ import type { KeyVersion, Version } from '../version.ts';
 import { compareVersion, listVersions } from '../version.ts';
 import { PendingOffers } from './pending-offers.ts';
 import type { OfferPlan } from './plan-offers.ts';
-import { planHandOver, planOffers } from './plan-offers.ts';
+import { planOffersAfterChange, planOffersBeforeChange } from './plan-offers.ts';
 
 const STABILIZE_TIMER = timer('stabilize');
 /** Planning yields after this many keys, so that a node with many keys stays responsive. */
 export const KEYS_PER_PLANNING_STEP = 20_000;
 
-/**
- * An incremental pass over all keys that plans the offers for `ring`. Each step is given the current time.
- */
+/** An incremental pass over all keys that plans the offers for `ring`. Each step gets the current time. */
 interface Planning {
   readonly ring: ReplicaPlacement;
   readonly steps: Iterator<void, void, Tick>;
@@ -34,6 +32,8 @@ interface Planning {
  *    normally only the first node has to send the record.
  * 2. `offer` lists keys and versions. The receiver's `offered` says which it has and which it wants.
  * 3. The wanted records are sent in a `store`. Offers are retried until they are confirmed.
+ *
+ * While a change is pending, offers also carry "promises": the Paxos ballots that new replicas must honor.
  *
  * Invariant: a node that is no longer a replica drops its copy only after all current replicas have confirmed
  * having that version or a newer one.
@@ -64,7 +64,7 @@ export class Stabilizer {
     for (const key of this.#store.keys())
       this.onRecordArrived(key, this.#view.getReplicas(key), now, effects);
     for (const key of this.#listKeysToHandOver()) this.#offerToNextReplicas(key, now);
-    if (this.#offers.size > 0) this.#schedule(effects);
+    this.#scheduleIfPending(effects);
   }
 
   /** Whether there are no open offers and no ring change left to plan for. */
@@ -82,12 +82,11 @@ export class Stabilizer {
     // The offers for the current ring have not been planned yet.
     if (this.#isScheduled && this.#plannedRing !== this.#view.ring) return false;
     const isAwaited = (key: Key, to: NodeId) =>
-      this.#view.isPresentMember(to) && this.#view.getNextReplicas(key)?.includes(to) === true;
+      this.#view.isLiveMember(to) && this.#view.getNextReplicas(key)?.includes(to) === true;
     if (this.#offers.some(isAwaited)) return false;
-    for (const [key, unconfirmedReplicas] of this.#offers.targetsByKey()) {
+    for (const [key, unconfirmedReplicas] of this.#offers.replicasByKey()) {
       const nextReplicas = this.#view.getNextReplicas(key) ?? [];
-      const missingReplicas = nextReplicas.filter((replica) => unconfirmedReplicas.includes(replica));
-      const holders = nextReplicas.filter((replica) => !missingReplicas.includes(replica));
+      const holders = nextReplicas.filter((replica) => !unconfirmedReplicas.includes(replica));
       // The second set is that of the next ring. It is absent if no change is pending.
       const [, nextReplicaSet] = this.#view.getReplicaSets(key);
       if (holders.length < (nextReplicaSet?.quorum ?? 0)) return false;
@@ -97,7 +96,7 @@ export class Stabilizer {
 
   /** Forgets all offers. Called when the node discards its records. */
   reset(): void {
-    this.#offers.keepOnly(() => false);
+    this.#offers.keepOnly(/* isNeeded */ () => false);
     this.#planning = undefined;
     this.#plannedRing = undefined;
   }
@@ -105,7 +104,7 @@ export class Stabilizer {
   /** Keeps offering `keys` to a replica until it confirms them. */
   offer(to: NodeId, keys: readonly Key[], now: Tick, effects: Effects): void {
     for (const key of keys) this.#offers.add(to, key, now);
-    if (this.#offers.size > 0) this.#schedule(effects);
+    this.#scheduleIfPending(effects);
   }
 
   /** Plans the offers for the new ring after a short delay. */
@@ -120,8 +119,8 @@ export class Stabilizer {
    */
   onRecordArrived(key: Key, replicas: readonly NodeId[], now: Tick, effects: Effects): void {
     this.#plannedRing ??= this.#view.ring;
-    this.#planOffers(key, replicas, this.#view.getReplicas(key), now);
-    if (this.#offers.size > 0) this.#schedule(effects);
+    this.#addOffers(key, planOffersAfterChange(this.#self, replicas, this.#view.getReplicas(key)), now);
+    this.#scheduleIfPending(effects);
   }
 
   /** Called when the timer fires. Continues planning if necessary, and then sends the offers that are due. */
@@ -135,22 +134,20 @@ export class Stabilizer {
     if (!isPlanned) return this.#schedule(effects, 1 as Ticks);
     const { offerRetryTicks, offersAtOnce } = this.#settings;
     for (const [to, keys] of this.#offers.takeDue(now, offerRetryTicks, offersAtOnce)) {
-      const entries = listVersions(keys, (key) => this.#store.get(key)?.version);
+      const entries = listVersions(keys, (key) => this.#store.getDurable(key)?.version);
       const promises = listVersions(keys, (key) => this.#promiseToHandOver(key));
       if (promises.length > 0) effects.send(to, { kind: 'offer', entries, promises });
       else if (entries.length > 0) effects.send(to, { kind: 'offer', entries });
     }
-    if (this.#offers.size > 0) this.#schedule(effects);
+    this.#scheduleIfPending(effects);
   }
 
-  /**
-   * Handles the reply to an offer: closes the confirmed offers, and sends the records that the replica wants.
-   */
+  /** Handles the reply to an offer: closes the confirmed offers, and sends the wanted records. */
   onOffered(from: NodeId, message: Extract<Message, { kind: 'offered' }>, effects: Effects): void {
-    this.#confirm(from, message.held, effects);
+    this.#confirmAndDropSurplus(from, message.held, effects);
     const records: StoredRecord[] = [];
     for (const { key } of message.wanted) {
-      const record = this.#store.get(key);
+      const record = this.#store.getDurable(key);
       if (record !== undefined) records.push(record);
     }
     if (records.length === 0) return;
@@ -166,18 +163,15 @@ export class Stabilizer {
     const { ring } = this.#view;
     const { removedCount } = this.#store;
     const isUnchanged = ring === this.#checkedRing && removedCount === this.#checkedRemovedCount;
-    this.#offers.keepOnly(
-      (key, to) => this.#hasDataToOffer(key) && this.#view.getReplicas(key).includes(to),
-      isUnchanged ? 'new' : 'all',
-    );
+    const isNeeded = (key: Key, to: NodeId) =>
+      this.#hasDataToOffer(key) && this.#view.getReplicas(key).includes(to);
+    if (isUnchanged) this.#offers.filterNew(isNeeded);
+    else this.#offers.keepOnly(isNeeded);
     this.#checkedRing = ring;
     this.#checkedRemovedCount = removedCount;
   }
 
-  /**
-   * Runs one step of planning, starting over if the ring has changed again. Returns true when planning is
-   * done.
-   */
+  /** Runs one step of planning, starting over if the ring has changed again. Returns true when done. */
   #planForNewRing(now: Tick): boolean {
     const ring = this.#view.ring;
     if (ring !== this.#plannedRing && !this.#store.isEmpty) {
@@ -197,7 +191,11 @@ export class Stabilizer {
     for (const [index, key] of keys.entries()) {
       if (index > 0 && index % KEYS_PER_PLANNING_STEP === 0) now = yield;
       const previousReplicas = previousRing.preferenceList(key, this.#settings.replicas);
-      this.#planOffers(key, previousReplicas, this.#view.getReplicas(key), now);
+      this.#addOffers(
+        key,
+        planOffersAfterChange(this.#self, previousReplicas, this.#view.getReplicas(key)),
+        now,
+      );
     }
     for (const [index, key] of this.#listKeysToHandOver().entries()) {
       if (index > 0 && index % KEYS_PER_PLANNING_STEP === 0) now = yield;
@@ -205,31 +203,18 @@ export class Stabilizer {
     }
   }
 
-  #planOffers(
-    key: Key,
-    previousReplicas: readonly NodeId[],
-    newReplicas: readonly NodeId[],
-    now: Tick,
-  ): void {
-    this.#addOffers(key, planOffers(this.#self, previousReplicas, newReplicas), now);
-  }
-
-  /**
-   * Returns the keys whose records or promises must reach their new replicas before the pending change
-   * completes.
-   */
+  /** Returns the keys whose records or promises must reach their new replicas during a pending change. */
   #listKeysToHandOver(): readonly Key[] {
-    return this.#view.epoch?.target === undefined ? [] : this.#store.keysWithPromises();
+    return this.#view.epoch?.target === undefined ? [] : this.#store.keysWithRecordOrPromise();
   }
 
   /** Offers a key to its replicas in the target ring of the pending change. */
   #offerToNextReplicas(key: Key, now: Tick): void {
     const [currentSet, nextSet] = this.#view.getReplicaSets(key);
     if (currentSet === undefined || nextSet === undefined) return;
-    // A promise without a record is handed over only by the key's current replicas. Others may have a stale
-    // one.
-    if (this.#store.newest(key) === undefined && !currentSet.replicas.includes(this.#self)) return;
-    this.#addOffers(key, planHandOver(this.#self, currentSet.replicas, nextSet.replicas), now);
+    // Only current replicas hand over a promise without a record. Other nodes may have a stale one.
+    if (this.#store.getNewest(key) === undefined && !currentSet.replicas.includes(this.#self)) return;
+    this.#addOffers(key, planOffersBeforeChange(this.#self, currentSet.replicas, nextSet.replicas), now);
   }
 
   #addOffers(key: Key, { targets, rank }: OfferPlan, now: Tick): void {
@@ -238,31 +223,34 @@ export class Stabilizer {
   }
 
   #hasDataToOffer(key: Key): boolean {
-    return this.#store.newest(key) !== undefined || this.#promiseToHandOver(key) !== undefined;
+    return this.#store.getNewest(key) !== undefined || this.#promiseToHandOver(key) !== undefined;
   }
 
-  /** Returns the key's promised ballot if a ring change is pending. The new replicas must honor it too. */
+  /** Returns the key's promised ballot if a ring change is pending. */
   #promiseToHandOver(key: Key): Version | undefined {
     return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise(key);
   }
 
   /** Closes the offers that a replica has confirmed, and drops surplus copies that all replicas now have. */
-  #confirm(from: NodeId, entries: readonly KeyVersion[], effects: Effects): void {
+  #confirmAndDropSurplus(from: NodeId, entries: readonly KeyVersion[], effects: Effects): void {
     for (const { key, version } of entries) {
-      const record = this.#store.newest(key);
+      const record = this.#store.getNewest(key);
       // The record has changed since the offer, and the peer has not confirmed the newer version.
       if (record !== undefined && compareVersion(record.version, version) > 0) continue;
       // Drop the local copy only when the last open offer of the key has been confirmed.
-      if (!this.#offers.confirm(from, key) || this.#offers.isPending(key)) continue;
+      if (!this.#offers.remove(from, key) || this.#offers.isPending(key)) continue;
       // The ring has changed since the offer, so there may be replicas that have not been asked.
       if (this.#plannedRing !== this.#view.ring) continue;
       if (this.#view.getReplicas(key).includes(this.#self) || record === undefined) continue;
       effects.note({ kind: 'record-dropped', key });
       this.#store.drop(key, effects);
-      // This key has no open offers left, so its removal need not trigger a full check in
-      // `#pruneOffers`.
+      // This key has no open offers left, so its removal need not trigger a full check in `#pruneOffers`.
       this.#checkedRemovedCount += 1;
     }
+  }
+
+  #scheduleIfPending(effects: Effects): void {
+    if (this.#offers.size > 0) this.#schedule(effects);
   }
 
   #schedule(effects: Effects, after = this.#settings.stabilizeDelayTicks): void {

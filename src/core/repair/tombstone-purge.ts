@@ -11,7 +11,7 @@ import type { PurgeFloors } from './purge-floors.ts';
 /** The result of an anti-entropy comparison with one member. */
 export interface ComparisonResult {
   readonly startedAt: Tick;
-  /** Whether the member saw all nodes, had no records left to send, and had no unrecovered losses. */
+  /** Whether, as the member saw it, no node was absent, and it had nothing to send or to recover. */
   readonly isSettled: boolean;
   /** The slices (hash buckets of the key space) in which the two nodes had different records. */
   readonly differingSlices: ReadonlySet<number>;
@@ -57,24 +57,26 @@ export class TombstonePurge {
     for (const key of this.#newTombstones) this.#seenAt.set(key, now);
     this.#newTombstones.clear();
     const { hintLifeTicks, purgeCompares } = this.#settings;
+    // A `hintLifeTicks` of 0 turns purging off, along with hints.
     if (hintLifeTicks === 0 || this.#seenAt.size === 0) return;
     const results = getResults();
     // `purgeCompares` is off only to reproduce the bug of purging by age alone.
-    const comparedAt = purgeCompares ? findOldestSettledComparison(results) : now;
+    const comparedAt = purgeCompares ? findOldestComparisonTick(results) : now;
     const tombstonesBySlice = new Map<number, StoredRecord[]>();
     for (const [key, seenAt] of this.#seenAt) {
       // The map is ordered by age, so all remaining tombstones are too young as well.
       if (seenAt + hintLifeTicks > comparedAt) break;
       const slice = sliceOfKey(key);
-      const record = this.#store.get(key);
+      const record = this.#store.getDurable(key);
       // Skip the key if a newer record is waiting to become durable, because purging would lose that write.
-      if (record === undefined || this.#store.newest(key) !== record) continue;
+      if (record === undefined || this.#store.getNewest(key) !== record) continue;
       if (purgeCompares && differsOnAnyMember(slice, results)) continue;
       tombstonesBySlice.set(slice, [...(tombstonesBySlice.get(slice) ?? []), record]);
     }
     for (const [slice, records] of tombstonesBySlice) this.#purgeSlice(slice, records, effects);
   }
 
+  /** Removes the tombstones, and raises the slice's floor: the version up to which records are refused. */
   #purgeSlice(slice: number, records: readonly StoredRecord[], effects: Effects): void {
     const floor = records
       .map(({ version }) => version)
@@ -91,11 +93,8 @@ const NEVER_COMPARED = -1;
 /** Sorts below the version of every record. */
 const LOWEST_VERSION = { counter: -1, writer: 0 as NodeId, incarnation: 0 };
 
-/**
- * Returns the start time of the oldest comparison, or `NEVER_COMPARED` if there are no results or some member
- * was not settled.
- */
-function findOldestSettledComparison(results: ReadonlyMap<NodeId, ComparisonResult> | undefined): number {
+/** Returns when the oldest comparison began, or `NEVER_COMPARED` unless all members were settled. */
+function findOldestComparisonTick(results: ReadonlyMap<NodeId, ComparisonResult> | undefined): number {
   if (results === undefined) return NEVER_COMPARED;
   let oldest = Number.MAX_SAFE_INTEGER;
   for (const { startedAt, isSettled } of results.values())

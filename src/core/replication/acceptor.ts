@@ -11,12 +11,13 @@ import { findKnownVersions, highestKnownVersion } from './version-check.ts';
 
 /**
  * The replica side of per-key consensus (CASPaxos); `ConsensusRegister` is the proposer. An acceptor promises
- * ballots and accepts records, unless it has seen a higher ballot. It replies only after the change is
- * durable.
+ * ballots and accepts records, unless it has seen a higher ballot. It replies once the change is durable.
+ * Messages of a repair have no client `request`, and get no note in the trace.
  * Source: Rystsov, "CASPaxos: Replicated State Machines without logs", 2018, §2.2.
  */
 export class Acceptor {
   readonly #store: RecordStore;
+  /** Knows the versions of purged tombstones, which count like stored ones. */
   readonly #purgeGuard: PurgeGuard;
   readonly #keepsPromises: boolean;
 
@@ -30,38 +31,37 @@ export class Acceptor {
   /** Phase 1: promises the ballot and returns the stored record, or reports a higher ballot. */
   onPrepare(from: NodeId, message: Extract<Message, { kind: 'prepare' }>, effects: Effects): void {
     const { request, key, ballot } = message;
-    const storedRecord = this.#store.newest(key);
+    const storedRecord = this.#store.getNewest(key);
     const promised = this.getPromisedBallot(key);
     const isDuplicate = promised !== undefined && compareVersion(promised, ballot) === 0;
-    const higher = this.#findHigherBallot(key, ballot);
-    if (higher === undefined && !isDuplicate) this.#store.promise(key, ballot, effects);
-    const reply: Message = { kind: 'promised', request, ballot, record: storedRecord };
+    const higherBallot = this.#findHigherBallot(key, ballot);
+    if (higherBallot === undefined && !isDuplicate) this.#store.promise(key, ballot, effects);
+    const promise: Message = { kind: 'promised', request, ballot, record: storedRecord };
     // The spread goes last, because V8 builds such objects much faster.
-    if (higher !== undefined)
-      return this.#store.acknowledge({ to: from, message: { higher, ...reply }, keys: [key] }, effects);
+    const reply = higherBallot === undefined ? promise : { higher: higherBallot, ...promise };
     // A promise returns the stored record, so the trace counts it as a read.
-    const notes =
-      request === undefined ? [] : [createReadNote(request, key, storedRecord, storedRecord?.version)];
-    this.#store.acknowledge({ to: from, message: reply, keys: [key], notes }, effects);
+    const isRead = request !== undefined && higherBallot === undefined;
+    const notes = isRead ? [createReadNote(request, key, storedRecord, storedRecord?.version)] : [];
+    this.#store.log.sendWhenDurable({ to: from, message: reply, keys: [key], notes }, effects);
   }
 
   /** Phase 2: stores the record, whose version is its ballot, or reports a higher ballot. */
   onAccept(from: NodeId, message: Extract<Message, { kind: 'accept' }>, effects: Effects): void {
     const { request, verb, record } = message;
     const { key, version, value } = record;
-    const storedRecord = this.#store.newest(key);
+    const storedRecord = this.#store.getNewest(key);
     const isDuplicate = storedRecord !== undefined && compareVersion(storedRecord.version, version) === 0;
     // A resent record is acknowledged again, even if a higher ballot has been promised since it was stored.
-    const higher = isDuplicate ? undefined : this.#findHigherBallot(key, version);
-    if (!isDuplicate && higher === undefined) this.#store.put(record, effects);
-    const reply: Message = { kind: 'accepted', request, ballot: version };
-    const success = higher === undefined;
-    const replyWithBallot = success ? reply : { higher, ...reply };
-    // A repair has no client request, and so gets no note in the trace.
-    if (request === undefined)
-      return this.#store.acknowledge({ to: from, message: replyWithBallot, keys: [key] }, effects);
-    const note: Note = { kind: 'operation-judged', request, verb, success, key, value, version };
-    this.#store.acknowledge({ to: from, message: replyWithBallot, keys: [key], notes: [note] }, effects);
+    const higherBallot = isDuplicate ? undefined : this.#findHigherBallot(key, version);
+    const success = higherBallot === undefined;
+    if (success && !isDuplicate) this.#store.put(record, effects);
+    const acceptance: Message = { kind: 'accepted', request, ballot: version };
+    const reply = success ? acceptance : { higher: higherBallot, ...acceptance };
+    const notes: Note[] =
+      request === undefined
+        ? []
+        : [{ kind: 'operation-judged', request, verb, success, key, value, version }];
+    this.#store.log.sendWhenDurable({ to: from, message: reply, notes, keys: [key] }, effects);
   }
 
   /** Returns the ballot promised for a key. The replica must refuse lower versions. */

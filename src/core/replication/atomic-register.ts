@@ -15,7 +15,7 @@ import { replyToClient, toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { findNewestRecord } from './consensus-proposal.ts';
 import type { KeyQuorum } from './key-quorum.ts';
-import { findQuorum } from './key-quorum.ts';
+import { buildQuorum } from './key-quorum.ts';
 import type { ReadReply } from './quorum.ts';
 import type { TargetIncarnations } from './target-incarnations.ts';
 import { addTargetIncarnation, targetIncarnations } from './target-incarnations.ts';
@@ -24,14 +24,12 @@ import type { VersionClock } from './version-clock.ts';
 /** A read or put in progress. A read skips the `storing` round if a majority returns the same record. */
 interface PendingRequest extends ClientRequest {
   keyQuorum: KeyQuorum;
-  /** The replica incarnations that both rounds are addressed to. Only unknown ones are filled in later. */
+  /** The incarnation (boot) of each replica that both rounds address. Unknown ones are filled in later. */
   targets: TargetIncarnations;
   /** Set if the ring changed after a put was sent, so that former replicas may have stored it. */
   mayBeStoredInOldEpoch: boolean;
   stage: 'querying' | 'storing';
-  /**
-   * The record that a majority must store before the reply: a put's new record, or the record a read found.
-   */
+  /** The record that a majority must store before the reply: a put's new one, or the one a read found. */
   record: StoredRecord | undefined;
   readonly replies: ReadReply[];
   /** The replicas that have stored `record`. */
@@ -57,10 +55,7 @@ export class AtomicRegister {
   readonly #settings: Settings;
   readonly #view: RingView;
   readonly #clock: VersionClock;
-  /**
-   * Hands an operation over to `ConsensusRegister`. Must not be called for a put that a replica may have
-   * stored.
-   */
+  /** Hands an operation over to `ConsensusRegister`. Not for a put that a replica may have stored. */
   readonly #continueInConsensus: (clientRequest: ClientRequest, now: Tick, effects: Effects) => void;
   readonly #pending = new ChurnMap<RequestId, PendingRequest>();
 
@@ -81,9 +76,9 @@ export class AtomicRegister {
   }
 
   /** Starts a client read or put. */
-  request(clientRequest: ClientRequest, effects: Effects): void {
+  start(clientRequest: ClientRequest, effects: Effects): void {
     const { request, operation, receivedAt, deadline } = clientRequest;
-    const keyQuorum = this.#findQuorum(operation);
+    const keyQuorum = this.#buildQuorum(operation);
     const targets = targetIncarnations(keyQuorum.replicas, this.#view, this.#settings);
     const pending: PendingRequest = {
       request,
@@ -99,9 +94,7 @@ export class AtomicRegister {
       holders: [],
       refused: [],
     };
-    if (keyQuorum.isImpossible) {
-      return this.#reply(pending, UNAVAILABLE, effects);
-    }
+    if (keyQuorum.isImpossible) return this.#reply(pending, UNAVAILABLE, effects);
     this.#pending.set(request, pending);
     effects.setTimer(timer('operation', request), (deadline - receivedAt) as Ticks);
     this.#query(pending, effects);
@@ -114,7 +107,7 @@ export class AtomicRegister {
   onRingChanged(effects: Effects): void {
     for (const pending of this.#pending.values()) {
       const { operation, record, replies, holders, refused } = pending;
-      pending.keyQuorum = this.#findQuorum(operation);
+      pending.keyQuorum = this.#buildQuorum(operation);
       pending.targets = targetIncarnations(pending.keyQuorum.replicas, this.#view, this.#settings);
       for (const list of [replies, holders, refused]) list.length = 0;
       if (operation.kind !== 'read' && record !== undefined) {
@@ -128,17 +121,13 @@ export class AtomicRegister {
     }
   }
 
-  #findQuorum({ key }: Operation): KeyQuorum {
-    return findQuorum(this.#view, key, 'majority');
+  #buildQuorum({ key }: Operation): KeyQuorum {
+    return buildQuorum(this.#view, key, 'majority');
   }
 
   #query({ request, operation, keyQuorum, targets }: PendingRequest, effects: Effects): void {
-    const message: Message = {
-      kind: 'fetch',
-      request,
-      key: operation.key,
-      incarnations: targets.incarnations,
-    };
+    const { incarnations } = targets;
+    const message: Message = { kind: 'fetch', request, key: operation.key, incarnations };
     for (const replica of keyQuorum.replicas) effects.send(replica, message);
   }
 
@@ -147,7 +136,7 @@ export class AtomicRegister {
     const { request, record, promised } = message;
     const pending = this.#pending.get(request);
     if (pending === undefined || pending.replies.some((reply) => reply.from === from)) return;
-    if (pending.stage === 'storing') return this.#compareWithChosenRecord(pending, { from, record }, effects);
+    if (pending.stage === 'storing') return this.#countOrRepair(pending, { from, record }, effects);
     // A replica has promised a consensus ballot, so ABD alone is no longer safe for this key.
     if (promised !== undefined) return this.#moveToConsensus(pending, now, effects);
     pending.replies.push({ from, record });
@@ -163,14 +152,10 @@ export class AtomicRegister {
     now: Tick,
     effects: Effects,
   ): void {
-    const pending = this.#pending.get(message.request);
-    if (pending !== undefined)
-      this.#addStoreReply(pending, from, message.judgement === 'applied', now, effects);
+    this.#onStoreReply(from, message.request, message.judgement === 'applied', now, effects);
   }
 
-  /**
-   * Handles a replica's report of its previously unknown incarnation, by resending the write addressed to it.
-   */
+  /** Handles a replica's report of its incarnation, which the write lacked, by resending the write. */
   onIncarnationReported(
     from: NodeId,
     message: Extract<Message, { kind: 'unheard' }>,
@@ -180,7 +165,8 @@ export class AtomicRegister {
     if (pending?.stage !== 'storing' || pending.record === undefined) return;
     if (!addTargetIncarnation(pending, from, message.incarnation)) return;
     const write = this.#createWrite(pending, pending.record);
-    // Resend to all that have not replied: any that helped this replica recover ignored the old targets.
+    // Resend to all that have not replied. If this replica has recovered from disk damage, the peers that
+    // helped it ignore every write that does not name its new incarnation.
     const repliedReplicas = [...pending.holders, ...pending.refused];
     for (const replica of pending.keyQuorum.replicas)
       if (!repliedReplicas.includes(replica)) effects.send(replica, write);
@@ -188,9 +174,7 @@ export class AtomicRegister {
 
   /** Handles a replica's reply to the write-back of a read. */
   onStored(from: NodeId, message: Extract<Message, { kind: 'stored' }>, now: Tick, effects: Effects): void {
-    const pending = this.#pending.get(message.request);
-    if (pending !== undefined)
-      this.#addStoreReply(pending, from, message.promised === undefined, now, effects);
+    this.#onStoreReply(from, message.request, message.promised === undefined, now, effects);
   }
 
   /** Ends an operation at its deadline. */
@@ -218,15 +202,8 @@ export class AtomicRegister {
 
   #createWrite({ request, keyQuorum, targets }: PendingRequest, record: StoredRecord): Message {
     const { replicas } = keyQuorum;
-    return {
-      kind: 'replicate',
-      request,
-      verb: 'put',
-      record,
-      replicas,
-      atomic: true,
-      incarnations: targets.incarnations,
-    };
+    const { incarnations } = targets;
+    return { kind: 'replicate', request, verb: 'put', record, replicas, atomic: true, incarnations };
   }
 
   /** Called when a read has replies from a majority. Replies to the client, or starts the write-back. */
@@ -234,12 +211,10 @@ export class AtomicRegister {
     const { newest, isUnanimous } = findNewestRecord(pending.replies, pending.receivedAt);
     pending.stage = 'storing';
     pending.record = newest;
-    // The write-back is needless if a majority already agrees. `readWriteBack` is off only to reproduce a
-    // bug.
-    if (newest === undefined || isUnanimous || !this.#settings.readWriteBack) {
+    // The write-back is needless if a majority agrees. `readWriteBack` is off only to reproduce a bug.
+    if (newest === undefined || isUnanimous || !this.#settings.readWriteBack)
       return this.#reply(pending, toReadResult(newest), effects);
-    }
-    for (const reply of pending.replies) this.#compareWithChosenRecord(pending, reply, effects);
+    for (const reply of pending.replies) this.#countOrRepair(pending, reply, effects);
     for (const replica of pending.keyQuorum.replicas) {
       const hasReplied = pending.replies.some(({ from }) => from === replica);
       if (!hasReplied) this.#sendRepair(pending, replica, effects);
@@ -250,46 +225,44 @@ export class AtomicRegister {
    * Handles a query reply after the read has chosen its record. A replica with that record counts toward the
    * majority, and a replica with an older record is repaired.
    */
-  #compareWithChosenRecord(pending: PendingRequest, { from, record }: ReadReply, effects: Effects): void {
+  #countOrRepair(pending: PendingRequest, { from, record }: ReadReply, effects: Effects): void {
     const chosenRecord = pending.record;
     if (pending.operation.kind !== 'read' || chosenRecord === undefined) return;
     if (record === undefined || isNewer(chosenRecord, record)) this.#sendRepair(pending, from, effects);
-    else if (compareVersion(chosenRecord.version, record.version) === 0)
-      this.#addStoreReply(pending, from, /* success */ true, /* now */ undefined, effects);
+    else if (compareVersion(chosenRecord.version, record.version) === 0 && awaitsStoreReply(pending, from))
+      this.#addHolder(pending, from, effects);
   }
 
   #sendRepair({ request, record, targets }: PendingRequest, to: NodeId, effects: Effects): void {
     if (record !== undefined) effects.send(to, { kind: 'store', request, records: [record], ...targets });
   }
 
-  /**
-   * Counts a reply in the store round. `now` is only needed for refusals, which may move the operation to
-   * consensus.
-   */
-  #addStoreReply(
-    pending: PendingRequest,
-    from: NodeId,
-    success: boolean,
-    now: Tick | undefined,
-    effects: Effects,
-  ): void {
-    const { holders, refused, keyQuorum, operation, record } = pending;
-    if (pending.stage !== 'storing' || holders.includes(from) || refused.includes(from)) return;
-    if (success) holders.push(from);
-    else refused.push(from);
-    const isRead = operation.kind === 'read';
-    if (keyQuorum.isReachedBy(holders)) {
-      const result: OperationResult = isRead
-        ? toReadResult(record)
-        : { kind: 'ok', value: writtenValue(operation) };
-      return this.#reply(pending, result, effects);
-    }
-    if (success || now === undefined || !keyQuorum.isImpossibleWithout(refused)) return;
+  #onStoreReply(from: NodeId, request: RequestId, isStored: boolean, now: Tick, effects: Effects): void {
+    const pending = this.#pending.get(request);
+    if (pending === undefined || !awaitsStoreReply(pending, from)) return;
+    if (isStored) this.#addHolder(pending, from, effects);
+    else this.#addRefusal(pending, from, now, effects);
+  }
+
+  /** Counts a replica that has the record, and replies to the client once a majority does. */
+  #addHolder(pending: PendingRequest, from: NodeId, effects: Effects): void {
+    const { holders, keyQuorum, operation, record } = pending;
+    holders.push(from);
+    if (!keyQuorum.isReachedBy(holders)) return;
+    const result: OperationResult =
+      operation.kind === 'read' ? toReadResult(record) : { kind: 'ok', value: writtenValue(operation) };
+    this.#reply(pending, result, effects);
+  }
+
+  #addRefusal(pending: PendingRequest, from: NodeId, now: Tick, effects: Effects): void {
+    const { holders, refused, keyQuorum, operation } = pending;
+    refused.push(from);
+    if (!keyQuorum.isImpossibleWithout(refused)) return;
     const { replicas } = keyQuorum;
     // A consensus ballot has started on this key. A read can continue in consensus, and so can a put that no
     // replica has stored.
     const isStoredNowhere = refused.length === replicas.length && !pending.mayBeStoredInOldEpoch;
-    if (isRead || isStoredNowhere) this.#moveToConsensus(pending, now, effects);
+    if (operation.kind === 'read' || isStoredNowhere) this.#moveToConsensus(pending, now, effects);
     else if (holders.length + refused.length === replicas.length)
       this.#reply(pending, { kind: 'unknown', reason: 'partial-write' }, effects);
   }
@@ -305,11 +278,11 @@ export class AtomicRegister {
     effects.cancelTimer(timer('operation', pending.request));
     const { request, operation, keyQuorum, record, holders } = pending;
     const copies = operation.kind === 'read' ? undefined : holders.length;
-    replyToClient(
-      { request, operation, replicas: keyQuorum.replicas, copies },
-      result,
-      record?.version,
-      effects,
-    );
+    const decided = { request, operation, replicas: keyQuorum.replicas, copies };
+    replyToClient(decided, result, record?.version, effects);
   }
+}
+
+function awaitsStoreReply({ stage, holders, refused }: PendingRequest, replica: NodeId): boolean {
+  return stage === 'storing' && !holders.includes(replica) && !refused.includes(replica);
 }

@@ -50,16 +50,6 @@ export function recordDecision(
   effects: Effects,
 ): void {
   const { kind: verb, key } = operation;
-  effects.note({
-    kind: 'operation-decided',
-    request,
-    verb,
-    success,
-    key,
-    value,
-    version,
-    replicas,
-    copies,
-    cached,
-  });
+  const kind = 'operation-decided';
+  effects.note({ kind, request, verb, success, key, value, version, replicas, copies, cached });
 }

@@ -10,9 +10,7 @@ export interface ClientRequest {
   readonly operation: Operation;
   /** The arrival time by this node's clock. Values that had expired by then are treated as absent. */
   readonly receivedAt: Tick;
-  /**
-   * The time by which the client gets a reply. It stays the same if the operation moves to another protocol.
-   */
+  /** The time by which the client gets a reply. Unchanged if the operation moves to another protocol. */
   readonly deadline: Tick;
 }
 

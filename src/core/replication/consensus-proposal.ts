@@ -37,22 +37,20 @@ const NO_QUORUM = new KeyQuorum([]);
  * The state of one operation in `ConsensusRegister` (CASPaxos), across all of its ballots.
  *
  * The stages are querying (reads only) → preparing → accepting. A ballot that times out goes back to
- * preparing, and a rejected ballot does so after a backoff (`pausing`). An operation is `waiting` while it is
- * queued behind another operation of this node on the same key.
+ * preparing, and a rejected ballot does so after `backing-off`. An operation is `queued` while this node runs
+ * another one on the same key.
  */
 export class ConsensusProposal {
   /** Unique within this node. Also identifies the proposal's timer. */
-  readonly number: number;
+  readonly id: number;
   /** Undefined for a repair, which has no client. */
   readonly request: RequestId | undefined;
   readonly operation: Operation;
-  /**
-   * Identifies the write in the record's lineage (its list of recent writes), so that retries are detected.
-   */
+  /** Identifies the write in the record's lineage (list of recent writes), so that retries are detected. */
   readonly writeId: string;
   readonly deadline: Tick;
   /** A new proposal sends nothing until `begin` is called. */
-  stage: 'querying' | 'waiting' | 'preparing' | 'accepting' | 'pausing' = 'pausing';
+  stage: 'querying' | 'queued' | 'preparing' | 'accepting' | 'backing-off' = 'backing-off';
   ballot: Version | undefined;
   /** Empty before the first ballot. */
   keyQuorum = NO_QUORUM;
@@ -60,9 +58,7 @@ export class ConsensusProposal {
   targets: TargetIncarnations = {};
   rejectedBallotCount = 0;
   timedOutBallotCount = 0;
-  /**
-   * The first ballot in which the client's write was sent. Once this is set, the write may have been applied.
-   */
+  /** The first ballot in which the client's write was sent. From then on, the write may have been applied. */
   firstSentBallot: Version | undefined;
   plan: ProposalPlan | undefined;
   /** The records returned by the query or by phase 1. */
@@ -70,8 +66,8 @@ export class ConsensusProposal {
   readonly acceptedBy: NodeId[] = [];
   readonly refusedBy: NodeId[] = [];
 
-  constructor(options: Pick<ConsensusProposal, 'number' | 'request' | 'operation' | 'writeId' | 'deadline'>) {
-    this.number = options.number;
+  constructor(options: Pick<ConsensusProposal, 'id' | 'request' | 'operation' | 'writeId' | 'deadline'>) {
+    this.id = options.id;
     this.request = options.request;
     this.operation = options.operation;
     this.writeId = options.writeId;
@@ -98,9 +94,14 @@ export class ConsensusProposal {
     this.keyQuorum = NO_QUORUM;
   }
 
+  /** A repair only rewrites the current value under a new ballot. */
+  get isRepair(): boolean {
+    return this.request === undefined;
+  }
+
   /** Whether a request to the replicas is in flight. */
   get isInFlight(): boolean {
-    return this.stage !== 'waiting' && this.stage !== 'pausing';
+    return this.stage !== 'queued' && this.stage !== 'backing-off';
   }
 
   /** Whether so many replicas have refused that a majority is no longer possible. */
@@ -113,9 +114,7 @@ export class ConsensusProposal {
     return this.keyQuorum.isReachedBy(this.replies.map(({ from }) => from));
   }
 
-  /**
-   * The result to return if the operation cannot finish. Indefinite once the client's write has been sent.
-   */
+  /** The result if the operation cannot finish. Indefinite once the client's write has been sent. */
   get failureResult(): OperationResult {
     return this.firstSentBallot === undefined ? UNAVAILABLE : OUTCOME_UNKNOWN;
   }
@@ -129,56 +128,50 @@ export class ConsensusProposal {
  * agree, the value is therefore rewritten under the new ballot first. It is also rewritten if an earlier
  * ballot may have stored the client's write (to override that write), and for a repair (so that a replica
  * with a higher promise stores it).
+ * @param maxLineageWrites how many recent writes a record lists; 0 turns the detection of retries off
  */
 export function planProposal(
   proposal: ConsensusProposal,
   ballot: Version,
-  lineageLength: number,
+  maxLineageWrites: number,
   now: Tick,
 ): ProposalPlan {
   const { operation, writeId, replies, firstSentBallot } = proposal;
   const { newest, isUnanimous } = findNewestRecord(replies, now);
-  const value = newest?.value ?? null;
-  const isDecided = isUnanimous && firstSentBallot === undefined && proposal.request !== undefined;
+  const isDecided = isUnanimous && firstSentBallot === undefined && !proposal.isRepair;
   const rewrittenRecord = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
-  const noChange = { record: rewrittenRecord, isClientChange: false };
-  if (operation.kind === 'read') {
-    return {
-      ...noChange,
-      result: toReadResult(newest),
-      version: rewrittenRecord?.version ?? newest?.version,
-    };
-  }
+  const withoutWrite = { record: rewrittenRecord, isClientChange: false };
+  if (operation.kind === 'read')
+    return { ...withoutWrite, result: toReadResult(newest), version: (rewrittenRecord ?? newest)?.version };
+
   // A retry of a write that has already been applied.
   const appliedVersion = findAppliedVersion(newest, writeId);
   const fingerprint = computeFingerprint(operation);
   if (appliedVersion !== undefined && newest !== undefined) {
+    // The client has sent a different write under the same idempotency token.
     if (hasOtherFingerprint(newest, appliedVersion, fingerprint))
-      return { ...noChange, result: { kind: 'failed', reason: 'token-reused' }, version: undefined };
+      return { ...withoutWrite, result: { kind: 'failed', reason: 'token-reused' }, version: undefined };
     // Always rewrite the record, so that a majority stores the write before it is reported as done.
     const result: OperationResult = { kind: 'ok', value: writtenValue(operation) };
     return { record: { ...newest, version: ballot }, isClientChange: false, result, version: appliedVersion };
   }
+
   // The lineage no longer shows whether this write was applied, and applying it twice would be wrong.
-  if (lineageLength > 0 && mayHaveBeenApplied(proposal, newest)) {
+  if (maxLineageWrites > 0 && mayHaveBeenApplied(proposal, newest))
     return { record: undefined, isClientChange: false, result: OUTCOME_UNKNOWN, version: undefined };
-  }
-  const reason = checkPrecondition(operation, value);
+
+  const reason = checkPrecondition(operation, newest?.value ?? null);
   if (reason !== undefined) {
     // An earlier ballot may have stored the write, and there is no record to override it with.
     const mayBeApplied = firstSentBallot !== undefined && newest === undefined;
     const result: OperationResult = mayBeApplied ? OUTCOME_UNKNOWN : { kind: 'failed', reason };
-    return { ...noChange, result, version: undefined };
+    return { ...withoutWrite, result, version: undefined };
   }
-  const lineage = extendLineage(newest, writeId, ballot, lineageLength, fingerprint);
-  const record = createRecord(operation, ballot, now);
-  const result: OperationResult = { kind: 'ok', value: record.value };
-  return {
-    record: lineage === undefined ? record : { ...record, lineage },
-    isClientChange: true,
-    result,
-    version: ballot,
-  };
+
+  const lineage = extendLineage(newest, writeId, ballot, maxLineageWrites, fingerprint);
+  const plainRecord = createRecord(operation, ballot, now);
+  const record = lineage === undefined ? plainRecord : { ...plainRecord, lineage };
+  return { record, isClientChange: true, result: { kind: 'ok', value: record.value }, version: ballot };
 }
 
 /**
@@ -188,10 +181,7 @@ export function planProposal(
 export function findNewestRecord(
   replies: readonly ReadReply[],
   now: Tick,
-): {
-  readonly newest: StoredRecord | undefined;
-  readonly isUnanimous: boolean;
-} {
+): { readonly newest: StoredRecord | undefined; readonly isUnanimous: boolean } {
   let newest: StoredRecord | undefined;
   let isUnanimous = true;
   for (const [index, { record }] of replies.entries()) {

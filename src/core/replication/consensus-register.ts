@@ -18,7 +18,7 @@ import { getTransferTicks } from './client-request.ts';
 import type { ProposalPlan } from './consensus-proposal.ts';
 import { ConsensusProposal, findNewestRecord, planProposal } from './consensus-proposal.ts';
 import { KeyQueue } from './key-queue.ts';
-import { findQuorum } from './key-quorum.ts';
+import { buildQuorum } from './key-quorum.ts';
 import { targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
 
@@ -34,8 +34,8 @@ export interface RegisterOptions {
 }
 
 /**
- * Rewrites the current value of a key under a new ballot, which supersedes all earlier ballots. Calls
- * `onDecided` once a majority has accepted the value.
+ * Starts a repair: rewrites the current value of a key under a new ballot, which supersedes all earlier
+ * ballots. Calls `onDecided` once a majority has accepted the value.
  */
 export type Repropose = (key: Key, now: Tick, effects: Effects, onDecided: () => void) => void;
 
@@ -46,7 +46,7 @@ type ProposalOutcome = Pick<ProposalPlan, 'result' | 'version'>;
 const MAX_DOUBLINGS = 4;
 /** The write ID of a repair, which writes nothing new. */
 const NO_WRITE_ID = '';
-/** The lineage length for planning a read, which never extends the lineage. */
+/** A read never extends a record's lineage (its list of recent writes). */
 const NO_LINEAGE = 0;
 
 /**
@@ -67,9 +67,7 @@ const NO_LINEAGE = 0;
 export class ConsensusRegister {
   readonly #options: RegisterOptions;
   readonly #proposals = new Map<number, ConsensusProposal>();
-  /**
-   * Serializes this node's operations on each key, because concurrent ballots would only reject each other.
-   */
+  /** Serializes this node's operations on each key, as concurrent ballots would only reject each other. */
   readonly #queue = new KeyQueue<ConsensusProposal>();
   /** The `onDecided` callback of each key that is being reproposed. */
   readonly #reproposeCallbacks = new Map<Key, () => void>();
@@ -81,7 +79,7 @@ export class ConsensusRegister {
   }
 
   /** Starts a client operation. */
-  request({ request, operation, deadline }: ClientRequest, now: Tick, effects: Effects): void {
+  start({ request, operation, deadline }: ClientRequest, now: Tick, effects: Effects): void {
     const { id, incarnation } = this.#options;
     // Without an idempotency token, the ID only has to identify the write across this node's own ballots.
     const writeId = operation.token?.id ?? `n${id}.${incarnation}/${request}`;
@@ -100,11 +98,7 @@ export class ConsensusRegister {
     }
   }
 
-  /**
-   * Rewrites the current value of a key under a new ballot. Used when a promise blocks the repair of a
-   * replica. A no-op if the key is already being reproposed.
-   * @param onDecided called once a majority has accepted the value
-   */
+  /** See `Repropose`. Used when a promise blocks a replica's repair. A no-op if one is under way. */
   repropose(key: Key, now: Tick, effects: Effects, onDecided: () => void = () => {}): void {
     if (this.#reproposeCallbacks.has(key)) return;
     this.#reproposeCallbacks.set(key, onDecided);
@@ -161,8 +155,8 @@ export class ConsensusRegister {
    * Called when a proposal's timer fires: its ballot timed out, its backoff ended, or it was queued for too
    * long. Starts the next ballot, or fails the operation if its deadline has passed.
    */
-  onTimer(proposalNumber: number, now: Tick, effects: Effects): void {
-    const proposal = this.#proposals.get(proposalNumber);
+  onTimer(proposalId: number, now: Tick, effects: Effects): void {
+    const proposal = this.#proposals.get(proposalId);
     if (proposal === undefined) return;
     if (now >= proposal.deadline)
       return this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
@@ -176,52 +170,39 @@ export class ConsensusRegister {
     writeId: string,
     deadline: Tick,
   ): ConsensusProposal {
-    const number = this.#proposalCount;
+    const id = this.#proposalCount;
     this.#proposalCount += 1;
-    const proposal = new ConsensusProposal({ number, request, operation, writeId, deadline });
-    this.#proposals.set(number, proposal);
+    const proposal = new ConsensusProposal({ id, request, operation, writeId, deadline });
+    this.#proposals.set(id, proposal);
     return proposal;
   }
 
-  /**
-   * The fast path for reads: if a majority returns the same version, it is decided and no ballot is needed.
-   */
+  /** The fast path for reads: a version that a majority returns is decided, so nothing need be promised. */
   #query(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
-    if (!this.#startBallot(proposal, 'querying', now, effects)) return;
+    if (!this.#startAttempt(proposal, 'querying', now, effects)) return;
     const request = must(proposal.request, 'request of a query');
     const { operation, keyQuorum, targets } = proposal;
-    const message: Message = {
-      kind: 'fetch',
-      request,
-      key: operation.key,
-      incarnations: targets.incarnations,
-    };
+    const { incarnations } = targets;
+    const message: Message = { kind: 'fetch', request, key: operation.key, incarnations };
     for (const replica of keyQuorum.replicas) effects.send(replica, message);
   }
 
   /** Starts phase 1, or queues the proposal if another operation on its key is in progress. */
   #prepare(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     if (!this.#queue.enter(proposal.operation.key, proposal)) {
-      proposal.stage = 'waiting';
+      proposal.stage = 'queued';
       return this.#setTimer(proposal, this.#options.settings.operationTimeoutTicks, now, effects);
     }
-    if (!this.#startBallot(proposal, 'preparing', now, effects)) return;
+    if (!this.#startAttempt(proposal, 'preparing', now, effects)) return;
     const ballot = must(proposal.ballot, 'ballot');
     const { request, operation, keyQuorum, targets } = proposal;
-    const message: Message = {
-      kind: 'prepare',
-      request,
-      key: operation.key,
-      ballot,
-      incarnations: targets.incarnations,
-    };
+    const { incarnations } = targets;
+    const message: Message = { kind: 'prepare', request, key: operation.key, ballot, incarnations };
     for (const replica of keyQuorum.replicas) effects.send(replica, message);
   }
 
-  /**
-   * Picks a new ballot and sets its timeout. Fails the operation and returns false if no quorum is possible.
-   */
-  #startBallot(
+  /** Picks a ballot and sets the timeout. Fails the operation and returns false if no quorum is possible. */
+  #startAttempt(
     proposal: ConsensusProposal,
     stage: 'querying' | 'preparing',
     now: Tick,
@@ -232,15 +213,14 @@ export class ConsensusRegister {
     const keyQuorum =
       proposal.keyQuorum.replicas.length > 0
         ? proposal.keyQuorum
-        : findQuorum(view, proposal.operation.key, 'majority');
+        : buildQuorum(view, proposal.operation.key, 'majority');
     if (keyQuorum.isImpossible) {
       this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
       return false;
     }
     const targets = targetIncarnations(keyQuorum.replicas, view, settings);
     proposal.begin(stage, clock.next(now), keyQuorum, targets);
-    // Double the timeout after each timed-out ballot, so that even a slow majority eventually replies in
-    // time.
+    // Double the timeout after each timed-out ballot, so that even a slow majority finally replies in time.
     const timeout = settings.ballotPatienceTicks << Math.min(proposal.timedOutBallotCount, MAX_DOUBLINGS);
     const transferTicks = getTransferTicks(proposal.operation, /* storedValue */ null);
     this.#setTimer(proposal, ticks(timeout + transferTicks), now, effects);
@@ -260,14 +240,8 @@ export class ConsensusRegister {
     proposal.stage = 'accepting';
     proposal.refusedBy.length = 0;
     const verb = isClientChange ? operation.kind : 'read';
-    const message: Message = {
-      kind: 'accept',
-      request,
-      verb,
-      record,
-      replicas,
-      incarnations: targets.incarnations,
-    };
+    const { incarnations } = targets;
+    const message: Message = { kind: 'accept', request, verb, record, replicas, incarnations };
     for (const replica of replicas) effects.send(replica, message);
   }
 
@@ -278,33 +252,36 @@ export class ConsensusRegister {
     const { settings, openRandom } = this.#options;
     this.#random ??= openRandom();
     const maxBackoff = settings.ballotBackoffTicks << Math.min(proposal.rejectedBallotCount, MAX_DOUBLINGS);
-    const randomValue = draw(this.#random, proposal.number, proposal.rejectedBallotCount, 0, 0);
+    const randomValue = draw(this.#random, proposal.id, proposal.rejectedBallotCount, 0, 0);
     const backoff = 1 + scale(randomValue, maxBackoff);
     proposal.rejectedBallotCount += 1;
-    proposal.stage = 'pausing';
+    proposal.stage = 'backing-off';
     this.#setTimer(proposal, ticks(backoff), now, effects);
   }
 
   /** Sets the proposal's timer, but no later than its deadline. */
   #setTimer(proposal: ConsensusProposal, ticksToWait: Ticks, now: Tick, effects: Effects): void {
     const remainingTicks = Math.max(0, proposal.deadline - now);
-    effects.setTimer(timer('register', proposal.number), ticks(Math.min(ticksToWait, remainingTicks)));
+    effects.setTimer(timer('register', proposal.id), ticks(Math.min(ticksToWait, remainingTicks)));
   }
 
   /** Finishes a proposal whose plan has been decided. */
   #finishDecided(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     const plan = must(proposal.plan, 'plan');
-    if (proposal.request === undefined) this.#reproposeCallbacks.get(proposal.operation.key)?.();
+    if (proposal.isRepair) this.#reproposeCallbacks.get(proposal.operation.key)?.();
     this.#finish(proposal, plan, now, effects);
   }
 
-  /** Replies to the client, and starts the operations that are queued for the same key. */
+  /** Forgets the proposal, replies to its client, and starts the operations that are queued for the key. */
   #finish(proposal: ConsensusProposal, outcome: ProposalOutcome, now: Tick, effects: Effects): void {
-    this.#replyToClient(proposal, outcome, effects);
     const { key } = proposal.operation;
+    this.#proposals.delete(proposal.id);
+    effects.cancelTimer(timer('register', proposal.id));
+    if (proposal.isRepair) this.#reproposeCallbacks.delete(key);
+    else this.#replyToClient(proposal, outcome, effects);
     let next = this.#queue.leave(key, proposal);
     // Client reads only need a query, which does not occupy the queue, so start all reads at the front.
-    while (next?.operation.kind === 'read' && next.request !== undefined) {
+    while (next?.operation.kind === 'read' && !next.isRepair) {
       this.#query(next, now, effects);
       next = this.#queue.leave(key, next);
     }
@@ -312,21 +289,11 @@ export class ConsensusRegister {
   }
 
   #replyToClient(proposal: ConsensusProposal, { result, version }: ProposalOutcome, effects: Effects): void {
-    const { number, request, operation, keyQuorum } = proposal;
-    this.#proposals.delete(number);
-    effects.cancelTimer(timer('register', number));
-    if (request === undefined) {
-      this.#reproposeCallbacks.delete(operation.key);
-      return;
-    }
-    const decidedVersion = result.kind === 'ok' ? version : undefined;
+    const { operation, keyQuorum } = proposal;
+    const request = must(proposal.request, 'request of a client');
     const copies = operation.kind === 'read' ? undefined : proposal.acceptedBy.length;
-    replyToClient(
-      { request, operation, replicas: keyQuorum.replicas, copies },
-      result,
-      decidedVersion,
-      effects,
-    );
+    const decided = { request, operation, replicas: keyQuorum.replicas, copies };
+    replyToClient(decided, result, result.kind === 'ok' ? version : undefined, effects);
   }
 
   /** Returns false for a duplicate reply, or a reply from a node that was not asked. */

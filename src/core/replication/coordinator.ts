@@ -15,7 +15,7 @@ import { toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { HintSender } from './hint-sender.ts';
 import type { KeyQuorum } from './key-quorum.ts';
-import { findQuorum } from './key-quorum.ts';
+import { buildQuorum } from './key-quorum.ts';
 import { chooseQuorumSize } from './level.ts';
 import type { ReplicaReply } from './pending-operation.ts';
 import { PendingOperation } from './pending-operation.ts';
@@ -34,9 +34,10 @@ import { isOvertaken, isReplyToEarlierAttempt, toWriteReply } from './write-repl
  * - Read: fetch from the replicas, and pick the newest record once a quorum has replied. Write it back to
  *   stale replicas (read repair), and reply once a quorum stores it.
  * - Create, update and delete, with `judgeByQuorum`: read first to check whether the key exists, then write.
+ * - A "sloppy" write sends its hints at once, and counts them toward the quorum.
  *
  * Invariant: a write is reported as `failed` only if no replica has applied it or ever will. Otherwise an
- * unsuccessful write is `unknown`. The state of each operation is a `PendingOperation`.
+ * unsuccessful write is `unknown`. `PendingOperation` holds the state of each operation, and lists its stages.
  */
 export class Coordinator {
   readonly #settings: Settings;
@@ -60,14 +61,14 @@ export class Coordinator {
   }
 
   /** Starts a client operation. */
-  request(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
+  start(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
     const { request, operation } = clientRequest;
-    const keyQuorum = this.#findQuorum(operation);
+    const keyQuorum = this.#buildQuorum(operation);
     const pending = this.#readsBeforeWrite(operation)
       ? this.#createPending(clientRequest, keyQuorum)
       : this.#beginAttempt(clientRequest, keyQuorum, now, { isRetry: false });
     if (keyQuorum.isImpossible) {
-      pending.recordDecision(false, effects);
+      pending.noteDecision('failed', effects);
       return effects.reply(request, UNAVAILABLE);
     }
     const spareReplicas =
@@ -76,7 +77,8 @@ export class Coordinator {
       timer('operation', request),
       spareReplicas.length > 0 ? this.#settings.nextReplicaTicks : getTimeout(clientRequest),
     );
-    this.#sendRequests(pending, effects, pending.setSpare(spareReplicas));
+    pending.holdInReserve(spareReplicas);
+    this.#trackAndSend(pending, effects, pending.replicasToAsk);
   }
 
   /** Handles a replica's reply to a write. */
@@ -89,18 +91,16 @@ export class Coordinator {
     const pending = this.#pending.get(message.request);
     if (pending?.record === undefined || isReplyToEarlierAttempt(message, pending.record)) return;
     // If the replicas check the precondition, a retry could fail on the write's own first attempt.
-    const isJudgedByReplicas = pending.operation.kind !== 'put' && !this.#readsBeforeWrite(pending.operation);
-    if (isOvertaken(message) && !isJudgedByReplicas && pending.stage === 'asking') {
+    const canRetry = pending.operation.kind === 'put' || this.#readsBeforeWrite(pending.operation);
+    if (isOvertaken(message) && canRetry && pending.stage === 'asking') {
       // The replica has a higher version, so retry with a new version above it.
-      this.#sendRequests(this.#beginAttempt(pending, pending.keyQuorum, now, { isRetry: true }), effects);
+      this.#trackAndSend(this.#beginAttempt(pending, pending.keyQuorum, now, { isRetry: true }), effects);
       return;
     }
     if (pending.addReply(toWriteReply(from, message, pending.record))) this.#advance(pending, effects);
   }
 
-  /**
-   * Handles a replica's report of its previously unknown incarnation, by resending the write addressed to it.
-   */
+  /** Handles a replica's report of its incarnation (boot), which the write lacked, by resending the write. */
   onIncarnationReported(
     from: NodeId,
     message: Extract<Message, { kind: 'unheard' }>,
@@ -108,10 +108,10 @@ export class Coordinator {
   ): void {
     const pending = this.#pending.get(message.request);
     if (pending?.record === undefined || !addTargetIncarnation(pending, from, message.incarnation)) return;
-    const resentWrite = this.#createRequest(pending);
-    // Resend to every replica that has not replied. Any that helped this replica recover from a damaged disk
-    // ignore requests that do not carry its new incarnation.
-    for (const replica of pending.silentReplicas) effects.send(replica, resentWrite);
+    const resentWrite = this.#createReplicaMessage(pending);
+    // Resend to all that have not replied. If this replica has recovered from disk damage, the peers that
+    // helped it ignore every write that does not name its new incarnation.
+    for (const replica of pending.awaitedReplicas) effects.send(replica, resentWrite);
   }
 
   /** Handles a replica's reply to a read, or to the read that precedes a conditional write. */
@@ -128,8 +128,8 @@ export class Coordinator {
     if (!pending.addReply(reply)) return;
     repairLateReplica(pending, reply, effects);
     const isReadBeforeWrite = pending.operation.kind !== 'read' && pending.stage === 'asking';
-    if (!isReadBeforeWrite || pending.decide() !== 'met') this.#advance(pending, effects);
-    else this.#decideWrite(pending, now, effects);
+    if (isReadBeforeWrite && pending.checkQuorum() === 'met') this.#decideWrite(pending, now, effects);
+    else this.#advance(pending, effects);
   }
 
   /** Handles a replica's acknowledgement of a read repair. */
@@ -169,9 +169,9 @@ export class Coordinator {
     for (const pending of [...this.#pending.values()]) {
       const { request, operation, record, stage } = pending;
       if (stage === 'asking' || stage === 'repairing') {
-        const keyQuorum = this.#findQuorum(operation);
+        const keyQuorum = this.#buildQuorum(operation);
         const isRetry = record !== undefined;
-        this.#sendRequests(this.#createPending(pending, keyQuorum, record, isRetry), effects);
+        this.#trackAndSend(this.#createPending(pending, keyQuorum, record, isRetry), effects);
       } else {
         // The outcome is already known, so the remaining replies are not needed.
         if (stage === 'refused') effects.reply(request, pending.failureResult());
@@ -182,15 +182,11 @@ export class Coordinator {
 
   /** Stops waiting for replies from a member that the failure detector has removed. */
   onMemberRemoved(member: NodeId, effects: Effects): void {
-    for (const pending of [...this.#pending.values()]) {
+    for (const pending of [...this.#pending.values()])
       if (pending.markRemoved(member)) this.#advance(pending, effects);
-    }
   }
 
-  /**
-   * Called when an operation's timer fires. Asks the spare replicas if there are any, and otherwise times
-   * out.
-   */
+  /** Called when an operation's timer fires. Asks the spare replicas if there are any, or else times out. */
   onTimer(request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
@@ -200,16 +196,16 @@ export class Coordinator {
       return;
     }
     // Only a write that some replica has applied gets hints, or a failed write could take effect later.
-    if (pending.isApplied) this.#hintSender.sendHints(pending, pending.silentReplicas, effects);
-    if (pending.stage === 'asking' || pending.stage === 'repairing') pending.recordDecision(false, effects);
+    if (pending.isApplied) this.#hintSender.sendHints(pending, pending.awaitedReplicas, effects);
+    if (pending.stage === 'asking' || pending.stage === 'repairing') pending.noteDecision('failed', effects);
     if (pending.stage !== 'replied') effects.reply(request, pending.failureResult());
     this.#pending.delete(request);
   }
 
   // Sending requests to replicas.
 
-  #findQuorum(operation: Operation): KeyQuorum {
-    return findQuorum(this.#view, operation.key, chooseQuorumSize(operation, this.#settings));
+  #buildQuorum(operation: Operation): KeyQuorum {
+    return buildQuorum(this.#view, operation.key, chooseQuorumSize(operation, this.#settings));
   }
 
   /** Creates the pending state of an operation. A write gets a new record with a fresh version. */
@@ -231,16 +227,9 @@ export class Coordinator {
     record?: StoredRecord,
     isRetry = false,
   ): PendingOperation {
-    return new PendingOperation({
-      request,
-      operation,
-      receivedAt,
-      deadline,
-      keyQuorum,
-      targets: targetIncarnations(keyQuorum.replicas, this.#view, this.#settings),
-      record,
-      isRetry,
-    });
+    const targets = targetIncarnations(keyQuorum.replicas, this.#view, this.#settings);
+    const fields = { request, operation, receivedAt, deadline, keyQuorum, targets, record, isRetry };
+    return new PendingOperation(fields);
   }
 
   /** Whether the operation starts with a quorum read to check that the key exists or is absent. */
@@ -251,23 +240,20 @@ export class Coordinator {
   /** Sends a read to the replicas that were held in reserve. Returns false if there are none. */
   #askSpareReplicas(pending: PendingOperation, effects: Effects): boolean {
     const spareReplicas = pending.takeSpare();
-    if (spareReplicas.length > 0) this.#sendRequests(pending, effects, spareReplicas);
+    if (spareReplicas.length > 0) this.#trackAndSend(pending, effects, spareReplicas);
     return spareReplicas.length > 0;
   }
 
-  #sendRequests(
-    pending: PendingOperation,
-    effects: Effects,
-    receivers: readonly NodeId[] = pending.replicas,
-  ): void {
+  /** Makes `pending` the state of its request, and sends its read or write, and a sloppy write's hints. */
+  #trackAndSend(pending: PendingOperation, effects: Effects, receivers = pending.replicas): void {
     this.#pending.set(pending.request, pending);
-    const message = this.#createRequest(pending);
+    const message = this.#createReplicaMessage(pending);
     for (const replica of receivers) effects.send(replica, message);
     if (this.#hintSender.isSloppy(pending))
       this.#hintSender.sendHints(pending, this.#hintSender.findAbsentReplicas(pending), effects);
   }
 
-  #createRequest({ request, operation, replicas, record, targets }: PendingOperation): Message {
+  #createReplicaMessage({ request, operation, replicas, record, targets }: PendingOperation): Message {
     const { incarnations } = targets;
     if (operation.kind === 'read' || operation.kind === 'cas' || record === undefined)
       return { kind: 'fetch', request, key: operation.key, incarnations };
@@ -278,26 +264,21 @@ export class Coordinator {
 
   // Evaluating replies.
 
-  /**
-   * Called when the read phase of a conditional write has a quorum. Sends the write, or fails it definitely.
-   */
+  /** Called when the read phase of a conditional write has a quorum. Sends the write, or fails it. */
   #decideWrite(read: PendingOperation, now: Tick, effects: Effects): void {
     const { request, operation, keyQuorum } = read;
-    const { newest, staleReplicas } = planReadRepair(read.replies, () => true, read.receivedAt);
+    const { newest, staleReplicas } = planReadRepair(read.replies, countEveryReply, read.receivedAt);
     const exists = hasValue(newest);
     const isPreconditionMet = operation.kind === 'create' ? !exists : exists;
-    if (isPreconditionMet) {
-      this.#sendRequests(this.#beginAttempt(read, keyQuorum, now, { isRetry: false }), effects);
-      return;
-    }
-    // Store the tombstone of an expired value before reporting it missing, so that no later read returns the
-    // value.
+    if (isPreconditionMet)
+      return this.#trackAndSend(this.#beginAttempt(read, keyQuorum, now, { isRetry: false }), effects);
+    // Store an expired value's tombstone before reporting it missing, so that no later read returns the value.
     if (newest?.version.expired === true && staleReplicas.length > 0) {
       beginReadRepair(read, newest, staleReplicas, effects);
       return this.#advance(read, effects);
     }
     this.#removePending(request, effects);
-    read.recordDecision(false, effects);
+    read.noteDecision('failed', effects);
     effects.reply(request, { kind: 'failed', reason: exists ? 'exists' : 'not-found' });
   }
 
@@ -307,11 +288,11 @@ export class Coordinator {
    */
   #advance(pending: PendingOperation, effects: Effects): void {
     if (pending.stage === 'asking') {
-      const decision = pending.decide();
+      const decision = pending.checkQuorum();
       if (decision === 'met') this.#onQuorumReached(pending, effects);
       if (decision === 'impossible') {
         pending.stage = 'refused';
-        pending.recordDecision(false, effects);
+        pending.noteDecision('failed', effects);
       }
     }
     if (pending.stage === 'repairing' && pending.keyQuorum.isReachedBy(pending.holders))
@@ -334,7 +315,7 @@ export class Coordinator {
       this.#hintSender.sendHints(pending, this.#hintSender.findAbsentReplicas(pending), effects);
       return;
     }
-    const isCounted = this.#settings.readCountsAnswers ? () => true : hasValue;
+    const isCounted = this.#settings.readCountsAnswers ? countEveryReply : hasValue;
     const { newest, staleReplicas } = planReadRepair(pending.replies, isCounted, pending.receivedAt);
     if (newest !== undefined && this.#settings.readWriteBack)
       return beginReadRepair(pending, newest, staleReplicas, effects);
@@ -348,10 +329,12 @@ export class Coordinator {
     // There is no record for a read, or for a conditional write that found its key expired (`not-found`).
     const result: OperationResult =
       record === undefined ? toReadResult(foundRecord) : { kind: 'ok', value: writtenValue(operation) };
-    pending.recordDecision(result.kind === 'ok', effects);
+    pending.noteDecision(result.kind, effects);
     effects.reply(request, result);
   }
 }
+
+const countEveryReply = (): boolean => true;
 
 /** Returns whether the record exists and is not a tombstone. */
 function hasValue(record: StoredRecord | undefined): boolean {

@@ -27,14 +27,15 @@ export class HintSender {
     return this.#settings.countHints || operation.sloppy === true;
   }
 
-  /** Sends a hint for each replica in `owners` that has none yet, as long as keepers are available. */
-  sendHints(pending: PendingOperation, owners: readonly NodeId[], effects: Effects): void {
+  /** Sends a hint for each of `missedReplicas` that has none yet, as long as keepers are available. */
+  sendHints(pending: PendingOperation, missedReplicas: readonly NodeId[], effects: Effects): void {
     const { record, replicas, request } = pending;
-    if (owners.length === 0 || record === undefined || this.#settings.hintLifeTicks === 0) return;
-    const unhintedOwners = owners.filter((owner) => !pending.hintedReplicas.includes(owner));
-    if (unhintedOwners.length === 0) return;
+    // A `hintLifeTicks` of 0 turns hints off.
+    if (missedReplicas.length === 0 || record === undefined || this.#settings.hintLifeTicks === 0) return;
+    const unhintedReplicas = missedReplicas.filter((owner) => !pending.hintedReplicas.includes(owner));
+    if (unhintedReplicas.length === 0) return;
     const keepers = this.#findKeepers(record.key, replicas);
-    for (const owner of unhintedOwners) {
+    for (const owner of unhintedReplicas) {
       // Each earlier hint has used up one keeper.
       const keeper = keepers[pending.hintedReplicas.length];
       if (keeper === undefined) return;
@@ -44,11 +45,11 @@ export class HintSender {
     }
   }
 
-  /** Returns the replicas that have not replied and are suspected or down. */
+  /** Returns the replicas that have not replied, and that the failure detector does not consider up. */
   findAbsentReplicas(pending: PendingOperation): readonly NodeId[] {
     let absentReplicas = NO_NODES;
     for (const replica of pending.replicas)
-      if (pending.isSilent(replica) && !this.#view.isPresentMember(replica))
+      if (pending.isAwaited(replica) && !this.#view.isLiveMember(replica))
         absentReplicas = [...absentReplicas, replica];
     return absentReplicas;
   }
@@ -58,6 +59,6 @@ export class HintSender {
     const candidateCount = 2 * replicas.length + 2;
     return this.#view
       .clockwise(key, candidateCount)
-      .filter((node) => !replicas.includes(node) && this.#view.isPresentMember(node));
+      .filter((node) => !replicas.includes(node) && this.#view.isLiveMember(node));
   }
 }

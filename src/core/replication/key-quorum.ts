@@ -11,17 +11,13 @@ interface RingQuorum {
   readonly needed: number;
 }
 
-/**
- * The state of a replica's reply. `silent`: still outstanding. `removed`: the replica has left and will not
- * reply.
- */
-export type ReplyState = 'silent' | 'success' | 'refusal' | 'removed';
+/** The state of a replica's reply. `removed`: the replica has left the cluster, and will not reply. */
+export type ReplyState = 'awaited' | 'success' | 'refusal' | 'removed';
 
 /**
  * The quorum rule for one key. While a ring change is pending, an operation needs a quorum in both the
  * current and the next ring, so that any two operations overlap in at least one of them.
- * Sources: Ongaro and Ousterhout, Raft, ATC 2014, §6 (joint consensus); Lynch and Shvartsman, RAMBO, DISC
- * 2002.
+ * Sources: Ongaro and Ousterhout, Raft, 2014, §6 (joint consensus); Lynch and Shvartsman, RAMBO, 2002.
  */
 export class KeyQuorum {
   /** The quorum in the current ring, followed by the quorum in the next ring while a change is pending. */
@@ -80,15 +76,15 @@ export class KeyQuorum {
   }
 }
 
-/** Returns the quorum rule for a key in this node's current view of the ring. */
-export function findQuorum(view: RingView, key: Key, size: QuorumSize): KeyQuorum {
-  // Asking only the last (newest) ring reproduces the bug that joint quorums prevent.
+/** Builds the quorum rule for a key from this node's current view of the ring. */
+export function buildQuorum(view: RingView, key: Key, size: QuorumSize): KeyQuorum {
+  // `asksBothRings` is false only if a scenario turns joint quorums off, to reproduce the bug they prevent.
   const replicaSets = view.asksBothRings ? view.getReplicaSets(key) : view.getReplicaSets(key).slice(-1);
   return new KeyQuorum(
-    replicaSets.map((replicaSet) => ({
-      replicas: replicaSet.replicas,
-      needed: size === 'one' ? 1 : replicaSet[size],
-    })),
+    replicaSets.map(({ replicas, quorum, majority }) => {
+      const configuredCount = size === 'majority' ? majority : quorum;
+      return { replicas, needed: size === 'one' ? 1 : configuredCount };
+    }),
   );
 }
 

@@ -1,16 +1,18 @@
 import type { Level, Operation } from '../operation.ts';
 import type { Settings } from '../settings.ts';
 
-/**
- * The protocol that executes an operation: `SingleReads`, `Coordinator`, `AtomicRegister` or
- * `ConsensusRegister`, respectively.
- */
-type Protocol = 'single' | 'quorum' | 'atomic' | 'consensus';
+/** The algorithm that executes an operation. */
+type Protocol =
+  | 'single' // `SingleReads`
+  | 'quorum' // `Coordinator`
+  | 'atomic' // `AtomicRegister`
+  | 'consensus'; // `ConsensusRegister`
 
 /**
- * Selects the protocol for an operation and its consistency level. Compare-and-set always needs consensus. So
- * do create, update and delete at level `linearizable`, because a read/write register cannot decide between
- * competing writers (Herlihy, "Wait-free synchronization", TOPLAS 1991).
+ * Selects the protocol for an operation and its consistency level. Compare-and-set always needs consensus,
+ * and level `cas` asks for it on any operation. Create, update and delete need it at level `linearizable`,
+ * because a read/write register cannot decide between competing writers (Herlihy, "Wait-free
+ * synchronization", 1991).
  */
 export function chooseProtocol(operation: Operation, settings: Settings): Protocol {
   const level: Level = operation.level ?? settings.level;
@@ -20,7 +22,7 @@ export function chooseProtocol(operation: Operation, settings: Settings): Protoc
   return level === 'one' && kind === 'read' ? 'single' : 'quorum';
 }
 
-/** How many replicas must succeed: one, the configured quorum, or a strict majority. */
+/** Which replicas must succeed: one, the configured quorum, or (atomic, consensus, caches) a majority. */
 export type QuorumSize = 'one' | 'quorum' | 'majority';
 
 /** Returns the quorum size for an operation at level `one` or `quorum`. */

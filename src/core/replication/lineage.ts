@@ -1,3 +1,7 @@
+/**
+ * A record's lineage lists the most recent consensus writes of its key, so that `planProposal` can recognize a
+ * retried write and avoid applying it twice. A write's ID is the client's idempotency token, if it has one.
+ */
 import { hashText } from '../../lib/hash.ts';
 import type { Operation } from '../operation.ts';
 import { writtenValue } from '../operation.ts';
@@ -5,10 +9,10 @@ import type { Lineage, StoredRecord } from '../record.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 
-// A record's lineage lists the most recent consensus writes of its key, so that `planProposal` can recognize
-// a retried write and avoid applying it twice. See `Lineage` for the layout.
-
-/** Marks the lineage entries that are fingerprints rather than write IDs. Token IDs cannot start with it. */
+/**
+ * A write with a token is followed by an extra entry whose `id` is its fingerprint, because the stored format
+ * has no field for that. This prefix marks such entries; no token can start with it.
+ */
 const FINGERPRINT_PREFIX = ' ';
 
 /**
@@ -26,37 +30,33 @@ export function computeFingerprint(operation: Operation): string | undefined {
 }
 
 /**
- * Returns the lineage of `base` with one more write appended, dropping the oldest writes beyond `maxWrites`.
+ * Returns the record's lineage with one more write appended, dropping the oldest writes beyond `maxWrites`.
  * @param fingerprint the result of `computeFingerprint` for the new write
  */
 export function extendLineage(
-  base: StoredRecord | undefined,
-  id: string,
+  previousRecord: StoredRecord | undefined,
+  writeId: string,
   version: Version,
   maxWrites: number,
   fingerprint?: string,
 ): Lineage | undefined {
   if (maxWrites === 0) return undefined;
-  const recent = [...(base?.lineage?.recent ?? []), { id, version }];
-  // Fingerprints do not count toward the limit. Each follows its write, and is dropped together with it.
-  const writes = recent.filter((write) => !write.id.startsWith(FINGERPRINT_PREFIX));
-  const oldestKeptWrite = writes[writes.length - maxWrites];
-  const dropCount = oldestKeptWrite === undefined ? 0 : recent.indexOf(oldestKeptWrite);
-  const droppedEntries = recent.splice(0, dropCount);
+  const entries = [...(previousRecord?.lineage?.recent ?? []), { id: writeId, version }];
+  // Fingerprints do not count toward the limit. Each is dropped together with its write.
+  const oldestKeptWrite = entries.filter(({ id }) => !id.startsWith(FINGERPRINT_PREFIX)).at(-maxWrites);
+  const dropCount = oldestKeptWrite === undefined ? 0 : entries.indexOf(oldestKeptWrite);
+  const recent = entries.slice(dropCount);
   if (fingerprint !== undefined) recent.push({ id: fingerprint, version });
-  const forgotten = droppedEntries.at(-1)?.version ?? forgottenUpTo(base);
+  const forgotten = entries[dropCount - 1]?.version ?? forgottenUpTo(previousRecord);
   return forgotten === undefined ? { recent } : { recent, forgotten };
 }
 
-/** Returns the version under which the write `id` was applied, if the record's lineage still lists it. */
-export function findAppliedVersion(record: StoredRecord | undefined, id: string): Version | undefined {
-  return record?.lineage?.recent.find((write) => write.id === id)?.version;
+/** Returns the version under which a write was applied, if the record's lineage still lists it. */
+export function findAppliedVersion(record: StoredRecord | undefined, writeId: string): Version | undefined {
+  return record?.lineage?.recent.find(({ id }) => id === writeId)?.version;
 }
 
-/**
- * Returns whether the write applied under `appliedVersion` has a different fingerprint. Returns false if
- * either fingerprint is missing.
- */
+/** Returns whether the write applied under `appliedVersion` has a fingerprint, and this is another. */
 export function hasOtherFingerprint(
   { lineage }: StoredRecord,
   appliedVersion: Version,
@@ -68,10 +68,7 @@ export function hasOtherFingerprint(
   return fingerprint !== undefined && recorded !== undefined && recorded.id !== fingerprint;
 }
 
-/**
- * Returns whether a write with version `minVersion` or later may have been applied but be missing from the
- * lineage.
- */
+/** Returns whether the lineage may lack an applied write with version `minVersion` or later. */
 export function mayHaveForgotten(record: StoredRecord | undefined, minVersion: Version): boolean {
   const forgotten = forgottenUpTo(record);
   return forgotten !== undefined && compareVersion(forgotten, minVersion) >= 0;

@@ -11,20 +11,17 @@ const LINEAGE_ENTRY_BYTES = 180;
 /** Memory for a promise with its key, in bytes. */
 const PROMISE_BYTES = 220;
 
-/**
- * A running estimate of the heap memory used by a node's records, promises and hints. Backs
- * `RecordStore.bytes`.
- */
+/** A running estimate of the heap used by a node's records, promises and hints. Backs `RecordStore.bytes`. */
 export class MemoryEstimate {
   readonly #state: DurableState;
   #recordBytes = 0;
 
   constructor(
-    store: { records(): Iterable<StoredRecord>; addListener(listener: RecordListener): void },
+    store: { durableRecords(): Iterable<StoredRecord>; addListener(listener: RecordListener): void },
     state: DurableState,
   ) {
     this.#state = state;
-    for (const record of store.records()) this.#recordBytes += estimateBytes(record);
+    for (const record of store.durableRecords()) this.#recordBytes += estimateBytes(record);
     store.addListener((_, before, after) => {
       this.#recordBytes += estimateBytes(after) - estimateBytes(before);
     });

@@ -14,6 +14,7 @@ import type { TargetIncarnations } from './target-incarnations.ts';
 /** The reply of a replica to a read or write. */
 export interface ReplicaReply extends ReadReply {
   readonly success: boolean;
+  /** `absent`, `exists`: a precondition failed. `superseded`, `promised`: a newer record or ballot won. */
   readonly refusal?: 'absent' | 'exists' | 'superseded' | 'promised';
   /** The replica refused but has a newer record, so it may have applied a duplicate of this write earlier. */
   readonly mayHaveApplied?: boolean;
@@ -56,17 +57,17 @@ export class PendingOperation implements ClientRequest {
   readonly #replies: ReplicaReply[] = [];
 
   constructor(
-    request: ClientRequest & Pick<PendingOperation, 'keyQuorum' | 'targets' | 'record' | 'isRetry'>,
+    fields: ClientRequest & Pick<PendingOperation, 'keyQuorum' | 'targets' | 'record' | 'isRetry'>,
   ) {
-    this.request = request.request;
-    this.operation = request.operation;
-    this.receivedAt = request.receivedAt;
-    this.deadline = request.deadline;
-    this.keyQuorum = request.keyQuorum;
-    this.targets = request.targets;
-    this.record = request.record;
-    this.isRetry = request.isRetry;
-    this.#replyStates = request.keyQuorum.replicas.map(() => 'silent');
+    this.request = fields.request;
+    this.operation = fields.operation;
+    this.receivedAt = fields.receivedAt;
+    this.deadline = fields.deadline;
+    this.keyQuorum = fields.keyQuorum;
+    this.targets = fields.targets;
+    this.record = fields.record;
+    this.isRetry = fields.isRetry;
+    this.#replyStates = fields.keyQuorum.replicas.map(() => 'awaited');
   }
 
   get replicas(): readonly NodeId[] {
@@ -78,13 +79,13 @@ export class PendingOperation implements ClientRequest {
   }
 
   /** Returns whether a reply from this replica is still outstanding. */
-  isSilent(replica: NodeId): boolean {
-    return this.#findSilentIndex(replica) !== -1;
+  isAwaited(replica: NodeId): boolean {
+    return this.#findAwaitedIndex(replica) !== -1;
   }
 
   /** The replicas whose replies are still outstanding. */
-  get silentReplicas(): readonly NodeId[] {
-    return this.#replicasIn('silent');
+  get awaitedReplicas(): readonly NodeId[] {
+    return this.#replicasIn('awaited');
   }
 
   /** Whether some replica has applied the write. */
@@ -92,19 +93,18 @@ export class PendingOperation implements ClientRequest {
     return this.#replyStates.includes('success');
   }
 
-  /** The number of replicas known to have applied the write. */
-  get appliedCount(): number {
-    return this.record === undefined ? 0 : this.#countReplicasIn('success');
-  }
-
   /** Whether every replica that was asked has replied or been removed. */
   get isComplete(): boolean {
-    return this.#countReplicasIn('silent') <= this.#spareReplicas.length;
+    return this.#countReplicasIn('awaited') <= this.#spareReplicas.length;
   }
 
-  /** Holds `spare` in reserve, and returns the other replicas, which should be asked now. */
-  setSpare(spare: readonly NodeId[]): readonly NodeId[] {
+  holdInReserve(spare: readonly NodeId[]): void {
     this.#spareReplicas = spare;
+  }
+
+  /** The replicas that are not held in reserve. */
+  get replicasToAsk(): readonly NodeId[] {
+    const spare = this.#spareReplicas;
     return spare.length === 0 ? this.replicas : this.replicas.filter((replica) => !spare.includes(replica));
   }
 
@@ -117,7 +117,7 @@ export class PendingOperation implements ClientRequest {
 
   /** Records a reply. Returns false for a duplicate, or a reply from a node that was not asked. */
   addReply(reply: ReplicaReply): boolean {
-    const index = this.#findSilentIndex(reply.from);
+    const index = this.#findAwaitedIndex(reply.from);
     if (index === -1) return false;
     this.#replyStates[index] = reply.success ? 'success' : 'refusal';
     if (this.record === undefined || !reply.success) this.#replies.push(reply);
@@ -126,14 +126,14 @@ export class PendingOperation implements ClientRequest {
 
   /** Stops waiting for a replica. Returns false if no reply from it was outstanding. */
   markRemoved(replica: NodeId): boolean {
-    const index = this.#findSilentIndex(replica);
+    const index = this.#findAwaitedIndex(replica);
     if (index === -1) return false;
     this.#replyStates[index] = 'removed';
     return true;
   }
 
   /** Returns whether the replies so far meet the quorum, rule it out, or leave it open. */
-  decide(): QuorumDecision {
+  checkQuorum(): QuorumDecision {
     return this.keyQuorum.decide(this.#replyStates);
   }
 
@@ -155,22 +155,19 @@ export class PendingOperation implements ClientRequest {
   }
 
   /** Records the outcome of the operation in the trace. */
-  recordDecision(success: boolean, effects: Effects): void {
+  noteDecision(outcome: OperationResult['kind'], effects: Effects): void {
     const { operation, request, foundRecord, replicas } = this;
     const isRead = operation.kind === 'read';
     const value = isRead ? (foundRecord?.value ?? null) : writtenValue(operation);
-    const appliedCount = isRead ? undefined : this.appliedCount;
+    const appliedCount = this.record === undefined ? 0 : this.#countReplicasIn('success');
     const version = (isRead ? foundRecord : this.record)?.version;
-    recordDecision(
-      { request, operation, replicas, copies: appliedCount },
-      { success, value, version },
-      effects,
-    );
+    const decided = { request, operation, replicas, copies: isRead ? undefined : appliedCount };
+    recordDecision(decided, { success: outcome === 'ok', value, version }, effects);
   }
 
-  #findSilentIndex(replica: NodeId): number {
+  #findAwaitedIndex(replica: NodeId): number {
     const index = this.replicas.indexOf(replica);
-    return this.#replyStates[index] === 'silent' ? index : -1;
+    return this.#replyStates[index] === 'awaited' ? index : -1;
   }
 
   #replicasIn(state: ReplyState): readonly NodeId[] {

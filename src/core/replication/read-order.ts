@@ -11,9 +11,7 @@ import type { KeyQuorum } from './key-quorum.ts';
  */
 export class SpareReplicas {
   readonly #view: RingView;
-  /**
-   * Caches each preference list sorted by `distanceAbove`. The ring reuses its list objects until it changes.
-   */
+  /** Each preference list, sorted by `distanceAbove`. The ring reuses its list objects until it changes. */
   readonly #nearestFirst = new WeakMap<readonly NodeId[], readonly NodeId[]>();
 
   constructor(view: RingView) {
@@ -44,10 +42,7 @@ export class SpareReplicas {
   }
 }
 
-/**
- * Returns how far `node` is above `self`, with wraparound.
- * From node 3, node 4 is at distance 1, and node 2 at 2^32 − 1.
- */
+/** How far `node` is above `self`, with wraparound: from node 3, node 4 is 1 and node 2 is 2^32 − 1. */
 function distanceAbove(self: NodeId, node: NodeId): number {
   return (node - self) >>> 0;
 }

@@ -1,3 +1,7 @@
+/**
+ * Read repair for `Coordinator`: before a quorum read returns a record, it writes the record back until a
+ * quorum stores it. That keeps later reads from returning an older value.
+ */
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
 import type { StoredRecord } from '../record.ts';
@@ -5,9 +9,6 @@ import { isNewer, recordAt } from '../record.ts';
 import type { Tick } from '../time.ts';
 import type { PendingOperation } from './pending-operation.ts';
 import type { ReadReply } from './quorum.ts';
-
-// Read repair for `Coordinator`: before a quorum read returns a record, it writes the record back until a
-// quorum stores it. That keeps later reads from returning an older value.
 
 /**
  * Returns the newest record among the replies, and the replicas that replied with an older record or none.
@@ -18,10 +19,7 @@ export function planReadRepair(
   replies: readonly ReadReply[],
   isCounted: (record: StoredRecord) => boolean,
   now: Tick,
-): {
-  readonly newest: StoredRecord | undefined;
-  readonly staleReplicas: readonly NodeId[];
-} {
+): { readonly newest: StoredRecord | undefined; readonly staleReplicas: readonly NodeId[] } {
   let newest: StoredRecord | undefined;
   for (const { record } of replies) {
     if (record !== undefined && isCounted(record) && isNewer(record, newest)) newest = record;
@@ -47,10 +45,7 @@ export function beginReadRepair(
   for (const replica of staleReplicas) sendRepair(read, foundRecord, replica, effects);
 }
 
-/**
- * Handles a reply that arrives after the read has chosen its record: repairs the replica or counts it as
- * current.
- */
+/** Handles a reply after the read has chosen its record: repairs the replica or counts it as current. */
 export function repairLateReplica(
   read: PendingOperation,
   { from, record }: ReadReply,

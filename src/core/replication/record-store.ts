@@ -2,7 +2,7 @@ import { ChurnMap } from '../../lib/churn-map.ts';
 import { compareText } from '../../lib/order.ts';
 import { SortedTexts } from '../../lib/sorted-texts.ts';
 import type { RecordListener } from '../durability/durable-state.ts';
-import type { Acknowledgement, WriteAheadLog } from '../durability/write-ahead-log.ts';
+import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Key } from '../ids.ts';
 import type { LogEntry } from '../log-entry.ts';
@@ -31,18 +31,19 @@ const MAX_UNSORTED_KEYS = 200_000;
 /**
  * The key-value state of one replica, backed by its write-ahead log.
  *
- * It offers two views. `get` returns only durable records, which are safe to show to other nodes. `newest`
- * also includes records that are appended but not yet synced, and is used to check incoming writes.
+ * It offers two views. `getDurable` returns only records that are safe to show to other nodes. `getNewest` also
+ * includes records that are appended but not yet synced, and is used to check incoming writes.
  */
 export class RecordStore implements StorageSize {
-  readonly #log: WriteAheadLog;
+  /** Replies about records are sent through the log, which holds them back as long as necessary. */
+  readonly log: WriteAheadLog;
   /** The newest record of each key that is appended but not durable yet. */
   readonly #unsyncedRecords = new ChurnMap<Key, StoredRecord>();
   /** The highest promised consensus ballot of each key, including promises that are not durable yet. */
   readonly #promises: Map<Key, Version>;
   /** Keys whose removal is not durable yet. */
   readonly #droppingKeys = new Set<Key>();
-  /** The number of records removed so far by `drop` and `purge`. */
+  /** The number of records removed by `drop` and `purge`. Tells `Stabilizer` when to prune its offers. */
   removedCount = 0;
   /** Created lazily by `bytes`. */
   #memoryEstimate: MemoryEstimate | undefined;
@@ -52,7 +53,7 @@ export class RecordStore implements StorageSize {
   onAppended: ((record: StoredRecord) => void) | undefined;
 
   constructor(log: WriteAheadLog) {
-    this.#log = log;
+    this.log = log;
     this.#promises = new Map(log.state.promises);
     this.addListener((key, _, durableRecord) => {
       // Compare by identity: if a newer record of the key is still unsynced, it must stay in the map.
@@ -65,18 +66,18 @@ export class RecordStore implements StorageSize {
 
   /** Registers a listener that is called after each change to a durable record. */
   addListener(listener: RecordListener): void {
-    this.#log.state.listeners.push(listener);
+    this.log.state.listeners.push(listener);
   }
 
   /** Returns the durable record of a key, which may be a tombstone. */
-  get(key: Key): StoredRecord | undefined {
+  getDurable(key: Key): StoredRecord | undefined {
     const isDropped = this.#droppingKeys.size > 0 && this.#droppingKeys.has(key);
-    return isDropped ? undefined : this.#log.state.records.get(key);
+    return isDropped ? undefined : this.log.state.records.get(key);
   }
 
   /** Returns the newest record of a key, even if it is not durable yet. */
-  newest(key: Key): StoredRecord | undefined {
-    return this.#unsyncedRecords.get(key) ?? this.get(key);
+  getNewest(key: Key): StoredRecord | undefined {
+    return this.#unsyncedRecords.get(key) ?? this.getDurable(key);
   }
 
   /** Returns the highest ballot promised for a key, even if the promise is not durable yet. */
@@ -85,8 +86,9 @@ export class RecordStore implements StorageSize {
   }
 
   get keyCount(): number {
-    const { records } = this.#log.state;
+    const { records } = this.log.state;
     let count = records.size;
+    // Discount the keys that are being dropped, and add those whose first record is not durable yet.
     for (const key of this.#droppingKeys)
       if (records.has(key) && this.#unsyncedRecords.get(key) === undefined) count -= 1;
     for (const key of this.#unsyncedRecords.keys()) if (!records.has(key)) count += 1;
@@ -94,58 +96,58 @@ export class RecordStore implements StorageSize {
   }
 
   get hintCount(): number {
-    return this.#log.state.hints.size;
+    return this.log.state.hints.size;
   }
 
   get bytes(): number {
-    this.#memoryEstimate ??= new MemoryEstimate(this, this.#log.state);
+    this.#memoryEstimate ??= new MemoryEstimate(this, this.log.state);
     return this.#memoryEstimate.total;
   }
 
   get unsyncedBytes(): number {
-    return this.#log.unsyncedBytes;
+    return this.log.unsyncedBytes;
   }
 
   /** Returns all keys in code-unit order, including tombstones and records that are not durable yet. */
   keys(): readonly Key[] {
-    const { records } = this.#log.state;
+    const { records } = this.log.state;
     const durableKeys = [...(this.#sortedKeys?.from('') ?? records.keys())].filter(
       (key) => !this.#droppingKeys.has(key),
     );
-    const unsyncedKeys = [...this.#unsyncedRecords.keys()].filter((key) => this.get(key) === undefined);
+    const unsyncedKeys = [...this.#unsyncedRecords.keys()].filter(
+      (key) => this.getDurable(key) === undefined,
+    );
     // If the index exists, the keys are nearly sorted already and this sort takes linear time.
     return durableKeys.concat(unsyncedKeys).sort(compareText);
   }
 
-  /** Like `keys`, but also includes keys that have a promise and no record. */
-  keysWithPromises(): readonly Key[] {
-    const promiseOnlyKeys = [...this.#promises.keys()].filter((key) => this.newest(key) === undefined);
+  /** Like `keys`, but also includes the keys that have a Paxos promise and no record. */
+  keysWithRecordOrPromise(): readonly Key[] {
+    const promiseOnlyKeys = [...this.#promises.keys()].filter((key) => this.getNewest(key) === undefined);
     return this.keys().concat(promiseOnlyKeys).sort(compareText);
   }
 
   /** Yields all durable records, including tombstones, in no particular order. */
-  *records(): Iterable<StoredRecord> {
-    for (const [key, record] of this.#log.state.records) if (!this.#droppingKeys.has(key)) yield record;
+  *durableRecords(): Iterable<StoredRecord> {
+    for (const [key, record] of this.log.state.records) if (!this.#droppingKeys.has(key)) yield record;
   }
 
-  /**
-   * Yields the durable records whose keys are at or after `start`, including tombstones, in code-unit order.
-   */
+  /** Yields the durable records from key `start` on, including tombstones, in code-unit order. */
   *recordsFrom(start: string): Iterable<StoredRecord> {
     this.#sortedKeys ??= this.#createSortedKeys();
     for (const key of this.#sortedKeys.from(start)) {
-      const record = this.get(key);
+      const record = this.getDurable(key);
       if (record !== undefined) yield record;
     }
   }
 
   #buildIndexIfLarge(): void {
-    if (this.#sortedKeys === undefined && this.#log.state.records.size > MAX_UNSORTED_KEYS)
+    if (this.#sortedKeys === undefined && this.log.state.records.size > MAX_UNSORTED_KEYS)
       this.#sortedKeys = this.#createSortedKeys();
   }
 
   #createSortedKeys(): SortedTexts<Key> {
-    const sortedKeys = new SortedTexts(this.#log.state.records.keys());
+    const sortedKeys = new SortedTexts(this.log.state.records.keys());
     this.addListener((key, previousRecord, newRecord) => {
       if (newRecord === undefined) sortedKeys.delete(key);
       else if (previousRecord === undefined) sortedKeys.add(key);
@@ -155,20 +157,18 @@ export class RecordStore implements StorageSize {
 
   /** Whether there are neither records nor promises. */
   get isEmpty(): boolean {
-    return (
-      this.#log.state.records.size === 0 && this.#unsyncedRecords.size === 0 && this.#promises.size === 0
-    );
+    return this.log.state.records.size === 0 && this.#unsyncedRecords.size === 0 && this.#promises.size === 0;
   }
 
   put(record: StoredRecord, effects: Effects): void {
     this.#unsyncedRecords.set(record.key, record);
-    this.#log.append({ kind: 'put', record }, effects);
+    this.log.append({ kind: 'put', record }, effects);
     this.onAppended?.(record);
   }
 
   promise(key: Key, ballot: Version, effects: Effects): void {
     this.#promises.set(key, ballot);
-    this.#log.append({ kind: 'promise', key, ballot }, effects);
+    this.log.append({ kind: 'promise', key, ballot }, effects);
   }
 
   /**
@@ -178,14 +178,14 @@ export class RecordStore implements StorageSize {
   drop(key: Key, effects: Effects): void {
     this.#droppingKeys.add(key);
     this.removedCount += 1;
-    this.#log.append({ kind: 'drop', key }, effects, () => this.#droppingKeys.delete(key));
+    this.log.append({ kind: 'drop', key }, effects, () => this.#droppingKeys.delete(key));
   }
 
   /** Removes tombstones. As with `drop`, reads stop seeing them immediately. */
   purge(purge: Extract<LogEntry, { kind: 'purge' }>, effects: Effects): void {
     for (const key of purge.keys) this.#droppingKeys.add(key);
     this.removedCount += purge.keys.length;
-    this.#log.append(purge, effects, () => {
+    this.log.append(purge, effects, () => {
       for (const key of purge.keys) this.#droppingKeys.delete(key);
     });
   }
@@ -198,18 +198,5 @@ export class RecordStore implements StorageSize {
     this.#unsyncedRecords.clear();
     this.#promises.clear();
     this.#droppingKeys.clear();
-  }
-
-  /**
-   * Sends a reply without waiting for the log, but only after any cache leases being revoked on its keys have
-   * ended.
-   */
-  send(reply: Acknowledgement, effects: Effects): void {
-    this.#log.send(reply, effects);
-  }
-
-  /** Sends a reply once everything appended so far is durable. */
-  acknowledge(acknowledgement: Acknowledgement, effects: Effects): void {
-    this.#log.acknowledge(acknowledgement, effects);
   }
 }

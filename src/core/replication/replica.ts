@@ -22,7 +22,8 @@ type Replicate = Extract<Message, { kind: 'replicate' }>;
  * - `offer` and `store`: tell another node which records are missing here, and then store them.
  *
  * Invariants: an acknowledgement is sent only after the record is durable. A record is never replaced by an
- * older version, and nothing is stored below a promised ballot or a purge floor (see `checkVersion`).
+ * older version, and nothing is stored below a promised ballot or a purge floor, the highest version of a
+ * tombstone that was purged from the key's slice (see `checkVersion`).
  */
 export class Replica {
   readonly #store: RecordStore;
@@ -54,30 +55,27 @@ export class Replica {
     const { request, record, verb } = message;
     const { key, value, version } = record;
     const knownVersions = this.#findKnownVersions(record);
-    const judgement = this.#refusals.find(record) ?? judgeReplicate(message, knownVersions);
+    const judgement = this.#refusals.find(record) ?? judgeWithPromises(message, knownVersions);
     const success = judgement === 'applied';
     if (!success) this.#refusals.add(record, judgement);
-    // A write may count as applied without being stored: a duplicate, or an atomic write that is already
-    // overwritten.
+    // A duplicate, or a linearizable put that is already overwritten, counts as applied without being stored.
     else if (checkVersion(version, knownVersions) === 'storable') this.#store.put(record, effects);
     const newest = success ? version : findHigherVersion(knownVersions, judgement);
     const reply: Message = { kind: 'replicated', request, judgement, version: newest };
     const note: Note = { kind: 'operation-judged', request, verb, success, key, value, version };
-    this.#store.acknowledge({ to: from, message: reply, keys: [key], notes: [note] }, effects);
+    this.#store.log.sendWhenDurable({ to: from, message: reply, keys: [key], notes: [note] }, effects);
   }
 
   /** Replies to a read with the durable record. */
   onFetch(from: NodeId, message: Extract<Message, { kind: 'fetch' }>, effects: Effects): void {
     const { request, key } = message;
-    const record = this.#store.get(key);
+    const record = this.#store.getDurable(key);
     const notes = [createReadNote(request, key, record)];
     const promised = this.#getPromisedBallot(key);
     const reply: Message = { kind: 'fetched', request, record };
     // The spread goes last, because V8 builds such objects much faster.
-    this.#store.send(
-      { to: from, message: promised === undefined ? reply : { promised, ...reply }, notes, keys: [key] },
-      effects,
-    );
+    const fullReply = promised === undefined ? reply : { promised, ...reply };
+    this.#store.log.sendWithoutSync({ to: from, message: fullReply, notes, keys: [key] }, effects);
   }
 
   /**
@@ -85,6 +83,7 @@ export class Replica {
    * @returns the keys whose records a promise has blocked. Only a consensus round can repair them.
    */
   onStore(from: NodeId, message: Extract<Message, { kind: 'store' }>, effects: Effects): readonly Key[] {
+    const isReadRepair = message.request !== undefined;
     const blockedKeys: Key[] = [];
     const heldEntries: KeyVersion[] = [];
     for (const record of message.records) {
@@ -93,22 +92,22 @@ export class Replica {
       const knownVersions = this.#findKnownVersions(record);
       // For a read repair, the acknowledgement confirms this version, so promises always apply. A
       // background repair only needs to check them if it would replace an older record.
-      const { storedRecord } = knownVersions;
-      const needsVersion = message.request !== undefined || isNewer(record, storedRecord);
-      if (needsVersion && checkVersion(version, knownVersions) === 'blocked-by-promise') {
+      const { storedRecord, floor } = knownVersions;
+      const mustHonorPromise = isReadRepair || isNewer(record, storedRecord);
+      if (mustHonorPromise && checkVersion(version, knownVersions) === 'blocked-by-promise') {
         blockedKeys.push(key);
         continue;
       }
       heldEntries.push({ key, version });
-      if (knownVersions.floor !== undefined) {
-        // The value was deleted and purged here, so do not help a read return it.
-        if (message.request !== undefined && record.value !== null) return [];
-      } else if (isNewer(record, storedRecord)) this.#store.put(record, effects);
+      const isPurged = floor !== undefined;
+      // The value was deleted and purged here. Send no reply at all, so as not to help a read return it.
+      if (isPurged && isReadRepair && record.value !== null) return [];
+      if (!isPurged && isNewer(record, storedRecord)) this.#store.put(record, effects);
     }
     const reply = this.#createStoreReply(message, heldEntries, blockedKeys);
     // Listing the keys makes the reply to a read repair wait for cache leases on them.
-    const keys = message.request === undefined ? [] : message.records.map(({ key }) => key);
-    this.#store.acknowledge({ to: from, message: reply, keys }, effects);
+    const keys = isReadRepair ? message.records.map(({ key }) => key) : [];
+    this.#store.log.sendWhenDurable({ to: from, message: reply, keys }, effects);
     return blockedKeys;
   }
 
@@ -146,7 +145,7 @@ export class Replica {
         held.push(entry);
       } else if (this.#markRequested(entry.key, now)) wanted.push(entry);
     }
-    this.#store.acknowledge({ to: from, message: { kind: 'offered', held, wanted } }, effects);
+    this.#store.log.sendWhenDurable({ to: from, message: { kind: 'offered', held, wanted } }, effects);
   }
 
   /** Adopts a promise made by a previous replica of the key, unless this replica has a higher one. */
@@ -163,7 +162,7 @@ export class Replica {
 
   /** Returns whether the record is durable here in this or a newer version, or has been purged. */
   #holds(entry: KeyVersion): boolean {
-    const record = this.#store.get(entry.key);
+    const record = this.#store.getDurable(entry.key);
     if (record === undefined) return this.#purgeGuard.getFloor(entry) !== undefined;
     return compareVersion(record.version, entry.version) >= 0;
   }
@@ -184,13 +183,16 @@ function findHigherVersion(knownVersions: KnownVersions, judgement: WriteJudgeme
     : (knownVersions.storedRecord?.version ?? knownVersions.floor);
 }
 
-/** Decides whether to apply a client write, taking promises and purge floors into account. */
-function judgeReplicate({ verb, record, atomic }: Replicate, knownVersions: KnownVersions): WriteJudgement {
+/** Like `judgeWrite`, but first checks the write against promises and purge floors. */
+function judgeWithPromises(
+  { verb, record, atomic }: Replicate,
+  knownVersions: KnownVersions,
+): WriteJudgement {
   const check = checkVersion(record.version, knownVersions);
   if (check === 'blocked-by-promise') return 'promised';
-  // Refuse even an atomic write: a purge floor covers many keys, so it does not prove that this key was
-  // overwritten.
+  // A purge floor covers many keys, so it does not prove that this key was overwritten.
   if (knownVersions.floor !== undefined) return 'superseded';
+  // A linearizable (`atomic`) put that lost to a newer version counts as applied and then overwritten.
   if (check === 'superseded' && atomic === true) return 'applied';
   return judgeWrite(verb, record, knownVersions.storedRecord);
 }

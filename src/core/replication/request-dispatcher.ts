@@ -15,8 +15,8 @@ import type { RecordStore } from './record-store.ts';
 import { SingleReads } from './single-read.ts';
 
 /**
- * A replica's reply to a plain read or write. `unheard` means that the coordinator did not know the replica's
- * incarnation, and must resend the write.
+ * A replica's reply to a write (`replicated`), a read (`fetched`) or a read repair (`stored`). `unheard`
+ * means that the write lacked the replica's incarnation, and must be resent.
  */
 type QuorumReplyMessage = Extract<
   Message,
@@ -33,9 +33,13 @@ type ReplicaReplyMessage = QuorumReplyMessage | Extract<Message, { readonly kind
 export class RequestDispatcher {
   readonly #options: RegisterOptions;
   readonly #store: RecordStore;
+  /** Reads at level `one`. */
   readonly #singleReads: SingleReads;
+  /** Reads and puts at level `linearizable`. */
   readonly #atomicRegister: AtomicRegister;
+  /** Reads at level `quorum`, and writes at levels `one` and `quorum`. */
   readonly coordinator: Coordinator;
+  /** Compare-and-set, and whatever else needs Paxos. */
   readonly consensus: ConsensusRegister;
 
   constructor(options: RegisterOptions, store: RecordStore) {
@@ -46,29 +50,29 @@ export class RequestDispatcher {
     this.coordinator = new Coordinator(settings, view, clock);
     this.consensus = new ConsensusRegister(options);
     this.#atomicRegister = new AtomicRegister(settings, view, clock, (...args) =>
-      this.consensus.request(...args),
+      this.consensus.start(...args),
     );
   }
 
   /** The extra time that an operation gets for transferring a large value. */
   getTransferTicks(operation: Operation): Ticks {
-    return getTransferTicks(operation, this.#store.get(operation.key)?.value);
+    return getTransferTicks(operation, this.#store.getDurable(operation.key)?.value);
   }
 
-  request(request: RequestId, operation: Operation, now: Tick, effects: Effects): void {
+  start(request: RequestId, operation: Operation, now: Tick, effects: Effects): void {
     const { settings } = this.#options;
     const deadline = (now + settings.operationTimeoutTicks + this.getTransferTicks(operation)) as Tick;
     const clientRequest: ClientRequest = { request, operation, receivedAt: now, deadline };
     const protocol = chooseProtocol(operation, settings);
     switch (protocol) {
       case 'single':
-        return this.#singleReads.request(clientRequest, now, effects);
+        return this.#singleReads.start(clientRequest, now, effects);
       case 'quorum':
-        return this.coordinator.request(clientRequest, now, effects);
+        return this.coordinator.start(clientRequest, now, effects);
       case 'atomic':
-        return this.#atomicRegister.request(clientRequest, effects);
+        return this.#atomicRegister.start(clientRequest, effects);
       case 'consensus':
-        return this.consensus.request(clientRequest, now, effects);
+        return this.consensus.start(clientRequest, now, effects);
       default:
         return unreachable(protocol);
     }
@@ -128,6 +132,7 @@ export class RequestDispatcher {
         return this.consensus.onFetched(from, message, now, effects);
       case 'stored':
         if (message.promised === undefined) return this.coordinator.onStored(from, message.request, effects);
+        // A promised ballot blocks the read repair, so only consensus can finish the read.
         return this.#continueInConsensus(message.request, now, effects);
       default:
         return unreachable(message);
@@ -149,12 +154,9 @@ export class RequestDispatcher {
     }
   }
 
-  /**
-   * Hands a read that has encountered a ballot over to the consensus register, which can find out whether that
-   * ballot was decided.
-   */
+  /** Hands a read that has met a ballot over to consensus, which can find out whether it was decided. */
   #continueInConsensus(request: RequestId, now: Tick, effects: Effects): void {
     const clientRequest = this.coordinator.release(request, effects);
-    if (clientRequest !== undefined) this.consensus.request(clientRequest, now, effects);
+    if (clientRequest !== undefined) this.consensus.start(clientRequest, now, effects);
   }
 }

@@ -35,10 +35,10 @@ export class SingleReads {
   }
 
   isHandling(request: RequestId): boolean {
-    return this.#pending.get(request) !== undefined;
+    return this.#pending.has(request);
   }
 
-  request(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
+  start(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
     const { request, operation } = clientRequest;
     this.#pending.set(request, { replicas: this.#sortReplicas(operation), askedCount: 0, ...clientRequest });
     this.askNextReplica(request, now, effects);
@@ -57,10 +57,7 @@ export class SingleReads {
     return sortForReading(this.#view.getReplicas(key), this.#id, (node) => this.#view.isSuspected(node));
   }
 
-  /**
-   * Asks the next replica, or fails the read at its deadline. Called at the start and whenever the timer
-   * fires.
-   */
+  /** Asks the next replica, or fails the read at its deadline. Called at the start and on each timer. */
   askNextReplica(request: RequestId, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;

@@ -15,10 +15,7 @@ export interface TargetIncarnations {
   readonly incarnations?: readonly NodeIncarnation[] | undefined;
 }
 
-/**
- * The placeholder for a replica that this node has not heard from since startup. Real incarnations start at
- * 1.
- */
+/** Stands for a replica that this node has not heard from since startup. Real incarnations start at 1. */
 export const UNKNOWN_INCARNATION = 0;
 
 const ANY_INCARNATION: TargetIncarnations = {};

@@ -5,10 +5,7 @@ import type { RecordStore } from './record-store.ts';
 
 /** Keeps a replica from resurrecting deleted values after their tombstones have been purged. */
 export interface PurgeGuard {
-  /**
-   * Returns the purge floor (the highest purged version) if `entry` is at or below it, and otherwise
-   * undefined.
-   */
+  /** Returns the purge floor (the highest purged version) if `entry` is at or below it. */
   readonly getFloor: (entry: KeyVersion) => Version | undefined;
 }
 
@@ -25,22 +22,16 @@ export interface KnownVersions {
   readonly promised: Version | undefined;
 }
 
-/**
- * Collects what the replica knows about `entry.key`. `promised` is the ballot that it has promised for the
- * key.
- */
+/** Collects what the replica knows about `entry.key`. `promised` is the ballot promised for that key. */
 export function findKnownVersions(
   entry: KeyVersion,
   store: RecordStore,
   purgeGuard: PurgeGuard,
   promised: Version | undefined,
 ): KnownVersions {
-  const storedRecord = store.newest(entry.key);
-  return {
-    storedRecord,
-    floor: storedRecord === undefined ? purgeGuard.getFloor(entry) : undefined,
-    promised,
-  };
+  const storedRecord = store.getNewest(entry.key);
+  const floor = storedRecord === undefined ? purgeGuard.getFloor(entry) : undefined;
+  return { storedRecord, floor, promised };
 }
 
 /**

@@ -17,9 +17,7 @@ const NODE_LOW_SEED = 0x1b873593;
 export const KEY_HIGH_SEED = 0x2545f491;
 const KEY_LOW_SEED = 0x6c8e9cf5;
 
-/**
- * Returns the position of a node's `index`-th token (virtual node). It does not depend on the other members.
- */
+/** Returns the position of a node's `index`-th token (virtual node), regardless of the other members. */
 export function tokenPosition(node: NodeId, index: number): RingPosition {
   return {
     high: finish(absorb(absorb(NODE_HIGH_SEED, node), index)) >>> 0,

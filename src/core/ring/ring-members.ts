@@ -1,4 +1,4 @@
-import { plainSeats } from '../membership/seat.ts';
+import { createDefaultSeats } from '../membership/seat.ts';
 
 /** The members of a consistent-hash ring, as parallel arrays: node `ids[i]` has the seat `seats[i]`. */
 export interface RingMembers {
@@ -11,5 +11,5 @@ export interface RingMembers {
 /** Creates members that have no zone and weight 1. */
 export function plainMembers(ids: Iterable<number>): RingMembers {
   const idArray = Int32Array.from(ids);
-  return { ids: idArray, seats: plainSeats(idArray.length) };
+  return { ids: idArray, seats: createDefaultSeats(idArray.length) };
 }

@@ -35,7 +35,7 @@ export class RingView {
   /** Undefined if the ring follows the failure detector. */
   readonly #getEpoch: (() => Epoch | undefined) | undefined;
   readonly #relearnedIncarnations: ReadonlyMap<NodeId, number>;
-  #ring: Ring | undefined;
+  #currentRing: Ring | undefined;
   /** The ring before the last change. The next ring reuses its tokens. */
   #previousRing: Ring | undefined;
   #jointRing: JointRing | undefined;
@@ -50,9 +50,7 @@ export class RingView {
     readonly settings: Settings;
     readonly rings: RingCache;
     readonly getEpoch: (() => Epoch | undefined) | undefined;
-    /**
-     * The peers that this node has helped recover from a damaged disk, with their incarnation at the time.
-     */
+    /** The peers that this node has helped recover from disk damage, with their incarnation at the time. */
     readonly relearnedIncarnations: ReadonlyMap<NodeId, number>;
   }) {
     this.#detector = options.detector;
@@ -64,8 +62,8 @@ export class RingView {
 
   /** Clears the caches. Must be called after every change of the epoch or the members. */
   invalidate(): void {
-    this.#previousRing = this.#ring ?? this.#previousRing;
-    this.#ring = undefined;
+    this.#previousRing = this.#currentRing ?? this.#previousRing;
+    this.#currentRing = undefined;
     this.#jointRing = undefined;
     this.#members = undefined;
     this.#others = undefined;
@@ -75,16 +73,14 @@ export class RingView {
 
   /** The ring of the current owners, ignoring any pending change. */
   get currentRing(): Ring {
-    this.#ring ??= this.#ringCache.getRing(
-      this.#getEpoch === undefined ? this.#findMembers() : toRingMembers(this.epoch?.owners ?? []),
+    this.#currentRing ??= this.#ringCache.getRing(
+      this.#followsDetector ? this.#findMembers() : toRingMembers(this.epoch?.owners ?? []),
       this.#previousRing,
     );
-    return this.#ring;
+    return this.#currentRing;
   }
 
-  /**
-   * The current ring, joined with the next one while a change is pending. Every change yields a new object.
-   */
+  /** Where keys go: `currentRing`, joined with the next ring during a change. A new object per change. */
   get ring(): ReplicaPlacement {
     const nextOwners = this.epoch?.target;
     if (nextOwners === undefined) return this.currentRing;
@@ -105,10 +101,7 @@ export class RingView {
     return this.#findMembers().ids;
   }
 
-  /**
-   * A hash of the members, their seats and the epoch number. Nodes compare it to check that they see the same
-   * ring.
-   */
+  /** A hash of the members, their zones and weights, and the epoch number. Nodes compare rings by it. */
   get fingerprint(): number {
     if (this.#fingerprint === undefined) {
       const { ids, seats } = this.#findMembers();
@@ -119,17 +112,17 @@ export class RingView {
   }
 
   isMember(node: NodeId): boolean {
-    return this.#getEpoch === undefined ? this.#detector.isMember(node) : this.members.includes(node);
+    return this.#followsDetector ? this.#detector.isMember(node) : this.members.includes(node);
   }
 
   /** Whether all owners are up and no change is pending. */
-  get isComplete(): boolean {
+  get isStableAndAllUp(): boolean {
     const { epoch } = this;
     return epoch !== undefined && epoch.target === undefined && this.others.every((node) => this.isUp(node));
   }
 
   /** Whether the node is a member of the ring and up. */
-  isPresentMember(node: NodeId): boolean {
+  isLiveMember(node: NodeId): boolean {
     return this.isMember(node) && this.isUp(node);
   }
 
@@ -157,20 +150,18 @@ export class RingView {
 
   /** All members except this node, ascending. */
   get others(): readonly NodeId[] {
-    this.#others ??= Array.from(this.members, (id) => id as NodeId).filter(
-      (id) => id !== this.#detector.self,
-    );
+    this.#others ??= Array.from(this.members, (id) => id as NodeId).filter((id) => id !== this.self);
     return this.#others;
   }
 
-  /** Returns the latest incarnation (boot count) of `node` heard of since startup, or 0 if there is none. */
+  /** Returns the incarnation (boot count) in which `node` was last a member since startup, or 0. */
   getIncarnation(node: NodeId): number {
     return this.#detector.getIncarnation(node);
   }
 
   /**
-   * Returns the incarnation to address requests to, even if the node is down. It is never below an
-   * incarnation that this node has helped recover from a damaged disk.
+   * Returns the incarnation to address requests to, even if the node is down. Unlike `getIncarnation`, it
+   * counts what peers report of non-members, and the incarnations that this node has helped recover.
    */
   getLatestIncarnation(node: NodeId): number {
     const detectedIncarnation = this.#detector.getLatestIncarnation(node);
@@ -179,17 +170,12 @@ export class RingView {
       : Math.max(detectedIncarnation, this.#relearnedIncarnations.get(node) ?? 0);
   }
 
-  /**
-   * Whether a pending change needs quorums of both rings. False only to reproduce the bug that this prevents.
-   */
+  /** Whether a pending change needs quorums of both rings. False only to reproduce the resulting bug. */
   get asksBothRings(): boolean {
     return this.#settings.jointQuorums;
   }
 
-  /**
-   * Returns the key's replica set in the current ring, followed by its set in the next ring if a change is
-   * pending.
-   */
+  /** Returns the key's replica set in the current ring, and then in the next one if a change is pending. */
   getReplicaSets(key: Key): readonly ReplicaSet[] {
     const arc = this.currentRing.findArc(key);
     const nextReplicas = this.getNextReplicas(key);
@@ -207,24 +193,13 @@ export class RingView {
     return replicaSets;
   }
 
-  #createCurrentReplicaSet(arc: number): ReplicaSet {
-    const { replicas, quorum } = this.#settings;
-    const replicaList = this.currentRing.preferenceListOfArc(arc, replicas);
-    if (this.#getEpoch !== undefined) return this.#createReplicaSet(replicaList, this.epoch?.owners ?? []);
-    // Without an agreed ring, the quorum is configured, and does not shrink with the number of members.
-    return { replicas: replicaList, quorum, majority: Math.max(quorum, Math.floor(replicas / 2) + 1) };
-  }
-
   /** Returns the key's replicas in the next ring, or undefined if no change is pending. */
   getNextReplicas(key: Key): readonly NodeId[] | undefined {
     const { ring } = this;
     return ring instanceof JointRing ? ring.next.preferenceList(key, this.#settings.replicas) : undefined;
   }
 
-  /**
-   * Returns the key's replicas, primary first. During a ring change, this includes the replicas in both
-   * rings.
-   */
+  /** Returns the key's replicas, primary first. During a ring change, those of both rings. */
   getReplicas(key: Key): readonly NodeId[] {
     return this.ring.preferenceList(key, this.#settings.replicas);
   }
@@ -237,6 +212,18 @@ export class RingView {
       : majorityOfReplicas(this.#settings.replicas, epoch.owners.length);
   }
 
+  get #followsDetector(): boolean {
+    return this.#getEpoch === undefined;
+  }
+
+  #createCurrentReplicaSet(arc: number): ReplicaSet {
+    const { replicas: replicationFactor, quorum } = this.#settings;
+    const replicas = this.currentRing.preferenceListOfArc(arc, replicationFactor);
+    if (!this.#followsDetector) return this.#createReplicaSet(replicas, this.epoch?.owners ?? []);
+    // Without an agreed ring, the quorum is configured, and does not shrink with the number of members.
+    return { replicas, quorum, majority: Math.max(quorum, Math.floor(replicationFactor / 2) + 1) };
+  }
+
   #createReplicaSet(replicas: readonly NodeId[], owners: readonly Owner[]): ReplicaSet {
     const majority = majorityOfReplicas(this.#settings.replicas, owners.length);
     return { replicas, quorum: majority, majority };
@@ -244,10 +231,9 @@ export class RingView {
 
   #findMembers(): RingMembers {
     const { epoch } = this;
-    this.#members ??=
-      this.#getEpoch === undefined
-        ? this.#detector.membersWithSeats()
-        : toRingMembers(epoch === undefined ? [] : presentAndFutureOwners(epoch));
+    this.#members ??= this.#followsDetector
+      ? this.#detector.membersWithSeats()
+      : toRingMembers(epoch === undefined ? [] : presentAndFutureOwners(epoch));
     return this.#members;
   }
 }

@@ -27,9 +27,7 @@ export class Ring {
   /** The replication factor for which `#preferenceLists` was computed. */
   #cachedReplicaCount = 0;
 
-  /**
-   * @param previousRing a ring with the same `tokensPerNode`, whose tokens are reused for unchanged members
-   */
+  /** @param previousRing a ring with the same `tokensPerNode`. Unchanged members keep its tokens. */
   constructor(members: RingMembers, tokensPerNode: number, previousRing?: Ring) {
     this.#tokensPerNode = tokensPerNode;
     // Thousands of simulated nodes may have the same view, so share the member arrays.
@@ -65,9 +63,7 @@ export class Ring {
     return this.preferenceListOfArc(this.findArc(key), count);
   }
 
-  /**
-   * Returns the arc of a key: the index of the first token at or after its position, wrapping around to 0.
-   */
+  /** Returns the arc of a key: the index of the first token at or after its position, wrapping to 0. */
   findArc(key: Key): number {
     const high = keyHigh(key);
     const arc = findTokenAtOrAfter(this.#tokens, { high, low: 0 });
@@ -132,9 +128,7 @@ export class Ring {
     return owners[token < owners.length ? token : token - owners.length] as NodeId;
   }
 
-  /**
-   * Returns the tokens for a ring of `members`, reusing those of members whose zone and weight are unchanged.
-   */
+  /** Returns the tokens for a ring of `members`, reusing those of members with the same zone and weight. */
   #tokensWith(members: RingMembers, tokensPerNode: number): Tokens {
     assert(tokensPerNode === this.#tokensPerNode, 'a ring keeps its number of tokens');
     if (this.hasMembers(members)) return this.#tokens;
@@ -145,11 +139,8 @@ export class Ring {
       ids: members.ids.filter((id) => !unchangedIds.has(id)),
       seats: members.seats.filter((_, index) => !unchangedIds.has(members.ids[index] as number)),
     };
-    return mergeTokens(
-      this.#tokens,
-      (owner) => unchangedIds.has(owner),
-      placeTokens(newMembers, tokensPerNode),
-    );
+    const newTokens = placeTokens(newMembers, tokensPerNode);
+    return mergeTokens(this.#tokens, (owner) => unchangedIds.has(owner), newTokens);
   }
 }
 

@@ -105,10 +105,7 @@ function sortTokens(tokens: Tokens): Tokens {
   return sorted;
 }
 
-/**
- * One radix sort pass: stably sorts the indexes in `rows` by the byte of `sortKeys[row]` at bit offset
- * `shift`.
- */
+/** One radix sort pass: stably sorts `rows` by the byte of `sortKeys[row]` at bit offset `shift`. */
 function sortByDigit(
   rows: Int32Array<ArrayBuffer>,
   sortKeys: Uint32Array,

@@ -1,3 +1,4 @@
+import { findPartitionPoint } from '../../lib/lower-bound.ts';
 import type { Key } from '../ids.ts';
 
 interface Change {
@@ -53,8 +54,10 @@ export class ChangeLog {
     limit: number,
   ): { readonly keys: readonly Key[]; readonly upTo: number } {
     const keys: Key[] = [];
-    for (let index = this.#findFirstAfter(after); index < this.#changes.length; index += 1) {
-      const change = this.#changes[index];
+    const changes = this.#changes;
+    const firstIndex = findPartitionPoint(changes.length, (index) => (changes[index]?.number ?? 0) <= after);
+    for (let index = firstIndex; index < changes.length; index += 1) {
+      const change = changes[index];
       if (change === undefined || !this.#isLatest(change) || !isSelected(change.key)) continue;
       keys.push(change.key);
       if (keys.length === limit) return { keys, upTo: change.number };
@@ -64,17 +67,5 @@ export class ChangeLog {
 
   #isLatest({ number, key }: Change): boolean {
     return this.#latestNumberByKey.get(key) === number;
-  }
-
-  /** Returns the index of the first entry whose number is above `after`. */
-  #findFirstAfter(after: number): number {
-    let low = 0;
-    let high = this.#changes.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#changes[middle]?.number ?? 0) > after) high = middle;
-      else low = middle + 1;
-    }
-    return low;
   }
 }

@@ -4,15 +4,16 @@ import type { Message } from '../message.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
+import { listVersions } from '../version.ts';
 import { ChangeLog } from './change-log.ts';
 import { isSelected } from './watch-event.ts';
 
-type Follow = Extract<Message, { readonly kind: 'follow' }>;
+type FollowRequest = Extract<Message, { readonly kind: 'follow' }>;
 
-/** A `follow` request that is waiting for a change. */
-interface Follower {
+/** A `follow` request that is waiting for a change. Its `watch` is an ID, and `after` a change number. */
+interface WaitingPoll {
   readonly from: NodeId;
-  readonly request: Follow;
+  readonly request: FollowRequest;
   /** No selected key has changed between `request.after` and this change number. */
   searchedUpTo: number;
   readonly expiresAt: Tick;
@@ -29,7 +30,7 @@ export class Followers {
   readonly #incarnation: number;
   readonly #settings: Settings;
   readonly #store: RecordStore;
-  readonly #waitingFollowers = new Map<string, Follower>();
+  readonly #waitingFollowers = new Map<string, WaitingPoll>();
   /** Created lazily, so that nodes without watches pay nothing. */
   #cachedChangeLog: ChangeLog | undefined;
 
@@ -43,64 +44,52 @@ export class Followers {
     this.#store = options.store;
   }
 
-  /**
-   * Handles a `follow` request: replies now if there is anything to report, and otherwise holds the request.
-   */
-  onFollow(from: NodeId, message: Follow, now: Tick, effects: Effects): void {
+  /** Handles a `follow` request: replies now if there is anything to report, or else holds the request. */
+  onFollow(from: NodeId, message: FollowRequest, now: Tick, effects: Effects): void {
     const isCurrentIncarnation = message.incarnation === this.#incarnation;
     let { after } = message;
     // Change numbers from another incarnation are meaningless. Start over, or at the end of the log if the
     // watch only wants future changes (limit 0).
     if (!isCurrentIncarnation) after = message.limit === 0 ? this.#changeLog.lastNumber : 0;
-    const request: Follow = { ...message, after };
+    const request: FollowRequest = { ...message, after };
     const expiresAt = (now + MAX_MISSED_INTERVALS * this.#settings.watchIntervalTicks) as Tick;
-    const follower: Follower = { from, request, searchedUpTo: after, expiresAt };
-    this.#waitingFollowers.delete(followerKey(from, message));
-    // Even an empty reply is useful if it moves the watch's cursor: to this incarnation, or past unselected
-    // keys.
+    const poll: WaitingPoll = { from, request, searchedUpTo: after, expiresAt };
+    this.#waitingFollowers.delete(pollKey(from, message));
+    // Even an empty reply helps if it moves the watch's cursor: to this incarnation, or past unselected keys.
     const replyIfEmpty = !isCurrentIncarnation || after < this.#changeLog.lastNumber;
-    if (!this.#replyIfChanged(follower, effects, { replyIfEmpty }))
-      this.#waitingFollowers.set(followerKey(from, message), follower);
+    if (!this.#replyIfChanged(poll, effects, { replyIfEmpty }))
+      this.#waitingFollowers.set(pollKey(from, message), poll);
   }
 
-  /** Called when records have become durable. Replies to the waiting requests that they match. */
-  notify(now: Tick, effects: Effects): void {
+  /** Replies to the waiting requests that the new records match. */
+  onRecordsDurable(now: Tick, effects: Effects): void {
     if (this.#waitingFollowers.size === 0) return;
-    for (const [key, follower] of [...this.#waitingFollowers])
-      if (follower.expiresAt < now || this.#replyIfChanged(follower, effects, { replyIfEmpty: false }))
+    for (const [key, poll] of [...this.#waitingFollowers])
+      if (poll.expiresAt < now || this.#replyIfChanged(poll, effects, { replyIfEmpty: false }))
         this.#waitingFollowers.delete(key);
   }
 
   /** Replies if a selected key has changed, or regardless with `replyIfEmpty`. Returns whether it replied. */
   #replyIfChanged(
-    follower: Follower,
+    poll: WaitingPoll,
     effects: Effects,
     { replyIfEmpty }: { readonly replyIfEmpty: boolean },
   ): boolean {
-    const { from, request } = follower;
+    const { from, request } = poll;
     const { watch, after, selection, limit } = request;
-    const changes = this.#changeLog.changedSince(
-      follower.searchedUpTo,
+    const { keys, upTo } = this.#changeLog.changedSince(
+      poll.searchedUpTo,
       (key) => isSelected(key, selection),
       limit,
     );
-    follower.searchedUpTo = changes.upTo;
-    if (changes.keys.length === 0 && !replyIfEmpty) return false;
-    const changed = changes.keys.flatMap((key) => {
-      const record = this.#store.get(key);
-      return record === undefined ? [] : [{ key, version: record.version }];
-    });
-    effects.send(from, {
-      kind: 'followed',
-      watch,
-      incarnation: this.#incarnation,
-      after,
-      upTo: changes.upTo,
-      changed,
-    });
+    poll.searchedUpTo = upTo;
+    if (keys.length === 0 && !replyIfEmpty) return false;
+    const changed = listVersions(keys, (key) => this.#store.getDurable(key)?.version);
+    effects.send(from, { kind: 'followed', watch, incarnation: this.#incarnation, after, upTo, changed });
     return true;
   }
 
+  /** The first use builds the log, and subscribes it to the store's changes. */
   get #changeLog(): ChangeLog {
     if (this.#cachedChangeLog !== undefined) return this.#cachedChangeLog;
     const changeLog = new ChangeLog(this.#store.keys());
@@ -113,6 +102,6 @@ export class Followers {
   }
 }
 
-function followerKey(from: NodeId, { watch }: Follow): string {
+function pollKey(from: NodeId, { watch }: FollowRequest): string {
   return `${from} ${watch}`;
 }

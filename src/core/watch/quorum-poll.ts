@@ -21,14 +21,11 @@ export interface ConfirmedRecord {
  * quorums overlap and replicas never go back.
  */
 export class QuorumPoll {
-  /** Identifies the poll in messages, so that replies to an earlier poll can be dropped. */
-  readonly pollNumber: number;
   readonly #openPolls: Map<Key, KeyPoll>;
 
-  constructor(pollNumber: number, keys: Iterable<Key>, findQuorum: (key: Key) => KeyQuorum) {
-    this.pollNumber = pollNumber;
+  constructor(keys: Iterable<Key>, getQuorum: (key: Key) => KeyQuorum) {
     this.#openPolls = new Map(
-      Array.from(keys, (key) => [key, { keyQuorum: findQuorum(key), replies: new Map() }]),
+      Array.from(keys, (key) => [key, { keyQuorum: getQuorum(key), replies: new Map() }]),
     );
   }
 
@@ -37,10 +34,7 @@ export class QuorumPoll {
     return this.#openPolls.keys();
   }
 
-  /**
-   * Returns whether no more replies are expected for the unconfirmed keys. Suspected replicas are not
-   * awaited.
-   */
+  /** Returns whether all replies for the unconfirmed keys are in. Suspected replicas are not awaited. */
   hasAllReplies(isSuspected: (replica: NodeId) => boolean): boolean {
     for (const { keyQuorum, replies } of this.#openPolls.values())
       if (keyQuorum.replicas.some((replica) => !replies.has(replica) && !isSuspected(replica))) return false;

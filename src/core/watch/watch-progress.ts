@@ -53,9 +53,7 @@ export class ReportedVersions {
   }
 }
 
-/**
- * A watch position that can be sent to the client once all keys that changed before it have been reported.
- */
+/** A watch position that can be sent to the client once all keys that changed before it are reported. */
 export class Checkpoint {
   readonly position: WatchPosition;
   readonly #unreportedKeys: Set<Key>;

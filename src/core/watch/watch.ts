@@ -1,7 +1,7 @@
 import type { Effects } from '../effect.ts';
 import type { Key, NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import { findQuorum } from '../replication/key-quorum.ts';
+import { buildQuorum } from '../replication/key-quorum.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { timer } from '../timer.ts';
@@ -12,17 +12,15 @@ import { QuorumPoll } from './quorum-poll.ts';
 import type { ChangeCursor, Selection, WatchPosition } from './watch-event.ts';
 import { Checkpoint, ReportedVersions } from './watch-progress.ts';
 
-/**
- * The maximum number of keys per `follow` reply. Also the backlog at which the watch stops asking for more.
- */
+/** The maximum number of keys per `follow` reply, and the backlog at which the watch stops asking. */
 const MAX_CHANGED_KEYS = 64;
 /** The maximum number of keys per quorum poll. */
 const MAX_POLLED_KEYS = 16;
 /**
- * How often an idle watch reports its position. An old position becomes unusable once the members have purged
- * their tombstones, after `hintLifeTicks`.
+ * How often an idle watch delivers its position. An old position becomes unusable once the members have
+ * purged their tombstones, after `hintLifeTicks`.
  */
-const REPORT_INTERVAL_TICKS = 600_000;
+const CHECKPOINT_INTERVAL_TICKS = 600_000;
 const NO_CHANGES_YET: ChangeCursor = { incarnation: 0, upTo: 0 };
 
 /** A client's request to watch keys. */
@@ -49,11 +47,12 @@ export interface WatchOptions {
 /**
  * The coordinator side of one watch, which streams changes of the selected keys to a client.
  *
- * 1. Long-poll every member for the keys that have changed there (`follow`, answered by `Followers`).
- * 2. When the client has credit for more events, ask the replicas of those keys for their records (`peek`).
+ * 1. Ask every member for the keys that have changed there since a cursor into its change log (`follow`,
+ *    answered by `Followers`). The cursors of all members together are the watch's position.
+ * 2. When the client has credit for more events, poll the replicas of those keys for their records (`peek`).
  * 3. Deliver a version once a quorum agrees on it. Keys without agreement are polled again later.
- * 4. Deliver a `reached` position once all earlier changes have been delivered, so that the client can
- *    resume.
+ * 4. Save a position as a checkpoint, and deliver it as `reached` once all earlier changes have been
+ *    delivered. The client can resume from there.
  *
  * Only keys are queued, so a slow client skips intermediate versions but never misses a key. Invariant: every
  * delivered version is durable on a quorum, so no older version can follow it.
@@ -74,13 +73,14 @@ export class Watch {
   /** For each key, the oldest version that a member has announced since the key was last confirmed. */
   readonly #oldestChangeByKey = new Map<Key, Version>();
   #poll: QuorumPoll | undefined;
-  #pollCount = 0;
+  /** Identifies the latest poll in messages, so that replies to an earlier one can be dropped. */
+  #pollNumber = 0;
   /** The number of events that the client is still ready to receive. */
   #credit: number;
   /** True during the start of a `fromNow` watch, while members are only asked where their change logs end. */
-  #isStartingNow: boolean;
+  #isFindingLogEnds: boolean;
   #checkpoint: Checkpoint | undefined;
-  /** Whether a new position is due, because a change has arrived or `REPORT_INTERVAL_TICKS` have passed. */
+  /** Whether a new position is due, because a change has arrived or `CHECKPOINT_INTERVAL_TICKS` have passed. */
   #needsCheckpoint = false;
   #ticksSinceCheckpoint = 0;
 
@@ -89,7 +89,7 @@ export class Watch {
     this.#settings = parts.settings;
     this.#view = parts.view;
     this.#credit = options.credit;
-    this.#isStartingNow = options.fromNow === true;
+    this.#isFindingLogEnds = options.fromNow === true;
     this.#reportedVersions = new ReportedVersions(parts.settings.watchMemoryKeys, options.known ?? []);
     this.#cursors = new Map((options.after ?? []).map(({ member, ...cursor }) => [member, cursor]));
   }
@@ -100,8 +100,9 @@ export class Watch {
    */
   refresh(effects: Effects): void {
     effects.setTimer(timer('operation', this.#options.watch), this.#settings.watchIntervalTicks);
+    // A ring change counts as a whole interval too, which only brings the next checkpoint forward.
     this.#ticksSinceCheckpoint += this.#settings.watchIntervalTicks;
-    if (this.#ticksSinceCheckpoint >= REPORT_INTERVAL_TICKS) this.#needsCheckpoint = true;
+    if (this.#ticksSinceCheckpoint >= CHECKPOINT_INTERVAL_TICKS) this.#needsCheckpoint = true;
     this.#endPoll();
     for (const key of this.#unconfirmedKeys) this.#changedKeys.add(key);
     this.#unconfirmedKeys.clear();
@@ -119,11 +120,13 @@ export class Watch {
   onFollowed(from: NodeId, message: Extract<Message, { kind: 'followed' }>, effects: Effects): void {
     const { incarnation, after, upTo, changed } = message;
     const cursor = this.#getCursor(from);
-    // Ignore duplicate and outdated replies, which do not continue from the cursor.
+    // Ignore duplicate and outdated replies. Within an incarnation, a reply must continue from the cursor.
+    // After a restart of the member, it must begin at the start of the new log, unless only its end is
+    // wanted.
     const continuesCursor =
       incarnation === cursor.incarnation
         ? after === cursor.upTo
-        : incarnation > cursor.incarnation && (after === 0 || this.#isStartingNow);
+        : incarnation > cursor.incarnation && (after === 0 || this.#isFindingLogEnds);
     if (!continuesCursor) return;
     this.#cursors.set(from, { incarnation, upTo });
     for (const { key, version } of changed) {
@@ -141,7 +144,7 @@ export class Watch {
 
   /** Handles a replica's reply to the current poll. */
   onPeeked(from: NodeId, message: Extract<Message, { kind: 'peeked' }>, effects: Effects): void {
-    if (message.poll !== this.#poll?.pollNumber) return;
+    if (this.#poll === undefined || message.poll !== this.#pollNumber) return;
     for (const confirmedRecord of this.#poll.addReply(from, message.records, message.absentKeys))
       this.#deliverRecord(confirmedRecord, effects);
     if (!this.#poll.hasAllReplies((replica) => this.#view.isSuspected(replica))) return;
@@ -157,7 +160,7 @@ export class Watch {
       this.#membersToFollow.delete(member);
       const { incarnation, upTo } = this.#getCursor(member);
       // A limit of 0 asks only where the member's change log ends.
-      const limit = this.#isStartingNow && !this.#cursors.has(member) ? 0 : MAX_CHANGED_KEYS;
+      const limit = this.#isFindingLogEnds && !this.#cursors.has(member) ? 0 : MAX_CHANGED_KEYS;
       effects.send(member, { kind: 'follow', watch, selection, incarnation, after: upTo, limit });
     }
   }
@@ -208,17 +211,17 @@ export class Watch {
   #advance(effects: Effects): void {
     this.#beginPoll(effects);
     this.#sendFollowRequests(effects);
-    if (this.#isStartingNow) this.#updateIsStartingNow();
-    if (!this.#isStartingNow) this.#deliverPosition(effects);
+    if (this.#isFindingLogEnds) this.#checkLogEndsFound();
+    if (!this.#isFindingLogEnds) this.#deliverPosition(effects);
   }
 
   /**
    * Ends the start of a `fromNow` watch once all members have reported where their logs end. Suspected
    * members are not awaited; they are asked for all of their changes when they return.
    */
-  #updateIsStartingNow(): void {
+  #checkLogEndsFound(): void {
     const isMissing = (member: NodeId) => !this.#cursors.has(member) && !this.#view.isSuspected(member);
-    this.#isStartingNow = this.#view.members.some((member) => isMissing(member as NodeId));
+    this.#isFindingLogEnds = this.#view.members.some((member) => isMissing(member as NodeId));
     // The first `reached` event tells the client that the watch has started.
     this.#needsCheckpoint = true;
   }
@@ -228,11 +231,11 @@ export class Watch {
     if (this.#poll !== undefined || this.#changedKeys.size === 0 || this.#credit === 0) return;
     const keys = [...this.#changedKeys].slice(0, Math.min(this.#credit, MAX_POLLED_KEYS));
     for (const key of keys) this.#changedKeys.delete(key);
-    this.#pollCount += 1;
-    this.#poll = new QuorumPoll(this.#pollCount, keys, (key) => findQuorum(this.#view, key, 'quorum'));
+    this.#pollNumber += 1;
+    this.#poll = new QuorumPoll(keys, (key) => buildQuorum(this.#view, key, 'quorum'));
     const { watch } = this.#options;
     for (const [replica, requestedKeys] of this.#poll.requests())
-      effects.send(replica, { kind: 'peek', watch, poll: this.#pollCount, keys: requestedKeys });
+      effects.send(replica, { kind: 'peek', watch, poll: this.#pollNumber, keys: requestedKeys });
   }
 
   /** Delivers the current checkpoint if it has been reached, and starts a new one if due. */

@@ -23,7 +23,8 @@ interface WatchesParts {
 
 /**
  * A node's entry point for watches (change notifications). It routes inputs and messages to a `Watch` for
- * each of the node's own clients, and serves the `follow` and `peek` requests of watches on any node.
+ * each of the node's own clients. For watches on any node, it lists changed keys (`follow`, answered by
+ * `followed`) and reads their records (`peek`, answered by `peeked`).
  */
 export class Watches {
   readonly #parts: WatchesParts;
@@ -36,22 +37,22 @@ export class Watches {
   }
 
   handle(input: WatchInput, effects: Effects): void {
-    const { watch } = input;
+    const { watch: watchId } = input;
     switch (input.kind) {
       case 'watched': {
-        const newWatch = new Watch(input, this.#parts);
-        this.#watches.set(watch, newWatch);
-        return newWatch.refresh(effects);
+        const watch = new Watch(input, this.#parts);
+        this.#watches.set(watchId, watch);
+        return watch.refresh(effects);
       }
-      case 'watch-wanted':
-        return this.#watches.get(watch)?.addCredit(input.more, effects);
-      case 'unwatched':
-        if (this.#watches.delete(watch)) effects.cancelTimer(timer('operation', watch));
+      case 'watch-wanted': // The client is ready for `more` events.
+        return this.#watches.get(watchId)?.addCredit(input.more, effects);
+      case 'unwatched': // Also stops the timer that `Watch.refresh` has set.
+        if (this.#watches.delete(watchId)) effects.cancelTimer(timer('operation', watchId));
     }
   }
 
-  onTimer(watch: RequestId, effects: Effects): void {
-    this.#watches.get(watch)?.refresh(effects);
+  onTimer(watchId: RequestId, effects: Effects): void {
+    this.#watches.get(watchId)?.refresh(effects);
   }
 
   /** Refreshes all watches, because their keys may have new replicas. */
@@ -61,7 +62,7 @@ export class Watches {
 
   /** Called after a disk sync, to notify the watches that are waiting for changes on this node. */
   onRecordsDurable(now: Tick, effects: Effects): void {
-    this.#followers.notify(now, effects);
+    this.#followers.onRecordsDurable(now, effects);
   }
 
   /** Handles a watch message. `canAnswerFor` returns false for keys that a damaged disk may have lost. */
@@ -84,7 +85,7 @@ export class Watches {
     }
   }
 
-  /** Replies with the durable records of the requested keys. */
+  /** Replies with the durable records of the requested keys, and with tombstones for expired values. */
   #handlePeek(
     from: NodeId,
     { watch, poll, keys }: Extract<Message, { kind: 'peek' }>,
@@ -95,7 +96,7 @@ export class Watches {
     const records: StoredRecord[] = [];
     const absentKeys: Key[] = [];
     for (const key of keys.filter(canAnswerFor)) {
-      const record = recordAt(this.#parts.store.get(key), now);
+      const record = recordAt(this.#parts.store.getDurable(key), now);
       if (record === undefined) absentKeys.push(key);
       else records.push(record);
     }

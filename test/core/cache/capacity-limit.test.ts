@@ -43,7 +43,7 @@ test('the least recently used value is evicted, without a tombstone', (t) => {
   replica.capacity.recordUse(key('a'));
   t.deepEqual(replica.put('c', '1'), ['b']);
   t.deepEqual(replica.store.keys(), ['a', 'c']);
-  t.is(replica.store.get(key('b')), undefined);
+  t.is(replica.store.getDurable(key('b')), undefined);
 });
 
 test('bytes count too, and a value larger than the limit is evicted at once', (t) => {

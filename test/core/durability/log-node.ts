@@ -33,7 +33,7 @@ export class LogNode {
     const message: Acknowledgement['message'] = { kind: 'stored', request: requestId(this.written.length) };
     this.written.push(entry);
     this.#log.append(entry, this.#effects);
-    this.#log.acknowledge({ to: nodeId(2), message }, this.#effects);
+    this.#log.sendWhenDurable({ to: nodeId(2), message }, this.#effects);
     this.#settle();
   }
 

@@ -46,7 +46,7 @@ export class Process {
       name,
       tick(0),
     );
-    this.identity.claim.start(this.#effects);
+    this.identity.claim.logIdentity(this.#effects);
     this.identity.claim.sendClaim(this.#effects);
   }
 

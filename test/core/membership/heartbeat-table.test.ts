@@ -57,7 +57,7 @@ function createUsedTable(): RecordedTable {
     ),
     98,
   );
-  recorded.checkMembers(NOW);
+  recorded.checkAndListMembers(NOW);
   recorded.takeChanges();
   return recorded;
 }
@@ -132,7 +132,7 @@ test('a member with recent heartbeats is neither suspected nor removed', (t) => 
         NOW,
       );
       recorded.merge(fresh, NOW + 1);
-      recorded.checkMembers(NOW + 1 + later);
+      recorded.checkAndListMembers(NOW + 1 + later);
       const blamed = recorded.takeChanges().filter((line) => /^[1-4] (suspected|removed)$/.test(line));
       t.deepEqual(blamed, []);
     }),
@@ -163,13 +163,13 @@ test('a member is removed TREMOVE after its newest heartbeat was sent, whatever 
         last = new RecordedTable(nth + 1, time + clock);
         last.merge(list, time + clock);
         time += relay.kept;
-        list = last.checkMembers(time + clock);
+        list = last.checkAndListMembers(time + clock);
         time += 1;
       });
       last?.takeChanges();
-      for (let at = time; at < sentAt + TREMOVE; at += 1) last?.checkMembers(at + clock);
+      for (let at = time; at < sentAt + TREMOVE; at += 1) last?.checkAndListMembers(at + clock);
       t.false(last?.takeChanges().includes('99 removed'));
-      last?.checkMembers(sentAt + TREMOVE + clock);
+      last?.checkAndListMembers(sentAt + TREMOVE + clock);
       t.deepEqual(
         last?.takeChanges().filter((line) => line.endsWith('removed') && line.startsWith('99')),
         ['99 removed'],
@@ -182,7 +182,7 @@ test('a member is removed TREMOVE after its newest heartbeat was sent, whatever 
 test('a late rumour does not revive a removed member, but a recent heartbeat does', (t) => {
   const recorded = new RecordedTable(SELF, 50);
   recorded.merge(createList([createRow(1, 50)], 50), 51);
-  for (let now = 51; now <= 75; now += 1) recorded.checkMembers(now);
+  for (let now = 51; now <= 75; now += 1) recorded.checkAndListMembers(now);
   t.deepEqual(recorded.takeChanges(), ['1 joined', '1 suspected', '1 removed']);
   // This heartbeat is newer than the known one, but was sent more than TFAIL ago.
   recorded.merge(createList([createRow(1, 69)], 74), 75);
@@ -209,18 +209,18 @@ test('an unknown member is added only if its newest heartbeat is recent enough',
 test('a new incarnation starts with low heartbeats, and those of the old one no longer count', (t) => {
   const recorded = new RecordedTable(SELF, 50);
   recorded.merge(createList([{ id: 1, incarnation: 1, beat: 900, sentAt: 50 }], 50), 51);
-  for (let now = 51; now <= 75; now += 1) recorded.checkMembers(now);
+  for (let now = 51; now <= 75; now += 1) recorded.checkAndListMembers(now);
   t.is(recorded.takeChanges().at(-1), '1 removed');
   recorded.merge(createList([{ id: 1, incarnation: 2, beat: 1, sentAt: 80 }], 80), 81);
   t.deepEqual(recorded.takeChanges(), ['1 joined']);
   recorded.merge(createList([{ id: 1, incarnation: 1, beat: 5_000, sentAt: 81 }], 81), 82);
-  recorded.checkMembers(86);
+  recorded.checkAndListMembers(86);
   t.deepEqual(recorded.takeChanges(), ['1 suspected']);
 });
 
 test('of a remembered member that is silent the last incarnation is known, and that it was not heard', (t) => {
-  const remembered = new Map([[nodeId(1), PLAIN_SEAT]]);
-  const self = { id: nodeId(SELF), incarnation: 2, seat: PLAIN_SEAT, now: tick(50), remembered };
+  const membersBeforeRestart = new Map([[nodeId(1), PLAIN_SEAT]]);
+  const self = { id: nodeId(SELF), incarnation: 2, seat: PLAIN_SEAT, now: tick(50), membersBeforeRestart };
   const roster = new HeartbeatTable(self, CLASSIC, () => t.fail('nobody came or went'));
   const lives = () => [roster.getLatestIncarnation(nodeId(1)), roster.getIncarnation(nodeId(1))];
   t.deepEqual(lives(), [0, 0]);
@@ -249,7 +249,7 @@ test('a silent member is no longer gossiped about until it is heard again', (t) 
   const recorded = new RecordedTable(SELF, 50);
   recorded.merge(createList([createRow(1, 50), createRow(2, 50)], 50), 51);
   recorded.merge(createList([createRow(2, 54)], 54), 55);
-  const { memberRows, words } = recorded.checkMembers(56);
+  const { memberRows, words } = recorded.checkAndListMembers(56);
   t.deepEqual([...memberRows.ids], [1, 2, SELF]);
   t.is(words[0], NO_NEWS);
   t.is(words[1], 54);

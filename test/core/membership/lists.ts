@@ -64,9 +64,9 @@ export class RecordedTable {
   }
 
   /** Sends a heartbeat and checks the members. Without a heartbeat the node would suspect itself. */
-  checkMembers(now: number): HeartbeatList {
+  checkAndListMembers(now: number): HeartbeatList {
     this.table.incrementHeartbeat(tick(now));
-    return this.table.checkMembers(tick(now));
+    return this.table.checkAndListMembers(tick(now));
   }
 
   /** Removes and returns the changes that were reported since the last call. */
@@ -76,7 +76,7 @@ export class RecordedTable {
 
   /** The visible state of the table at a tick. Checking the members may suspect or remove some. */
   getState(now: number): unknown {
-    const list = this.checkMembers(now);
+    const list = this.checkAndListMembers(now);
     return { rows: getRows(list), ids: [...list.memberRows.ids], members: [...this.table.members()] };
   }
 }

@@ -9,9 +9,9 @@ const OTHER = seat(4, 2);
 
 test('the seat of a member is gossiped with it', (t) => {
   const first = new RecordedTable(1);
-  first.table.admit(nodeId(7), 1, SEAT, 1, tick(1));
+  first.table.recordHeartbeat(nodeId(7), 1, SEAT, 1, tick(1));
   const second = new RecordedTable(2);
-  second.merge(first.table.checkMembers(tick(1)), 2);
+  second.merge(first.table.checkAndListMembers(tick(1)), 2);
   t.is(second.table.getSeat(nodeId(7)), SEAT);
   const { ids, seats } = second.table.membersWithSeats();
   t.is(seats[ids.indexOf(7)], SEAT);
@@ -23,17 +23,17 @@ test('the seat of a member is gossiped with it', (t) => {
 
 test('a new incarnation with another seat joins anew, and one with the same seat does not', (t) => {
   const recorded = new RecordedTable(1);
-  recorded.table.admit(nodeId(7), 1, SEAT, 1, tick(1));
-  recorded.table.admit(nodeId(7), 2, SEAT, 1, tick(2));
+  recorded.table.recordHeartbeat(nodeId(7), 1, SEAT, 1, tick(1));
+  recorded.table.recordHeartbeat(nodeId(7), 2, SEAT, 1, tick(2));
   t.deepEqual(recorded.changes, ['7 joined']);
-  recorded.table.admit(nodeId(7), 3, OTHER, 1, tick(3));
+  recorded.table.recordHeartbeat(nodeId(7), 3, OTHER, 1, tick(3));
   t.deepEqual(recorded.changes, ['7 joined', '7 joined']);
   t.is(recorded.table.getSeat(nodeId(7)), OTHER);
 });
 
 test('news of an earlier incarnation does not change the seat', (t) => {
   const recorded = new RecordedTable(1);
-  recorded.table.admit(nodeId(7), 2, OTHER, 1, tick(1));
-  recorded.table.admit(nodeId(7), 1, SEAT, 9, tick(2));
+  recorded.table.recordHeartbeat(nodeId(7), 2, OTHER, 1, tick(1));
+  recorded.table.recordHeartbeat(nodeId(7), 1, SEAT, 9, tick(2));
   t.is(recorded.table.getSeat(nodeId(7)), OTHER);
 });

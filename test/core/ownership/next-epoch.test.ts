@@ -10,7 +10,7 @@ import {
   cancelChange,
   completeChange,
   pauseOrResumeChange,
-  undoChange,
+  rollBackChange,
 } from '../../../src/core/ownership/next-epoch.ts';
 import { majorityOfReplicas } from '../../../src/core/ownership/owner-count.ts';
 
@@ -27,7 +27,7 @@ type Step = (epoch: Epoch, change: RingChange) => Epoch | undefined;
 const STEPS: readonly Step[] = [
   beginChange,
   (epoch) => completeChange(epoch),
-  (epoch) => undoChange(epoch),
+  (epoch) => rollBackChange(epoch),
   (epoch) => cancelChange(epoch),
   (epoch) => pauseOrResumeChange(epoch, true),
   (epoch) => pauseOrResumeChange(epoch, false),
@@ -122,7 +122,7 @@ test('without a pending change there is nothing to complete, undo or pause, and 
   t.deepEqual(
     [
       completeChange(still),
-      undoChange(still),
+      rollBackChange(still),
       pauseOrResumeChange(still, true),
       beginChange(still, { join: joins, leave: [] }),
     ],

@@ -40,9 +40,9 @@ const lost = (node: number): RingChangeRequest => ({
 function createLeader(epoch: Epoch, { absent = [], requests = [], until = 0 }: Observations = {}) {
   const away = new Set(absent);
   const leader = new RingLeader(SETTINGS, (node) => !away.has(node));
-  leader.updatePresence(epoch, tick(0));
+  updateLeader(leader, epoch, tick(0));
   for (const wish of requests) leader.addRequest(wish, tick(until));
-  leader.updatePresence(epoch, tick(until));
+  updateLeader(leader, epoch, tick(until));
   const ring = new Ring(plainMembers(epoch.owners.map(({ id }) => id)), 16);
   return { leader, decide: () => leader.planNextEpoch(epoch, ring, tick(until)) };
 }
@@ -148,9 +148,9 @@ test('the ring leader is the first owner that is up', (t) => {
 
 test('a request that is not repeated is dropped after eight rounds', (t) => {
   const { leader, decide } = createLeader(UNCHANGING, { requests: [join(5)] });
-  leader.updatePresence(UNCHANGING, tick(80));
+  updateLeader(leader, UNCHANGING, tick(80));
   t.truthy(decide());
-  leader.updatePresence(UNCHANGING, tick(81));
+  updateLeader(leader, UNCHANGING, tick(81));
   t.is(decide(), undefined);
 });
 
@@ -172,7 +172,7 @@ test('cancelling the removal of an absent owner restarts its time-out', (t) => {
   const stays = evicting && cancelChange(evicting);
   t.deepEqual(namesOf(stays?.owners), [1, 2, 3, 4]);
   if (stays === undefined) return;
-  leader.updatePresence(stays, tick(110));
+  updateLeader(leader, stays, tick(110));
   t.is(leader.planNextEpoch(stays, ring, tick(209)), undefined);
   t.deepEqual(namesOf(leader.planNextEpoch(stays, ring, tick(210))?.target), [1, 2, 4]);
 });
@@ -229,7 +229,7 @@ test('a request whose change was undone is repeated', (t) => {
   const { leader } = createLeader(UNCHANGING, { requests: [join(5)] });
   const ring = new Ring(plainMembers([1, 2, 3, 4]), 16);
   t.truthy(leader.planNextEpoch(UNCHANGING, ring, tick(10)));
-  leader.updatePresence(PENDING, tick(20));
+  updateLeader(leader, PENDING, tick(20));
   t.is(leader.planNextEpoch(epochOf(3, [1, 2, 3, 4]), ring, tick(30)), undefined);
 });
 
@@ -239,3 +239,9 @@ test('a request counts as pending if the pending change fulfils it', (t) => {
   t.false(isInPendingChange(join(6), PENDING));
   t.false(isInPendingChange(join(5), UNCHANGING));
 });
+
+/** What `Ownership` does with the leader in each interval. */
+function updateLeader(leader: RingLeader, ...epochAndNow: Parameters<RingLeader['updateAbsences']>): void {
+  leader.updateAbsences(...epochAndNow);
+  leader.pruneRequests(...epochAndNow);
+}

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { HintStore, hintBytes } from '../../../src/core/repair/hint-store.ts';
+import { HintStore, sizeOfHint } from '../../../src/core/repair/hint-store.ts';
 import type { Settings } from '../../../src/core/settings.ts';
 import { tick, ticks } from '../../../src/core/time.ts';
 import { timer } from '../../../src/core/timer.ts';
@@ -135,7 +135,7 @@ test('the store knows how many hints it has and their total size', (t) => {
       t.is(shelf.size, hints.length);
       t.is(
         shelf.bytes,
-        hints.reduce((sum, { record }) => sum + hintBytes(record), 0),
+        hints.reduce((sum, { record }) => sum + sizeOfHint(record), 0),
       );
       t.is(new Set(hints.map(({ owner, record }) => `${owner} ${record.key}`)).size, hints.length);
     }),
@@ -145,7 +145,7 @@ test('the store knows how many hints it has and their total size', (t) => {
 
 test('the size of a record is that of its key and value in UTF-8', (t) => {
   const version = { counter: 1, writer: nodeId(1), incarnation: 1 };
-  const sizes = ['', 'a', 'é', '€', '𝄞', 'a€𝄞'].map((value) => hintBytes({ key: key('k'), version, value }));
+  const sizes = ['', 'a', 'é', '€', '𝄞', 'a€𝄞'].map((value) => sizeOfHint({ key: key('k'), version, value }));
   t.deepEqual(sizes, [1, 2, 3, 4, 5, 9]);
-  t.is(hintBytes({ key: key('k'), version, value: null }), 1);
+  t.is(sizeOfHint({ key: key('k'), version, value: null }), 1);
 });

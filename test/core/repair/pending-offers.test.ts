@@ -13,9 +13,9 @@ test('only new offers are checked while nothing has changed for the others', (t)
   offers.keepOnly(isNeeded);
   t.is(checked.splice(0).length, 1_000);
   offers.add(nodeId(2), key('gone'), 0);
-  offers.keepOnly(isNeeded, 'new');
+  offers.filterNew(isNeeded);
   t.deepEqual(checked.splice(0), ['gone']);
   t.is(offers.size, 1_000);
-  offers.keepOnly(isNeeded, 'new');
+  offers.filterNew(isNeeded);
   t.deepEqual(checked, []);
 });

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { nodeId } from '../../../src/core/ids.ts';
-import { planOffers } from '../../../src/core/repair/plan-offers.ts';
+import { planOffersAfterChange } from '../../../src/core/repair/plan-offers.ts';
 
 type Row = readonly [
   self: number,
@@ -34,7 +34,7 @@ const PLANS: Readonly<Record<string, Row>> = {
 
 for (const [title, [self, before, after, targets, rank]] of Object.entries(PLANS)) {
   test(title, (t) => {
-    const plan = planOffers(nodeId(self), before.map(nodeId), after.map(nodeId));
+    const plan = planOffersAfterChange(nodeId(self), before.map(nodeId), after.map(nodeId));
     t.deepEqual(plan, { targets: targets.map(nodeId), rank });
   });
 }

@@ -29,7 +29,7 @@ function plan(
   const asked = told.repeated === true ? { ...operation, token: { id: MINE, repeated: true } } : operation;
   const proposal = new ConsensusProposal({
     request: told.repairs === true ? undefined : requestId(1),
-    number: 0,
+    id: 0,
     operation: asked,
     writeId: MINE,
     deadline: tick(100),

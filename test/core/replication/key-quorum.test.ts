@@ -16,7 +16,7 @@ const electorate = (...rings: readonly (readonly number[])[]) => new KeyQuorum(r
 /** The decision if these replicas have succeeded, these are lost, and all others are silent. */
 function decide(by: KeyQuorum, succeeded: readonly NodeId[], lost: readonly NodeId[] = []) {
   const stanceOf = (node: NodeId): ReplyState =>
-    succeeded.includes(node) ? 'success' : lost.includes(node) ? 'removed' : 'silent';
+    succeeded.includes(node) ? 'success' : lost.includes(node) ? 'removed' : 'awaited';
   return by.decide(by.replicas.map(stanceOf));
 }
 

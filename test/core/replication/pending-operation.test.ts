@@ -7,7 +7,7 @@ import { PendingOperation } from '../../../src/core/replication/pending-operatio
 import { tick } from '../../../src/core/time.ts';
 import { recordAt, SOME_KEY } from './records.ts';
 
-type Answer = 'ok' | 'absent' | 'exists' | 'superseded' | 'lost' | 'silent';
+type Answer = 'ok' | 'absent' | 'exists' | 'superseded' | 'lost' | 'awaited';
 
 /** Operations for which the coordinator counts replies. A compare-and-set uses the consensus register. */
 type Counted = Exclude<Operation['kind'], 'cas'>;
@@ -36,35 +36,35 @@ function pendingWith(kind: Counted, answers: readonly Answer[]): PendingOperatio
     const from = nodeId(i + 1);
     if (answer === 'lost') pending.markRemoved(from);
     else if (answer === 'ok') pending.addReply({ from, record: recordAt(1), success: true });
-    else if (answer !== 'silent')
+    else if (answer !== 'awaited')
       pending.addReply({ from, record: undefined, success: false, refusal: answer });
   });
   return pending;
 }
 
 const FAILURES: readonly (readonly [kind: Counted, answers: readonly Answer[], outcome: string])[] = [
-  ['create', ['silent', 'silent', 'silent'], 'unknown: timeout'],
+  ['create', ['awaited', 'awaited', 'awaited'], 'unknown: timeout'],
   ['create', ['lost', 'lost', 'lost'], 'unknown: timeout'],
-  ['create', ['ok', 'silent', 'silent'], 'unknown: partial-write'],
+  ['create', ['ok', 'awaited', 'awaited'], 'unknown: partial-write'],
   ['create', ['ok', 'exists', 'exists'], 'unknown: partial-write'],
-  ['create', ['exists', 'exists', 'silent'], 'unknown: timeout'],
+  ['create', ['exists', 'exists', 'awaited'], 'unknown: timeout'],
   ['create', ['exists', 'exists', 'lost'], 'unknown: timeout'],
   ['create', ['exists', 'exists', 'exists'], 'failed: exists'],
   ['create', ['superseded', 'superseded', 'superseded'], 'failed: unavailable'],
   ['update', ['ok', 'absent', 'absent'], 'unknown: partial-write'],
   ['update', ['absent', 'absent', 'absent'], 'failed: not-found'],
-  ['update', ['absent', 'absent', 'silent'], 'unknown: timeout'],
+  ['update', ['absent', 'absent', 'awaited'], 'unknown: timeout'],
   ['update', ['superseded', 'absent', 'lost'], 'unknown: timeout'],
   ['delete', ['absent', 'absent'], 'failed: not-found'],
   ['delete', ['ok', 'lost', 'lost'], 'unknown: partial-write'],
   ['delete', ['absent', 'lost', 'lost'], 'unknown: timeout'],
-  ['read', ['silent', 'silent', 'silent'], 'failed: unavailable'],
+  ['read', ['awaited', 'awaited', 'awaited'], 'failed: unavailable'],
   ['read', ['ok', 'lost', 'lost'], 'failed: unavailable'],
   ['read', ['absent', 'absent', 'ok'], 'failed: not-found'],
-  ['read', ['absent', 'absent', 'silent'], 'failed: not-found'],
+  ['read', ['absent', 'absent', 'awaited'], 'failed: not-found'],
   ['read', ['absent', 'lost', 'lost'], 'failed: unavailable'],
   ['read', ['ok', 'absent', 'lost'], 'failed: unavailable'],
-  ['read', ['ok', 'absent', 'silent'], 'failed: unavailable'],
+  ['read', ['ok', 'absent', 'awaited'], 'failed: unavailable'],
   ['read', ['ok', 'ok', 'absent'], 'failed: unavailable'],
 ];
 
@@ -76,13 +76,13 @@ for (const [kind, answers, expected] of FAILURES) {
 }
 
 test('a reply counts once, and only from a replica that was asked and not removed', (t) => {
-  const pending = pendingWith('create', ['ok', 'lost', 'silent']);
+  const pending = pendingWith('create', ['ok', 'lost', 'awaited']);
   const again = (from: number) => pending.addReply({ from: nodeId(from), record: undefined, success: true });
   t.deepEqual([1, 2, 7].map(again), [false, false, false]);
   t.false(pending.markRemoved(nodeId(1)));
-  t.is(pending.decide(), 'waiting');
+  t.is(pending.checkQuorum(), 'waiting');
   t.false(pending.isComplete);
   t.true(again(3));
-  t.is(pending.decide(), 'met');
+  t.is(pending.checkQuorum(), 'met');
   t.true(pending.isComplete);
 });

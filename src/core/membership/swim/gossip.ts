@@ -11,17 +11,18 @@ import { RumourQueue } from './rumour-queue.ts';
 import type { Suspicions } from './suspicions.ts';
 import { SPREAD_INSTANCE, swimTimer } from './timers.ts';
 
-/** An argument to `draw` that keeps these random numbers independent of others from the same stream. */
+/** Keeps these random numbers independent of others from the same stream. Any unique value would do. */
 const PEERS_DRAW = 5;
 const SPREAD_TIMER = swimTimer(SPREAD_INSTANCE);
 
 /**
- * The dissemination component of SWIM: chooses the member records to piggyback on each message.
+ * The dissemination component of SWIM. A "record" is the packed state of one member, and a "rumour" is a
+ * changed record that is queued to be passed on.
  *
  * A message starts with the sender's own record. If the receiver is suspected or down, its record comes next,
- * so that it can refute at once (Lifeguard's buddy system, §IV-C). Then come the queued updates ("news") that
- * have been sent least often. Each update is sent λ · ⌈log₂(N + 1)⌉ times (SWIM, §4.1). While updates are
- * queued, they are also sent to random peers in dedicated messages.
+ * so that it can refute at once (Lifeguard's buddy system, §IV-C). Then come the rumours that have been sent
+ * least often. Each is sent `rumourMultiplier` · ⌈log₂(N + 1)⌉ times (SWIM, §4.1). While there are rumours,
+ * they are also sent to random peers in dedicated messages.
  */
 export class Gossip {
   readonly #settings: Settings;
@@ -42,27 +43,33 @@ export class Gossip {
     this.#random = random;
   }
 
-  /**
-   * Queues a member's record for dissemination. With `introductionTicks`, first-time joins are not gossiped,
-   * because nodes poll the introducers for those.
-   */
-  queueNews(member: NodeId, effects: Effects): void {
+  queueRumour(member: NodeId, effects: Effects): void {
+    // A member with the default record has just joined for the first time. If nodes poll the introducers
+    // (`introductionTicks`), they learn of it that way.
     if (this.#settings.introductionTicks > 0 && this.#table.hasDefaultRecord(member)) return;
     this.#queue.add(member);
-    if (this.#isSpreadScheduled) return;
-    this.#isSpreadScheduled = true;
-    effects.setTimer(SPREAD_TIMER, this.#settings.rumourIntervalTicks);
+    this.#scheduleSpread(effects);
   }
 
+  /** Sends a message with this node's cluster name. */
   send(to: NodeId, message: MembershipMessage, effects: Effects): void {
     effects.send(to, withClusterName(message, this.#settings.cluster));
   }
 
-  /** Returns the packed records to piggyback on a message to `to`. */
-  recordsFor(to: NodeId): Int32Array {
+  /** Sends a ping (`probe`), an ack (`probed`) or a nack (`not-probed`), with piggybacked records. */
+  sendProbeMessage(
+    to: NodeId,
+    kind: 'probe' | 'probed' | 'not-probed',
+    sequence: number,
+    effects: Effects,
+  ): void {
+    this.send(to, { kind, sequence, records: this.takeRecordsFor(to) }, effects);
+  }
+
+  /** Returns the records to piggyback on one message to `to`, and counts their rumours as sent. */
+  takeRecordsFor(to: NodeId): Int32Array {
     const accusedReceiver = this.#table.isSuspected(to) || this.#table.isDown(to) ? [to] : [];
-    const news = this.#takeNews(1); // Piggybacked on one message.
-    return this.#collectRecords([...accusedReceiver, ...news]);
+    return this.#collectRecords([...accusedReceiver, ...this.#takeRumours(1)]);
   }
 
   /** Returns the packed records of all known members, including those that are down. */
@@ -71,38 +78,42 @@ export class Gossip {
   }
 
   /**
-   * Returns the records that have changed since `position` in this introducer's history. Returns all records
-   * if there is no position, or the history does not reach back that far.
+   * Returns the records that have changed since `position` in this introducer's `MemberHistory`. Returns all
+   * records if there is no position, or the history does not reach back that far.
    */
   recordsSince(position: number | undefined): Int32Array {
     const members = position === undefined ? undefined : this.#table.history?.changedSince(position);
     return members === undefined ? this.allRecords() : this.#collectRecords(members);
   }
 
-  /** Sends the queued updates to a few random peers, and schedules another round if any remain. */
+  /** Sends the rumours to a few random peers, and schedules another round if any remain. */
   spread(effects: Effects): void {
     this.#isSpreadScheduled = false;
     if (this.#queue.isEmpty) return;
     this.#round += 1;
-    const otherCount = this.#table.size - 1;
+    const { gossipFanout } = this.#settings;
     const peerIndexes = sampleBelow(
-      otherCount,
-      this.#settings.gossipFanout,
+      this.#table.size - 1,
+      gossipFanout,
       this.#random,
       this.#round,
       PEERS_DRAW,
     );
-    // Count the updates as sent even without peers, or they would stay queued forever.
-    const records = this.#collectRecords(this.#takeNews(Math.max(1, peerIndexes.length)));
+    // Count the rumours as sent even without peers, or they would stay queued forever.
+    const records = this.#collectRecords(this.#takeRumours(Math.max(1, peerIndexes.length)));
     for (const index of peerIndexes)
-      this.send(this.#table.other(index), { kind: 'rumours', records }, effects);
-    if (this.#queue.isEmpty) return;
+      this.send(this.#table.otherAt(index), { kind: 'rumours', records }, effects);
+    if (!this.#queue.isEmpty) this.#scheduleSpread(effects);
+  }
+
+  #scheduleSpread(effects: Effects): void {
+    if (this.#isSpreadScheduled) return;
     this.#isSpreadScheduled = true;
     effects.setTimer(SPREAD_TIMER, this.#settings.rumourIntervalTicks);
   }
 
-  /** Returns the members whose updates to send next, and counts them as sent `messageCount` times. */
-  #takeNews(messageCount: number): readonly number[] {
+  /** Returns the members whose rumours to send next, and counts them as sent `messageCount` times. */
+  #takeRumours(messageCount: number): readonly number[] {
     const { rumoursPerMessage, rumourMultiplier } = this.#settings;
     // ⌈log₂(N + 1)⌉ is the bit length of N.
     const logOfSize = 32 - Math.clz32(this.#table.size);
@@ -116,7 +127,7 @@ export class Gossip {
     this.#writeRecord(self, NO_ACCUSER);
     for (const member of members) {
       if (member === self) continue;
-      // A suspected member gets one record per accuser.
+      // A suspected member gets one record per accuser: a node whose probe it did not answer.
       const accusers = this.#suspicions.getAccusers(member as NodeId);
       if (accusers.length === 0) this.#writeRecord(member, NO_ACCUSER);
       for (const accuser of accusers) this.#writeRecord(member, accuser);
@@ -124,6 +135,7 @@ export class Gossip {
     return this.#buffer.slice(0, this.#bufferedWords);
   }
 
+  /** Appends a record to the buffer, unless this node has not heard about the member since startup. */
   #writeRecord(member: number, accuser: number): void {
     if (this.#bufferedWords === this.#buffer.length) {
       const grownBuffer = new Int32Array(2 * this.#buffer.length);

@@ -1,6 +1,4 @@
-/**
- * Each incarnation (boot) gets its own range of positions, so that positions keep increasing across restarts.
- */
+/** Each incarnation (boot) gets its own range, so that positions keep increasing across restarts. */
 const POSITIONS_PER_INCARNATION = 0x1_0000_0000;
 /** The older half of the history is dropped at this many entries per member, plus `EXTRA_ENTRIES`. */
 const MAX_ENTRIES_PER_MEMBER = 2;
@@ -32,10 +30,7 @@ export class MemberHistory {
     this.#firstPosition += droppedCount;
   }
 
-  /**
-   * Returns the distinct members that have changed since `position`, or undefined if it is outside the
-   * history.
-   */
+  /** Returns the distinct members changed since `position`, or undefined if it is outside the history. */
   changedSince(position: number): readonly number[] | undefined {
     if (position < this.#firstPosition || position > this.endPosition) return undefined;
     return [...new Set(this.#changedMembers.slice(position - this.#firstPosition))];

@@ -14,61 +14,59 @@ import {
   RECORD_WORDS,
   REFUTATION,
   SEAT,
-  STANDING,
-  STANDINGS,
+  STATUS,
+  STATUSES,
 } from './record.ts';
 import { SortedNodeIds } from './sorted-node-ids.ts';
 
-const { alive, suspected, down } = STANDINGS;
+const { alive, suspected, down } = STATUSES;
 
 /** This node at startup, and the members that it knew before it restarted. */
 interface InitialMembers {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;
-  readonly remembered: ReadonlyMap<NodeId, Seat>;
+  readonly membersBeforeRestart: ReadonlyMap<NodeId, Seat>;
 }
 
-/** The latest known state of a member. See `record.ts` for the fields and their ordering. */
+/** The latest known state of a member. `record.ts` explains the fields. */
 interface MemberRecord {
   readonly incarnation: number;
   readonly refutation: number;
+  /** The member's zone and weight. */
   readonly seat: number;
-  readonly standing: number;
+  readonly status: number;
   /** When the record was adopted, by this node's clock. Used to forget members that are down. */
   readonly receivedAt: number;
 }
 
-/**
- * The state of almost every member of a large cluster: first boot, default zone and weight, never suspected.
- */
+/** The state of almost every member of a large cluster: first boot, default seat, never suspected. */
 const DEFAULT_RECORD: MemberRecord = {
   incarnation: 1,
   refutation: 0,
   seat: PLAIN_SEAT,
-  standing: alive,
+  status: alive,
   receivedAt: 0,
 };
 
 /**
  * The member table of the SWIM failure detector: the highest record that this node has received for each
- * member. Methods that take `words` and `offset` work on the packed format in `record.ts`.
+ * member, ordered by (incarnation, refutation, status). Methods that take `words` and `offset` work on the
+ * packed format in `record.ts`. What SWIM calls "down" is "removed" in `MembershipView`.
  *
  * Members with the default record take up only their ID, so that 10,000 simulated nodes can each track 10,000
  * members. Members that are down are kept for a while, so that stale gossip cannot bring them back.
  */
 export class MemberTable implements MembershipView {
   readonly self: NodeId;
-  /** Present only on introducers (seed nodes), and only if `introductionTicks` is set. */
+  /** A log of changed members. Only on introducers (seed nodes), and only if `introductionTicks` is set. */
   readonly history: MemberHistory | undefined;
   readonly #listener: MembershipListener;
   readonly #ids = new SortedNodeIds();
   /** The records that differ from `DEFAULT_RECORD`. */
   readonly #nonDefaultRecords = new Map<number, MemberRecord>();
   #downCount = 0;
-  /** The cached result of `others`. */
-  #others: Int32Array | undefined;
-  /** The cached value of `#excludedMembers`. */
+  #cachedOthers: Int32Array | undefined;
   #cachedExcluded: Int32Array | undefined;
 
   constructor(initial: InitialMembers, now: Tick, listener: MembershipListener, history?: MemberHistory) {
@@ -82,7 +80,7 @@ export class MemberTable implements MembershipView {
       words[SEAT] = memberSeat;
       this.#storeRecord(member, words, 0, alive, now);
     };
-    for (const [member, memberSeat] of initial.remembered)
+    for (const [member, memberSeat] of initial.membersBeforeRestart)
       storeAlive(member, UNKNOWN_INCARNATION, memberSeat);
     storeAlive(id, incarnation, seat);
   }
@@ -93,7 +91,7 @@ export class MemberTable implements MembershipView {
 
   members(): Int32Array {
     const ids = this.#ids.toArray();
-    return this.#downCount === 0 ? ids : ids.filter((id) => this.#getRecord(id).standing !== down);
+    return this.#downCount === 0 ? ids : ids.filter((id) => this.#getRecord(id).status !== down);
   }
 
   membersWithSeats(): RingMembers {
@@ -104,28 +102,26 @@ export class MemberTable implements MembershipView {
   removed(): Int32Array {
     const ids: number[] = [];
     if (this.#downCount > 0)
-      for (const [id, { standing }] of this.#nonDefaultRecords) if (standing === down) ids.push(id);
+      for (const [id, { status }] of this.#nonDefaultRecords) if (status === down) ids.push(id);
     return Int32Array.from(ids).sort();
   }
 
   others(): Int32Array {
-    this.#others ??= this.members().filter((id) => id !== this.self);
-    return this.#others;
+    this.#cachedOthers ??= this.members().filter((id) => id !== this.self);
+    return this.#cachedOthers;
   }
 
-  /**
-   * Returns the member `places` positions after this node in ID order, wrapping around. 0 < places < size.
-   */
+  /** Returns the member `places` (1 to size − 1) positions after this node in ID order, wrapping around. */
   memberAfter(places: number): NodeId {
     // This node's index in `members()`: its row, minus the down members before it.
     const rank = this.#ids.findRow(this.self) - this.#excludedMembers.indexOf(this.self);
     const wantedRank = (rank + places) % this.size;
-    // `other` skips this node, so the members after it have an index that is one lower.
-    return this.other(wantedRank < rank ? wantedRank : wantedRank - 1);
+    // `otherAt` skips this node, so the members after it have an index that is one lower.
+    return this.otherAt(wantedRank < rank ? wantedRank : wantedRank - 1);
   }
 
   /** Returns `others()[index]` without building that list. */
-  other(index: number): NodeId {
+  otherAt(index: number): NodeId {
     const excluded = this.#excludedMembers;
     // Binary search for the number of excluded members that come before the result.
     let low = 0;
@@ -140,15 +136,15 @@ export class MemberTable implements MembershipView {
   }
 
   isMember(id: NodeId): boolean {
-    return this.#ids.has(id) && this.#getRecord(id).standing !== down;
+    return this.#ids.has(id) && this.#getRecord(id).status !== down;
   }
 
   isSuspected(id: NodeId): boolean {
-    return this.#getRecord(id).standing === suspected;
+    return this.#getRecord(id).status === suspected;
   }
 
   isDown(id: NodeId): boolean {
-    return this.#getRecord(id).standing === down;
+    return this.#getRecord(id).status === down;
   }
 
   /** Returns whether the node has the default record, so that only its ID is stored. */
@@ -171,37 +167,33 @@ export class MemberTable implements MembershipView {
 
   /**
    * Compares a packed record with the stored record of the same member.
-   * @param standing used in place of the packed record's own standing
-   * @returns a positive number if the packed record is higher or the member is unknown, and 0 if they are
-   * equal
+   * @param status used in place of the packed record's own status
+   * @returns a positive number if the packed record is higher or the member is unknown; 0 if they are equal
    */
-  compare(words: Int32Array, offset: number, standing: number): number {
+  compare(words: Int32Array, offset: number, status: number): number {
     const id = words[offset + MEMBER] as number;
     if (!this.#ids.has(id)) return 1;
     const knownRecord = this.#getRecord(id);
     return (
       (words[offset + INCARNATION] as number) - knownRecord.incarnation ||
       (words[offset + REFUTATION] as number) - knownRecord.refutation ||
-      standing - knownRecord.standing
+      status - knownRecord.status
     );
   }
 
-  /**
-   * Stores a packed record, which must be higher than the stored one, and notifies the listener of any
-   * change.
-   */
-  applyRecord(words: Int32Array, offset: number, standing: number, now: Tick): void {
+  /** Stores a packed record, which must be higher than the stored one, and reports any change. */
+  applyRecord(words: Int32Array, offset: number, status: number, now: Tick): void {
     const id = words[offset + MEMBER] as NodeId;
-    const previousStanding = this.#ids.has(id) ? this.#getRecord(id).standing : down;
-    const hasSeatChanged = previousStanding !== down && this.#getRecord(id).seat !== words[offset + SEAT];
-    this.#storeRecord(id, words, offset, standing, now);
-    this.#notifyListener(id, previousStanding, standing, hasSeatChanged);
+    const previousStatus = this.#ids.has(id) ? this.#getRecord(id).status : down;
+    const hasSeatChanged = previousStatus !== down && this.#getRecord(id).seat !== words[offset + SEAT];
+    this.#storeRecord(id, words, offset, status, now);
+    this.#notifyListener(id, previousStatus, status, hasSeatChanged);
   }
 
   /** Raises this node's refutation number above `refutation`, which overrides the record that accused it. */
   refute(refutation: number): void {
     this.#nonDefaultRecords.set(this.self, { ...this.#getRecord(this.self), refutation: refutation + 1 });
-    this.history?.add(this.self, this.size);
+    this.history?.add(this.self, /* memberCount */ this.size);
   }
 
   /**
@@ -210,13 +202,13 @@ export class MemberTable implements MembershipView {
    */
   packRecord(id: number, accuser: number, target: Int32Array, offset: number): boolean {
     if (!this.#ids.has(id)) return false;
-    const { incarnation, refutation, seat, standing } = this.#getRecord(id);
+    const { incarnation, refutation, seat, status } = this.#getRecord(id);
     if (incarnation === UNKNOWN_INCARNATION) return false;
     target[offset + MEMBER] = id;
     target[offset + INCARNATION] = incarnation;
     target[offset + REFUTATION] = refutation;
     target[offset + SEAT] = seat;
-    target[offset + STANDING] = standing;
+    target[offset + STATUS] = status;
     target[offset + ACCUSER] = accuser;
     return true;
   }
@@ -249,30 +241,31 @@ export class MemberTable implements MembershipView {
     this.#cachedExcluded = undefined;
   }
 
-  #notifyListener(id: NodeId, previousStanding: number, standing: number, hasSeatChanged: boolean): void {
-    if (previousStanding !== down && standing === down) return this.#listener('removed', id);
+  #notifyListener(id: NodeId, previousStatus: number, status: number, hasSeatChanged: boolean): void {
+    if (previousStatus !== down && status === down) return this.#listener('removed', id);
     // A changed zone or weight changes the ring, so report it as a join.
-    if ((previousStanding === down && standing !== down) || hasSeatChanged) this.#listener('joined', id);
-    if (previousStanding !== suspected && standing === suspected) this.#listener('suspected', id);
-    if (previousStanding === suspected && standing === alive) this.#listener('cleared', id);
+    if ((previousStatus === down && status !== down) || hasSeatChanged) this.#listener('joined', id);
+    if (previousStatus !== suspected && status === suspected) this.#listener('suspected', id);
+    if (previousStatus === suspected && status === alive) this.#listener('cleared', id);
   }
 
-  /** This node and all members that are down, in ascending order. `other` and `memberAfter` skip them. */
+  /** This node and all members that are down, in ascending order. `otherAt` and `memberAfter` skip them. */
   get #excludedMembers(): Int32Array {
     this.#cachedExcluded ??= Int32Array.of(this.self, ...this.removed()).sort();
     return this.#cachedExcluded;
   }
 
   #getRecord(id: number): MemberRecord {
+    // The size check skips a hash lookup in the common case.
     return this.#nonDefaultRecords.size === 0
       ? DEFAULT_RECORD
       : (this.#nonDefaultRecords.get(id) ?? DEFAULT_RECORD);
   }
 
-  #storeRecord(id: number, words: Int32Array, offset: number, standing: number, now: Tick): void {
+  #storeRecord(id: number, words: Int32Array, offset: number, status: number, now: Tick): void {
     const isNew = this.#ids.add(id);
-    this.history?.add(id, this.#ids.size);
-    const wasDown = !isNew && this.#getRecord(id).standing === down;
+    this.history?.add(id, /* memberCount */ this.#ids.size);
+    const wasDown = !isNew && this.#getRecord(id).status === down;
     const incarnation = words[offset + INCARNATION] as number;
     const refutation = words[offset + REFUTATION] as number;
     const seat = words[offset + SEAT] as number;
@@ -280,12 +273,12 @@ export class MemberTable implements MembershipView {
       incarnation === DEFAULT_RECORD.incarnation &&
       refutation === 0 &&
       seat === PLAIN_SEAT &&
-      standing === alive;
+      status === alive;
     if (!hasDefaultRecord)
-      this.#nonDefaultRecords.set(id, { incarnation, refutation, seat, standing, receivedAt: now });
+      this.#nonDefaultRecords.set(id, { incarnation, refutation, seat, status, receivedAt: now });
     else if (!isNew) this.#nonDefaultRecords.delete(id);
-    const isDown = standing === down;
-    if (isNew || wasDown !== isDown) this.#others = undefined;
+    const isDown = status === down;
+    if (isNew || wasDown !== isDown) this.#cachedOthers = undefined;
     if (wasDown === isDown) return;
     this.#downCount += isDown ? 1 : -1;
     this.#cachedExcluded = undefined;

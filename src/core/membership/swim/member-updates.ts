@@ -12,12 +12,12 @@ import {
   RECORD_WORDS,
   REFUTATION,
   SEAT,
-  STANDING,
-  STANDINGS,
+  STATUS,
+  STATUSES,
 } from './record.ts';
 import type { Suspicions } from './suspicions.ts';
 
-const { alive, suspected, down } = STANDINGS;
+const { alive, suspected, down } = STATUSES;
 
 interface MemberUpdatesParts {
   readonly incarnation: number;
@@ -28,9 +28,9 @@ interface MemberUpdatesParts {
 }
 
 /**
- * SWIM's state machine for members (alive → suspected → down). It applies the packed records that messages
- * carry; see `record.ts` for the format. Of two records of a member, the "higher" one has the greater
- * (incarnation, refutation, standing), compared in that order.
+ * SWIM's state machine for members (alive → suspected → down). It applies the records that messages carry,
+ * packed into 32-bit `words` (see `record.ts`). Of two records of a member, the "higher" one has the greater
+ * (incarnation, refutation, status): boot count, SWIM's incarnation number, and state.
  *
  * - A record that is higher than the stored one is adopted and gossiped on.
  * - A record that calls this node suspected or down is refuted with a higher one.
@@ -40,18 +40,14 @@ export class MemberUpdates {
   readonly #parts: MemberUpdatesParts;
   /** The `REFUTATION` field of this node's own record. It rises with each refuted accusation. */
   #refutationCounter = 0;
-  /**
-   * True while a new node applies its first full list. The rest of the cluster already knows those records.
-   */
+  /** True while a new node applies its first full list, whose records the other nodes already know. */
   #isNewcomer = false;
 
   constructor(parts: MemberUpdatesParts) {
     this.#parts = parts;
   }
 
-  /**
-   * Applies received records. `isFullList` is true if they are the sender's whole table, not just updates.
-   */
+  /** Applies received records. `isFullList`: they are the sender's whole table, not just updates. */
   receive(from: NodeId, words: Int32Array, isFullList: boolean, now: Tick, effects: Effects): void {
     const { table } = this.#parts;
     const { self } = table;
@@ -67,16 +63,13 @@ export class MemberUpdates {
   suspect(member: NodeId, now: Tick, effects: Effects): void {
     const { table, gossip } = this.#parts;
     const words = this.#packKnownRecord(member, table.self);
-    if (!this.#mergeSuspicion(words, 0, table.self, now, effects)) return;
-    gossip.send(member, { kind: 'rumours', records: gossip.recordsFor(member) }, effects);
+    if (!this.#mergeSuspicion(words, /* offset */ 0, table.self, now, effects)) return;
+    gossip.send(member, { kind: 'rumours', records: gossip.takeRecordsFor(member) }, effects);
   }
 
-  /** Declares down the suspected members that have not refuted in time. */
-  removeExpiredSuspects(now: Tick, effects: Effects): void {
-    const { suspicions } = this.#parts;
-    for (const member of suspicions.findExpired(now)) {
-      this.#applyRecord(this.#packKnownRecord(member, NO_ACCUSER), 0, down, now, effects);
-    }
+  declareExpiredSuspectsDown(now: Tick, effects: Effects): void {
+    for (const member of this.#parts.suspicions.findExpired(now))
+      this.#applyRecord(this.#packKnownRecord(member, NO_ACCUSER), /* offset */ 0, down, now, effects);
   }
 
   /** Returns a member's stored record in packed form, at offset 0 of a new array. */
@@ -91,6 +84,7 @@ export class MemberUpdates {
     return words;
   }
 
+  /** Applies a received record if it says anything new. */
   #mergeRecord(
     from: NodeId,
     words: Int32Array,
@@ -100,14 +94,13 @@ export class MemberUpdates {
     effects: Effects,
   ): void {
     const { table } = this.#parts;
-    const standing = words[offset + STANDING] as number;
+    const status = words[offset + STATUS] as number;
     // A full list may come from a node that was cut off and has marked live members down. Only suspect those.
-    if (isFullList && standing === down && table.isMember(words[offset + MEMBER] as NodeId))
+    if (isFullList && status === down && table.isMember(words[offset + MEMBER] as NodeId))
       this.#mergeSuspicion(words, offset, from, now, effects);
-    else if (standing === suspected)
+    else if (status === suspected)
       this.#mergeSuspicion(words, offset, words[offset + ACCUSER] as NodeId, now, effects);
-    else if (table.compare(words, offset, standing) > 0)
-      this.#applyRecord(words, offset, standing, now, effects);
+    else if (table.compare(words, offset, status) > 0) this.#applyRecord(words, offset, status, now, effects);
   }
 
   /** Starts or confirms a suspicion. Returns false if the record contains nothing new. */
@@ -116,7 +109,7 @@ export class MemberUpdates {
     const member = words[offset + MEMBER] as NodeId;
     const order = table.compare(words, offset, suspected);
     if (order === 0 && suspicions.confirm(member, accuser)) {
-      gossip.queueNews(member, effects);
+      gossip.queueRumour(member, effects);
       return true;
     }
     if (order <= 0) return false;
@@ -126,18 +119,20 @@ export class MemberUpdates {
     return true;
   }
 
-  #applyRecord(words: Int32Array, offset: number, standing: number, now: Tick, effects: Effects): void {
+  /** Stores a record that is known to be higher than the stored one, and gossips it on. */
+  #applyRecord(words: Int32Array, offset: number, status: number, now: Tick, effects: Effects): void {
     const { table, suspicions, gossip } = this.#parts;
     const member = words[offset + MEMBER] as NodeId;
-    if (standing !== suspected) suspicions.end(member);
-    table.applyRecord(words, offset, standing, now);
-    if (!this.#isNewcomer) gossip.queueNews(member, effects);
+    if (status !== suspected) suspicions.end(member);
+    table.applyRecord(words, offset, status, now);
+    if (!this.#isNewcomer) gossip.queueRumour(member, effects);
   }
 
   /** Handles a record about this node. If it says suspected or down, gossips a higher record. */
   #refute(words: Int32Array, offset: number, effects: Effects): void {
     const { incarnation, table, gossip, health } = this.#parts;
-    if (words[offset + STANDING] === alive || words[offset + INCARNATION] !== incarnation) return;
+    // This boot's own record already outranks any accusation of an earlier boot.
+    if (words[offset + STATUS] === alive || words[offset + INCARNATION] !== incarnation) return;
     const refutation = words[offset + REFUTATION] as number;
     // This node has already refuted that accusation.
     if (refutation < this.#refutationCounter) return;
@@ -145,6 +140,6 @@ export class MemberUpdates {
     table.refute(refutation);
     // Being accused suggests that this node is the slow one, so its health score gets worse by one.
     health.adjustScore(1);
-    gossip.queueNews(table.self, effects);
+    gossip.queueRumour(table.self, effects);
   }
 }

@@ -73,7 +73,7 @@ export class Prober {
     this.#sequence += 2;
     const sequence = this.#sequence;
     this.#probe = { target, sequence, helperCount: undefined, nackCount: 0, isClosed: false };
-    gossip.send(target, { kind: 'probe', sequence, records: gossip.recordsFor(target) }, effects);
+    gossip.sendProbeMessage(target, 'probe', sequence, effects);
     effects.setTimer(ACK_TIMER, health.scaleDuration(settings.probeTimeoutTicks));
   }
 
@@ -85,9 +85,7 @@ export class Prober {
     );
   }
 
-  /**
-   * Called when the direct ack times out. Asks other nodes to ping the target, in case only this link is bad.
-   */
+  /** Called when the direct ack times out. Asks others to ping the target, in case only this link is bad. */
   startIndirectProbes(effects: Effects): void {
     const { settings, table, gossip, random } = this.#parts;
     const probe = this.#probe;
@@ -96,17 +94,12 @@ export class Prober {
     const candidates = table
       .others()
       .filter((member) => member !== target && !table.isSuspected(member as NodeId));
-    const helperIndexes = sampleBelow(
-      candidates.length,
-      settings.indirectProbes,
-      random,
-      sequence,
-      HELPERS_DRAW,
-    );
+    const { indirectProbes } = settings;
+    const helperIndexes = sampleBelow(candidates.length, indirectProbes, random, sequence, HELPERS_DRAW);
     probe.helperCount = helperIndexes.length;
     for (const index of helperIndexes) {
       const helper = must(candidates[index], 'a helper') as NodeId;
-      const records = gossip.recordsFor(helper);
+      const records = gossip.takeRecordsFor(helper);
       gossip.send(helper, { kind: 'probe-for-me', sequence, target, records }, effects);
     }
   }
@@ -130,9 +123,7 @@ export class Prober {
     return this.#probe !== undefined && !this.#probe.isClosed && this.#probe.helperCount === undefined;
   }
 
-  /**
-   * Discards the current probe. Called after a pause, during which this node could not have received the ack.
-   */
+  /** Discards the current probe. Called after a pause, in which this node could not receive the ack. */
   cancelProbe(): void {
     if (this.#probe !== undefined) this.#probe.isClosed = true;
   }

@@ -30,9 +30,7 @@ export function suspicionTicks(settings: Settings, memberCount: number, confirma
   return minTimeout + timeoutRange - reduction;
 }
 
-/**
- * Returns K, the number of confirmations that minimize the timeout, capped by the nodes available to confirm.
- */
+/** Returns K, the number of confirmations that minimize the timeout, capped by the nodes that can confirm. */
 export function wantedConfirmations({ suspicionConfirmations }: Settings, memberCount: number): number {
   // Neither the suspect nor its first accuser can confirm.
   return Math.max(0, Math.min(suspicionConfirmations, memberCount - 2));
@@ -58,10 +56,7 @@ export function maxRemovalTicks(settings: Settings, memberCount: number, isConfi
     (rounds + SPREADING_ROUNDS) * settings.probeIntervalTicks +
     suspicionTicks(settings, Math.max(2, memberCount), confirmations);
   const withoutConfirmation = removalTicks(Math.min(roundsInTwoPasses, MAX_DETECTION_ROUNDS), 0);
-  return isConfirmed
-    ? Math.min(
-        withoutConfirmation,
-        removalTicks(roundsInTwoPasses, wantedConfirmations(settings, memberCount)),
-      )
-    : withoutConfirmation;
+  if (!isConfirmed) return withoutConfirmation;
+  const confirmations = wantedConfirmations(settings, memberCount);
+  return Math.min(withoutConfirmation, removalTicks(roundsInTwoPasses, confirmations));
 }

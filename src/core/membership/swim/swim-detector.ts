@@ -1,7 +1,6 @@
 import { drawBelow } from '../../../lib/random.ts';
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
-import type { MemberChange } from '../../note.ts';
 import type { Tick, Ticks } from '../../time.ts';
 import { ticks } from '../../time.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
@@ -33,9 +32,7 @@ const NO_SEQUENCE = 0;
  * one interval.
  */
 const BASE_SIZE_BITS = 6;
-/**
- * The number of rounds before the first state exchange. The delay then doubles up to the regular interval.
- */
+/** The rounds before the first state exchange. The delay then doubles up to the regular interval. */
 const FIRST_EXCHANGE_ROUNDS = 10;
 /** Caps the exponent of that doubling, so that the shift cannot overflow. */
 const MAX_EXCHANGE_DOUBLINGS = 20;
@@ -65,7 +62,7 @@ export class SwimDetector implements FailureDetector {
   readonly #indirectProbes: IndirectProbes;
   #round = 0;
   #exchangeCount = 0;
-  /** The introducer (seed node) that replied last, and how far this node has read its history. */
+  /** The introducer (seed node) that replied last, and how far this node has read its `MemberHistory`. */
   #lastIntroduction: { readonly by: NodeId; readonly upTo: number } | undefined;
   /** When the next round is due. */
   #roundDueAt = 0;
@@ -78,7 +75,10 @@ export class SwimDetector implements FailureDetector {
     const { id, incarnation, introducers, settings, random } = options;
     this.#options = options;
     this.#lastActiveAt = now;
-    const onChange: MembershipListener = (change, member) => this.#onMemberChanged(change, member, listener);
+    const onChange: MembershipListener = (change, member) => {
+      if (change === 'joined') this.#prober.addMember(member);
+      listener(change, member);
+    };
     const keepsHistory = settings.introductionTicks > 0 && introducers.includes(id);
     const history = keepsHistory ? new MemberHistory(incarnation) : undefined;
     const table = new MemberTable(options, now, onChange, history);
@@ -99,7 +99,7 @@ export class SwimDetector implements FailureDetector {
    * Schedules the first round after a random delay, so that nodes do not probe in lockstep. Also schedules an
    * early state exchange, because a new node misses the updates that were sent before others knew of it.
    */
-  start(_isReady: boolean, now: Tick, effects: Effects): void {
+  start(_isAdmitted: boolean, now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     const { probeIntervalTicks, introductionTicks } = settings;
     const firstRoundDelay = ticks(1 + drawBelow(probeIntervalTicks, random, { purpose: PHASE_DRAW }));
@@ -120,7 +120,7 @@ export class SwimDetector implements FailureDetector {
     // Every SWIM message carries records. Those without belong to the other detectors.
     if (!('records' in message)) return;
     this.#checkForPause(now);
-    // Check the sender's standing before its records change it. An absent node that acks a probe may be an
+    // Check the sender's status before its records change it. An absent node that acks a probe may be an
     // introducer that was never a member, which counts as having been down too.
     const isFromAbsentNode = message.kind === 'probed' && message.sequence === NO_SEQUENCE;
     const wasDown = isFromAbsentNode ? !this.view.isMember(from) : this.view.isDown(from);
@@ -132,9 +132,10 @@ export class SwimDetector implements FailureDetector {
       this.#lastIntroduction = { by: from, upTo: message.upTo };
     // A returning member may come from across a healed partition, so ask for the members that it knows.
     if (!isFullList && wasDown && this.view.isMember(from)) this.#sendFullExchange(from, effects);
-    this.#reply(from, message, effects);
+    this.#dispatch(from, message, effects);
   }
 
+  /** @param instance tells this detector's timers apart; see `timers.ts` */
   onTimer(instance: number, now: Tick, effects: Effects): void {
     this.#checkForPause(now);
     switch (instance) {
@@ -153,31 +154,23 @@ export class SwimDetector implements FailureDetector {
     }
   }
 
-  #reply(from: NodeId, message: MembershipMessage, effects: Effects): void {
-    const gossip = this.#gossip;
+  #dispatch(from: NodeId, message: MembershipMessage, effects: Effects): void {
     switch (message.kind) {
-      case 'probe': {
-        const { sequence } = message;
-        return gossip.send(from, { kind: 'probed', sequence, records: gossip.recordsFor(from) }, effects);
-      }
-      // SWIM ack.
-      case 'probed':
+      case 'probe': // Ping.
+        return this.#gossip.sendProbeMessage(from, 'probed', message.sequence, effects);
+      case 'probed': // Ack.
         this.#indirectProbes.handleAck(message.sequence, effects);
         return this.#prober.handleAck(message.sequence, effects);
-      // SWIM ping-req.
-      case 'probe-for-me':
-        return this.#indirectProbes.probe(
-          { asker: from, sequence: message.sequence },
-          message.target,
-          effects,
-        );
-      // Lifeguard nack.
-      case 'not-probed':
+      case 'probe-for-me': {
+        const request = { requester: from, requesterSequence: message.sequence };
+        return this.#indirectProbes.handlePingRequest(request, message.target, effects);
+      }
+      case 'not-probed': // Nack.
         return this.#prober.handleNack(message.sequence);
       case 'exchange':
         return this.#replyToExchange(from, message.since, effects);
       default:
-      // The other kinds need no reply.
+      // The other kinds only carry records.
     }
   }
 
@@ -185,7 +178,7 @@ export class SwimDetector implements FailureDetector {
     const { settings } = this.#options;
     this.#round += 1;
     this.#prober.endRound(now, effects);
-    this.#memberUpdates.removeExpiredSuspects(now, effects);
+    this.#memberUpdates.declareExpiredSuspectsDown(now, effects);
     this.#probeAbsentNode(effects);
     this.#prober.beginRound(now, effects);
     this.#probeTimeoutAt = now + this.#health.scaleDuration(settings.probeTimeoutTicks);
@@ -197,7 +190,7 @@ export class SwimDetector implements FailureDetector {
   /**
    * Detects that this process was paused, by a timer that is overdue by more than half a probe timeout. The
    * node could not receive acks or refutations meanwhile, so it cancels the current probe and extends all
-   * suspicions.
+   * suspicions (setting `excuseByOwnLag`).
    */
   #checkForPause(now: Tick): void {
     const { settings } = this.#options;
@@ -214,24 +207,21 @@ export class SwimDetector implements FailureDetector {
   }
 
   /**
-   * Occasionally probes a node that is down, or an introducer that is not a member, in case it is back. The
-   * probability is chosen so that the whole cluster sends about one such probe per absent node. That heals
-   * partitions quickly, while a dead node costs almost nothing.
+   * Every `knockEveryRounds` rounds, may probe a node that is down, or an introducer that is not a member, in
+   * case it is back. The probability is chosen so that the whole cluster sends about one such probe per
+   * absent node. That heals partitions quickly, while a dead node costs almost nothing.
    */
   #probeAbsentNode(effects: Effects): void {
     const { settings, introducers, random } = this.#options;
-    const { knockEveryRounds: probeAbsentEvery } = settings;
-    if (probeAbsentEvery === 0 || this.#round % probeAbsentEvery !== 0) return;
-    const table = this.view;
-    const unknownIntroducers = introducers.filter((id) => !table.isMember(id) && !table.isDown(id));
-    const absentNodes = [...table.removed(), ...unknownIntroducers];
+    if (settings.knockEveryRounds === 0 || this.#round % settings.knockEveryRounds !== 0) return;
+    const { view } = this;
+    const unknownIntroducers = introducers.filter((id) => !view.isMember(id) && !view.isDown(id));
+    const absentNodes = [...view.removed(), ...unknownIntroducers];
     // An index beyond `absentNodes` means no probe, so each absent node is picked by about one member.
-    const indexBound = Math.max(table.size, absentNodes.length);
+    const indexBound = Math.max(view.size, absentNodes.length);
     const index = drawBelow(indexBound, random, { purpose: ABSENT_NODE_DRAW, round: this.#round });
     const to = absentNodes[index] as NodeId | undefined;
-    if (to === undefined) return;
-    const records = this.#gossip.recordsFor(to);
-    this.#gossip.send(to, { kind: 'probe', sequence: NO_SEQUENCE, records }, effects);
+    if (to !== undefined) this.#gossip.sendProbeMessage(to, 'probe', NO_SEQUENCE, effects);
   }
 
   /** Exchanges all records with a random member to recover lost updates, and schedules the next exchange. */
@@ -240,7 +230,7 @@ export class SwimDetector implements FailureDetector {
     this.#exchangeCount += 1;
     const otherCount = this.view.size - 1;
     const index = drawBelow(otherCount, random, { purpose: PARTNER_DRAW, round: this.#exchangeCount });
-    if (otherCount > 0) this.#sendFullExchange(this.view.other(index), effects);
+    if (otherCount > 0) this.#sendFullExchange(this.view.otherAt(index), effects);
     this.view.forgetDownMembers(now - settings.forgetAfterTicks);
     effects.setTimer(swimTimer(EXCHANGE_INSTANCE), this.#getExchangeDelay());
   }
@@ -254,21 +244,18 @@ export class SwimDetector implements FailureDetector {
     return ticks(Math.min(regularInterval, FIRST_EXCHANGE_ROUNDS * probeIntervalTicks * backoffFactor));
   }
 
-  /**
-   * Asks a live introducer for the members that have joined since the last request. If none is live, nobody
-   * can join.
-   */
+  /** Asks a live introducer for the members that have joined since. If none is live, nobody can join. */
   #requestNewMembers(effects: Effects): void {
     const { introducers, settings } = this.#options;
-    const table = this.view;
+    const { view } = this;
     const introducer = introducers.find(
-      (id) => id !== table.self && table.isMember(id) && !table.isSuspected(id),
+      (id) => id !== view.self && view.isMember(id) && !view.isSuspected(id),
     );
     effects.setTimer(swimTimer(EXCHANGE_INSTANCE), settings.introductionTicks);
     if (introducer === undefined) return;
     // A position is meaningful only in the history of the introducer that it came from.
     if (this.#lastIntroduction?.by !== introducer) return this.#sendFullExchange(introducer, effects);
-    const records = this.#gossip.recordsFor(introducer);
+    const records = this.#gossip.takeRecordsFor(introducer);
     this.#gossip.send(introducer, { kind: 'exchange', records, since: this.#lastIntroduction.upTo }, effects);
   }
 
@@ -282,10 +269,5 @@ export class SwimDetector implements FailureDetector {
 
   #sendFullExchange(to: NodeId, effects: Effects): void {
     this.#gossip.send(to, { kind: 'exchange', records: this.#gossip.allRecords() }, effects);
-  }
-
-  #onMemberChanged(change: MemberChange, member: NodeId, listener: MembershipListener): void {
-    if (change === 'joined') this.#prober.addMember(member);
-    listener(change, member);
   }
 }

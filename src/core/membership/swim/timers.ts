@@ -1,8 +1,6 @@
+/** The timers of the SWIM failure detector. All have the purpose `gossip`, and differ by instance. */
 import type { Timer } from '../../timer.ts';
 import { timer } from '../../timer.ts';
-
-// The timers of the SWIM failure detector. They all have the purpose `gossip`, and differ by these instance
-// numbers.
 
 /** Starts the next protocol period. */
 export const ROUND_INSTANCE = 0;

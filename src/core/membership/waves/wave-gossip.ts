@@ -10,8 +10,9 @@ import { WaveTable } from './wave-table.ts';
 
 /**
  * The `waves` failure detector: a faster variant of `heartbeat` for large simulations. It assumes that all
- * nodes share one clock, send a heartbeat every tick, and never restart, so that heartbeats can be gossiped
- * as bit sets. This class handles messages and timers; `WaveTable` holds the state.
+ * nodes share one clock, send a heartbeat every tick, and never restart. It can then gossip one "wave" per
+ * recent tick: a bit set of the nodes that have sent a heartbeat since. This class handles messages and
+ * timers; `WaveTable` holds the state.
  */
 export class WaveGossip implements FailureDetector {
   readonly view: WaveTable;
@@ -24,8 +25,8 @@ export class WaveGossip implements FailureDetector {
     this.view = new WaveTable(options.id, options.settings, now, listener);
   }
 
-  start(isReady: boolean, _now: Tick, effects: Effects): void {
-    if (isReady) this.#startGossip(effects);
+  start(isAdmitted: boolean, _now: Tick, effects: Effects): void {
+    if (isAdmitted) this.#startGossip(effects);
   }
 
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void {
@@ -36,8 +37,8 @@ export class WaveGossip implements FailureDetector {
 
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
     if (message.kind === 'join') {
-      this.view.admit(from, message.beat as Tick, now);
-      effects.send(from, this.#withCluster({ kind: 'waves', waves: this.view.checkMembers(now) }));
+      this.view.recordHeartbeat(from, message.beat as Tick, now);
+      effects.send(from, this.#withCluster({ kind: 'waves', waves: this.view.checkAndListMembers(now) }));
     }
     if (message.kind !== 'waves') return;
     this.view.merge(message.waves, now);
@@ -49,7 +50,7 @@ export class WaveGossip implements FailureDetector {
   onTimer(_instance: number, now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     this.#round += 1;
-    const message = this.#withCluster({ kind: 'waves', waves: this.view.checkMembers(now) });
+    const message = this.#withCluster({ kind: 'waves', waves: this.view.checkAndListMembers(now) });
     effects.sendAll(drawPeers(this.view, settings.gossipFanout, random, this.#round), message);
     effects.setTimer(GOSSIP_TIMER, settings.gossipIntervalTicks);
   }

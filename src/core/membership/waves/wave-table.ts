@@ -5,9 +5,9 @@ import type { RingMembers } from '../../ring/ring-members.ts';
 import type { Settings } from '../../settings.ts';
 import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
-import { ListBuffer } from '../gossip-round.ts';
+import { WordAllocator } from '../gossip-round.ts';
 import type { Seat } from '../seat.ts';
-import { PLAIN_SEAT, plainSeats } from '../seat.ts';
+import { createDefaultSeats, PLAIN_SEAT } from '../seat.ts';
 import type { Waves } from './waves.ts';
 import { bitMask, countBits, hasMember, listMembers, lowestMember, wordIndex } from './waves.ts';
 
@@ -21,8 +21,8 @@ const NODE_ID_LIMIT = 0x10_0000;
 const SPARE_WAVES = 4;
 
 /**
- * Gossip payloads above this many words get their own array, because `slice` is then faster than zeroing and
- * filling a shared block.
+ * Gossip payloads up to this many words share the blocks of a `WordAllocator`. Larger ones get their own array,
+ * because `slice` is then faster than zeroing and filling a block.
  */
 const MAX_SHARED_WORDS = 128;
 
@@ -34,7 +34,7 @@ const MAX_SHARED_WORDS = 128;
  * a sliding window with one wave per recent tick.
  *
  * - `merge` ORs the waves from a peer into the local ones, 32 nodes at a time.
- * - `checkMembers` suspects members that are in none of the last `suspectAfterTicks` waves, and removes
+ * - `checkAndListMembers` suspects members that are in none of the last `suspectAfterTicks` waves, and removes
  *   members that are in none of the last `removeAfterTicks` waves.
  */
 export class WaveTable implements MembershipView {
@@ -54,10 +54,10 @@ export class WaveTable implements MembershipView {
   /** A bit set of the members, including suspected ones. */
   #members = new Int32Array(1);
   #suspected = new Int32Array(1);
-  #size = 1;
+  #memberCount = 1;
   /** The cached result of `others`. */
   #others: Int32Array | undefined;
-  readonly #listBuffer = new ListBuffer();
+  readonly #wordAllocator = new WordAllocator();
 
   constructor(self: NodeId, settings: Settings, now: Tick, listener: MembershipListener) {
     this.self = self;
@@ -69,15 +69,15 @@ export class WaveTable implements MembershipView {
     this.#currentWaveStart = this.#keptWaveCount - 1;
     this.#widen(wordIndex(self) + 1);
     this.#members[wordIndex(self)] = bitMask(self);
-    this.admit(self, now, now);
+    this.recordHeartbeat(self, now, now);
   }
 
   get size(): number {
-    return this.#size;
+    return this.#memberCount;
   }
 
   members(): Int32Array {
-    return listMembers(this.#members, this.#size);
+    return listMembers(this.#members, this.#memberCount);
   }
 
   others(): Int32Array {
@@ -86,8 +86,8 @@ export class WaveTable implements MembershipView {
   }
 
   /** Returns `others()[index]` without building that list. */
-  other(index: number): NodeId {
-    assert(index >= 0 && index < this.#size - 1, 'no other member number', index);
+  otherAt(index: number): NodeId {
+    assert(index >= 0 && index < this.#memberCount - 1, 'no other member number', index);
     let wordNumber = 0;
     let membersToSkip = index;
     let countInWord = countBits(this.#othersIn(wordNumber));
@@ -104,7 +104,7 @@ export class WaveTable implements MembershipView {
 
   membersWithSeats(): RingMembers {
     const ids = this.members();
-    return { ids, seats: plainSeats(ids.length) };
+    return { ids, seats: createDefaultSeats(ids.length) };
   }
 
   /** Always empty: nodes never restart under this detector, so removed members are forgotten. */
@@ -134,67 +134,62 @@ export class WaveTable implements MembershipView {
   }
 
   /** Records a heartbeat of this node or of a joining node. */
-  admit(id: NodeId, sentAt: Tick, now: Tick): void {
-    assert(id < NODE_ID_LIMIT, 'an identity too large for waves:', id);
+  recordHeartbeat(id: NodeId, sentAt: Tick, now: Tick): void {
+    assert(id < NODE_ID_LIMIT, 'node ID too large for the waves detector:', id);
     this.#advance(now);
     this.#widen(wordIndex(id) + 1);
     // A heartbeat belongs in the wave of its own tick, and in all older waves.
     for (let age = now - sentAt; age < this.#keptWaveCount; age += 1) {
-      const position = this.#currentWaveStart - age * this.#wordsPerWave + wordIndex(id);
+      const position = this.#waveStart(age) + wordIndex(id);
       this.#words[position] = (this.#words[position] as number) | bitMask(id);
     }
   }
 
   /** Merges in the waves of another node. Commutative, associative and idempotent. */
-  merge({ newestTick, count, wordsPerWave, words, start }: Waves, now: Tick): void {
+  merge({ newestTick, count: waveCount, wordsPerWave, words, start }: Waves, now: Tick): void {
     this.#advance(now);
     this.#widen(wordsPerWave);
     const age = now - newestTick;
     // Skip the waves that are already too old to clear a suspicion.
-    const staleWaveCount = Math.max(0, count + age - this.#gossipedWaveCount);
-    const sourceStart = start + staleWaveCount * wordsPerWave;
-    // The oldest wave to merge is `age + count − 1 − staleWaveCount` ticks old.
-    const targetStart = this.#currentWaveStart - (age + count - 1 - staleWaveCount) * this.#wordsPerWave;
+    const staleWaveCount = Math.max(0, waveCount + age - this.#gossipedWaveCount);
+    const freshWaveCount = waveCount - staleWaveCount;
+    const from = start + staleWaveCount * wordsPerWave;
+    const to = this.#waveStart(age + freshWaveCount - 1);
     // Waves of equal width line up, so they can be merged as one run of words.
     if (wordsPerWave === this.#wordsPerWave)
-      return mergeWords(
-        this.#words,
-        targetStart,
-        words,
-        sourceStart,
-        (count - staleWaveCount) * wordsPerWave,
-      );
-    for (let wave = 0; wave < count - staleWaveCount; wave += 1)
+      return mergeWords(this.#words, to, words, from, freshWaveCount * wordsPerWave);
+    for (let wave = 0; wave < freshWaveCount; wave += 1)
       mergeWords(
         this.#words,
-        targetStart + wave * this.#wordsPerWave,
+        to + wave * this.#wordsPerWave,
         words,
-        sourceStart + wave * wordsPerWave,
+        from + wave * wordsPerWave,
         wordsPerWave,
       );
   }
 
   /** Suspects or removes the members that have been silent for too long, and returns the waves to gossip. */
-  checkMembers(now: Tick): Waves {
+  checkAndListMembers(now: Tick): Waves {
     this.#advance(now);
     this.#updateStates();
     const wordsPerWave = this.#wordsPerWave;
     const count = this.#gossipedWaveCount;
     const wordCount = count * wordsPerWave;
-    const oldestWaveStart = this.#currentWaveStart - (count - 1) * wordsPerWave;
-    if (wordCount > MAX_SHARED_WORDS)
-      return {
-        newestTick: now,
-        count,
-        wordsPerWave,
-        words: this.#words.slice(oldestWaveStart, oldestWaveStart + wordCount),
-        start: 0,
-      };
-    const start = this.#listBuffer.reserve(wordCount);
-    const { words } = this.#listBuffer;
-    for (let word = 0; word < wordCount; word += 1)
-      words[start + word] = this.#words[oldestWaveStart + word] as number;
+    const oldestWaveStart = this.#waveStart(count - 1);
+    if (wordCount > MAX_SHARED_WORDS) {
+      const words = this.#words.slice(oldestWaveStart, oldestWaveStart + wordCount);
+      return { newestTick: now, count, wordsPerWave, words, start: 0 };
+    }
+    const start = this.#wordAllocator.reserve(wordCount);
+    const { words } = this.#wordAllocator;
+    for (let index = 0; index < wordCount; index += 1)
+      words[start + index] = this.#words[oldestWaveStart + index] as number;
     return { newestTick: now, count, wordsPerWave, words, start };
+  }
+
+  /** Returns the index in `#words` at which the wave from `age` ticks ago starts. */
+  #waveStart(age: number): number {
+    return this.#currentWaveStart - age * this.#wordsPerWave;
   }
 
   /** Returns word `index` of the member set, with this node's bit cleared. */
@@ -207,37 +202,34 @@ export class WaveTable implements MembershipView {
   #updateStates(): void {
     const wordsPerWave = this.#wordsPerWave;
     const words = this.#words;
-    // Older waves are supersets of newer ones, so the oldest gossiped wave has every node with a recent
-    // heartbeat.
-    const oldestGossipedStart = this.#currentWaveStart - (this.#gossipedWaveCount - 1) * wordsPerWave;
+    // Older waves include newer ones, so the oldest gossiped wave has every node with a recent heartbeat.
+    const oldestGossipedStart = this.#waveStart(this.#gossipedWaveCount - 1);
     for (let index = 0; index < wordsPerWave; index += 1) {
       const recentMembers = words[oldestGossipedStart + index] as number;
       const members = this.#members[index] as number;
       const suspected = this.#suspected[index] as number;
       if (recentMembers === members && suspected === 0) continue;
       let inAnyWave = recentMembers;
-      const oldestWaveStart = this.#currentWaveStart - (this.#keptWaveCount - 1) * wordsPerWave;
+      const oldestWaveStart = this.#waveStart(this.#keptWaveCount - 1);
       for (let position = oldestWaveStart + index; position < oldestGossipedStart; position += wordsPerWave)
         inAnyWave |= words[position] as number;
       // Existing members stay while they are in any wave, but a new member needs a recent heartbeat.
-      const newMembers = recentMembers | (inAnyWave & members);
-      this.#members[index] = newMembers;
-      this.#suspected[index] = newMembers & ~recentMembers;
-      if (newMembers !== members) this.#others = undefined;
-      this.#notifyListener('joined', newMembers & ~members, index);
-      this.#notifyListener('cleared', suspected & recentMembers, index);
-      this.#notifyListener('suspected', newMembers & ~recentMembers & ~suspected, index);
-      this.#notifyListener('removed', members & ~newMembers, index);
+      const nextMembers = recentMembers | (inAnyWave & members);
+      this.#members[index] = nextMembers;
+      this.#suspected[index] = nextMembers & ~recentMembers;
+      if (nextMembers !== members) this.#others = undefined;
+      this.#applyChange('joined', nextMembers & ~members, index);
+      this.#applyChange('cleared', suspected & recentMembers, index);
+      this.#applyChange('suspected', nextMembers & ~recentMembers & ~suspected, index);
+      this.#applyChange('removed', members & ~nextMembers, index);
     }
   }
 
-  /**
-   * Reports `change` for each set bit of `members`, which is word `index` of a bit set, and updates the size.
-   */
-  #notifyListener(change: Parameters<MembershipListener>[0], members: number, index: number): void {
+  /** Counts and reports `change` for each set bit of `members`, which is word `index` of a bit set. */
+  #applyChange(change: Parameters<MembershipListener>[0], members: number, index: number): void {
     for (let remainingBits = members; remainingBits !== 0; remainingBits &= remainingBits - 1) {
-      if (change === 'joined') this.#size += 1;
-      if (change === 'removed') this.#size -= 1;
+      if (change === 'joined') this.#memberCount += 1;
+      if (change === 'removed') this.#memberCount -= 1;
       this.#listener(change, lowestMember(remainingBits, index) as NodeId);
     }
   }
@@ -249,7 +241,7 @@ export class WaveTable implements MembershipView {
       // Make sure that there is room for another wave after the current one.
       if (this.#currentWaveStart + 2 * wordsPerWave > this.#words.length) this.#moveToFront();
       this.#currentWaveStart += wordsPerWave;
-      for (let word = 0; word < wordsPerWave; word += 1) this.#words[this.#currentWaveStart + word] = 0;
+      for (let index = 0; index < wordsPerWave; index += 1) this.#words[this.#currentWaveStart + index] = 0;
       this.#words[this.#currentWaveStart + wordIndex(this.self)] = bitMask(this.self);
     }
     this.#lastTick = now;
@@ -268,15 +260,10 @@ export class WaveTable implements MembershipView {
     const oldWordsPerWave = this.#wordsPerWave;
     if (wordsPerWave <= oldWordsPerWave) return;
     const words = new Int32Array((this.#keptWaveCount + SPARE_WAVES) * wordsPerWave);
-    const oldestWaveStart = this.#currentWaveStart - (this.#keptWaveCount - 1) * oldWordsPerWave;
-    for (let wave = 0; wave < this.#keptWaveCount; wave += 1)
-      words.set(
-        this.#words.subarray(
-          oldestWaveStart + wave * oldWordsPerWave,
-          oldestWaveStart + (wave + 1) * oldWordsPerWave,
-        ),
-        wave * wordsPerWave,
-      );
+    for (let wave = 0; wave < this.#keptWaveCount; wave += 1) {
+      const start = this.#waveStart(this.#keptWaveCount - 1 - wave);
+      words.set(this.#words.subarray(start, start + oldWordsPerWave), wave * wordsPerWave);
+    }
     this.#words = words;
     this.#currentWaveStart = (this.#keptWaveCount - 1) * wordsPerWave;
     this.#members = widenSet(this.#members, wordsPerWave);
@@ -291,10 +278,7 @@ function widenSet(set: Int32Array, wordsPerWave: number): Int32Array<ArrayBuffer
   return widerSet;
 }
 
-/**
- * ORs `wordCount` words of `source` into `target`. This is the hottest loop in large clusters, so it is
- * unrolled four times.
- */
+/** ORs `wordCount` words of `source` into `target`. The hottest loop in large clusters, so it is unrolled. */
 function mergeWords(
   target: Int32Array,
   targetStart: number,
@@ -302,16 +286,16 @@ function mergeWords(
   sourceStart: number,
   wordCount: number,
 ): void {
-  let word = 0;
-  for (; word + 4 <= wordCount; word += 4) {
-    const to = targetStart + word;
-    const from = sourceStart + word;
+  let index = 0;
+  for (; index + 4 <= wordCount; index += 4) {
+    const to = targetStart + index;
+    const from = sourceStart + index;
     target[to] = (target[to] as number) | (source[from] as number);
     target[to + 1] = (target[to + 1] as number) | (source[from + 1] as number);
     target[to + 2] = (target[to + 2] as number) | (source[from + 2] as number);
     target[to + 3] = (target[to + 3] as number) | (source[from + 3] as number);
   }
-  for (; word < wordCount; word += 1)
-    target[targetStart + word] =
-      (target[targetStart + word] as number) | (source[sourceStart + word] as number);
+  for (; index < wordCount; index += 1)
+    target[targetStart + index] =
+      (target[targetStart + index] as number) | (source[sourceStart + index] as number);
 }

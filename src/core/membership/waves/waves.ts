@@ -56,10 +56,7 @@ export function listMembers(set: Int32Array, size: number): Int32Array {
   return members;
 }
 
-/**
- * Counts the set bits of a word (population count).
- * Source: Warren, Hacker's Delight, §5-1.
- */
+/** Counts the set bits of a word (population count). Source: Warren, Hacker's Delight, §5-1. */
 export function countBits(word: number): number {
   const bitsPerPair = word - ((word >>> 1) & 0x5555_5555);
   const bitsPerNibble = (bitsPerPair & 0x3333_3333) + ((bitsPerPair >>> 2) & 0x3333_3333);

@@ -6,7 +6,7 @@ import { createRecordedTable } from './records.ts';
 
 const someRecord: fc.Arbitrary<RecordFields> = fc.record({
   member: fc.integer({ min: 1, max: 6 }),
-  standing: fc.constantFrom('alive', 'suspected', 'down'),
+  status: fc.constantFrom('alive', 'suspected', 'down'),
   incarnation: fc.integer({ min: 1, max: 3 }),
   refutation: fc.integer({ min: 0, max: 2 }),
 });
@@ -37,28 +37,28 @@ test('the table does not depend on the order of records, nor on repetition', (t)
 
 test('a higher incarnation overrides every record of a lower one, and a refutation overrides a suspicion', (t) => {
   const { table, changes, hear: receive } = createRecordedTable(SELF);
-  receive({ member: 2, standing: 'alive' });
-  receive({ member: 2, standing: 'suspected' });
-  receive({ member: 2, standing: 'alive' });
+  receive({ member: 2, status: 'alive' });
+  receive({ member: 2, status: 'suspected' });
+  receive({ member: 2, status: 'alive' });
   t.true(table.isSuspected(nodeId(2)), 'the same word again refutes nothing');
-  receive({ member: 2, standing: 'alive', refutation: 1 });
+  receive({ member: 2, status: 'alive', refutation: 1 });
   t.false(table.isSuspected(nodeId(2)));
-  receive({ member: 2, standing: 'suspected' });
+  receive({ member: 2, status: 'suspected' });
   t.false(table.isSuspected(nodeId(2)), 'it was refuted');
-  receive({ member: 2, standing: 'down', refutation: 1 });
-  receive({ member: 2, standing: 'alive', refutation: 1 });
+  receive({ member: 2, status: 'down', refutation: 1 });
+  receive({ member: 2, status: 'alive', refutation: 1 });
   t.false(table.isMember(nodeId(2)), 'a late rumour');
-  receive({ member: 2, standing: 'alive', incarnation: 2 });
-  receive({ member: 2, standing: 'down', refutation: 7 });
+  receive({ member: 2, status: 'alive', incarnation: 2 });
+  receive({ member: 2, status: 'down', refutation: 7 });
   t.true(table.isMember(nodeId(2)));
   t.deepEqual(changes, ['joined 2', 'suspected 2', 'cleared 2', 'removed 2', 'joined 2']);
 });
 
 test('a member that is down is remembered for a time, and unknown afterwards', (t) => {
   const { table, hear: receive } = createRecordedTable(SELF);
-  receive({ member: 3, standing: 'alive' });
-  receive({ member: 2, standing: 'alive' });
-  receive({ member: 2, standing: 'down' }, 50);
+  receive({ member: 3, status: 'alive' });
+  receive({ member: 2, status: 'alive' });
+  receive({ member: 2, status: 'down' }, 50);
   table.forgetDownMembers(50);
   t.deepEqual([...table.removed()], [2]);
   table.forgetDownMembers(51);
@@ -69,7 +69,7 @@ test('a member that is down is remembered for a time, and unknown afterwards', (
 
 test('members are kept in order, whatever order they join in', (t) => {
   const { table, hear: receive } = createRecordedTable(500);
-  for (let nth = 0; nth < 300; nth += 1) receive({ member: ((nth * 7) % 300) + 1, standing: 'alive' });
+  for (let nth = 0; nth < 300; nth += 1) receive({ member: ((nth * 7) % 300) + 1, status: 'alive' });
   t.deepEqual(
     [...table.others()],
     Array.from({ length: 300 }, (_, index) => index + 1),

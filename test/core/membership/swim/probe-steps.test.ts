@@ -12,8 +12,8 @@ function createProbers(size: number, failed: readonly number[] = []) {
   const steps = new Map(
     alive.map((self) => {
       const { table, hear: receive } = createRecordedTable(self);
-      for (const member of ids) if (member !== self) receive({ member, standing: 'alive' });
-      for (const member of failed) receive({ member, standing: 'down' });
+      for (const member of ids) if (member !== self) receive({ member, status: 'alive' });
+      for (const member of failed) receive({ member, status: 'down' });
       return [self, new SynchronizedProbeOrder(table, ticks(INTERVAL))];
     }),
   );

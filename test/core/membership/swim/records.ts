@@ -1,14 +1,14 @@
 import { nodeId } from '../../../../src/core/ids.ts';
 import { PLAIN_SEAT } from '../../../../src/core/membership/seat.ts';
 import { MemberTable } from '../../../../src/core/membership/swim/member-table.ts';
-import { STANDINGS } from '../../../../src/core/membership/swim/record.ts';
+import { STATUSES } from '../../../../src/core/membership/swim/record.ts';
 import type { MemberChange } from '../../../../src/core/note.ts';
 import { tick } from '../../../../src/core/time.ts';
 
 /** A SWIM record as an object. */
 export interface RecordFields {
   readonly member: number;
-  readonly standing: keyof typeof STANDINGS;
+  readonly status: keyof typeof STATUSES;
   readonly incarnation?: number;
   readonly refutation?: number;
   readonly accuser?: number;
@@ -16,12 +16,12 @@ export interface RecordFields {
 
 export function records(...told: readonly RecordFields[]): Int32Array {
   return Int32Array.from(
-    told.flatMap(({ member, standing, incarnation = 1, refutation = 0, accuser = 0 }) => [
+    told.flatMap(({ member, status, incarnation = 1, refutation = 0, accuser = 0 }) => [
       member,
       incarnation,
       refutation,
       PLAIN_SEAT,
-      STANDINGS[standing],
+      STATUSES[status],
       accuser,
     ]),
   );
@@ -30,13 +30,13 @@ export function records(...told: readonly RecordFields[]): Int32Array {
 /** The member table of node `self`, and the changes that it has reported. */
 export function createRecordedTable(self: number) {
   const changes: string[] = [];
-  const first = { id: nodeId(self), incarnation: 1, seat: PLAIN_SEAT, remembered: new Map() };
+  const first = { id: nodeId(self), incarnation: 1, seat: PLAIN_SEAT, membersBeforeRestart: new Map() };
   const note = (change: MemberChange, member: number) => changes.push(`${change} ${member}`);
   const table = new MemberTable(first, tick(0), note);
   const receive = (told: RecordFields, now = 1): void => {
     const words = records(told);
-    const standing = STANDINGS[told.standing];
-    if (table.compare(words, 0, standing) > 0) table.applyRecord(words, 0, standing, tick(now));
+    const status = STATUSES[told.status];
+    if (table.compare(words, 0, status) > 0) table.applyRecord(words, 0, status, tick(now));
   };
   return { table, changes, hear: receive };
 }

@@ -20,10 +20,7 @@ function createNode(size: number): LoneNode {
   const leader = new LoneNode(1, 1, SWIM);
   leader.start();
   for (let id = 2; id <= size; id += 1)
-    leader.receive(
-      id,
-      withCluster({ kind: 'exchange', records: records({ member: id, standing: 'alive' }) }),
-    );
+    leader.receive(id, withCluster({ kind: 'exchange', records: records({ member: id, status: 'alive' }) }));
   return leader;
 }
 
@@ -73,7 +70,7 @@ test('a member that replies in time, directly or through a helper, is not suspec
     if (way === 'helper') leader.elapse(PATIENCE);
     leader.receive(
       from,
-      withCluster({ kind: 'probed', sequence, records: records({ member: from, standing: 'alive' }) }),
+      withCluster({ kind: 'probed', sequence, records: records({ member: from, status: 'alive' }) }),
     );
     leader.now += probeIntervalTicks - probeTimeoutTicks;
     t.deepEqual(suspicions(leader.elapse(ROUND)), [], way);
@@ -90,11 +87,11 @@ test('a node suspects nobody for replies that it missed during its own pause', (
 
 test('a node that is suspected or taken for down refutes that with the next higher number', (t) => {
   const leader = createNode(3);
-  for (const [refutation, standing] of [
+  for (const [refutation, status] of [
     [0, 'suspected'],
     [3, 'down'],
   ] as const) {
-    const told = records({ member: 2, standing: 'alive' }, { member: 1, standing, refutation, accuser: 3 });
+    const told = records({ member: 2, status: 'alive' }, { member: 1, status, refutation, accuser: 3 });
     const [answer] = sends(leader.receive(2, withCluster({ kind: 'probe', sequence: 8, records: told })));
     t.is(answer?.message.kind, 'probed');
     const own =
@@ -113,11 +110,11 @@ test('a helper passes the reply on, or reports that there was none', (t) => {
     kind: 'probe-for-me',
     sequence: 40,
     target: 3 as never,
-    records: records({ member: 2, standing: 'alive' }),
+    records: records({ member: 2, status: 'alive' }),
   });
   const probe = findProbe(leader.receive(2, ask));
   t.is(probe.target, 3);
-  const alive = records({ member: 3, standing: 'alive' });
+  const alive = records({ member: 3, status: 'alive' });
   const passed = sends(
     leader.receive(3, withCluster({ kind: 'probed', sequence: probe.sequence, records: alive })),
   );
@@ -129,7 +126,7 @@ test('a helper passes the reply on, or reports that there was none', (t) => {
 
 test('a node of another cluster is refused, once for each attempt, and ignored otherwise', (t) => {
   const leader = createNode(3);
-  const alive = records({ member: 9, standing: 'alive' });
+  const alive = records({ member: 9, status: 'alive' });
   const refused = sends(leader.receive(9, { kind: 'exchange', records: alive, cluster: 'green' }));
   t.deepEqual(
     refused.map(({ to, message }) => [Number(to), message]),

@@ -54,7 +54,7 @@ test('the state of a member depends only on when its newest heartbeat was sent',
           for (const [member, age] of ages)
             if (age < TFAIL - 1) newest.set(member, Math.max(newest.get(member) ?? 0, now - 1 - age));
         }
-        table.checkMembers(tick(now));
+        table.checkAndListMembers(tick(now));
         const youngerThan = (age: number) =>
           [...newest].filter(([, sentAt]) => now - sentAt < age).map(([member]) => member);
         const fresh = [SELF, ...youngerThan(TFAIL)];
@@ -66,7 +66,7 @@ test('the state of a member depends only on when its newest heartbeat was sent',
         const others = members.filter((member) => member !== SELF);
         t.deepEqual([...table.others()], others);
         t.deepEqual(
-          others.map((_, nth) => Number(table.other(nth))),
+          others.map((_, nth) => Number(table.otherAt(nth))),
           others,
         );
       }
@@ -82,7 +82,10 @@ test('lists that arrive in one tick may come in any order, and twice', (t) => {
       const told = lists.map((ages) => createWaves(ages, 9));
       for (const list of told) one.merge(list, tick(10));
       for (const list of [...told, ...told].reverse()) other.merge(list, tick(10));
-      t.deepEqual(wavesToJson(other.checkMembers(tick(10))), wavesToJson(one.checkMembers(tick(10))));
+      t.deepEqual(
+        wavesToJson(other.checkAndListMembers(tick(10))),
+        wavesToJson(one.checkAndListMembers(tick(10))),
+      );
     }),
     { seed: 2 },
   );
@@ -92,9 +95,9 @@ test('each change of a member is reported once: joined, suspected, cleared and r
   const { table, takeChanges } = createRecordedTable();
   const told: string[] = [];
   for (let now = 1; now <= 60; now += 1) {
-    if (now === 1) table.admit(nodeId(7), tick(0), tick(now));
+    if (now === 1) table.recordHeartbeat(nodeId(7), tick(0), tick(now));
     if (now === 12) table.merge(createWaves(new Map([[7, 1]]), 11), tick(now));
-    table.checkMembers(tick(now));
+    table.checkAndListMembers(tick(now));
     told.push(...takeChanges().map((line) => `${now}: ${line}`));
   }
   t.deepEqual(told, ['1: 7 joined', '5: 7 suspected', '12: 7 cleared', '15: 7 suspected', '30: 7 removed']);

@@ -12,7 +12,7 @@ import type { CacheParts } from './cache.ts';
 import { Cache } from './cache.ts';
 import { CopyDirectory } from './copy-directory.ts';
 
-interface CachingParts extends CacheParts {
+interface CacheRouterParts extends CacheParts {
   readonly store: RecordStore;
   readonly log: WriteAheadLog;
   /** Forwards to the effects of the current step. */
@@ -22,22 +22,23 @@ interface CachingParts extends CacheParts {
 
 /**
  * Wires up both sides of caching on one node, and routes their messages: the `Cache` of records for its own
- * clients, and the `CopyDirectory` that tracks which nodes have cached its records.
+ * clients, and the `CopyDirectory` that tracks which nodes have cached its records. A cache asks a replica
+ * for a record with `borrow`, gets it in `lent`, and is told to drop it with `revoke`.
  */
-export class Caching {
+export class CacheRouter {
   readonly cache: Cache;
   readonly directory: CopyDirectory;
   readonly #view: RingView;
   readonly #store: RecordStore;
 
-  constructor(parts: CachingParts) {
+  constructor(parts: CacheRouterParts) {
     const { settings, incarnation, store, log, view, effects, now } = parts;
     this.cache = new Cache(parts);
     this.directory = new CopyDirectory({
       settings,
       incarnation,
       now: now(),
-      send: (acknowledgement, sendEffects) => log.send(acknowledgement, sendEffects),
+      send: (acknowledgement, sendEffects) => log.sendWithoutSync(acknowledgement, sendEffects),
     });
     // The directory must see every change of a record, and be able to delay replies about a leased key.
     log.interceptAcknowledgement = (acknowledgement) => this.directory.delayIfRevoking(acknowledgement);
@@ -74,22 +75,21 @@ export class Caching {
     this.cache.onQueryTimeout(request, now, effects);
   }
 
-  /**
-   * The replica side of `borrow`: returns the durable record, and registers the sender for change
-   * notifications.
-   */
+  /** Answers `borrow` with the durable record, and registers the sender for change notifications. */
   #lendCopy(from: NodeId, message: Extract<Message, { kind: 'borrow' }>, now: Tick, effects: Effects): void {
-    const { queryNumber, incarnation, key, known, isRead } = message;
-    const record = this.#store.get(key);
-    // A record is stable unless a newer one is being written, or a ring change is pending.
-    const isRecordStable = this.#store.newest(key) === record && this.#view.epoch?.target === undefined;
+    const { queryNumber, incarnation, key, known: cachedVersion, isRead: isClientRead } = message;
+    const record = this.#store.getDurable(key);
+    // A record is stable unless a newer one is being written, or a ring change (`target`) is pending.
+    const isRecordStable = this.#store.getNewest(key) === record && this.#view.epoch?.target === undefined;
     const willNotify = this.directory.addHolder(from, key, isRecordStable, now);
     const isUnchanged =
-      record !== undefined && known !== undefined && compareVersion(record.version, known) === 0;
+      record !== undefined &&
+      cachedVersion !== undefined &&
+      compareVersion(record.version, cachedVersion) === 0;
     const reply: Message = isUnchanged
       ? { kind: 'lent', queryNumber, incarnation, record: undefined, isUnchanged, willNotify }
       : { kind: 'lent', queryNumber, incarnation, record, willNotify };
-    const notes = isRead === true ? [createReadNote(queryNumber, key, record)] : [];
-    this.#store.send({ to: from, message: reply, keys: [key], notes }, effects);
+    const notes = isClientRead === true ? [createReadNote(queryNumber, key, record)] : [];
+    this.#store.log.sendWithoutSync({ to: from, message: reply, keys: [key], notes }, effects);
   }
 }
