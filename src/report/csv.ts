@@ -1,7 +1,4 @@
-/**
- * Matches text that a spreadsheet would treat as a formula, including the full-width forms of `=`, `+`, `-`
- * and `@`.
- */
+/** Matches text that a spreadsheet would treat as a formula, also with a full-width `=`, `+`, `-` or `@`. */
 const FORMULA_START = /^[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/;
 const BYTE_ORDER_MARK = '\uFEFF';
 

@@ -28,12 +28,14 @@ export interface CommonResult {
   readonly file: string | undefined;
   readonly title: string;
   readonly seed: number;
+  /** The version of Orrery. */
   readonly version: string;
   readonly verdict: Verdict;
   readonly digest: Digest;
   readonly messages: MessageCounts;
   /** Scenario actions that could not be carried out. */
   readonly skipped: readonly SkippedAction[];
+  /** Notes for the user that do not affect the verdict. */
   readonly remarks: readonly string[];
 }
 
@@ -42,7 +44,7 @@ export interface ClassicResult extends CommonResult {
   readonly points: PointsTable;
 }
 
-/** Counts of client requests by outcome. Each retry counts as a request. */
+/** Counts of client requests by outcome (`counts.operations` in the JSON). Each retry counts as a request. */
 export interface RequestCounts {
   /** The total number of requests. */
   readonly asked: number;
@@ -77,10 +79,10 @@ export function formatClassicJson(result: ClassicResult): string {
     testcase,
     file,
     title,
-    ...outcomeFields(result),
-    points: pointsFields(result.points),
+    ...getRunFields(result),
+    points: getPointsFields(result.points),
     counts: { events: digest.events, messages },
-    ...finalFields(result),
+    ...getDiagnosticFields(result),
   });
 }
 
@@ -100,12 +102,12 @@ export function formatScenarioJson(
     title,
     why,
     source,
-    ...outcomeFields(result),
+    ...getRunFields(result),
     claims: result.rows.map(({ witness, ...row }) => ({
       ...row,
       witness: witness && { ...witness, events: witness.events.map(formatEvent) },
     })),
-    points: points && pointsFields(points),
+    points: points && getPointsFields(points),
     counts: {
       events: digest.events,
       // `undelivered` is omitted: scenarios can duplicate packets, so sent minus received is not the number
@@ -114,21 +116,21 @@ export function formatScenarioJson(
       operations: answers,
       ...(calls === undefined ? {} : { calls: { ...calls, latency: Object.fromEntries(calls.latency) } }),
     },
-    ...finalFields(result),
+    ...getDiagnosticFields(result),
   });
 }
 
-/** Returns the fields that both kinds of result have after their description. */
-function outcomeFields({ seed, version, verdict, digest }: CommonResult): object {
+/** Returns the fields that identify a run and its verdict. */
+function getRunFields({ seed, version, verdict, digest }: CommonResult): object {
   return { seed, version, verdict, digest: digest.toString() };
 }
 
-function pointsFields({ earned, total, rows }: PointsTable): object {
+function getPointsFields({ earned, total, rows }: PointsTable): object {
   return { earned, total, rows };
 }
 
-/** Returns the fields that end both kinds of result. */
-function finalFields({ skipped, remarks, digest }: CommonResult): object {
+/** Returns the fields that help to diagnose a run. */
+function getDiagnosticFields({ skipped, remarks, digest }: CommonResult): object {
   return {
     skipped: skipped.map(({ tick, act, reason }) => ({ tick, act, reason })),
     remarks,

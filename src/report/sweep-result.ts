@@ -6,6 +6,7 @@ const SCHEMA_VERSION = 2;
 
 /** The sweep results of one testcase, with its name and file. */
 export interface SweptTestcaseReport extends TestcaseSummary {
+  /** The testcase's name. */
   readonly testcase: string;
   readonly file: string;
   /** Returns the command that reproduces the run with a given seed. */
@@ -14,15 +15,17 @@ export interface SweptTestcaseReport extends TestcaseSummary {
 
 /**
  * The results of a sweep, which runs each testcase under a range of seeds. It is the input of the terminal,
- * JSON and JUnit reports.
+ * JSON and JUnit reports, and its field names are those of `summary.json`.
  */
 export interface SweepReport {
+  /** The version of Orrery. */
   readonly version: string;
   readonly seeds: SeedRange;
   /** Why the sweep ended: it ran all seeds, reached its time limit, or was stopped. */
   readonly ended: 'finished' | 'time' | 'stopped';
   /** The number of remaining runs; undefined for an open-ended sweep. */
   readonly left: number | undefined;
+  /** `broken` means that a check failed; `crashed`, that Orrery itself threw an error. */
   readonly verdict: 'holds' | 'broken' | 'undecided' | 'crashed';
   /** A hash over all runs. */
   readonly digest: string;

@@ -130,10 +130,10 @@ test('faults are printed with nodes and details, and healing prints no repair of
       '15 disk of node 1: stall',
       '16 no more: fault 4',
       '17 restart node 3',
-      '17 disk of node 3: 1 entry half written and 2 entries unreadable, found at the start',
+      '17 disk of node 3: 1 entry half written and 2 entries unreadable, found at boot',
       '20 heal: all faults end',
       '20 resume node 1',
-      '21 clock of node 2: right again',
+      '21 clock of node 2: back to normal',
     ],
   );
 });

@@ -86,7 +86,7 @@ test('a claim that is not met is printed with its evidence, and one that is brok
     '    tick 44    node 3 answers request 5: ok',
     '    tick 900   node 1 at the end: holds k1 = deleted (7@n2.1), sees nodes 1–3',
     '',
-    '  register should be broken, and it holds',
+    '  register was expected to be broken, but it holds',
     '',
     '  no-resurrection could not be judged: no key was deleted for good',
     '',

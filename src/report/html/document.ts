@@ -1,10 +1,7 @@
 import { escapeText } from './escape.ts';
-import { STYLE } from './style.ts';
+import { SUMMARY_CSS } from './style.ts';
 
-/**
- * The parts of a page that the caller must supply, because this module cannot read files or use Node's
- * crypto.
- */
+/** The parts of a page that the caller supplies, since this module cannot use files or Node's crypto. */
 export interface PageParts {
   /** The bundled JavaScript of the player, which renders the page's data. */
   readonly script: string;
@@ -35,7 +32,7 @@ export function formatDocument(
 ): string {
   // A script element ends at the first `</script`, even within a string.
   const escapedScript = script.replaceAll('</', '<\\/');
-  const styleSheet = STYLE + style;
+  const styleSheet = SUMMARY_CSS + style;
   const policy = [
     "default-src 'none'",
     ...(data.length === 0 ? [] : [`script-src 'sha256-${hashOf(escapedScript)}'`]),

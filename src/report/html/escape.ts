@@ -8,10 +8,7 @@ export function escapeText(text: string): string {
     .replaceAll("'", '&#39;');
 }
 
-/**
- * Serializes a value as JSON that is safe inside a `<script>` element: it cannot close the element or open a
- * comment.
- */
+/** Serializes a value as JSON for a `<script>` element, which it can neither close nor open a comment in. */
 export function escapeJson(value: unknown): string {
   return JSON.stringify(value)
     .replaceAll('<', '\\u003c')

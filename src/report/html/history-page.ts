@@ -31,17 +31,18 @@ const STYLE = `
  * Formats the HTML report that `orrery check` writes for an operation history. It contains a static summary
  * with a timeline, and the data for the interactive view.
  */
-export function formatHistoryPage(report: HistoryReport, version: string, parts: PageParts): string {
+export function formatHistoryPage(report: HistoryReport, version: string, pageParts: PageParts): string {
   const { name, verdict, notes, model, operations: operationCount, keys: keyCount } = report;
-  const size = `${count(operationCount, 'operation')} on ${count(keyCount, 'key')}`;
+  const sizeText = `${count(operationCount, 'operation')} on ${count(keyCount, 'key')}`;
+  // `proof` is a bar's index among the operations that prove the violation.
   const proofBars = report.bars
-    .filter((bar) => bar.proof !== undefined)
+    .filter(({ proof }) => proof !== undefined)
     .sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0));
   const summary = [
     '<header>',
     `<p class="badge ${verdict}">${verdict}</p>`,
     `<h1>${escapeText(report.why)}</h1>`,
-    `<p><code>${escapeText(name)}</code>: ${size}, model ${model}</p>`,
+    `<p><code>${escapeText(name)}</code>: ${sizeText}, model ${model}</p>`,
     ...notes.map((note) => `<p class="faint">note: ${escapeText(note)}</p>`),
     '</header>',
     ...formatProof(proofBars),
@@ -49,7 +50,7 @@ export function formatHistoryPage(report: HistoryReport, version: string, parts:
     `<footer><p class="faint">Orrery ${escapeText(version)}</p></footer>`,
   ];
   const data = [`<script type="application/json" id="history">${escapeJson(report)}</script>`];
-  return formatDocument({ title: `${name}: ${verdict}`, head: [], style: STYLE, summary, data }, parts);
+  return formatDocument({ title: `${name}: ${verdict}`, head: [], style: STYLE, summary, data }, pageParts);
 }
 
 /** Formats the table of the operations that prove a violation, each linked to its bar in the timeline. */
@@ -57,9 +58,10 @@ function formatProof(proofBars: readonly HistoryBar[]): readonly string[] {
   if (proofBars.length === 0) return [];
   return [
     '<section aria-labelledby="proof"><h2 id="proof">Operations that contradict each other</h2>',
-    '<div class="wide"><table><thead><tr><th>line</th><th>process</th><th>operation</th><th>outcome</th></tr></thead><tbody>',
-    ...proofBars.map(({ from, place, process, text, outcome }) => {
-      const link = `<a href="#operation-${from}">${escapeText(place)}</a>`;
+    '<div class="table-scroller"><table><thead><tr><th>line</th><th>process</th><th>operation</th><th>outcome</th></tr></thead><tbody>',
+    ...proofBars.map(({ from: callRank, place: location, process, text, outcome }) => {
+      // `drawOperations` names each bar after the rank of its call, which is unique.
+      const link = `<a href="#operation-${callRank}">${escapeText(location)}</a>`;
       const cells = [link, escapeText(process), `<code>${escapeText(text)}</code>`, outcome];
       return `<tr>${cells.map((cell) => `<td>${cell}</td>`).join('')}</tr>`;
     }),
@@ -78,11 +80,11 @@ function formatTimeline(
   const legend = ['ok', 'failed', 'unknown'].map(
     (outcome) => `<span class="key request ${outcome}"></span>${outcome}`,
   );
-  const drawnShare = `${bars.length} of ${count(operationCount, 'operation')}`;
+  const shownCountText = `${bars.length} of ${count(operationCount, 'operation')}`;
   return [
     '<section aria-labelledby="picture"><h2 id="picture">Operations over time</h2>',
     `<p class="legend">${legend.join(' ')}</p>`,
-    `<p>${drawnShare}, each from its call to its end; events are in order, and not to scale.${jumpLink}</p>`,
+    `<p>${shownCountText}, each from its call to its end; events are in order, and not to scale.${jumpLink}</p>`,
     `<div class="bars" tabindex="0">${drawOperations(bars)}</div>`,
     '</section>',
   ];

@@ -26,7 +26,7 @@ export function drawOddsChart(odds: readonly FailureOdds[], rise: Rise | undefin
   let shade = '';
   if (rise !== undefined) {
     const width = Math.max(MIN_RISE_WIDTH, Number(xOf(rise.to)) - Number(xOf(rise.from))).toFixed(1);
-    shade = `<rect class="rise" x="${xOf(rise.from)}" y="${TOP}" width="${width}" height="${BOTTOM - TOP}"/>`;
+    shade = `<rect class="steepest-rise" x="${xOf(rise.from)}" y="${TOP}" width="${width}" height="${BOTTOM - TOP}"/>`;
   }
   return [
     `<svg class="odds" viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="Share of failing futures by tick">`,
@@ -35,7 +35,7 @@ export function drawOddsChart(odds: readonly FailureOdds[], rise: Rise | undefin
       (tick) => `<text class="tick" x="${xOf(tick)}" y="${HEIGHT - 12}">${tick}</text>`,
     ),
     shade,
-    `<polyline class="share" points="${points}"/>`,
+    `<polyline class="odds-series" points="${points}"/>`,
     ...odds.map((sample) => drawSample(sample, xOf(sample.tick), yOf(sample))),
     '</svg>',
   ].join('\n');
@@ -51,7 +51,7 @@ function drawGridLine(percent: number): string {
 /** Draws a dot with a tooltip. */
 function drawSample(sample: FailureOdds, x: string, y: string): string {
   const tooltip = `tick ${sample.tick}: ${formatPercent(sample)}, ${sample.failed} of ${sample.futures} futures`;
-  return `<circle class="share" cx="${x}" cy="${y}" r="4"><title>${escapeText(tooltip)}</title></circle>`;
+  return `<circle class="odds-series" cx="${x}" cy="${y}" r="4"><title>${escapeText(tooltip)}</title></circle>`;
 }
 
 /** Returns at most 11 round tick values for the axis labels, in steps of 1, 2, 5, 10, 20, and so on. */

@@ -14,6 +14,7 @@ export interface ReportContent {
   /** The testcase's path relative to the report's folder; undefined for a bundled testcase. */
   readonly file: string | undefined;
   readonly title: string;
+  /** The testcase's purpose and the publication that it is based on; '' if it states none. */
   readonly why: string;
   readonly source: string;
   readonly seed: number;
@@ -29,13 +30,7 @@ export interface ReportContent {
   /** The step-by-step explanation of the failure, if there is one. */
   readonly story: Story | undefined;
   /** How likely the failure was at each tick, if that was measured. */
-  readonly odds:
-    | {
-        readonly odds: readonly FailureOdds[];
-        readonly rise: Rise | undefined;
-        readonly remark: string | undefined;
-      }
-    | undefined;
+  readonly odds: OddsMeasurement | undefined;
   /** The command that reproduces the run. */
   readonly command: string;
   /** The command that opens the run in the player; '' if it cannot be simulated again. */
@@ -44,11 +39,23 @@ export interface ReportContent {
   readonly run: string;
 }
 
-/** A row of the verdict table: the result of a checker, or of a graded claim. */
+interface OddsMeasurement {
+  /** Samples at ascending ticks. */
+  readonly odds: readonly FailureOdds[];
+  /** The interval in which the failure became most likely. */
+  readonly rise: Rise | undefined;
+  readonly remark: string | undefined;
+}
+
+/**
+ * A row of the verdict table, for a checker or a graded claim: the verdict that the testcase expects
+ * (`wanted`), whether the actual one `met` it, and a summary of what was observed (`seen`).
+ */
 export type ReportRow = Pick<JudgedRow, 'wanted' | 'verdict' | 'met' | 'seen'> & {
   readonly claim: string;
-  /** The verdict or the points earned, as text. */
+  /** The actual verdict or the points earned, as text. */
   readonly found: string;
+  /** The violation in one sentence; '' if there is none. */
   readonly why: string;
 };
 
@@ -103,18 +110,18 @@ function formatHeader(content: ReportContent): readonly string[] {
 function formatVerdicts({ rows }: ReportContent): readonly string[] {
   return [
     '<section aria-labelledby="verdicts"><h2 id="verdicts">Verdicts</h2>',
-    '<div class="wide"><table><thead><tr><th></th><th>claim</th><th>wanted</th><th>found</th><th>seen</th></tr></thead><tbody>',
+    '<div class="table-scroller"><table><thead><tr><th></th><th>claim</th><th>wanted</th><th>found</th><th>seen</th></tr></thead><tbody>',
     ...rows.map(formatVerdictRow),
     '</tbody></table></div></section>',
   ];
 }
 
 function formatVerdictRow({ claim, wanted, found, verdict, met, seen, why }: ReportRow): string {
-  const unmet = verdict === 'undecided' ? { mark: '–', style: 'doubt' } : { mark: '✗', style: 'bad' };
-  const { mark, style } = met ? { mark: '✓', style: 'good' } : unmet;
+  const unmetStatus = verdict === 'undecided' ? { mark: '–', style: 'warning' } : { mark: '✗', style: 'bad' };
+  const { mark, style } = met ? { mark: '✓', style: 'good' } : unmetStatus;
   const reason = why === '' ? '' : `<br><span class="why">${escapeText(why)}</span>`;
   const cells = [
-    `<td class="mark ${style}">${mark}</td>`,
+    `<td class="pass-mark ${style}">${mark}</td>`,
     `<td>${escapeText(claim)}</td>`,
     `<td>${escapeText(wanted)}</td>`,
     `<td class="${style}">${found}</td>`,

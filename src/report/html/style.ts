@@ -1,8 +1,12 @@
 /**
- * CSS for the static `.summary` part of HTML reports; the player brings its own. The colors are based on the
- * colorblind-safe Okabe-Ito palette, and shapes or text always repeat what a color means.
+ * CSS for the static `.summary` part of HTML reports (`page.ts`, `history-page.ts`); the player brings its
+ * own. The `svg` rules serve `odds-chart.ts` and `operation-bars.ts`. The badge `.intended` marks a failure
+ * that the testcase demonstrates on purpose.
+ *
+ * The colors are based on the colorblind-safe Okabe-Ito palette, and shapes or text always repeat what a
+ * color means.
  */
-export const STYLE = `
+export const SUMMARY_CSS = `
 .summary {
   --paper: #fff;
   --ink: #1a1a1a;
@@ -13,7 +17,7 @@ export const STYLE = `
   --green: #00795a;
   --red: #b8480a;
   --gold: #8a5c00;
-  --focus: #e69f0022;
+  --chart-highlight: #e69f0022;
 }
 @media screen and (prefers-color-scheme: dark) {
   .summary {
@@ -26,7 +30,7 @@ export const STYLE = `
     --green: #2cc295;
     --red: #ff8a4c;
     --gold: #f0b93a;
-    --focus: #e69f002a;
+    --chart-highlight: #e69f002a;
   }
 }
 .summary {
@@ -51,7 +55,7 @@ export const STYLE = `
 .summary .faint { color: var(--faint); }
 .summary .good { color: var(--green); }
 .summary .bad { color: var(--red); }
-.summary .doubt { color: var(--gold); }
+.summary .warning { color: var(--gold); }
 .summary .badge {
   display: inline-block;
   margin: 0;
@@ -63,7 +67,7 @@ export const STYLE = `
 .summary .badge.holds { color: var(--green); }
 .summary .badge.broken { color: var(--red); }
 .summary .badge.undecided, .summary .badge.intended { color: var(--gold); }
-.summary .wide { overflow-x: auto; }
+.summary .table-scroller { overflow-x: auto; }
 .summary table { border-collapse: collapse; width: 100%; }
 .summary th, .summary td {
   text-align: left;
@@ -72,7 +76,7 @@ export const STYLE = `
   border-bottom: 1px solid var(--line);
 }
 .summary th { color: var(--faint); font-weight: 500; }
-.summary .mark { font-weight: 700; }
+.summary .pass-mark { font-weight: 700; }
 .summary .why { color: var(--red); overflow-wrap: anywhere; }
 .summary .story li { margin: 0.35rem 0; padding-left: 0.3rem; overflow-wrap: anywhere; }
 .summary .story li.strong { font-weight: 600; }
@@ -81,8 +85,8 @@ export const STYLE = `
 .summary svg .name { text-anchor: end; }
 .summary svg .tick { text-anchor: middle; }
 .summary svg .grid { stroke: var(--line); stroke-width: 1; fill: none; }
-.summary svg .rise { fill: var(--focus); }
-.summary svg polyline.share { fill: none; stroke: var(--blue); stroke-width: 2; }
-.summary svg circle.share { fill: var(--blue); }
+.summary svg .steepest-rise { fill: var(--chart-highlight); }
+.summary svg polyline.odds-series { fill: none; stroke: var(--blue); stroke-width: 2; }
+.summary svg circle.odds-series { fill: var(--blue); }
 .summary footer { margin-top: 2rem; padding-top: 1rem; border-top: 1px solid var(--line); }
 `;

@@ -1,8 +1,8 @@
 import type { Ratio } from '../../lib/ratio.ts';
 import { count } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
-import type { NodeAction } from './node-actions.ts';
-import { describeNodeEvent, formatNodeAction } from './node-actions.ts';
+import type { NodeAction, NodeEvent } from './node-actions.ts';
+import { formatNodeAction, toNodeAction } from './node-actions.ts';
 import type { Paint } from './paint.ts';
 import type { ScenarioRequest } from './requests.ts';
 import { formatRequests } from './requests.ts';
@@ -17,27 +17,17 @@ export interface ActDetails {
 }
 
 /** An output line that is still collecting its events. */
-type PendingLine =
-  | { readonly kind: 'starts'; readonly firstTick: number; lastTick: number; readonly nodes: number[] }
-  | {
-      readonly kind: 'action';
-      readonly firstTick: number;
-      readonly lastTick: number;
-      readonly action: NodeAction;
-      readonly nodes: number[];
-    }
-  | {
-      readonly kind: 'requests';
-      readonly firstTick: number;
-      readonly lastTick: number;
-      readonly requests: ScenarioRequest[];
-    }
-  | { readonly kind: 'remark'; readonly firstTick: number; readonly lastTick: number; readonly text: string };
+type PendingLine = { readonly firstTick: number; lastTick: number } & LineContent;
+type LineContent =
+  | { readonly kind: 'starts'; readonly nodes: number[] }
+  | { readonly kind: 'action'; readonly action: NodeAction; readonly nodes: number[] }
+  | { readonly kind: 'requests'; readonly requests: ScenarioRequest[] }
+  | { readonly kind: 'text'; readonly text: string };
 
 /**
- * Formats a scenario's acts (its scripted faults and requests) as the progress lines printed during a run.
- * Consecutive events of the same kind share a line, as do a request and its reply, so lines are buffered
- * until they are complete. Requests from workload clients are omitted.
+ * Formats a scenario's acts (its scripted faults and requests) as the progress lines printed during a run. It
+ * reads the rare events: faults, requests, replies and notes. Consecutive events of the same kind share a
+ * line, as do a request and its reply, so lines are buffered until they are complete.
  */
 export class ActFormatter {
   readonly #details: ActDetails;
@@ -47,8 +37,8 @@ export class ActFormatter {
   readonly #requests = new Map<number, ScenarioRequest>();
   readonly #startedHosts = new Set<number>();
   readonly #ringChanges = new RingChanges();
-  /** The tick of the most recent `healed` event, or -1. */
-  #healedAt = -1;
+  /** The tick of the most recent `healed` event. */
+  #healedAt: number | undefined;
 
   constructor(details: ActDetails, paint: Paint) {
     this.#details = details;
@@ -98,86 +88,82 @@ export class ActFormatter {
         return;
       }
       case 'loss-changed':
-        return this.#addRemark(tick, formatLoss(event.loss));
+        return this.#addText(tick, formatLoss(event.loss));
       case 'act-skipped':
-        return this.#addRemark(tick, this.#paint.bad(`skipped: ${event.act}, because ${event.reason}`));
+        return this.#addText(tick, this.#paint.bad(`skipped: ${event.act}, because ${event.reason}`));
       case 'fault-installed':
-        return this.#addRemark(tick, this.#paint.strong(this.#details.detailOf(event) ?? event.name));
+        return this.#addText(tick, this.#paint.strong(this.#details.detailOf(event) ?? event.name));
       case 'fault-removed':
-        return this.#addRemark(tick, `no more: ${this.#details.detailOf(event) ?? `fault ${event.fault}`}`);
+        return this.#addText(tick, `no more: ${this.#details.detailOf(event) ?? `fault ${event.fault}`}`);
       case 'healed':
         this.#healedAt = tick;
-        return this.#addRemark(tick, this.#paint.strong('heal: all faults end'));
+        return this.#addText(tick, this.#paint.strong('heal: all faults end'));
+      case 'host-started':
+        return this.#startedHosts.has(this.#details.hostOf(event.node))
+          ? this.#addNodeAction(event)
+          : this.#addFirstStart(event);
       default:
-        return this.#addNodeEvent(event);
+        return this.#addNodeAction(event);
     }
   }
 
-  /** Reports the signals that a process gets and the changes of the ring. Other notes are not printed. */
+  /** Of the notes that nodes record, only those on received signals and on changes of the ring are printed. */
   #addNote({ tick, node, note }: Extract<RareEvent, { kind: 'noted' }>): void {
+    // Signals have no kind of their own: services/create-program.ts records them as a text note.
     if (note.kind === 'said' && /^gets SIG[A-Z\d]+$/.test(note.text))
-      return this.#addRemark(tick, `node ${node} ${note.text}`);
+      return this.#addText(tick, `node ${node} ${note.text}`);
     const ringChange = note.kind === 'epoch-adopted' ? this.#ringChanges.add(note) : undefined;
-    if (ringChange !== undefined) this.#addRemark(tick, ringChange);
+    if (ringChange !== undefined) this.#addText(tick, ringChange);
   }
 
-  #addNodeEvent(
-    event: Extract<RareEvent, { kind: `host-${string}` | `clock-${string}` | `disk-${string}` }>,
-  ): void {
-    const { tick, node } = event;
+  /** A host's first start joins the line that counts the starting nodes. Later starts are restarts. */
+  #addFirstStart({ tick, node }: NodeEvent): void {
+    this.#startedHosts.add(this.#details.hostOf(node));
     const previousLine = this.#pendingLines.at(-1);
+    if (previousLine?.kind === 'starts' && tick - previousLine.lastTick <= 1) {
+      previousLine.nodes.push(node);
+      previousLine.lastTick = tick;
+    } else this.#addLine(tick, { kind: 'starts', nodes: [node] });
+  }
+
+  #addNodeAction(event: NodeEvent): void {
+    const { tick, node } = event;
     const host = this.#details.hostOf(node);
-    if (event.kind === 'host-started' && !this.#startedHosts.has(host)) {
-      // A host's first start joins the line that counts the starting nodes. Later starts are restarts.
-      this.#startedHosts.add(host);
-      if (previousLine?.kind === 'starts' && tick - previousLine.lastTick <= 1) {
-        previousLine.nodes.push(node);
-        previousLine.lastTick = tick;
-      } else this.#pendingLines.push({ kind: 'starts', firstTick: tick, lastTick: tick, nodes: [node] });
-      return;
-    }
-    const action = describeNodeEvent(event, host, this.#details.detailOf(event));
+    const action = toNodeAction(event, host, this.#details.detailOf(event));
     // Healing resets every clock and disk, even those without a fault, so do not report each reset.
     if (action === undefined || (action.endsFault && this.#healedAt === tick)) return;
     // A restart is listed under its host; the action's detail names the node ID if that has changed.
     const target = event.kind === 'host-started' ? host : node;
-    const isSameTick = previousLine?.kind === 'action' && previousLine.firstTick === tick;
-    if (
-      isSameTick &&
-      previousLine.action.verb === action.verb &&
-      previousLine.action.detail === action.detail
-    )
-      previousLine.nodes.push(target);
-    else
-      this.#pendingLines.push({ kind: 'action', firstTick: tick, lastTick: tick, action, nodes: [target] });
+    const line = this.#pendingLines.at(-1);
+    const isSameTick = line?.kind === 'action' && line.firstTick === tick;
+    if (isSameTick && line.action.prefix === action.prefix && line.action.detail === action.detail)
+      line.nodes.push(target);
+    else this.#addLine(tick, { kind: 'action', action, nodes: [target] });
   }
 
-  #addRequest({ tick, request, node, operation, client }: Extract<RareEvent, { kind: 'requested' }>): void {
-    // Only requests of workload clients have a `client`.
+  #addRequest({
+    tick,
+    request: requestId,
+    node,
+    operation,
+    client,
+  }: Extract<RareEvent, { kind: 'requested' }>): void {
+    // Requests of workload clients, which alone have a `client`, are not printed.
     if (client !== undefined) return;
-    const scenarioRequest: ScenarioRequest = {
-      request,
-      node,
-      operation,
-      outcome: undefined,
-      repliedAt: undefined,
-    };
-    this.#requests.set(request, scenarioRequest);
-    const previousLine = this.#pendingLines.at(-1);
-    const isSameTick = previousLine?.kind === 'requests' && previousLine.firstTick === tick;
-    if (isSameTick && previousLine.requests[0]?.operation.kind === operation.kind)
-      previousLine.requests.push(scenarioRequest);
-    else
-      this.#pendingLines.push({
-        kind: 'requests',
-        firstTick: tick,
-        lastTick: tick,
-        requests: [scenarioRequest],
-      });
+    const request: ScenarioRequest = { node, operation };
+    this.#requests.set(requestId, request);
+    const line = this.#pendingLines.at(-1);
+    const isSameTick = line?.kind === 'requests' && line.firstTick === tick;
+    if (isSameTick && line.requests[0]?.operation.kind === operation.kind) line.requests.push(request);
+    else this.#addLine(tick, { kind: 'requests', requests: [request] });
   }
 
-  #addRemark(tick: number, text: string): void {
-    this.#pendingLines.push({ kind: 'remark', firstTick: tick, lastTick: tick, text });
+  #addText(tick: number, text: string): void {
+    this.#addLine(tick, { kind: 'text', text });
+  }
+
+  #addLine(tick: number, content: LineContent): void {
+    this.#pendingLines.push({ firstTick: tick, lastTick: tick, ...content });
   }
 
   /** Returns whether the oldest pending line can no longer change. */
@@ -192,7 +178,7 @@ export class ActFormatter {
         return this.#pendingLines.length > 1 || currentTick > line.lastTick;
       case 'requests':
         return currentTick > line.lastTick && line.requests.every(({ outcome }) => outcome !== undefined);
-      case 'remark':
+      case 'text':
         return true;
     }
   }
@@ -216,7 +202,7 @@ export class ActFormatter {
         return [formatNodeAction(line.action, line.nodes, this.#paint)];
       case 'requests':
         return formatRequests(line.requests, this.#paint);
-      case 'remark':
+      case 'text':
         return [line.text];
     }
   }

@@ -5,6 +5,7 @@ import { count } from '../../lib/words.ts';
 import { printable } from '../../trace/format/name.ts';
 import { formatClientOperation } from './client-operation.ts';
 import type { Paint } from './paint.ts';
+import { getVerdictPaint, paintVerdict } from './paint.ts';
 import type { Cell } from './table.ts';
 import { formatTable } from './table.ts';
 
@@ -12,10 +13,7 @@ import { formatTable } from './table.ts';
 export interface CheckedHistory {
   readonly name: string;
   readonly judged: JudgedEvents;
-  /**
-   * Formats a line number as a location, such as `line 7`. It includes the file name if there are several
-   * files.
-   */
+  /** Formats a line number as a location, such as `line 7`, with the file name if there are several files. */
   readonly placeOf: (line: number) => string;
 }
 
@@ -37,13 +35,13 @@ export function formatCheck({ name, judged, placeOf }: CheckedHistory, paint: Pa
 }
 
 function formatVerdict({ model, verdict }: JudgedEvents, paint: Paint): string {
-  if (verdict.kind === 'holds') return `${paint.good('holds')}: ${formatClaim(model)}`;
-  if (verdict.kind === 'undecided') return `${paint.strong('undecided')}: ${printable(verdict.why)}`;
-  return `${paint.bad('broken')}: ${printable(verdict.why)}`;
+  const reason = verdict.kind === 'holds' ? formatClaim(model) : printable(verdict.why);
+  return `${paintVerdict(verdict.kind, paint)}: ${reason}`;
 }
 
 /** Returns the property that a passing history of this model satisfies. */
 export function formatClaim(model: JudgedEvents['model']): string {
+  // These models check each key on its own, but their own claims speak of a single object.
   return ['register', 'cas-register', 'kv'].includes(model)
     ? 'every key is linearizable'
     : getModelClaim(model);
@@ -67,7 +65,7 @@ function formatWitness(
   const table = formatOperations(operations, placeOf, paint, transactionNames);
   if (longestOrder === undefined) return table;
   const omittedCount = longestOrder.length - MAX_ORDER_OPERATIONS;
-  const suffix = omittedCount > 0 ? `; its last ${MAX_ORDER_OPERATIONS}` : '';
+  const suffix = omittedCount > 0 ? `, of which the last ${MAX_ORDER_OPERATIONS} are` : '';
   const title = `  the longest order found has ${count(longestOrder.length, 'operation')}${suffix}:`;
   return [...table, title, ...formatOperations(longestOrder.slice(-MAX_ORDER_OPERATIONS), placeOf, paint)];
 }
@@ -111,7 +109,6 @@ export function formatChecks(
   { checked, unread, others: emptyFiles }: CheckedFiles,
   paint: Paint,
 ): readonly string[] {
-  const paintByVerdict = { holds: paint.good, broken: paint.bad, undecided: paint.strong } as const;
   const verdictTotals = (['holds', 'broken', 'undecided'] as const).map(
     (kind) => `${checked.filter(({ judged }) => judged.verdict.kind === kind).length} ${kind}`,
   );
@@ -123,7 +120,7 @@ export function formatChecks(
     ...formatTable(
       checked.map(
         ({ name, judged: { model, operations: operationCount, verdict }, placeOf }): readonly Cell[] => [
-          { text: verdict.kind, paint: paintByVerdict[verdict.kind] },
+          { text: verdict.kind, paint: getVerdictPaint(verdict.kind, paint) },
           { text: name },
           { text: count(operationCount, 'operation'), right: true },
           { text: model, paint: paint.faint },

@@ -24,9 +24,7 @@ export function formatClientOperation({
   return printable(parts.join(' '));
 }
 
-/**
- * Returns whether an output is a bare acknowledgment or repeats the input, so that it need not be printed.
- */
+/** Whether an output is a bare acknowledgment or repeats the input, so that it need not be printed. */
 function isEcho(output: Json, input: Json): boolean {
   return [null, '', true].some((value) => value === output) || canonicalJson(output) === canonicalJson(input);
 }

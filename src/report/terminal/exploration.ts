@@ -8,8 +8,7 @@ import { formatTable, INDENT_CELL } from './table.ts';
  * the default schedule, and whether all of them passed.
  */
 export function formatExploration(exploration: Exploration, paint: Paint): readonly string[] {
-  const { counts } = exploration;
-  const rows = counts.map((scheduleCount, deviationCount) => [
+  const rows = exploration.counts.map((scheduleCount, deviationCount) => [
     INDENT_CELL,
     { text: count(deviationCount, 'deviation') },
     { text: count(scheduleCount, 'schedule'), right: true },
@@ -21,6 +20,7 @@ function formatConclusion(exploration: Exploration, paint: Paint): string {
   const total = exploration.counts.reduce((sum, scheduleCount) => sum + scheduleCount, 0);
   // The exploration stops at the first failure, so the failing schedule is the last one tried.
   if (exploration.kind === 'failed') return paint.bad(`schedule ${total} fails`);
+  // `met` says whether all schedules met the expectations. Since none failed, it is otherwise undecided.
   if (exploration.kind === 'explored' && exploration.met === 'yes')
     return paint.good(total === 1 ? 'the only schedule holds' : `all ${total} schedules hold`);
   return `${total} schedules, and none fails; some are undecided`;

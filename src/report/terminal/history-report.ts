@@ -6,9 +6,7 @@ import type { CheckedHistory } from './check.ts';
 import { formatClaim } from './check.ts';
 import { formatClientOperation } from './client-operation.ts';
 
-/**
- * An operation drawn as a bar. `from` and `to` are the ranks of its call and return among all drawn events.
- */
+/** An operation as a bar. `from` and `to` are the ranks of its call and return among the drawn events. */
 export interface HistoryBar {
   readonly process: string;
   readonly from: number;
@@ -22,7 +20,7 @@ export interface HistoryBar {
   readonly proof?: number;
 }
 
-/** A checked operation history as plain JSON, rendered by the HTML report and the dashboard. */
+/** A checked operation history, as the dashboard renders it. HTML reports embed it as JSON. */
 export interface HistoryReport {
   readonly name: string;
   readonly verdict: 'holds' | 'broken' | 'undecided';
@@ -42,14 +40,15 @@ export interface HistoryReport {
 /** More bars than this would be unreadable. */
 const MAX_BARS = 500;
 
-/**
- * Builds the displayable report for a checked history.
- * @param table the history's events
- */
+/** Returns the operations that prove the violation, in the checker's order. */
+export function listProofBars({ bars }: HistoryReport): readonly HistoryBar[] {
+  return bars.filter(({ proof }) => proof !== undefined).sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0));
+}
+/** Builds the report for a checked history from the table of its events. */
 export function describeHistory({ name, judged, placeOf }: CheckedHistory, table: EventTable): HistoryReport {
   const { verdict, model, operations, keys, notes } = judged;
-  const proof = verdict.kind === 'broken' ? verdict.operations : [];
-  const drawnOperations = operationsNear(table, proof, MAX_BARS);
+  const proofOperations = verdict.kind === 'broken' ? verdict.operations : [];
+  const drawnOperations = operationsNear(table, proofOperations, MAX_BARS);
   // Replace event times by their ranks, so that omitted operations leave no gaps.
   const eventTimes = drawnOperations.flatMap(({ call, return: end }) =>
     end === undefined ? [call] : [call, end],
@@ -65,7 +64,7 @@ export function describeHistory({ name, judged, placeOf }: CheckedHistory, table
     notes,
     bars: drawnOperations.map((operation) => {
       const to = operation.return === undefined ? undefined : rankByTime.get(operation.return);
-      const proofIndex = proof.findIndex(({ call }) => call === operation.call);
+      const proofIndex = proofOperations.findIndex(({ call }) => call === operation.call);
       return {
         process: `${operation.process}`,
         from: rankByTime.get(operation.call) ?? 0,

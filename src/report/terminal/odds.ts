@@ -11,10 +11,9 @@ const INDENT = '  ';
 const MAX_STEPS = 3;
 
 /**
- * Formats a bar chart, for `orrery explain`, of how likely a failure was at each tick. The likelihood is the
- * fraction of failing futures: reruns that are identical up to that tick and use different random numbers
- * afterward.
- * @param rise the interval in which the likelihood increases most
+ * Formats a bar chart, for `orrery explain`, of the odds of a failure at each tick. The odds are the fraction
+ * of failing futures: reruns that are identical up to that tick and use different random numbers afterward.
+ * @param rise the interval in which the odds increase most
  */
 export function formatOdds(
   odds: readonly FailureOdds[],
@@ -41,40 +40,34 @@ export function formatOdds(
   ];
 }
 
-/** Formats the failure rate, such as `42%`. It rounds down, so 100% means that every rerun failed. */
-export function formatPercent({ failed, futures }: FailureOdds): string {
-  return futures === 0 ? '–' : `${Math.floor((failed * 100) / futures)}%`;
+/** Formats the odds, such as `42%`. It rounds down, so 100% means that every future failed. */
+export function formatPercent({ failed: failedCount, futures: futureCount }: FailureOdds): string {
+  return futureCount === 0 ? '–' : `${Math.floor((failedCount * 100) / futureCount)}%`;
 }
 
-/**
- * Describes the interval in which the failure rate increases most, citing the explanation steps inside it.
- */
+/** Describes the interval in which the odds increase most, citing the explanation steps inside it. */
 export function formatRise(
   odds: readonly FailureOdds[],
   rise: Rise | undefined,
   storyLines: readonly StoryLine[],
 ): string {
-  if (odds.length === 0 || rise === undefined) {
-    return 'It never rises: the failure is caused by the settings and faults of the scenario, not by randomness.';
-  }
+  if (odds.length === 0 || rise === undefined)
+    return 'The odds never rise: the failure is caused by the settings and faults of the scenario, not by randomness.';
   const { from, to, before, after } = rise;
   // `to` is exclusive.
-  const cause =
-    to - from === 1
-      ? `With what is drawn in tick ${from}`
-      : `With what is drawn from tick ${from} to tick ${to - 1}`;
-  const change = `${cause} it rises from ${formatPercent(before)} to ${formatPercent(after)}`;
+  const ticks = to - from === 1 ? `tick ${from}` : `ticks ${from} to ${to - 1}`;
+  const change = `The random choices in ${ticks} raise the odds from ${formatPercent(before)} to ${formatPercent(after)}`;
   const steps = storyLines.flatMap(({ tick, text }, index) =>
     tick >= from && tick < to ? [`step ${index + 1} (${text})`] : [],
   );
   if (steps.length === 0)
-    return `${change}: not because of a step above, but of random delays and losses of packets.`;
+    return `${change}: no step above is the cause, but random delays and losses of packets.`;
   const moreSuffix = steps.length > MAX_STEPS ? ` and ${steps.length - MAX_STEPS} more` : '';
   return `${change}: ${steps.slice(0, MAX_STEPS).join(', ')}${moreSuffix}.`;
 }
 
-function formatBar({ failed, futures }: FailureOdds): string {
-  const eighths = futures === 0 ? 0 : Math.floor((failed * BAR_WIDTH * 8) / futures);
+function formatBar({ failed: failedCount, futures: futureCount }: FailureOdds): string {
+  const eighths = futureCount === 0 ? 0 : Math.floor((failedCount * BAR_WIDTH * 8) / futureCount);
   const bar = '█'.repeat(Math.floor(eighths / 8)) + (EIGHTHS[eighths % 8] ?? '');
   return bar.padEnd(BAR_WIDTH, '·');
 }

@@ -16,27 +16,32 @@ const LABEL_WIDTH = 7;
  */
 export function formatEventLine(
   event: TraceEvent,
-  timers: TimerNames,
+  timerNames: TimerNames,
   paint: Paint,
-  text = formatEvent(event, timers),
+  text = formatEvent(event, timerNames),
 ): string {
   const tick = paint.faint(`${event.tick}`.padStart(TICK_WIDTH));
   const isFault = event.kind === 'dropped' || event.kind === 'host-crashed';
   return `${tick}  ${isFault ? paint.bad(text) : text}`;
 }
 
-/**
- * Formats a node's state at the end of a tick: its members, records and timers, and the state of a custom
- * protocol.
- */
-export function formatNodeState(state: HostState, tick: number, paint: Paint): readonly string[] {
-  const { host, identity: nodeId, members, records, timers, clock } = state;
+/** Formats a node's state at the end of a tick: its members, records, timers and custom protocol state. */
+export function formatNodeState(hostState: HostState, tick: number, paint: Paint): readonly string[] {
+  const {
+    host,
+    identity: nodeId,
+    state: status,
+    own: protocolJson,
+    members,
+    records,
+    timers,
+    clock,
+  } = hostState;
   const name = host === nodeId ? nodeName(nodeId) : `${nodeName(nodeId)}, on host ${host}`;
-  const headline = `${paint.strong(name)} at the end of tick ${tick}: ${state.state}, its clock shows ${clock}`;
   return [
-    headline,
+    `${paint.strong(name)} at the end of tick ${tick}: ${status}, its clock shows ${clock}`,
     `  members  ${members.length === 0 ? 'none' : list(members.map(nodeName))}`,
-    ...(state.own === undefined ? [] : formatSection('state', formatFields(state.own))),
+    ...(protocolJson === undefined ? [] : formatSection('state', formatFields(protocolJson))),
     ...formatSection(
       'records',
       records.map(
@@ -46,6 +51,7 @@ export function formatNodeState(state: HostState, tick: number, paint: Paint): r
     ),
     ...formatSection(
       'timers',
+      // `instance` tells apart timers of one purpose, and is 0 for a purpose that has only one.
       timers.map(
         ({ purpose, instance, due }) => `${purpose}${instance === 0 ? '' : ` ${instance}`} at ${due}`,
       ),

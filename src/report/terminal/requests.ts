@@ -5,17 +5,14 @@ import type { Paint } from './paint.ts';
 type Operation = Extract<RareEvent, { kind: 'requested' }>['operation'];
 type Outcome = Extract<RareEvent, { kind: 'replied' }>['outcome'];
 
-/**
- * A client request scripted in the scenario. `outcome` and `repliedAt` are filled in when the reply arrives.
- */
+/** A client request scripted in the scenario. `outcome` and `repliedAt` are set when the reply arrives. */
 export interface ScenarioRequest {
-  readonly request: number;
   /** The node that received the request. */
   readonly node: number;
   readonly operation: Operation;
-  outcome: Outcome | undefined;
+  outcome?: Outcome;
   /** The tick of the reply. */
-  repliedAt: number | undefined;
+  repliedAt?: number;
 }
 
 /** Larger batches of requests are summarized in a single line. */

@@ -6,9 +6,9 @@ import { formatTable } from './table.ts';
 export interface MeasuredRun {
   readonly name: string;
   readonly measured: RunMeasurements;
-  /** Number of messages between nodes. */
+  /** The number of messages between nodes. */
   readonly messages: number;
-  /** Duration of the run. */
+  /** The duration of the run. */
   readonly ticks: number;
 }
 
@@ -17,14 +17,11 @@ const NOTABLE_FACTOR = 3;
 /** Values up to this size are never flagged: a few ticks or percent are noise. */
 const MIN_NOTABLE = 5;
 
-/**
- * Formats the metrics of a simulated and a real run side by side for `orrery torture`, flagging large
- * differences.
- */
+/** Formats a simulated and a real run side by side for `orrery torture`, flagging large differences. */
 export function formatComparison(runs: readonly [MeasuredRun, MeasuredRun], paint: Paint): readonly string[] {
   const [first, second] = runs;
   const header = ['', first.name, second.name, ''].map((text) => ({ text, paint: paint.strong }));
-  const rows = ROWS.map(({ name, measure, unit }) => {
+  const rows = METRICS.map(({ name, measure, unit }) => {
     const [firstValue, secondValue] = [measure(first), measure(second)];
     const isNotable =
       firstValue !== undefined && secondValue !== undefined && differNotably(firstValue, secondValue);
@@ -39,51 +36,51 @@ export function formatComparison(runs: readonly [MeasuredRun, MeasuredRun], pain
 }
 
 /** A metric to compare. `measure` returns undefined if the run has no data for it. */
-interface Row {
+interface Metric {
   readonly name: string;
   readonly unit: '' | '%';
   readonly measure: (run: MeasuredRun) => number | undefined;
 }
 
-/** Creates a row for a percentile of delays. `getDelays` returns them in ascending order. */
-const delayRow = (
+/** Creates the metric for a percentile of delays. `getDelays` returns them in ascending order. */
+const delayMetric = (
   name: string,
   getDelays: (measured: RunMeasurements) => readonly number[],
   percent: number,
-): Row => ({
-  name: `${name}, ${percent} % within, ticks`,
+): Metric => ({
+  name: `${name} p${percent} (ticks)`,
   unit: '',
   measure: ({ measured }) => percentile(getDelays(measured), percent),
 });
 
-/** Creates a row for the share of all requests that `getCount` counts. */
-const percentageRow = (name: string, getCount: (measured: RunMeasurements) => number): Row => ({
+/** Creates the metric for the share of all requests that `getCount` counts. */
+const percentageMetric = (name: string, getCount: (measured: RunMeasurements) => number): Metric => ({
   name,
   unit: '%',
   measure: ({ measured }) =>
     measured.requested === 0 ? undefined : (100 * getCount(measured)) / measured.requested,
 });
 
-const ROWS: readonly Row[] = [
+const METRICS: readonly Metric[] = [
   { name: 'operations', unit: '', measure: ({ measured }) => measured.requested },
-  percentageRow('ok', ({ ok }) => ok),
-  percentageRow('failed', ({ failed }) => failed),
-  percentageRow('unknown', ({ unknown }) => unknown),
-  delayRow('reads', ({ reads }) => reads, 50),
-  delayRow('reads', ({ reads }) => reads, 99),
-  delayRow('writes', ({ writes }) => writes, 50),
-  delayRow('writes', ({ writes }) => writes, 99),
+  percentageMetric('ok', ({ ok }) => ok),
+  percentageMetric('failed', ({ failed }) => failed),
+  percentageMetric('unknown', ({ unknown }) => unknown),
+  delayMetric('read latency', ({ reads }) => reads, 50),
+  delayMetric('read latency', ({ reads }) => reads, 99),
+  delayMetric('write latency', ({ writes }) => writes, 50),
+  delayMetric('write latency', ({ writes }) => writes, 99),
   // A tick counts as one millisecond.
-  { name: 'messages a second', unit: '', measure: ({ messages, ticks }) => (1_000 * messages) / ticks },
+  { name: 'messages per second', unit: '', measure: ({ messages, ticks }) => (1_000 * messages) / ticks },
   {
-    name: 'messages an operation',
+    name: 'messages per operation',
     unit: '',
     measure: ({ messages, measured }) =>
       measured.requested === 0 ? undefined : messages / measured.requested,
   },
-  delayRow('a crash is suspected', ({ suspected }) => suspected, 50),
-  delayRow('a crash is suspected', ({ suspected }) => suspected, 99),
-  delayRow('a crashed node is removed', ({ removed }) => removed, 50),
+  delayMetric('time to suspect a crash', ({ suspected }) => suspected, 50),
+  delayMetric('time to suspect a crash', ({ suspected }) => suspected, 99),
+  delayMetric('time to remove a crashed node', ({ removed }) => removed, 50),
 ];
 
 /** Returns the nearest-rank percentile, or undefined if there are no values. */

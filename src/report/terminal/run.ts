@@ -1,8 +1,8 @@
-import type { Verdict } from '../../explore/verdict.ts';
 import { count, list } from '../../lib/words.ts';
 import { printable } from '../../trace/format/name.ts';
 import type { ClassicResult, CommonResult } from '../result.ts';
 import type { Paint } from './paint.ts';
+import { getVerdictPaint, paintVerdict } from './paint.ts';
 import { formatPoints, formatTotal } from './points.ts';
 import type { Cell, LabeledRow } from './table.ts';
 import { formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
@@ -35,29 +35,26 @@ export function formatClassicResult(
   paint: Paint,
 ): readonly string[] {
   const { logs, folder, command } = runFiles;
-  const files = `${logs.length === 0 ? '' : `${list(logs)} here; `}all of it in ${folder}`;
+  const filesText = `${logs.length === 0 ? '' : `${list(logs)} here; `}all of it in ${folder}`;
   return [
     '',
     ...formatPoints(result.points, paint),
     '',
     `  ${formatVerdict(result, paint)}`,
-    ...formatRunEnd(result, files, command, paint),
+    ...formatRunFooter(result, filesText, command, paint),
   ];
 }
 
-/**
- * Formats the footer of every run: its digest (a hash of all events), its files and the command that
- * reproduces it.
- */
-export function formatRunEnd(
+/** Formats the footer of every run: its digest (a hash of all events), its files and how to reproduce it. */
+export function formatRunFooter(
   { digest, messages }: CommonResult,
-  files: string,
+  filesText: string,
   command: string,
   paint: Paint,
 ): readonly string[] {
   const rows: readonly LabeledRow[] = [
     ['digest', `${digest} over ${count(digest.events, 'event')}, ${count(messages.sent, 'message')} sent`],
-    ['files', files],
+    ['files', filesText],
     ['again', command],
   ];
   return formatLabeledRows(rows, paint);
@@ -71,7 +68,7 @@ export function formatSummary(results: readonly RunSummary[], paint: Paint): rea
   return formatTable(
     results.map((result): readonly Cell[] => [
       INDENT_CELL,
-      { text: result.verdict, paint: paintFor(result.verdict, paint) },
+      { text: result.verdict, paint: getVerdictPaint(result.verdict, paint) },
       { text: result.score, right: true },
       { text: result.testcase },
       { text: result.digest.toString(), paint: paint.faint },
@@ -82,13 +79,7 @@ export function formatSummary(results: readonly RunSummary[], paint: Paint): rea
 function formatVerdict({ verdict, points }: ClassicResult, paint: Paint): string {
   const ungradable = points.total - points.gradable;
   const note = ungradable === 0 || points.gradable === 0 ? '' : ` (${ungradable} could not be graded)`;
-  return `${paintFor(verdict, paint)(verdict)}: ${formatTotal(points)}${note}`;
-}
-
-/** Returns the text style for a verdict. */
-export function paintFor(verdict: Verdict, paint: Paint): (text: string) => string {
-  if (verdict === 'holds') return paint.good;
-  return verdict === 'broken' ? paint.bad : paint.strong;
+  return `${paintVerdict(verdict, paint)}: ${formatTotal(points)}${note}`;
 }
 
 /** Formats the first line of a run: `read  read in a group of 10 nodes, seed 1`. */

@@ -1,10 +1,11 @@
 import { count } from '../../lib/words.ts';
 import { printable } from '../../trace/format/name.ts';
 import type { RequestCounts, ScenarioResult } from '../result.ts';
-import { formatCalls } from './calls.ts';
+import { formatCallStatistics } from './calls.ts';
 import type { Paint } from './paint.ts';
+import { paintVerdict } from './paint.ts';
 import { formatPoints, formatTotal } from './points.ts';
-import { formatHeadline, formatRunEnd, paintFor } from './run.ts';
+import { formatHeadline, formatRunFooter } from './run.ts';
 import { wrapText } from './story.ts';
 import { formatVerdicts, formatWitnesses } from './verdicts.ts';
 
@@ -34,8 +35,8 @@ export interface ScenarioClients {
 }
 
 /**
- * Formats the result of a scenario: request counts, the verdict of each checker, evidence for failures, and
- * the footer.
+ * Formats the result of a scenario: request counts, each checker's verdict, statistics of calls to external
+ * programs, the witnesses (evidence) of failures, and the footer.
  */
 export function formatScenarioResult(
   result: ScenarioResult,
@@ -43,21 +44,21 @@ export function formatScenarioResult(
   output: { readonly files: string; readonly command: string },
   paint: Paint,
 ): readonly string[] {
-  const { rows, answers, points, calls, messages } = result;
+  const { rows: checkerResults, answers: requestCounts, points, calls, messages } = result;
   return [
-    ...(answers.asked === 0 ? [] : [`  ${formatRequestCounts(answers, clients)}`]),
+    ...(requestCounts.asked === 0 ? [] : [`  ${formatRequestCounts(requestCounts, clients)}`]),
     '',
-    ...formatVerdicts(rows, paint),
-    ...(calls === undefined ? [] : ['', ...formatCalls(calls, messages.sent, paint)]),
+    ...formatVerdicts(checkerResults, paint),
+    ...(calls === undefined ? [] : ['', ...formatCallStatistics(calls, messages.sent, paint)]),
     ...(points === undefined ? [] : ['', ...formatPoints(points, paint)]),
-    ...formatWitnesses(rows, paint),
+    ...formatWitnesses(checkerResults, paint),
     '',
-    `  ${paintFor(result.verdict, paint)(result.verdict)}: ${formatScore(result)}`,
-    ...formatRunEnd(result, output.files, output.command, paint),
+    `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
+    ...formatRunFooter(result, output.files, output.command, paint),
   ];
 }
 
-/** Formats a score such as `5/6 claims met`, followed by the points if the scenario is graded. */
+/** Formats a score such as `5/6 claims met`, with one claim per checker, and the points if there are any. */
 export function formatScore({ rows, points }: Pick<ScenarioResult, 'rows' | 'points'>): string {
   const metCount = rows.filter((row) => row.met).length;
   const score = `${metCount}/${rows.length} claims met`;
@@ -70,11 +71,11 @@ function formatRequestCounts(
 ): string {
   const sender = clientCount === 0 ? 'the scenario' : count(clientCount, 'client');
   // If the run ended before all planned requests were made, show both numbers.
-  const times =
+  const countText =
     planned === undefined || requestCount >= planned.operations
       ? count(requestCount, 'time')
       : `${requestCount} of ${count(planned.operations, 'time')}, up to tick ${planned.lastTick}`;
-  return `${sender} asked ${times}: ${ok} ok, ${failed} failed, ${unknown} unknown`;
+  return `${sender} asked ${countText}: ${ok} ok, ${failed} failed, ${unknown} unknown`;
 }
 
 /** Formats a labeled paragraph, wrapped with a hanging indent. */

@@ -45,10 +45,7 @@ export function formatSteps(steps: Story['lines'], paint: Paint): readonly strin
   });
 }
 
-/**
- * Word-wraps text at `MAX_LINE_LENGTH`, indenting the first line by `firstIndent` and the others by
- * `nextIndent`.
- */
+/** Word-wraps text, indenting the first line by `firstIndent` and the others by `nextIndent`. */
 export function wrapText(text: string, firstIndent: string, nextIndent: string): readonly string[] {
   const lines: string[] = [];
   let line = firstIndent;

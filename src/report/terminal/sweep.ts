@@ -5,10 +5,10 @@ import type { SweepProgress } from '../../sweep/sweep.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
 import type { Paint } from './paint.ts';
 import type { Cell, LabeledRow } from './table.ts';
-import { formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
+import { createStatusCell, formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
 
 /** The throughput of a sweep: the runs completed and the time elapsed since this process started. */
-export interface SweepPace {
+export interface SweepThroughput {
   readonly runs: number;
   readonly elapsedMs: number;
 }
@@ -34,22 +34,25 @@ export interface SweepLimits {
 
 /**
  * Formats the progress line of a sweep. An open-ended sweep shows no total.
- * @example 120 of 1000 runs, 3 not held, 45 seeds/s, 20 s left, 4 workers
+ * @example 120 of 1000 runs, 3 not passed, 45 seeds/s, 20 s left, 4 workers
  */
 export function formatProgress(
   { done, planned, failed }: SweepProgress,
-  pace: SweepPace,
+  throughput: SweepThroughput,
   { timeMs = Number.POSITIVE_INFINITY, workers }: SweepLimits = {},
 ): string {
   // An open-ended sweep plans to run every possible seed.
   const isEndless = planned >= MAX_SEED;
   const untilDoneMs =
-    isEndless || pace.runs === 0 ? Number.POSITIVE_INFINITY : ((planned - done) * pace.elapsedMs) / pace.runs;
-  const remainingMs = Math.min(untilDoneMs, Math.max(0, timeMs - pace.elapsedMs));
-  const timeLeft = Number.isFinite(remainingMs) ? [`${formatDuration(remainingMs)} left`] : [];
-  const runs = isEndless ? count(done, 'run') : `${done} of ${count(planned, 'run')}`;
-  const workerCount = workers === undefined ? [] : [workers === 0 ? 'no workers' : count(workers, 'worker')];
-  return [runs, `${failed} not held`, formatPace(pace), ...timeLeft, ...workerCount].join(', ');
+    isEndless || throughput.runs === 0
+      ? Number.POSITIVE_INFINITY
+      : ((planned - done) * throughput.elapsedMs) / throughput.runs;
+  const remainingMs = Math.min(untilDoneMs, Math.max(0, timeMs - throughput.elapsedMs));
+  const runsText = isEndless ? count(done, 'run') : `${done} of ${count(planned, 'run')}`;
+  const parts = [runsText, `${failed} not passed`, formatRate(throughput)];
+  if (Number.isFinite(remainingMs)) parts.push(`${formatDuration(remainingMs)} left`);
+  if (workers !== undefined) parts.push(workers === 0 ? 'no workers' : count(workers, 'worker'));
+  return parts.join(', ');
 }
 
 /**
@@ -58,7 +61,7 @@ export function formatProgress(
  */
 export function formatSweep(
   sweep: SweepReport,
-  pace: SweepPace,
+  throughput: SweepThroughput,
   files: SweepFiles,
   paint: Paint,
 ): readonly string[] {
@@ -69,10 +72,13 @@ export function formatSweep(
   const runCount = sweep.testcases.reduce((sum, testcase) => sum + testcase.runs, 0);
   const rows: readonly LabeledRow[] = [
     ['digest', `${sweep.digest} over ${count(runCount, 'run')}`],
-    ['pace', `${count(pace.runs, 'run')} in ${formatDuration(pace.elapsedMs)}, ${formatPace(pace)}`],
+    [
+      'pace',
+      `${count(throughput.runs, 'run')} in ${formatDuration(throughput.elapsedMs)}, ${formatRate(throughput)}`,
+    ],
     ['files', `journal.ndjson and summary.json in ${files.folder}`],
     ...files.shrunk.map((path) => ['shrunk', path] as const),
-    ...(sweep.left === 0 ? [] : [['go on', files.resume] as const]),
+    ...(sweep.left === 0 ? [] : [['resume', files.resume] as const]),
   ];
   return [
     ...formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint))),
@@ -98,8 +104,9 @@ function createRow(
 }
 
 function createMark(verdict: FailureGroup['kind'] | 'held', paint: Paint): Cell {
-  if (verdict === 'held') return { text: '✓', paint: paint.good };
-  return verdict === 'undecided' ? { text: '?', paint: paint.faint } : { text: '✗', paint: paint.bad };
+  return verdict === 'undecided'
+    ? { text: '?', paint: paint.faint }
+    : createStatusCell(verdict === 'held', paint);
 }
 
 /** Formats the seeds that failed in the same way, with commands that reproduce the first few. */
@@ -118,8 +125,8 @@ function formatGroup(
 }
 
 /**
- * Formats the claims that were vacuous (had nothing to check) under some seeds. A claim is undecided only if
- * it was vacuous under every seed.
+ * Formats the claims that were `vacuous` (had nothing to check) under some seeds. One that was vacuous under
+ * every seed is `unjudged`, which makes the testcase undecided.
  */
 function formatVacuous(report: SweptTestcaseReport, paint: Paint): readonly string[] {
   const { testcase, runs: runCount, vacuous, unjudged } = report;
@@ -149,7 +156,7 @@ function formatVerdict(
   return verdict === 'undecided' ? text : paint.bad(text);
 }
 
-function formatPace({ runs, elapsedMs }: SweepPace): string {
+function formatRate({ runs, elapsedMs }: SweepThroughput): string {
   const perSecond = (runs * 1_000) / Math.max(elapsedMs, 1);
   return `${perSecond.toFixed(perSecond < 10 ? 1 : 0)} seeds/s`;
 }

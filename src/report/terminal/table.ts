@@ -15,6 +15,11 @@ export type LabeledRow = readonly [label: string, text: string];
 export const INDENT_CELL: Cell = { text: '' };
 const COLUMN_GAP = '  ';
 
+/** Returns a check mark or a cross, or a dash if there was nothing to judge. */
+export function createStatusCell(hasPassed: boolean | undefined, paint: Paint): Cell {
+  if (hasPassed === undefined) return { text: '–', paint: paint.faint };
+  return hasPassed ? { text: '✓', paint: paint.good } : { text: '✗', paint: paint.bad };
+}
 /**
  * Formats rows as aligned columns, each as wide as its widest cell, with no trailing spaces. Width is
  * measured in code points, so the output is the same on every machine.
@@ -46,6 +51,7 @@ function formatRow(row: readonly Cell[], widths: readonly number[]): string {
     .trimEnd();
 }
 
-function measureWidth(text: string): number {
+/** Returns the display width of a text, counting one column per code point. */
+export function measureWidth(text: string): number {
   return [...text].length;
 }

@@ -1,6 +1,7 @@
 import type { JudgedRow } from '../../explore/judge.ts';
 import type { Verdict } from '../../explore/verdict.ts';
 
+/** A run's verdict, and for each checker the expected verdict (`wanted`) and whether it was `met`. */
 interface JudgedOutcome {
   readonly verdict: Verdict;
   readonly rows: readonly (Pick<JudgedRow, 'wanted' | 'verdict' | 'met'> & { readonly checker?: string })[];
@@ -19,19 +20,16 @@ export interface VerdictLabel {
  * Returns the display label for a run's verdict. Intended failures get their own labels, because the raw
  * verdicts would mislead: a run that fails as expected has the verdict `holds`, while a fork (a rerun with
  * changes) with the same failure has `broken`.
- * @param origin for a fork, the outcome of the original run
+ * @param originalRun for a fork, the outcome of the run that it changes
  */
-export function labelVerdict({ verdict, rows }: JudgedOutcome, origin?: JudgedOutcome): VerdictLabel {
+export function labelVerdict({ verdict, rows }: JudgedOutcome, originalRun?: JudgedOutcome): VerdictLabel {
   if (verdict === 'holds' && rows.some(isIntendedFailure))
     return { style: 'intended', text: 'fails as intended' };
-  const intendedCheckers = (origin?.rows ?? []).filter(isIntendedFailure).map(({ checker }) => checker);
-  const unmetRows = rows.filter(({ met }) => !met);
-  if (
-    verdict === 'broken' &&
-    unmetRows.length > 0 &&
-    unmetRows.every(({ checker }) => intendedCheckers.includes(checker))
-  )
-    return { style: 'intended', text: 'still fails' };
+  const intendedCheckers = (originalRun?.rows ?? []).filter(isIntendedFailure).map(({ checker }) => checker);
+  const unmetCheckers = rows.filter(({ met }) => !met).map(({ checker }) => checker);
+  const failsLikeOriginal =
+    unmetCheckers.length > 0 && unmetCheckers.every((checker) => intendedCheckers.includes(checker));
+  if (verdict === 'broken' && failsLikeOriginal) return { style: 'intended', text: 'still fails' };
   return { style: verdict, text: verdict };
 }
 

@@ -1,21 +1,25 @@
 import type { JudgedRow } from '../../explore/judge.ts';
 import { formatEvent } from './events.ts';
 import type { Paint } from './paint.ts';
-import type { Cell } from './table.ts';
-import { formatTable, INDENT_CELL } from './table.ts';
+import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
 
 /** The maximum number of events printed as evidence for a failure. `result.json` has all of them. */
 const MAX_EVENTS = 8;
 
-/** Formats a row per checker: a pass mark, the checker's name, the expected verdict, and what it observed. */
+/**
+ * Formats a row per checker: whether the testcase's claim about it was `met`, its name, the claimed verdict
+ * (`wanted`), and what it observed (`seen`).
+ */
 export function formatVerdicts(rows: readonly JudgedRow[], paint: Paint): readonly string[] {
   return formatTable(
     rows.map((row) => [
       INDENT_CELL,
-      createMark(row, paint),
+      row.met || row.verdict !== 'undecided'
+        ? createStatusCell(row.met, paint)
+        : { text: '?', paint: paint.strong },
       { text: row.checker },
       { text: row.wanted },
-      { text: formatSeen(row), paint: paint.faint },
+      { text: formatObservation(row), paint: paint.faint },
     ]),
   );
 }
@@ -27,7 +31,7 @@ export function formatVerdicts(rows: readonly JudgedRow[], paint: Paint): readon
 export function formatWitnesses(rows: readonly JudgedRow[], paint: Paint): readonly string[] {
   const expectedFailures = rows.filter(({ met, witness }) => met && witness !== undefined);
   return [
-    ...rows.filter(({ met }) => !met).flatMap((row) => ['', ...formatWitness(row, paint)]),
+    ...rows.filter(({ met }) => !met).flatMap((row) => ['', ...formatUnmetClaim(row, paint)]),
     ...(expectedFailures.length === 0 ? [] : ['']),
     ...expectedFailures.map(
       ({ checker, witness }) => `  ${paint.strong(checker)}, broken as claimed: ${witness?.why}`,
@@ -35,12 +39,12 @@ export function formatWitnesses(rows: readonly JudgedRow[], paint: Paint): reado
   ];
 }
 
-function formatWitness(row: JudgedRow, paint: Paint): readonly string[] {
+function formatUnmetClaim(row: JudgedRow, paint: Paint): readonly string[] {
   const { checker, wanted, verdict, witness, seen } = row;
   if (witness === undefined) {
     return verdict === 'undecided'
       ? [`  ${paint.strong(checker)} could not be judged: ${seen}`]
-      : [`  ${paint.bad(checker)} should be ${wanted}, and it holds`];
+      : [`  ${paint.bad(checker)} was expected to be ${wanted}, but it holds`];
   }
   const events = witness.events
     .slice(0, MAX_EVENTS)
@@ -54,13 +58,8 @@ function formatWitness(row: JudgedRow, paint: Paint): readonly string[] {
 }
 
 /** Formats what a checker observed, prefixed with the verdict unless that is the expected one. */
-function formatSeen({ seen, verdict, wanted }: JudgedRow): string {
+function formatObservation({ seen, verdict, wanted }: JudgedRow): string {
   if (verdict === 'undecided') return `undecided: ${seen}`;
   const isExpected = verdict === (wanted === 'broken' ? 'broken' : 'holds');
   return isExpected ? seen : `${verdict}: ${seen}`;
-}
-
-function createMark({ met, verdict }: JudgedRow, paint: Paint): Cell {
-  if (met) return { text: '✓', paint: paint.good };
-  return verdict === 'undecided' ? { text: '?', paint: paint.strong } : { text: '✗', paint: paint.bad };
 }

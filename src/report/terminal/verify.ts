@@ -3,9 +3,7 @@ import { count } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatTable } from './table.ts';
 
-/**
- * The result of a determinism check, which runs a testcase twice with the same seed and compares the events.
- */
+/** The result of a determinism check, which runs a testcase twice with one seed and compares the events. */
 export interface Verification {
   /** The run in this process. */
   readonly here: RunDigests;
@@ -13,10 +11,7 @@ export interface Verification {
   readonly there: RunDigests;
   /** The range of events in which the runs diverge; undefined if they are equal. */
   readonly window: EventRange | undefined;
-  /**
-   * The first event whose hash differs; undefined if the runs are equal or the difference did not recur on a
-   * retry.
-   */
+  /** The first event whose hash differs; undefined if the runs are equal, or were equal on a retry. */
   readonly first: Divergence | undefined;
   /** The first event whose text differs. */
   readonly visible: Divergence | undefined;
@@ -31,9 +26,7 @@ export interface VerifiedRun {
   readonly command: string;
 }
 
-/**
- * Formats the output of `orrery verify`: the digests (event hashes) of both runs, and where the runs diverge.
- */
+/** Formats the output of `orrery verify`: the digests (event hashes) of both runs, and where they diverge. */
 export function formatVerification(
   verification: Verification,
   run: VerifiedRun,
@@ -42,7 +35,7 @@ export function formatVerification(
   const { here, there, window } = verification;
   const digestLines = formatTable(
     [
-      ['here', here.digest, `${count(here.events, 'event')}`],
+      ['here', here.digest, count(here.events, 'event')],
       ['there', there.digest, `${count(there.events, 'event')}, in another process with ${run.environment}`],
     ].map((row) => row.map((text) => ({ text }))),
   );
@@ -61,20 +54,20 @@ function formatDifference(
   window: EventRange,
   paint: Paint,
 ): readonly string[] {
-  // `first` and `visible` are found by a second attempt, which reruns both sides and compares `window` event
-  // by event.
-  const prefix = `  ${paint.bad('different')}: first`;
+  // `window` lies between two checkpoints, the intermediate digests of a run. A second attempt reruns both
+  // sides and compares it event by event.
+  const label = `  ${paint.bad('different')}:`;
   if (first === undefined) {
     return [
-      `${prefix} among the events ${window.from + 1} to ${window.to}, but not in a second attempt:`,
+      `${label} first among the events ${window.from + 1} to ${window.to}, but not in a second attempt:`,
       '  something other than the seed influences the run, and not always in the same way',
     ];
   }
-  if (first.here !== first.there) return [`${prefix} at event ${first.event}`, ...formatSides(first)];
-  const sameTextLine = `${prefix} at event ${first.event}, whose text is the same in both: ${first.here}`;
+  if (first.here !== first.there) return [`${label} first at event ${first.event}`, ...formatSides(first)];
+  const sameTextLine = `${label} first at event ${first.event}, whose text is the same in both: ${first.here}`;
   return visible === undefined
-    ? [sameTextLine, '  no later event up to the next checkpoint has another text: only the hashing differs']
-    : [sameTextLine, `  the first event with another text is ${visible.event}`, ...formatSides(visible)];
+    ? [sameTextLine, '  no later event up to the next checkpoint differs in text: only the hashing differs']
+    : [sameTextLine, `  the first event that differs in text is ${visible.event}`, ...formatSides(visible)];
 }
 
 function formatSides({ here, there }: Divergence): readonly string[] {

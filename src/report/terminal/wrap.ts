@@ -1,7 +1,5 @@
-/**
- * Word-wraps each line of `text` at `columns`, for help output. Continuations of list entries get a hanging
- * indent.
- */
+import { measureWidth } from './table.ts';
+/** Word-wraps each line of help output at `columns`. Continuations of list entries get a hanging indent. */
 export function wrapLines(text: string, columns: number): string {
   return text
     .split('\n')
@@ -26,9 +24,4 @@ function wrapLine(line: string, columns: number): readonly string[] {
     }
   }
   return [...lines, currentLine];
-}
-
-/** Returns the display width of a text, counting one column per code point. */
-function measureWidth(text: string): number {
-  return [...text].length;
 }
