@@ -12,11 +12,9 @@ import { PLAYER, Player } from './player/player.ts';
 import RunView from './player/run-view.vue';
 import { useClock } from './player/use-clock.ts';
 import PageHeader from './shell/page-header.vue';
-import { useCopy } from './shell/use-copy.ts';
 import { useDroppedFiles } from './shell/use-dropped-files.ts';
-import { useKeys } from './shell/use-keys.ts';
+import { useKeyboardShortcuts } from './shell/use-keyboard-shortcuts.ts';
 import { SimulatorThreads } from './simulator/simulator-threads.ts';
-import { useTheme } from './style/use-theme.ts';
 
 const HistoryView = defineAsyncComponent(() => import('./histories/history-view.vue'));
 /** Components for the optional tabs, all of which a simulated run supports. */
@@ -34,18 +32,16 @@ const simulator = new SimulatorThreads(
 const player = new Player(simulator);
 provide(PLAYER, player);
 useClock(player);
-const theme = useTheme();
-const { copyStatus, copy } = useCopy();
 
 /** The testcase to open if the URL does not specify one. */
 const DEFAULT_TESTCASE = 'read.conf';
 const tab = ref<Tab>('story');
 const showLessons = ref(false);
 
-const urlSync = useUrlSync(player, tab, () => openTestcase(DEFAULT_TESTCASE, undefined));
+const urlSync = useUrlSync(player, tab, () => openTestcase(DEFAULT_TESTCASE));
 const { linkProblem } = urlSync;
 const findings = useFindings(player, () => urlSync.linkHasTime);
-useKeys(player, findings);
+useKeyboardShortcuts(player, findings);
 const isDraggingFile = useDroppedFiles(player);
 
 /** Opens the testcase that the user picked, and clears the error of a previous link. */
@@ -55,24 +51,16 @@ async function selectTestcase(file: string, seed: number | undefined) {
 }
 
 /** Runs a bundled testcase, or reruns the current one with a different seed. */
-async function openTestcase(file: string, seed: number | undefined) {
+async function openTestcase(file: string, seed?: number) {
   // The text of the open testcase wins, since it may come from a link or a dropped file.
   const shownText = player.request.value?.file === file ? player.request.value.text : undefined;
   const text = shownText ?? (await import('./testcases/bundled-testcases.ts')).testcases.get(file);
   if (text !== undefined) await player.open({ file, text, seed, changes: [] });
 }
-
-async function copyLink() {
-  await urlSync.write();
-  await copy(location.href);
-}
 </script>
 
 <template>
-  <PageHeader
-    :theme="theme"
-    @run="selectTestcase" @theme="theme = $event" @lessons="showLessons = !showLessons"
-  />
+  <PageHeader @run="selectTestcase" @lessons="showLessons = !showLessons" />
   <main class="run-page" :aria-busy="player.isBusy.value">
     <p v-if="linkProblem" role="alert" class="alert panel">{{ linkProblem }}</p>
     <p v-else-if="player.errorMessage.value" role="alert" class="alert panel" data-mistake>
@@ -83,7 +71,10 @@ async function copyLink() {
         class="small muted">{{ Math.round(player.progress.value * 100) }} % simulated</span> <button
         type="button" class="small" data-cancel @click="simulator.cancel()">Cancel</button>
     </p>
-    <LessonGuide v-if="showLessons" @close="showLessons = false" @run="openTestcase" @tab="tab = $event" />
+    <LessonGuide
+      v-if="showLessons"
+      @close="showLessons = false" @run="openTestcase" @select-tab="tab = $event"
+    />
     <HistoryView
       v-if="player.history.value"
       :history="player.history.value" can-close
@@ -91,8 +82,7 @@ async function copyLink() {
     />
     <RunView
       v-else-if="player.currentBranch.value" v-model="tab"
-      :findings="findings" :panels="PANELS" :copy-status="copyStatus"
-      @share="copyLink"
+      :findings="findings" :panels="PANELS" :url-sync="urlSync"
     />
     <p v-else class="muted loading" role="status">{{ player.isBusy.value ? 'simulating …' : '' }}</p>
   </main>
@@ -107,7 +97,7 @@ async function copyLink() {
   overflow-wrap: anywhere;
 }
 .progress { display: flex; align-items: center; gap: 0.8rem; }
-progress { flex: 1; height: 6px; accent-color: var(--brass); }
+progress { flex: 1; height: 6px; accent-color: var(--accent); }
 .loading { min-height: 50vh; display: grid; place-items: center; }
 .drop {
   position: fixed;
@@ -116,9 +106,9 @@ progress { flex: 1; height: 6px; accent-color: var(--brass); }
   display: grid;
   place-items: center;
   margin: 0;
-  border: 2px dashed var(--brass);
+  border: 2px dashed var(--accent);
   border-radius: 16px;
-  background: color-mix(in srgb, var(--ground) 82%, transparent);
+  background: color-mix(in srgb, var(--background) 82%, transparent);
   font: 400 1.6rem var(--serif);
   pointer-events: none;
 }

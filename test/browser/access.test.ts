@@ -32,7 +32,7 @@ inBrowser('axe finds no accessibility problem in any panel, dark and light, wide
 inBrowser('the keyboard alone plays, steps, chooses a node and opens a panel', async (t) => {
   const { page } = await open();
   await page.locator('[data-digest]').waitFor();
-  const at = async () => Number(await page.locator('[data-at]').getAttribute('data-at'));
+  const at = async () => Number(await page.locator('[data-event-count]').getAttribute('data-event-count'));
   await page.keyboard.press('End');
   const end = await at();
   t.true(end > 1000);
@@ -90,8 +90,8 @@ inBrowser(
   'on a phone all tabs are in sight, and the names on both rings of a fork are 10 pixels high',
   async (t) => {
     const { page } = await open('', { width: 390, height: 844 });
-    await page.locator('[data-undo]').click();
-    await page.locator('[data-parting]').waitFor();
+    await page.locator('[data-fork-without-cause]').click();
+    await page.locator('[data-divergence]').waitFor();
     const last = await page.getByRole('tab').last().boundingBox();
     t.true(last !== null && last.x + last.width <= 390 - 12);
     const smallest = `Math.min(...[...document.querySelectorAll('.ring .name')].map(

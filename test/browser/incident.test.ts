@@ -11,9 +11,9 @@ inBrowser('a fault of a cluster with flight records is replayed in the player', 
   const cluster = await TestCluster.start(3, ['--flight', join(temporaryFolder(t), 'all.rec')]);
   try {
     const { page, complaints } = await openAt(`${cluster.controller}/`);
-    await page.locator('[data-card][data-life="up"]').nth(2).waitFor(PATIENCE);
-    await page.locator('[data-do="put"]').click();
-    await page.locator('[data-held]', { hasText: '3 of 3 nodes have it' }).waitFor(PATIENCE);
+    await page.locator('[data-card][data-node-state="up"]').nth(2).waitFor(PATIENCE);
+    await page.locator('[data-action="put"]').click();
+    await page.locator('[data-holders]', { hasText: '3 of 3 nodes have it' }).waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Kill n3' }).click();
     await page.locator('[data-agree]').click();
     await page.locator('[data-fault="3"] td:last-child', { hasText: /^\d+$/ }).waitFor(PATIENCE);
@@ -24,7 +24,7 @@ inBrowser('a fault of a cluster with flight records is replayed in the player', 
     await page.locator('[data-event-search]').fill('greeting');
     await page.locator('[data-events] li', { hasText: 'greeting' }).first().waitFor(PATIENCE);
     const link = page.url();
-    await page.locator('[data-back]').click();
+    await page.locator('[data-back-to-live]').click();
     await page.locator('[data-safety]').waitFor(PATIENCE);
     t.deepEqual(complaints, []);
     await page.close();

@@ -24,11 +24,11 @@ const cards = (page: Page, of = '') => page.locator(`[data-card]${of}`);
 const put = async (page: Page, key: string, value: string): Promise<void> => {
   await page.locator('[data-key]').fill(key);
   await page.locator('[data-value]').fill(value);
-  await page.locator('[data-do="put"]').click();
+  await page.locator('[data-action="put"]').click();
 };
 const green = async (page: Page, count: number): Promise<void> => {
   await until(`${count} green cards`, async () =>
-    (await cards(page, '[data-life="up"]').count()) === count && (await cards(page).count()) === count
+    (await cards(page, '[data-node-state="up"]').count()) === count && (await cards(page).count()) === count
       ? true
       : undefined,
   );
@@ -51,10 +51,10 @@ inBrowser(
     const { page, complaints } = await openAt(`${cluster.controller}/`);
     await green(page, SIZE);
     await put(page, BAIT, BAIT);
-    await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
-    const holders = cards(page, '[data-holds="true"]');
+    await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
+    const holders = cards(page, '[data-has-key="true"]');
     t.is(await holders.count(), 3);
-    t.deepEqual((await holders.locator('.place').allTextContents()).toSorted(), [
+    t.deepEqual((await holders.locator('.role').allTextContents()).toSorted(), [
       'PRIMARY',
       'SECONDARY',
       'TERTIARY',
@@ -63,15 +63,15 @@ inBrowser(
     await stored.nth(2).waitFor(PATIENCE);
     t.is(new Set(await stored.locator('td:last-child').allTextContents()).size, 1);
     const node = await holders.first().getAttribute('data-card');
-    await holders.first().locator('.face').click();
+    await holders.first().locator('.summary-button').click();
     await page.locator('[data-keys]', { hasText: `Keys on n${node}` }).waitFor(PATIENCE);
     await page.locator('[data-keys] li', { hasText: BAIT }).waitFor(PATIENCE);
-    await page.locator('[data-do="get"]').click();
-    await page.locator('[data-told]', { hasText: JSON.stringify(BAIT) }).waitFor(PATIENCE);
+    await page.locator('[data-action="get"]').click();
+    await page.locator('[data-request-status]', { hasText: JSON.stringify(BAIT) }).waitFor(PATIENCE);
     t.is(await page.locator('main img, main script').count(), 0);
     t.is(await page.evaluate('window.hacked'), undefined);
-    await page.locator('[data-do="delete"]').click();
-    await page.locator('[data-held]', { hasText: `0 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
+    await page.locator('[data-action="delete"]').click();
+    await page.locator('[data-holders]', { hasText: `0 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
     t.deepEqual(complaints, []);
     await page.close();
   },
@@ -83,11 +83,11 @@ inBrowser(
     t.timeout(2 * PATIENCE.timeout);
     const { page, complaints } = await openAt(`${cluster.controller}/`);
     await green(page, SIZE);
-    const red = cards(page, '[data-card="3"][data-life="gone"]');
+    const red = cards(page, '[data-card="3"][data-node-state="gone"]');
     await Promise.all([red.waitFor(PATIENCE), cluster.kill([3])]);
     await green(page, SIZE);
     t.regex((await cards(page, '[data-card="3"]').textContent()) ?? '', /started 2 times/);
-    const gone = cards(page, '[data-card="2"][data-life="gone"]').waitFor(PATIENCE);
+    const gone = cards(page, '[data-card="2"][data-node-state="gone"]').waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Kill n2' }).click();
     await page.locator('[data-confirm]', { hasText: 'What is on its disk stays' }).waitFor();
     await page.locator('[data-agree]').click();
@@ -105,7 +105,7 @@ inBrowser(
     const { page, complaints } = await openAt(`${cluster.controller}/`);
     await green(page, SIZE);
     await page.getByRole('button', { name: 'Pause n3' }).click();
-    await cards(page, '[data-card="3"][data-life="paused"]').waitFor(PATIENCE);
+    await cards(page, '[data-card="3"][data-node-state="paused"]').waitFor(PATIENCE);
     await cards(page, '[data-card="3"]').filter({ hasText: 'suspected by n1, n2, n4, n5' }).waitFor(PATIENCE);
     await page.locator('svg [data-node="3"][aria-label*="suspected"]').waitFor(PATIENCE);
     const fault = page.locator('[data-fault="3"]').first();
@@ -114,13 +114,13 @@ inBrowser(
     await page.locator('[data-unrecorded]', { hasText: '--flight FILE' }).waitFor(PATIENCE);
     t.is(await page.locator('[data-replay]').count(), 0);
     await fault.locator('td:nth-child(2)', { hasText: /^\d+$/ }).waitFor(PATIENCE);
-    await page.locator('[data-do="random"]').click();
+    await page.locator('[data-action="random"]').click();
     await cards(page)
       .filter({ hasText: /[1-9]\d* hints/ })
       .first()
       .waitFor(PATIENCE);
     // What it said last of the others: then nobody was suspected.
-    await cards(page, '[data-card="3"]').locator('.face').click();
+    await cards(page, '[data-card="3"]').locator('.summary-button').click();
     await page.locator('svg [data-node="3"]:not([aria-label*="suspected"])').waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Continue n3' }).click();
     await green(page, SIZE);
@@ -149,7 +149,7 @@ inBrowser(
     const records = page.locator('[data-record]', { hasText: '"second"' });
     await records.nth(2).waitFor(PATIENCE);
     t.regex((await records.first().textContent()) ?? '', /^n\dPRIMARY"second"\d+@2\.\d+$/);
-    await page.locator('[data-do="delete"]').click();
+    await page.locator('[data-action="delete"]').click();
     await page.locator('[data-record]', { hasText: 'deleted' }).nth(2).waitFor(PATIENCE);
     t.deepEqual(complaints, []);
     await page.close();
@@ -161,10 +161,10 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   const { page, complaints } = await openAt(`${cluster.controller}/`);
   await green(page, SIZE);
   await put(page, 'greeting', 'hello');
-  await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
+  await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   const safety = page.locator('[data-safety]');
   await safety.getByText(/^(All \d+ keys are|greeting is) safe$/).waitFor(PATIENCE);
-  const names = await cards(page, '[data-holds="true"]').evaluateAll((found) =>
+  const names = await cards(page, '[data-has-key="true"]').evaluateAll((found) =>
     found.map((card) => card.getAttribute('data-card')),
   );
   const [first = '', second = ''] = names.map(String);
@@ -174,7 +174,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
     .getByText(new RegExp(`cannot be read: n${first} and n${second} do not reply`))
     .waitFor(PATIENCE);
   await page
-    .locator('[data-held]', {
+    .locator('[data-holders]', {
       hasText: `stored on n${names[2]}; n${first} and n${second} had it when last seen`,
     })
     .waitFor(PATIENCE);
@@ -186,8 +186,8 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
     (await page.locator('[data-outlook]').textContent()) ?? '',
     /^Nothing is known to be lost.*readable again when/,
   );
-  await page.locator('[data-do="get"]').click();
-  const told = page.locator('[data-told]', { hasText: /^get greeting: / });
+  await page.locator('[data-action="get"]').click();
+  const told = page.locator('[data-request-status]', { hasText: /^get greeting: / });
   await told.filter({ hasNotText: '…' }).waitFor(PATIENCE);
   t.regex(
     (await told.textContent()) ?? '',
@@ -202,7 +202,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await page.locator('[data-agree]').click();
   await green(page, SIZE);
   await safety.getByText(/^(All \d+ keys are|greeting is) safe$/).waitFor(PATIENCE);
-  await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
+  await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   t.regex(
     (await page.locator('[data-hour]').getAttribute('aria-label')) ?? '',
     new RegExp(`n${first}( n\\d)* n${second}( n\\d)* paused`),
@@ -220,7 +220,7 @@ inBrowser('the menu of a node on the ring pauses it, and its record is dated fro
   const { page } = await openAt(`${cluster.controller}/`);
   await green(page, SIZE);
   await put(page, 'idle', '1');
-  await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
+  await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   const node = await page.locator('[data-record]').first().getAttribute('data-record');
   // An idle cluster sends no updates, so these requests are the page's own.
   for (let nth = 0; nth < 5; nth += 1) await page.waitForResponse(/\/cluster\/records\/idle/);
@@ -286,7 +286,7 @@ inBrowser(
     await page.reload();
     await green(page, SIZE);
     await put(page, 'seen', '1');
-    await cards(page).first().locator('.face').click();
+    await cards(page).first().locator('.summary-button').click();
     await page.locator('[data-record]').nth(2).waitFor(PATIENCE);
     await page.addScriptTag({ path: axe });
     for (const [theme, width] of [
@@ -312,21 +312,23 @@ inBrowser('keys and values of any kind are shown as text', async (t) => {
   const odd = ['__proto__', '\u{1f469}\u200d\u{1f680}\u202e', 'a/../b?c#d%2f', 'javascript:alert(1)'];
   for (const key of odd) {
     await put(page, key, 'x');
-    await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
-    await page.locator('[data-do="get"]').click();
+    await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
+    await page.locator('[data-action="get"]').click();
     await page
-      .locator('[data-told]', { hasText: `get ${key.replace('\u202e', '\ufffd')}: "x"` })
+      .locator('[data-request-status]', { hasText: `get ${key.replace('\u202e', '\ufffd')}: "x"` })
       .waitFor(PATIENCE);
   }
   await put(page, 'large', 'v'.repeat(1_000_000));
-  await page.locator('[data-told]', { hasText: /put large: \d replicas have it/ }).waitFor(PATIENCE);
-  await page.locator('[data-do="get"]').click();
-  await page.locator('[data-told]', { hasText: '(1000002 characters)' }).waitFor(PATIENCE);
+  await page
+    .locator('[data-request-status]', { hasText: /put large: \d replicas have it/ })
+    .waitFor(PATIENCE);
+  await page.locator('[data-action="get"]').click();
+  await page.locator('[data-request-status]', { hasText: '(1000002 characters)' }).waitFor(PATIENCE);
   await put(page, '..', 'x');
-  await page.locator('[data-told]', { hasText: 'no browser can ask for' }).waitFor(PATIENCE);
+  await page.locator('[data-request-status]', { hasText: 'a browser cannot use the key' }).waitFor(PATIENCE);
   t.deepEqual(complaints, []);
   await put(page, 'number', '9007199254740993');
-  await page.locator('[data-told]', { hasText: /9007199254740993 does not fit/ }).waitFor(PATIENCE);
+  await page.locator('[data-request-status]', { hasText: /9007199254740993 does not fit/ }).waitFor(PATIENCE);
   await page.close();
 });
 
@@ -334,8 +336,8 @@ inBrowser('a key that changes the direction of text scrambles no sentence', asyn
   const { page } = await openAt(`${cluster.controller}/`);
   await page.locator('[data-safety].safe, [data-safety].degraded').waitFor(PATIENCE);
   await put(page, 'אב\u202e', 'hello');
-  await page.locator('[data-told]', { hasText: 'replicas have it' }).waitFor(PATIENCE);
-  t.regex((await page.locator('[data-told]').textContent()) ?? '', /^put \u2067אב\u2069\ufffd: /);
+  await page.locator('[data-request-status]', { hasText: 'replicas have it' }).waitFor(PATIENCE);
+  t.regex((await page.locator('[data-request-status]').textContent()) ?? '', /^put \u2067אב\u2069\ufffd: /);
   t.notRegex((await page.locator('main').textContent()) ?? '', /\u202e/);
   await page.close();
 });
@@ -352,8 +354,8 @@ inBrowser('a cluster with a token shows nothing before it is entered', async (t)
     }
     await green(page, 1);
     await put(page, 'k', '1');
-    await page.locator('[data-held]', { hasText: '1 of 1 nodes' }).waitFor(PATIENCE);
-    await page.locator('[data-do="get"]').click();
+    await page.locator('[data-holders]', { hasText: '1 of 1 nodes' }).waitFor(PATIENCE);
+    await page.locator('[data-action="get"]').click();
     await cards(page, '[data-card="1"]').filter({ hasText: '1 cached' }).waitFor(PATIENCE);
     await page.close();
     t.is((await send('GET', `${guarded.controller}/cluster/events`)).status, 401);

@@ -75,7 +75,7 @@ inBrowser('the server of the page runs services and their forks, and a link reop
   const { page, complaints } = await openAt(line);
   await page.getByRole('heading', { name: /^bank1 broke its claim “an order is charged once”/ }).waitFor();
   await page.locator('[data-node="1"]', { hasText: 'redis1' }).waitFor();
-  await page.locator('[data-undo]').click();
+  await page.locator('[data-fork-without-cause]').click();
   await page.locator('[data-branch]').nth(1).waitFor();
   t.regex(
     (await page.locator('[data-headline]').textContent()) ?? '',
@@ -88,7 +88,7 @@ inBrowser('the server of the page runs services and their forks, and a link reop
   await page.locator(`[data-digest]:not(:text-is("${digest}"))`).waitFor();
   const linked = await openAt(link);
   await linked.page.locator(`[data-digest]:text-is("${digest}")`).waitFor();
-  t.is(await linked.page.locator('[data-promise]').textContent(), '= as promised by the link');
+  t.is((await linked.page.locator('[data-digest-check]').textContent())?.trim(), '= digest matches the link');
   await linked.page.close();
   const other = await openAt(link.replace(/seed=\d+/, 'seed=99'));
   await other.page.locator('[data-mistake]', { hasText: 'start orrery play with --seed 99' }).waitFor();

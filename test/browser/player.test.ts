@@ -95,13 +95,16 @@ inBrowser(
     await timeIs(page, 60.5);
     await page.locator('[data-node="1"]').click();
     await page.getByRole('menuitem', { name: 'Crash' }).click();
-    await page.locator('[data-parting]').waitFor();
+    await page.locator('[data-divergence]').waitFor();
     const forked = await page.locator('[data-digest]').textContent();
     const changes = [{ at: 60, crash: 'n1' }];
     const order = { file: 'singlefailure.conf', text: textOf('singlefailure.conf'), seed: 1, changes };
     t.is(forked, playScenario(buildScenario(order)).playback.outcome.digest);
     t.not(forked, before);
-    t.regex((await page.locator('[data-parting]').textContent()) ?? '', /parts from as written at tick 60/);
+    t.regex(
+      (await page.locator('[data-divergence]').textContent()) ?? '',
+      /diverges from as written at tick 60/,
+    );
     await fileHas(page, /at: 60, crash: n1/);
     await page.locator('[data-branch]').first().click();
     await fileHas(page, /faults:(?!.*at: 60, crash: n1)/s);
@@ -112,8 +115,8 @@ inBrowser(
     await page.close();
     const again = await open(link);
     await again.page.locator(`[data-digest]:text-is("${forked}")`).waitFor();
-    const promise = again.page.locator('[data-promise]');
-    t.is(await promise.textContent(), '= as promised by the link');
+    const promise = again.page.locator('[data-digest-check]');
+    t.is(await promise.textContent(), '= digest matches the link');
     await again.page.locator('[data-branch]').first().click();
     t.is(await promise.count(), 0, 'the link describes the other branch');
     t.deepEqual([...complaints, ...again.complaints], []);
@@ -160,7 +163,7 @@ inBrowser('if the browser does not allow copying, the page says what to do', asy
   await digestOn(page);
   await page.evaluate(`Object.defineProperty(navigator, 'clipboard', { value: undefined })`);
   await page.locator('[data-share]').click();
-  await page.locator('[data-share]', { hasText: 'Copy it from the address line' }).waitFor();
+  await page.locator('[data-share]', { hasText: 'Copy it from the address bar' }).waitFor();
   await page.locator('[data-tab="scenario"]').click();
   await page.locator('[data-copy]:enabled').waitFor();
   await page.locator('[data-copy]').click();

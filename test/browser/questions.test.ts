@@ -28,12 +28,12 @@ inBrowser('why did the read at tick 225 fail? the page says it in its first sent
 
 inBrowser('what if they had not? the fork plays at once, and says that the read succeeds', async (t) => {
   const { page, complaints } = await open(linkTo('read.conf'));
-  await page.locator('[data-undo]').click();
+  await page.locator('[data-fork-without-cause]').click();
   await headline(page).getByText('“read 0FsU9” at tick 225 succeeds now').waitFor();
   // Only playing leads there, and it may be over already.
   const time = page.locator('[data-time]');
   while (Number(await time.inputValue()) < 230) await page.waitForTimeout(50);
-  await page.locator('[data-node="2"][aria-label*="not so in the run beside"]').first().waitFor();
+  await page.locator('[data-node="2"][aria-label*="differs in the compared run"]').first().waitFor();
   t.deepEqual(complaints, []);
   await page.close();
 });
@@ -58,7 +58,7 @@ inBrowser('a moment that is shared opens elsewhere: run, changes, time, stretch,
   await headline(page).getByText('failed at tick 225').waitFor();
   await page.locator('[data-node="9"]').click();
   await page.getByRole('menuitem', { name: 'Pause' }).click();
-  await page.locator('[data-parting]').waitFor();
+  await page.locator('[data-divergence]').waitFor();
   await page.locator('[data-tab="nodes"]').click();
   await page.locator('[data-card="6"]').click();
   // The fork plays at once, and may have come to its end.
@@ -71,7 +71,7 @@ inBrowser('a moment that is shared opens elsewhere: run, changes, time, stretch,
   await page.close();
   const again = await open(new URL(link).hash);
   await again.page.locator(`[data-digest]:text-is("${digest}")`).waitFor();
-  t.is(await again.page.locator('[data-promise]').textContent(), '= as promised by the link');
+  t.is(await again.page.locator('[data-digest-check]').textContent(), '= digest matches the link');
   await headline(again.page).getByText('n9 is paused at 225').waitFor();
   await again.page.getByRole('button', { name: 'whole run' }).waitFor();
   await again.page.locator('[data-card="6"][aria-pressed="true"]').waitFor();
@@ -228,7 +228,7 @@ inBrowser('the search reads why a testcase exists and its source, and shows its 
 
 inBrowser('a link to a fork shows no run until the fork is ready', async (t) => {
   const { page } = await open(linkTo('read.conf'));
-  await page.locator('[data-undo]').click();
+  await page.locator('[data-fork-without-cause]').click();
   await page.waitForURL(/changes=/);
   const digest = await page.locator('[data-digest]').textContent();
   await page.addInitScript(`{
@@ -246,10 +246,10 @@ inBrowser('a link to a fork shows no run until the fork is ready', async (t) => 
 
 inBrowser('lessons push the rings of a fork down, and their text stays off the band', async (t) => {
   const { page } = await open(linkTo('read.conf'), { width: 1024, height: 700 });
-  await page.locator('[data-undo]').click();
-  await page.locator('[data-parting]').waitFor();
+  await page.locator('[data-fork-without-cause]').click();
+  await page.locator('[data-divergence]').waitFor();
   await page.getByRole('button', { name: 'Lessons' }).click();
-  await page.getByText('Ten lessons').waitFor();
+  await page.getByText('10 lessons').waitFor();
   const band = await page.locator('[data-band]').last().boundingBox();
   const label = await page.locator('.ring .label').first().boundingBox();
   t.true(band !== null && label !== null && label.y > band.y + band.height);

@@ -74,7 +74,7 @@ inBrowser('for a fork, a report prints the command', async (t) => {
   const command = await page.locator('[data-command] code').textContent();
   t.regex(command ?? '', /play \S*read\.conf --seed 1 --change '\{"at":225,"crash":"n9"[^']*\}'$/);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'What if they had not?' }).click();
+  await page.getByRole('button', { name: 'What if these nodes had not failed?' }).click();
   t.regex(
     (await page.locator('[data-command] code').textContent()) ?? '',
     /--change '\{"at":225,"without":\[/,

@@ -38,8 +38,8 @@ const PICTURES: readonly Picture[] = [
     height: 800,
     scheme: 'light',
     pose: async (page) => {
-      await page.locator('[data-undo]').click();
-      await page.locator('[data-parting]').waitFor();
+      await page.locator('[data-fork-without-cause]').click();
+      await page.locator('[data-divergence]').waitFor();
       await timeTo(page, 236.5);
     },
   },
@@ -90,12 +90,12 @@ async function takeLive(browser: Browser): Promise<void> {
       reducedMotion: 'reduce',
     });
     await page.goto(`${cluster.controller}/`);
-    await page.locator('[data-card="5"][data-life="up"]').waitFor();
-    await page.locator('[data-do="random"]').click();
-    await page.locator('[data-told]', { hasText: 'were written' }).waitFor();
+    await page.locator('[data-card="5"][data-node-state="up"]').waitFor();
+    await page.locator('[data-action="random"]').click();
+    await page.locator('[data-request-status]', { hasText: 'were written' }).waitFor();
     await page.getByRole('button', { name: 'Pause n4' }).click();
     await page.locator('[data-fault="4"] .detection').waitFor();
-    await page.locator('[data-do="put"]').click();
+    await page.locator('[data-action="put"]').click();
     await page.locator('[data-record]').nth(2).waitFor();
     await page.locator('[data-keys] button', { hasText: 'greeting' }).waitFor();
     await page.mouse.click(1, 1);

@@ -35,7 +35,7 @@ test('no bar covers another, and none that failed is left out while there is roo
   fc.assert(
     fc.property(bars, (drawn) => {
       const all = drawn.map(([from, took, isFailed]) => bar(from, took, isFailed));
-      const placed = placeBars(all, { from: 0, to: 1000 }, { width: 1000, lanes: 3 });
+      const placed = placeBars(all, { from: 0, to: 1000 }, { timelineWidth: 1000, laneCount: 3 });
       for (const one of placed)
         for (const other of placed)
           t.true(
@@ -45,7 +45,7 @@ test('no bar covers another, and none that failed is left out while there is roo
               other.x + other.width <= one.x,
           );
       const failed = all.filter(({ end }) => end === 'failed').length;
-      if (failed <= 3) t.is(placed.filter((one) => one.bar.end === 'failed').length, failed);
+      if (failed <= 3) t.is(placed.filter((one) => one.operation.end === 'failed').length, failed);
     }),
     { seed: 1, numRuns: 200 },
   );
@@ -53,8 +53,8 @@ test('no bar covers another, and none that failed is left out while there is roo
 
 test('a failed operation keeps room for its text among many others', (t) => {
   const all = Array.from({ length: 100 }, (_, nth) => bar(nth * 3, 2, nth === 20));
-  const placed = placeBars(all, { from: 0, to: 300 }, { width: 300, lanes: 3 });
-  t.true((placed.find((one) => one.bar.end === 'failed')?.labelSpace ?? 0) >= 90);
+  const placed = placeBars(all, { from: 0, to: 300 }, { timelineWidth: 300, laneCount: 3 });
+  t.true((placed.find((one) => one.operation.end === 'failed')?.labelSpace ?? 0) >= 90);
 });
 
 test('where the texts of faults would cover each other, that of the latest before the moment is shown', (t) => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { markViolations } from '../../src/dashboard/band/place-bars.ts';
+import { markViolations } from '../../src/dashboard/findings/finding-events.ts';
 import { EventTimes } from '../../src/dashboard/player/event-times.ts';
 import { Session } from '../../src/dashboard/simulator/session.ts';
 import { labelVerdict } from '../../src/report/terminal/verdict-label.ts';
@@ -12,7 +12,7 @@ const session = new Session();
 function opened(file: string, changes: Parameters<Session['open']>[0]['changes'] = []) {
   const text = readFileSync(join(repositoryRoot, 'testcases', file), 'utf8');
   const { run, film: playback } = session.open({ file, text, seed: 1, changes });
-  return { run, playback, ...session.findings(run) };
+  return { run, playback, ...session.getFindings(run) };
 }
 
 test('a failed read is explained by the replicas that had crashed', (t) => {
@@ -61,18 +61,19 @@ test('a testcase that shows a failure may hold once it is changed', (t) => {
 test('every step of a story has a moment, also one that follows from two events', (t) => {
   const { run, playback } = opened('museum/a-paused-node-answers-what-it-knew.yaml');
   const times = new EventTimes(playback.log, playback.outcome.endTick);
-  const lines = session.story(run, 0)?.lines ?? [];
+  const lines = session.explainFinding(run, 0)?.lines ?? [];
   t.true(lines.some(({ eventIndex }) => !Number.isInteger(eventIndex)));
   for (const { eventIndex, tick } of lines) t.is(Math.ceil(times.timeOf(eventIndex + 1)) - 1, tick);
 });
 
 test('one pass answers what the nodes hold of every key of a run', (t) => {
   const { run, playback } = opened('read.conf');
-  const counts = session.recordCounts(run);
-  for (const key of playback.keys.slice(0, 3)) t.is(session.holdings(run, key), session.holdings(run, key));
-  t.true(session.holdings(run, '0FsU9').some(({ value }) => value === 'value79'));
-  t.is(session.recordCounts(run), counts);
-  t.deepEqual(session.holdings(run, 'no key of the run'), []);
+  const counts = session.getRecordCounts(run);
+  for (const key of playback.keys.slice(0, 3))
+    t.is(session.getKeyHistory(run, key), session.getKeyHistory(run, key));
+  t.true(session.getKeyHistory(run, '0FsU9').some(({ value }) => value === 'value79'));
+  t.is(session.getRecordCounts(run), counts);
+  t.deepEqual(session.getKeyHistory(run, 'no key of the run'), []);
 });
 
 const PAUSED = 'museum/a-paused-node-answers-what-it-knew.yaml';

@@ -13,9 +13,9 @@ test('there are ten lessons, each with an existing testcase', (t) => {
   );
 });
 
-for (const { title, testcase, seed, steps } of LESSONS) {
+for (const { title, testcase, steps } of LESSONS) {
   test(`the lesson “${title}” goes forward within its run, and names what is there`, (t) => {
-    const { playback, scenario } = playTestcase(testcase, seed);
+    const { playback, scenario } = playTestcase(testcase);
     t.is(playback.outcome.verdict, 'holds');
     for (const [nth, { tick, node, key }] of steps.entries()) {
       t.true(tick < scenario.endTick, `tick ${tick} of ${scenario.endTick}`);

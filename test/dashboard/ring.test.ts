@@ -3,7 +3,7 @@ import {
   BADGE_RADIUS,
   BAND_RADIUS,
   CENTER,
-  drawBentLine,
+  createBentLinePath,
   placeBadge,
   placeNodes,
   pointAt,
@@ -25,12 +25,12 @@ function nearest(path: string): number {
 test('a line across the ring bends around the text at its centre, and a short one hardly bends', (t) => {
   for (let turn = 0; turn < 64; turn += 1) {
     const angle = (turn / 64) * 2 * Math.PI;
-    const path = drawBentLine(pointAt(0.7, BAND_RADIUS - 14), pointAt(0.7 + angle, 262));
+    const path = createBentLinePath(pointAt(0.7, BAND_RADIUS - 14), pointAt(0.7 + angle, 262));
     t.true(nearest(path) > 90, `${turn}: ${nearest(path)}`);
   }
   const [x, y] = pointAt(0.7, 227);
   const [, , cx = 0, cy = 0] =
-    drawBentLine(pointAt(0.7, 192), pointAt(0.7, 262))
+    createBentLinePath(pointAt(0.7, 192), pointAt(0.7, 262))
       .match(/[\d.]+/g)
       ?.map(Number) ?? [];
   t.true(Math.hypot(cx - x, cy - y) < 1);
@@ -39,7 +39,7 @@ test('a line across the ring bends around the text at its centre, and a short on
 test('among 100 nodes the badge of a replica covers no node', (t) => {
   const nodes = placeNodes(
     Array.from({ length: 100 }, (_, nth) => nth + 1),
-    1,
+    'by-token',
   );
   for (const [nth, node] of nodes.entries()) {
     const [right, down] = placeBadge(node, 'top', nth % 3);

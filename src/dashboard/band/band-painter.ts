@@ -13,13 +13,17 @@ const BAR_HEIGHT_PX = 13;
 const EDGE_LABEL_PX = 12;
 const HIT_TOLERANCE_PX = 3;
 const FONT = '11px Inter, sans-serif';
+const AXIS_LABEL_BOTTOM_PX = 6;
+const BAR_TOP_PX = 2;
+/** The space before a label inside its bar or after it, and the space that must remain behind the label. */
+const BAR_LABEL_GAP_PX = { inside: 5, after: 3, behind: 2 };
 const LABEL_GAP_PX = 4;
 const PLAYHEAD_KNOB_RADIUS_PX = 4.5;
 /** Faults of zero length, such as signals, are shaded this wide. */
 const MIN_FAULT_WIDTH_PX = 2;
 const OPACITY = { textOutline: 0.7, faultShade: 0.12, faultStart: 0.7, bar: 0.38, failedBar: 0.5 };
 
-/** Everything needed to draw one frame of the timeline. */
+/** Everything needed to draw one frame of the band, the timeline of faults and operations. */
 export interface BandFrame {
   readonly width: number;
   readonly height: number;
@@ -33,9 +37,8 @@ export interface BandFrame {
   readonly changedRequests: ReadonlySet<number>;
 }
 
-/** Returns the height in pixels of a timeline with the given number of operation lanes. */
-export function getBandHeight(lanes: number): number {
-  return LABELS_HEIGHT_PX + lanes * LANE_HEIGHT_PX + AXIS_HEIGHT_PX;
+export function getBandHeight(laneCount: number): number {
+  return LABELS_HEIGHT_PX + laneCount * LANE_HEIGHT_PX + AXIS_HEIGHT_PX;
 }
 
 /**
@@ -48,7 +51,7 @@ export function paintBand(ctx: CanvasRenderingContext2D, frame: BandFrame, palet
   paintAxis(ctx, frame, palette);
   paintFaults(ctx, frame, palette);
   for (const placed of frame.bars)
-    paintBar(ctx, placed, frame.changedRequests.has(placed.bar.request), palette);
+    paintBar(ctx, placed, frame.changedRequests.has(placed.operation.request), palette);
   paintPlayhead(ctx, frame, palette);
   // Draw labels last, so that no line crosses them.
   for (const { text, x } of placeFaultLabels(frame, (label) => ctx.measureText(label).width))
@@ -61,17 +64,18 @@ function paintOutlinedText(
   ctx: CanvasRenderingContext2D,
   text: string,
   [x, y]: readonly [number, number],
-  color: string,
+  colorName: string,
   palette: Palette,
 ): void {
-  ctx.strokeStyle = palette.of('ground');
+  const safeText = makeLegible(text);
+  ctx.strokeStyle = palette.getColor('background');
   ctx.lineWidth = 3;
   ctx.lineJoin = 'round';
   ctx.globalAlpha = OPACITY.textOutline;
-  ctx.strokeText(makeLegible(text), x, y);
+  ctx.strokeText(safeText, x, y);
   ctx.globalAlpha = 1;
-  ctx.fillStyle = palette.of(color);
-  ctx.fillText(makeLegible(text), x, y);
+  ctx.fillStyle = palette.getColor(colorName);
+  ctx.fillText(safeText, x, y);
 }
 
 /**
@@ -90,16 +94,14 @@ export function placeFaultLabels(
   for (const { from, text } of new Set(latestFault === undefined ? faults : [latestFault, ...faults])) {
     const textWidth = measureText(text) + LABEL_GAP_PX;
     // Near the right edge, shift the label left so that it fits.
-    const x = Math.max(LABEL_GAP_PX, Math.min(xOf(from, frame) + LABEL_GAP_PX, width - textWidth));
+    const x = Math.max(LABEL_GAP_PX, Math.min(tickToX(from, frame) + LABEL_GAP_PX, width - textWidth));
     if (labels.every((other) => x >= other.end || x + textWidth <= other.x))
       labels.push({ text, x, end: x + textWidth });
   }
   return labels;
 }
 
-/**
- * Merges the labels of faults that start at the same time, since they would be drawn at the same position.
- */
+/** Merges the labels of faults that start at the same time, which would overlap. */
 export function joinSimultaneous(
   faults: readonly FaultInterval[],
 ): readonly Pick<FaultInterval, 'from' | 'text'>[] {
@@ -111,41 +113,41 @@ export function joinSimultaneous(
 
 function paintPlayhead(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
   const { height } = frame;
-  const x = xOf(frame.time, frame);
+  const x = tickToX(frame.time, frame);
   if (x < 0 || x > frame.width) return;
-  ctx.fillStyle = palette.of('brass');
+  ctx.fillStyle = palette.getColor('accent');
   ctx.fillRect(x - 1, 0, 2, height - AXIS_HEIGHT_PX);
   ctx.beginPath();
   ctx.arc(x, height - AXIS_HEIGHT_PX, PLAYHEAD_KNOB_RADIUS_PX, 0, 2 * Math.PI);
   ctx.fill();
 }
 
-function xOf(tick: number, { view, width }: Pick<BandFrame, 'view' | 'width'>): number {
+function tickToX(tick: number, { view, width }: Pick<BandFrame, 'view' | 'width'>): number {
   return ((tick - view.from) / (view.to - view.from)) * width;
 }
 
 function paintAxis(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
   const { height } = frame;
-  ctx.fillStyle = palette.of('line');
+  ctx.fillStyle = palette.getColor('line');
   ctx.fillRect(0, height - AXIS_HEIGHT_PX, frame.width, 1);
-  ctx.fillStyle = palette.of('muted');
+  ctx.fillStyle = palette.getColor('muted');
   for (const { tick, text } of frame.axisLabels) {
-    const x = xOf(tick, frame);
+    const x = tickToX(tick, frame);
     ctx.textAlign = 'center';
     if (x < EDGE_LABEL_PX) ctx.textAlign = 'left';
     else if (x > frame.width - EDGE_LABEL_PX) ctx.textAlign = 'right';
-    ctx.fillText(text, x, height - 6);
+    ctx.fillText(text, x, height - AXIS_LABEL_BOTTOM_PX);
   }
   ctx.textAlign = 'left';
 }
 
 function paintFaults(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
   const shadeHeight = frame.height - AXIS_HEIGHT_PX;
-  ctx.fillStyle = palette.of('bad');
+  ctx.fillStyle = palette.getColor('bad');
   let shadedUntilX = 0;
   for (const { from, to } of frame.faults) {
     if (to < frame.view.from || from > frame.view.to) continue;
-    const [startX, endX] = [Math.max(0, xOf(from, frame)), Math.min(frame.width, xOf(to, frame))];
+    const [startX, endX] = [Math.max(0, tickToX(from, frame)), Math.min(frame.width, tickToX(to, frame))];
     // Overlapping faults are shaded only once.
     const unshadedX = Math.max(startX, shadedUntilX);
     shadedUntilX = Math.max(shadedUntilX, startX + MIN_FAULT_WIDTH_PX, endX);
@@ -157,26 +159,26 @@ function paintFaults(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: P
   }
 }
 
+/** Names of CSS color variables, by the outcome (`end`) of an operation. */
 const COLOR_BY_OUTCOME = { ok: 'family-operations', refused: 'muted', failed: 'bad', open: 'muted' } as const;
 
-/**
- * Draws a translucent bar with a solid left edge, and an outline if its result differs in the compared run.
- */
+const getBarTop = (lane: number): number => LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + BAR_TOP_PX;
+
+/** Draws a translucent bar with a solid left edge, outlined if its result differs in the compared run. */
 function paintBar(
   ctx: CanvasRenderingContext2D,
-  { bar, lane, x, width }: PlacedBar,
+  { operation: { end: outcome }, lane, x, width }: PlacedBar,
   isChanged: boolean,
   palette: Palette,
 ): void {
-  const { end: outcome } = bar;
-  const y = LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + 2;
-  ctx.fillStyle = palette.of(COLOR_BY_OUTCOME[outcome]);
+  const y = getBarTop(lane);
+  ctx.fillStyle = palette.getColor(COLOR_BY_OUTCOME[outcome]);
   ctx.globalAlpha = outcome === 'failed' ? OPACITY.failedBar : OPACITY.bar;
   ctx.fillRect(x, y, width, BAR_HEIGHT_PX);
   ctx.globalAlpha = 1;
   ctx.fillRect(x, y, 2, BAR_HEIGHT_PX);
   if (isChanged) {
-    ctx.strokeStyle = palette.of('brass');
+    ctx.strokeStyle = palette.getColor('accent');
     ctx.lineWidth = 1.5;
     ctx.strokeRect(x - 1, y - 1, Math.max(5, width + 2), BAR_HEIGHT_PX + 2);
   }
@@ -185,29 +187,29 @@ function paintBar(
 /** Draws a bar's label, truncated to the available space. */
 function paintBarText(
   ctx: CanvasRenderingContext2D,
-  { bar, lane, x, width, labelSpace }: PlacedBar,
+  { operation, lane, x, width, labelSpace }: PlacedBar,
   palette: Palette,
 ): void {
   if (labelSpace === 0) return;
-  const label = bar.end === 'failed' ? `✗ ${bar.text}` : bar.text;
+  const hasFailed = operation.end === 'failed';
+  const label = hasFailed ? `✗ ${operation.text}` : operation.text;
   const textWidth = ctx.measureText(label).width;
   // Start the label after the bar if it does not fit inside and there is more space there.
-  const startsAfterBar = textWidth + 8 > width && labelSpace - width > width;
-  const offset = startsAfterBar ? width + 3 : 5;
+  const { inside, after, behind } = BAR_LABEL_GAP_PX;
+  const startsAfterBar = inside + textWidth + after > width && labelSpace - width > width;
+  const offset = startsAfterBar ? width + after : inside;
   // Assume characters of equal width, and drop two more to make room for the ellipsis.
-  const visibleFraction = (labelSpace - offset - 2) / textWidth;
+  const visibleFraction = (labelSpace - offset - behind) / textWidth;
   const text =
     visibleFraction >= 1 ? label : `${label.slice(0, Math.floor(label.length * visibleFraction) - 2)}…`;
-  const y = LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + BAR_HEIGHT_PX / 2 + 3;
+  const y = getBarTop(lane) + BAR_HEIGHT_PX / 2 + 1;
   if (offset + textWidth <= width) {
-    ctx.fillStyle = palette.of('ink');
+    ctx.fillStyle = palette.getColor('ink');
     ctx.fillText(makeLegible(text), x + offset, y);
-  } else paintOutlinedText(ctx, text, [x + offset, y], bar.end === 'failed' ? 'bad' : 'soft', palette);
+  } else paintOutlinedText(ctx, text, [x + offset, y], hasFailed ? 'bad' : 'soft', palette);
 }
 
-/**
- * Hit-tests the timeline: returns the bar at a point, counting the space for its label as part of the bar.
- */
+/** Returns the bar at a point, counting the space for its label as part of the bar. */
 export function findBarAt(bars: readonly PlacedBar[], x: number, y: number): PlacedBar | undefined {
   const lane = Math.floor((y - LABELS_HEIGHT_PX) / LANE_HEIGHT_PX);
   return bars.find(

@@ -34,10 +34,7 @@ interface EndedFault extends OpenFault {
 /** If a fault affects more hosts than this, they are counted instead of named. */
 const MAX_NAMED_HOSTS = 4;
 
-/**
- * Returns the fault intervals of a run in order of their start. A fault that hits several hosts at the same
- * time is listed once.
- */
+/** Returns the fault intervals of a run by start. A fault of several hosts at once is listed once. */
 export function listFaultIntervals(playback: Playback): readonly FaultInterval[] {
   return mergeAcrossHosts(listFaults(playback), playback);
 }

@@ -1,28 +1,42 @@
 <script setup lang="ts">
-// The interactive timeline of one run, showing its faults and client operations. Click or drag to seek, and
-// hover for a tooltip. Clicking an operation emits `operation`.
+// The band: an interactive timeline of one run, showing its faults and client operations. Click or drag to
+// seek, and hover for a tooltip.
 
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 import type { Branch } from '../branches/branch.ts';
+import { markViolations } from '../findings/finding-events.ts';
 import { usePlayer } from '../player/player.ts';
+import { useAsync } from '../player/use-async.ts';
 import LegibleText from '../style/legible-text.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
 import { findBarAt, getBandHeight, joinSimultaneous, LANE_COUNT, paintBand } from './band-painter.ts';
 import { listFaultIntervals } from './fault-intervals.ts';
-import { markViolations, placeBars } from './place-bars.ts';
+import { placeBars } from './place-bars.ts';
 import { listAxisTicks } from './time-range.ts';
 import { useTimeZoom } from './use-time-zoom.ts';
 
 const props = defineProps<{
+  /** The run to draw: the original, or a rerun with changes. */
   branch: Branch;
   /** Request numbers of the operations whose result differs in the compared run. */
   changedRequests: ReadonlySet<number>;
   /** Draws a single lane. Used for the compared run. */
   isCompact?: boolean;
 }>();
-const emit = defineEmits<{ operation: [bar: OperationBar] }>();
+const emit = defineEmits<{ selectOperation: [operation: OperationBar] }>();
+
+const AXIS_LABEL_SPACING_PX = 80;
+/** The room that a tooltip needs; near the right edge it is shifted left. */
+const TOOLTIP_WIDTH_PX = 240;
+/** The height of the strip along the axis in which dragging always seeks. */
+const SCRUB_HEIGHT_PX = 20;
+/** Pointer movement below this distance counts as a click, not a drag. */
+const MAX_CLICK_MOVE_PX = 4;
+/** Lets the pointer hit faults of zero length, such as a SIGTERM sent to a process. */
+const HOVER_TOLERANCE_PX = 4;
+const PRIMARY_BUTTON = 0;
 
 const player = usePlayer();
 const palette = new Palette();
@@ -32,70 +46,47 @@ const width = computed(() => Math.max(1, size.value.width));
 const laneCount = computed(() => (props.isCompact ? 1 : LANE_COUNT));
 const height = computed(() => getBandHeight(laneCount.value));
 const faults = computed(() => listFaultIntervals(props.branch.playback));
-const operations = shallowRef<readonly OperationBar[]>([]);
-// Load the operations of each new branch.
-watch(
-  () => props.branch,
-  async (branch) => {
-    operations.value = branch.playback.operations;
-    // Show the operations right away, and mark the violations once the findings arrive.
-    const { findings } = await player.runSource.call('findings', branch.run);
-    if (props.branch === branch) operations.value = markViolations(branch.playback.operations, findings);
-  },
-  { immediate: true },
+const summary = useAsync(() => player.runSource.call('getFindings', props.branch.runId));
+const operations = computed(() =>
+  markViolations(props.branch.playback.operations, summary.value?.findings ?? []),
 );
 const bars = computed(() =>
-  placeBars(operations.value, player.view.value, { width: width.value, lanes: laneCount.value }),
+  placeBars(operations.value, player.visibleRange.value, {
+    timelineWidth: width.value,
+    laneCount: laneCount.value,
+  }),
 );
 const tooltip = ref<{ readonly x: number; readonly text: string }>();
 
-const AXIS_LABEL_SPACING_PX = 80;
-/** The room that a tooltip needs; near the right edge it is shifted left. */
-const TOOLTIP_WIDTH_PX = 240;
-
 function paint(ctx: CanvasRenderingContext2D) {
-  const [view, time] = [player.view.value, player.time.value];
-  const axisLabels = listAxisTicks(view, Math.max(2, width.value / AXIS_LABEL_SPACING_PX)).map((tick) => ({
-    tick,
-    text: `${tick}`,
-  }));
-  paintBand(
-    ctx,
-    {
-      width: width.value,
-      height: height.value,
-      view,
-      time,
-      axisLabels,
-      faults: faults.value,
-      bars: bars.value,
-      changedRequests: props.changedRequests,
-    },
-    palette,
-  );
+  const view = player.visibleRange.value;
+  const axisTicks = listAxisTicks(view, Math.max(2, width.value / AXIS_LABEL_SPACING_PX));
+  const frame = {
+    width: width.value,
+    height: height.value,
+    view,
+    time: player.time.value,
+    axisLabels: axisTicks.map((tick) => ({ tick, text: `${tick}` })),
+    faults: faults.value,
+    bars: bars.value,
+    changedRequests: props.changedRequests,
+  };
+  paintBand(ctx, frame, palette);
 }
 // A change of the view or the size also recomputes `bars`, so it needs no entry here.
 watch([bars, faults, player.time, () => props.changedRequests], repaint);
 
-/** The height of the strip along the axis in which dragging always seeks. */
-const SCRUB_HEIGHT_PX = 20;
-/**
- * Returns whether dragging at this height seeks instead of panning: on the axis, or anywhere when fully
- * zoomed out.
- */
+/** Dragging seeks instead of panning on the axis, and anywhere when fully zoomed out. */
 const isScrubArea = (y: number) => !player.isZoomed || y > height.value - SCRUB_HEIGHT_PX;
 useTimeZoom(player, canvas, { left: 0, right: 0, canStartDrag: ({ offsetY }) => !isScrubArea(offsetY) });
 
 const tickAt = (x: number) => {
-  const { from, to } = player.view.value;
+  const { from, to } = player.visibleRange.value;
   return from + (x / width.value) * (to - from);
 };
 
 /** The pointer press in progress. It becomes a drag once it has moved, and otherwise ends as a click. */
 let activePress: { readonly x: number; hasMoved: boolean; readonly isScrub: boolean } | undefined;
-/** Pointer movement below this distance counts as a click, not a drag. */
-const MAX_CLICK_MOVE_PX = 4;
-const PRIMARY_BUTTON = 0;
 
 function handlePointerDown(event: PointerEvent) {
   if (event.button !== PRIMARY_BUTTON) return;
@@ -114,10 +105,9 @@ function handlePointerMove(event: PointerEvent) {
 
 /** Returns the tooltip for the operation at a point, or else for the latest fault there. */
 function describePoint(x: number, y: number): string | undefined {
-  const bar = findBarAt(bars.value, x, y)?.bar;
-  if (bar !== undefined) return `tick ${bar.from}: ${bar.text}: ${bar.result}`;
-  // Signals are faults of zero length, so match faults within a few pixels of the pointer.
-  const [minTick, maxTick] = [tickAt(x - MAX_CLICK_MOVE_PX), tickAt(x + MAX_CLICK_MOVE_PX)];
+  const operation = findBarAt(bars.value, x, y)?.operation;
+  if (operation !== undefined) return `tick ${operation.from}: ${operation.text}: ${operation.result}`;
+  const [minTick, maxTick] = [tickAt(x - HOVER_TOLERANCE_PX), tickAt(x + HOVER_TOLERANCE_PX)];
   const nearbyFaults = faults.value.filter(({ from, to }) => maxTick >= from && minTick <= to);
   const fault = joinSimultaneous(nearbyFaults).at(-1);
   return fault && `tick ${fault.from}: ${fault.text}`;
@@ -129,7 +119,7 @@ function handlePointerUp(event: PointerEvent) {
   if (lastPress === undefined || lastPress.hasMoved) return;
   const clickedBar = findBarAt(bars.value, event.offsetX, event.offsetY);
   if (clickedBar === undefined) player.pauseAt(tickAt(event.offsetX));
-  else emit('operation', clickedBar.bar);
+  else emit('selectOperation', clickedBar.operation);
 }
 </script>
 
@@ -168,7 +158,7 @@ canvas {
   padding: 0.2rem 0.6rem;
   border-radius: 7px;
   background: var(--ink);
-  color: var(--ground);
+  color: var(--background);
   pointer-events: none;
   overflow: hidden;
   text-overflow: ellipsis;

@@ -47,10 +47,7 @@ const RIGHT_LANDING = 0.8;
 /** Position of the playback time after a seek to outside the view. */
 const SEEK_LANDING = 0.3;
 
-/**
- * Scrolls the view to keep the playback time visible. It scrolls by pages, since continuously moving labels
- * are hard to read.
- */
+/** Scrolls to keep the playback time visible: by pages, since continuously moving labels are hard to read. */
 export function followTime(view: TimeRange, time: number, fullRange: TimeRange): TimeRange {
   const span = view.to - view.from;
   const [leftEdge, rightEdge] = [view.from + span * EDGE_FRACTION, view.to - span * EDGE_FRACTION];

@@ -1,15 +1,14 @@
 <script setup lang="ts">
-// The playback controls and the timeline of the current run. When two runs are compared, the second gets its
-// own timeline below. A visually hidden slider makes seeking accessible by keyboard.
+// The playback controls and the band (timeline) of the current run. When two runs are compared, the second
+// gets its own band below. A visually hidden slider makes seeking accessible by keyboard.
 
 import { computed } from 'vue';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
-import { findChangedResults } from '../branches/changed-results.ts';
 import { usePlayer } from '../player/player.ts';
 import { SPEEDS } from '../player/speeds.ts';
 import TimeBand from './time-band.vue';
 
-const emit = defineEmits<{ operation: [bar: OperationBar] }>();
+const emit = defineEmits<{ selectOperation: [operation: OperationBar] }>();
 
 /** SVG paths of the button icons, in a 16 by 16 box. */
 const ICONS = {
@@ -20,17 +19,8 @@ const ICONS = {
 };
 
 const player = usePlayer();
-const endTick = computed(() => (player.currentBranch.value?.times.lastTick ?? 0) + 1);
 /** The request numbers of the operations whose result differs between the two compared runs. */
-const changedRequests = computed(() => {
-  const [current, compared] = [player.currentBranch.value, player.comparedBranch.value];
-  if (current === undefined || compared === undefined) return new Set<number>();
-  return new Set(
-    findChangedResults(compared.playback.operations, current.playback.operations).map(
-      ({ request }) => request,
-    ),
-  );
-});
+const changedRequests = computed(() => new Set(player.changedResults.value.map(({ request }) => request)));
 
 function handleSliderInput(event: Event) {
   player.pauseAt(Number((event.target as HTMLInputElement).value));
@@ -42,8 +32,8 @@ function handleSliderInput(event: Event) {
     <div class="controls">
       <div class="buttons" role="group" aria-label="Step and play">
         <button
-          type="button" class="quiet" aria-label="An event back"
-          title="An event back (←), a tick back (shift ←)"
+          type="button" class="quiet" aria-label="Previous event"
+          title="Previous event (←), previous tick (shift ←)"
           @click="player.stepEvent(-1)"
         >
           <svg viewBox="0 0 16 16"><path :d="ICONS.back" /></svg>
@@ -53,12 +43,11 @@ function handleSliderInput(event: Event) {
           title="Play or pause (space)" data-play
           @click="player.togglePlay()"
         >
-          <svg v-if="player.isPlaying.value" viewBox="0 0 16 16"><path :d="ICONS.pause" /></svg>
-          <svg v-else viewBox="0 0 16 16"><path :d="ICONS.play" /></svg>
+          <svg viewBox="0 0 16 16"><path :d="player.isPlaying.value ? ICONS.pause : ICONS.play" /></svg>
         </button>
         <button
-          type="button" class="quiet" aria-label="An event on"
-          title="An event on (→), a tick on (shift →)"
+          type="button" class="quiet" aria-label="Next event"
+          title="Next event (→), next tick (shift →)"
           @click="player.stepEvent(1)"
         >
           <svg viewBox="0 0 16 16"><path :d="ICONS.forward" /></svg>
@@ -70,27 +59,27 @@ function handleSliderInput(event: Event) {
     </div>
     <div class="bands">
       <input
-        type="range" class="unseen" min="0" :max="endTick" step="any" :value="player.time.value"
-        aria-label="Tick" :aria-valuetext="`tick ${player.tick.value} of ${endTick - 1}`" data-time
-        :data-at="player.eventCount.value"
+        type="range" class="visually-hidden" min="0" :max="player.fullRange.to" step="any"
+        :value="player.time.value" aria-label="Tick" data-time :data-event-count="player.playedEventCount.value"
+        :aria-valuetext="`tick ${player.tick.value} of ${player.fullRange.to - 1}`"
         @input="handleSliderInput"
       />
       <TimeBand
         v-if="player.currentBranch.value"
         :branch="player.currentBranch.value" :changed-requests="changedRequests"
-        @operation="emit('operation', $event)"
+        @select-operation="emit('selectOperation', $event)"
       />
       <template v-if="player.comparedBranch.value">
-        <span class="small muted name">{{ player.comparedBranch.value.name }}</span>
+        <span class="small muted compared-name">{{ player.comparedBranch.value.name }}</span>
         <TimeBand
           :branch="player.comparedBranch.value" :changed-requests="changedRequests" is-compact
-          @operation="emit('operation', $event)"
+          @select-operation="emit('selectOperation', $event)"
         />
       </template>
       <button
         v-if="player.isZoomed"
-        type="button" class="small whole"
-        @click="player.setView(player.fullRange)"
+        type="button" class="small reset-zoom"
+        @click="player.setVisibleRange(player.fullRange)"
       >whole run</button>
     </div>
   </section>
@@ -118,18 +107,18 @@ button svg {
   width: 42px;
   height: 42px;
   border-radius: 50%;
-  border-color: var(--brass);
-  color: var(--brass);
+  border-color: var(--accent);
+  color: var(--accent);
 }
 select { min-height: 26px; border-color: transparent; background: none; color: var(--muted); }
 .bands { position: relative; min-width: 0; }
 .bands:has(input:focus-visible) {
-  outline: 2px solid var(--brass);
+  outline: 2px solid var(--accent);
   outline-offset: 3px;
   border-radius: 4px;
 }
-.name { display: block; border-top: 1px solid var(--line); padding-top: 0.15rem; }
-.whole {
+.compared-name { display: block; border-top: 1px solid var(--line); padding-top: 0.15rem; }
+.reset-zoom {
   position: absolute;
   right: 0;
   top: 0;

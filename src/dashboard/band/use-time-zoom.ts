@@ -30,7 +30,7 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
   function updateTransform(): void {
     if (canvas.value === undefined) return;
     const [left, right] = measureAxis();
-    const { fullRange, view } = player;
+    const { fullRange, visibleRange } = player;
     // Zoom only along x, and only between the whole run and `MIN_VIEW_TICKS`.
     zoomBehavior
       .extent([
@@ -43,7 +43,7 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
       ])
       .scaleExtent([1, Math.max(1, (fullRange.to - fullRange.from) / MIN_VIEW_TICKS)]);
     // Set d3's internal state directly, which fires no zoom event.
-    select(canvas.value).property('__zoom', viewToTransform(view.value, fullRange, [left, right]));
+    select(canvas.value).property('__zoom', viewToTransform(visibleRange.value, fullRange, [left, right]));
   }
 
   zoomBehavior
@@ -55,7 +55,8 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
     })
     .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
       // Only user input has a source event.
-      if (sourceEvent !== null) player.setView(transformToView(transform, player.fullRange, measureAxis()));
+      if (sourceEvent !== null)
+        player.setVisibleRange(transformToView(transform, player.fullRange, measureAxis()));
     });
 
   const resizeObserver = new ResizeObserver(([entry]) => {
@@ -72,7 +73,7 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
     updateTransform();
   });
   // The view also changes by keys, playback and links, which d3 does not see.
-  watch([player.view, player.currentBranch], updateTransform);
+  watch([player.visibleRange, player.currentBranch], updateTransform);
   onBeforeUnmount(() => resizeObserver.disconnect());
 }
 
@@ -108,7 +109,7 @@ function scrollSideways(player: Player, event: WheelEvent): void {
   const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
   if (event.ctrlKey || event.metaKey || !isSideways) return;
   event.preventDefault();
-  const { from, to } = player.view.value;
+  const { from, to } = player.visibleRange.value;
   const ticks = (distancePx / Math.max(1, (event.currentTarget as Element).clientWidth)) * (to - from);
-  player.setView({ from: from + ticks, to: to + ticks });
+  player.setVisibleRange({ from: from + ticks, to: to + ticks });
 }

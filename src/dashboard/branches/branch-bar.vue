@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// Lists the original run and its forks, with buttons to switch to a branch or compare with it. During a
-// comparison, it also shows where the two runs first diverge.
+// Lists the branches (the original run and its reruns with changes), with buttons to switch to a branch or
+// compare with it. During a comparison, it also shows where the two runs diverge.
 
 import { computed } from 'vue';
 import { labelVerdict } from '../../report/terminal/verdict-label.ts';
@@ -10,7 +10,7 @@ import { findFirstDifference } from './branch.ts';
 
 const player = usePlayer();
 /** Where the compared runs diverge, as an event and as text; undefined unless two runs are compared. */
-const firstDifference = computed(() => {
+const divergence = computed(() => {
   const [current, compared] = [player.currentBranch.value, player.comparedBranch.value];
   if (current === undefined || compared === undefined) return undefined;
   const eventIndex = findFirstDifference(current.playback.log, compared.playback.log);
@@ -18,11 +18,12 @@ const firstDifference = computed(() => {
   // One of the logs may end just before this event.
   const tick = current.playback.log.tick[eventIndex] ?? compared.playback.log.tick[eventIndex];
   const eventNumber = (eventIndex + 1).toLocaleString('en');
-  return { eventIndex, text: `parts from ${compared.name} at tick ${tick}, event ${eventNumber}` };
+  return { eventIndex, text: `diverges from ${compared.name} at tick ${tick}, event ${eventNumber}` };
 });
 
+/** Returns the CSS class of a verdict. `intended` is a failure that the testcase demonstrates on purpose. */
 function getVerdictStyle({ playback }: Branch): string {
-  return labelVerdict(playback.outcome, player.branches.value[0]?.playback.outcome).style;
+  return labelVerdict(playback.outcome, player.originalBranch?.playback.outcome).style;
 }
 
 function toggleComparison(branch: Branch) {
@@ -33,8 +34,8 @@ function toggleComparison(branch: Branch) {
 <template>
   <nav class="branches" aria-label="Branches of the run">
     <span
-      v-for="branch in player.branches.value" :key="branch.run"
-      class="chip" :class="{ on: branch === player.currentBranch.value }"
+      v-for="branch in player.branches.value" :key="branch.runId"
+      class="chip" :class="{ current: branch === player.currentBranch.value }"
     >
       <button
         type="button" class="small quiet" :aria-pressed="branch === player.currentBranch.value"
@@ -45,18 +46,18 @@ function toggleComparison(branch: Branch) {
       </button>
       <button
         v-if="branch !== player.currentBranch.value"
-        type="button" class="small quiet beside"
+        type="button" class="small quiet compare"
         :aria-pressed="player.comparedBranch.value === branch"
         :aria-label="`Compare with ${branch.name}`"
         @click="toggleComparison(branch)"
       >⇄</button>
     </span>
-    <span v-if="firstDifference" class="small muted" data-parting>
-      {{ firstDifference.text }}
+    <span v-if="divergence" class="small muted" data-divergence>
+      {{ divergence.text }}
       <button
-        v-if="firstDifference.eventIndex !== undefined"
+        v-if="divergence.eventIndex !== undefined"
         type="button" class="small quiet"
-        @click="player.goToEvent(firstDifference.eventIndex)"
+        @click="player.goToEventCount(divergence.eventIndex)"
       >go there</button>
     </span>
   </nav>
@@ -70,9 +71,9 @@ function toggleComparison(branch: Branch) {
   border-radius: 9px;
   background: var(--surface);
 }
-.chip.on {
-  border-color: var(--brass);
-  background: color-mix(in srgb, var(--brass) 13%, var(--surface));
+.chip.current {
+  border-color: var(--accent);
+  background: color-mix(in srgb, var(--accent) 13%, var(--surface));
 }
 .chip button {
   min-height: 28px;
@@ -83,9 +84,9 @@ function toggleComparison(branch: Branch) {
   align-items: center;
   gap: 0.45rem;
 }
-.chip .beside { padding: 0 0.5rem; color: var(--muted); }
-.chip .beside[aria-pressed="true"] { color: var(--brass); }
-.dot { width: 8px; height: 8px; border-radius: 50%; background: var(--doubt); }
+.chip .compare { padding: 0 0.5rem; color: var(--muted); }
+.chip .compare[aria-pressed="true"] { color: var(--accent); }
+.dot { width: 8px; height: 8px; border-radius: 50%; background: var(--warning); }
 .dot.holds { background: var(--good); }
 .dot.broken { background: var(--bad); }
 .dot.broken, .dot.intended { border-radius: 1px; transform: rotate(45deg); }

@@ -6,25 +6,27 @@ import { EventTimes } from '../player/event-times.ts';
 import type { OpenedRun } from '../simulator/simulator.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';
 
-/** A run that is open in the player: the testcase as written, or a fork that reruns it with changes. */
+/**
+ * A run that is open in the player. The first branch is the original run; every other is a fork, a rerun with
+ * changes.
+ */
 export interface Branch {
   /** The run's ID in the `RunSource`. */
-  readonly run: number;
+  readonly runId: number;
   /** The display name: `as written`, or a summary of the changes. */
   readonly name: string;
   readonly changes: readonly Change[];
   readonly playback: Playback;
   /** How long the simulation took. */
   readonly tookMs: number;
+  /** The state of all nodes and links after any number of events. */
   readonly timeline: WorldTimeline;
+  /** Converts between playback times and event counts. */
   readonly times: EventTimes;
   readonly packetIndex: PacketIndex;
   /** The tick at which the fork departs from its parent; undefined for the original run. */
   readonly forkedAt: number | undefined;
-  /**
-   * The digest given in the link that opened this branch, if any. The page compares it with the actual
-   * digest.
-   */
+  /** The digest in the link that opened this branch, if any, to compare with the actual digest. */
   readonly expectedDigest: string | undefined;
 }
 
@@ -32,10 +34,13 @@ export interface Branch {
 type BranchMetadata = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'expectedDigest'>;
 
 /** Creates a branch from an opened run, building the indexes that the views need for seeking. */
-export function createBranch({ run, film: playback, tookMs }: OpenedRun, metadata: BranchMetadata): Branch {
+export function createBranch(
+  { run: runId, film: playback, tookMs }: OpenedRun,
+  metadata: BranchMetadata,
+): Branch {
   return {
     ...metadata,
-    run,
+    runId,
     playback,
     tookMs,
     timeline: new WorldTimeline(playback),

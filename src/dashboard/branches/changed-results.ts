@@ -1,9 +1,6 @@
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 
-/**
- * A client operation whose result differs between a run (`before`) and its fork, a rerun with changes
- * (`after`).
- */
+/** A client operation whose result differs between a run (`before`) and a rerun with changes (`after`). */
 export interface ChangedResult {
   /** The request number, which is the same in both runs. */
   readonly request: number;
@@ -11,10 +8,7 @@ export interface ChangedResult {
   readonly after: OperationBar;
 }
 
-/**
- * Returns the operations whose result differs between a run and its fork, in request order. Operations that
- * exist in only one of the runs are skipped.
- */
+/** Returns the operations that exist in both a run and its fork and end differently, in request order. */
 export function findChangedResults(
   before: readonly OperationBar[],
   after: readonly OperationBar[],
@@ -28,10 +22,7 @@ export function findChangedResults(
   });
 }
 
-/**
- * Summarizes a fork's effect on clients in one sentence for the headline, preferring an operation that used
- * to fail.
- */
+/** Summarizes a fork's effect on clients in one sentence, preferring an operation that used to fail. */
 export function describeChangedResults(changes: readonly ChangedResult[]): string {
   const first = changes.find((change) => change.before.end === 'failed') ?? changes[0];
   if (first === undefined) return 'Clients notice nothing of it: every operation ends as before';

@@ -15,53 +15,62 @@ const MAX_DESCRIBED = 2;
  * @param changes the validated changes that turned `origin` into `fork`
  */
 export function describeChanges(changes: readonly Change[], origin: Playback, fork: Playback): string {
-  const removedFaults = changes.some(isRemoval) ? findRemovedFaults(origin, fork) : [];
-  const removedActs = changes.filter(isRemoval).flatMap(({ without }) => without);
   const texts = [
-    ...removedFaults.map(({ text, from }) => `without “${text}” at ${from}`),
-    // Removed scenario entries (acts) that match no fault on the timeline are only counted.
-    ...(removedFaults.length === 0 && removedActs.length > 0
-      ? [`without ${count(removedActs.length, 'fault')}`]
-      : []),
+    ...describeRemovals(changes, origin, fork),
     ...changes.flatMap((change) =>
-      isRemoval(change) ? [] : describeFault({ ...renameHosts(change, fork.names), at: change.at }),
+      isRemoval(change) ? [] : describeAddedFault({ ...renameHosts(change, fork.names), at: change.at }),
     ),
   ];
   const omittedCount = texts.length - MAX_DESCRIBED;
-  return [
-    ...texts.slice(0, MAX_DESCRIBED),
-    ...(omittedCount > 0 ? [`and ${count(omittedCount, 'more change')}`] : []),
-  ].join(', ');
+  const shownText = texts.slice(0, MAX_DESCRIBED).join(', ');
+  return omittedCount > 0 ? `${shownText}, and ${count(omittedCount, 'more change')}` : shownText;
 }
 
-/**
- * Describes an added fault. Faults offered in the menus have custom wording; others use the scenario file
- * syntax.
- */
-function describeFault(change: Change): string {
-  const { at, ...fields } = change;
-  const host = Object.values(fields).find((value) => typeof value === 'string') ?? '';
-  // Recognize a menu entry by checking whether it would create this very change.
-  const menuEntry = HOST_BUTTONS.find(
-    ({ createChange }) => JSON.stringify(createChange(at, host)) === JSON.stringify(change),
+/** Names the faults that the fork lacks, or counts the removed entries if none is on the timeline. */
+function describeRemovals(changes: readonly Change[], origin: Playback, fork: Playback): readonly string[] {
+  const removedEntryCount = changes.filter(isRemoval).flatMap(({ without }) => without).length;
+  if (removedEntryCount === 0) return [];
+  const texts = findRemovedFaults(origin, fork).map(({ text, from: tick }) => `without “${text}” at ${tick}`);
+  return texts.length > 0 ? texts : [`without ${count(removedEntryCount, 'fault')}`];
+}
+
+/** Faults that the menus offer have a wording of their own; others use the syntax of a scenario file. */
+function describeAddedFault(change: Change): string {
+  const { at, until, ...fields } = change;
+  const timeText = until === undefined ? `at ${at}` : `at ${at} until ${until}`;
+  const text = describeHostButton(change) ?? describeSlowdown(fields) ?? describePartition(fields);
+  return describePacketFault(fields) ?? `${text ?? formatValue(fields)} ${timeText}`;
+}
+
+/** The fields of a fault in a scenario file. The functions below return undefined for other faults. */
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Recognizes a button of a node's menu by checking whether it would create this very change. */
+function describeHostButton(change: Change): string | undefined {
+  // Such a change has the form `{ at: 40, crash: 'n2' }`, so its first string is the host.
+  const host = Object.values(change).find((value) => typeof value === 'string') ?? '';
+  const json = JSON.stringify(change);
+  const button = HOST_BUTTONS.find(
+    ({ createChange }) => JSON.stringify(createChange(change.at, host)) === json,
   );
-  if (menuEntry !== undefined) return `${host} ${menuEntry.effect} at ${at}`;
-  const { packet, partition, oneWay, until } = fields;
-  if (packet !== undefined) {
-    // The scenario builder has validated the change, so `packet` is an object.
-    const { from, to, sent, lost, late } = packet as Readonly<Record<string, unknown>>;
-    const message = `a message ${from} → ${to} of tick ${sent}`;
-    if (lost === true) return `${message} is lost`;
-    if (typeof late === 'number') return `${message} is ${count(late, 'tick')} late`;
-  }
-  const untilSuffix = until === undefined ? '' : ` until ${until}`;
-  if ('slow' in fields)
-    return `${formatValue(fields['slow'])} is slow by ${fields['by']} ticks at ${at}${untilSuffix}`;
-  if (Array.isArray(partition) && partition.length === 2) {
-    const [firstSide, secondSide] = partition.map(formatValue);
-    return `${firstSide} ${oneWay === true ? `cannot reach ${secondSide}` : 'cut off'} at ${at}${untilSuffix}`;
-  }
-  return `${formatValue({ ...fields, until: undefined })} at ${at}${untilSuffix}`;
+  return button && `${host} ${button.effect}`;
+}
+
+function describePacketFault({ packet = {} }: Fields): string | undefined {
+  const { from: sender, to: receiver, sent: sentTick, lost, late } = packet as Fields;
+  const message = `a message ${sender} → ${receiver} of tick ${sentTick}`;
+  if (lost === true) return `${message} is lost`;
+  return typeof late === 'number' ? `${message} is ${count(late, 'tick')} late` : undefined;
+}
+
+function describeSlowdown({ slow: hosts, by: delayTicks }: Fields): string | undefined {
+  return hosts === undefined ? undefined : `${formatValue(hosts)} is slow by ${delayTicks} ticks`;
+}
+
+function describePartition({ partition, oneWay }: Fields): string | undefined {
+  if (!Array.isArray(partition) || partition.length !== 2) return undefined;
+  const [firstSide, secondSide] = partition.map(formatValue);
+  return oneWay === true ? `${firstSide} cannot reach ${secondSide}` : `${firstSide} cut off`;
 }
 
 /** Formats a JSON value as plain words: `{ crash: ['n2', 'n3'], for: 10 }` becomes `crash n2 n3, for 10`. */

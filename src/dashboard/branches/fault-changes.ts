@@ -1,10 +1,10 @@
 import type { Change } from '../../explore/recorded/change.ts';
 import { getHostFault, HOST_FAULTS } from '../../scenario/faults/host-faults.ts';
 
-/**
- * A host fault offered in a node's context menu. Selecting it forks the run with the change that it creates.
- */
+/** A host fault in a node's context menu. Selecting it reruns the testcase with the fault added. */
 interface HostButton {
+  /** The kind of scenario action, such as `crash` or `restart`. */
+  readonly kind: string;
   readonly label: string;
   /** The verb for the fork's name, such as `crashes`. */
   readonly effect: string;
@@ -16,6 +16,7 @@ interface HostButton {
 export const HOST_BUTTONS: readonly HostButton[] = Object.values(HOST_FAULTS).flatMap((fault) => {
   const { buttons = [], formatEntry } = getHostFault(fault);
   return buttons.map(({ label, effect, action }) => ({
+    kind: action.kind,
     label,
     effect,
     createChange: (at, host) => ({ at, ...formatEntry(action, host) }),

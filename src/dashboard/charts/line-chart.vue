@@ -45,21 +45,18 @@ const legend = computed(() =>
   }),
 );
 
-/**
- * Creates the plot anew. uPlot takes its colors and size as options, so this runs on each theme or size
- * change.
- */
+/** uPlot takes its colors and size as options, so the plot is created anew on each theme or size change. */
 function createPlot() {
   plot?.destroy();
   const axis = {
-    stroke: palette.of('muted'),
+    stroke: palette.getColor('muted'),
     font: '11px Inter, sans-serif',
     ticks: { show: false },
-    grid: { stroke: palette.of('line'), width: 1 },
+    grid: { stroke: palette.getColor('line'), width: 1 },
   };
   const lines = props.chart.lines.map(({ name, color }) => ({
     label: name,
-    stroke: palette.of(color),
+    stroke: palette.getColor(color),
     width: 1.6,
     spanGaps: true,
     points: { show: false },
@@ -97,7 +94,7 @@ const formatTimesOfDay = (_: UPlot, splits: readonly number[]) =>
 
 function drawPlayhead({ ctx, bbox, valToPos }: UPlot) {
   if (props.now === undefined) return;
-  ctx.fillStyle = palette.of('brass');
+  ctx.fillStyle = palette.getColor('accent');
   const x = valToPos(props.now, 'x', /* canvasPixels */ true);
   ctx.fillRect(x - devicePixelRatio, bbox.top, 2 * devicePixelRatio, bbox.height);
 }
@@ -125,13 +122,13 @@ onBeforeUnmount(() => plot?.destroy());
 
 <template>
   <figure>
-    <figcaption><b>{{ chart.title }}</b> <span class="small muted">{{ chart.unit }}</span></figcaption>
+    <figcaption><b>{{ chart.title }}</b> <span class="small muted">{{ chart.subtitle }}</span></figcaption>
     <p class="legend small numbers">
       <span v-for="{ name, color, text } in legend" :key="name">
         <i :style="{ background: color }"></i>{{ name }} <b>{{ text }}</b>
       </span>
     </p>
-    <div ref="container" role="img" :aria-label="`${chart.title}, ${chart.unit}, over time`"></div>
+    <div ref="container" role="img" :aria-label="`${chart.title}, ${chart.subtitle}, over time`"></div>
   </figure>
 </template>
 

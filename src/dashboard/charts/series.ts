@@ -2,13 +2,13 @@ import { getKindCode, NONE, OUTCOMES } from '../../explore/recorded/event-log.ts
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
-import { nodeColor } from '../style/palette.ts';
-import { OPINION } from '../world/world-state.ts';
+import { hostColorName } from '../style/palette.ts';
+import { countOpinions } from '../world/world-state.ts';
 
 /** The data of a line chart, rendered by `line-chart.vue`. */
 export interface Chart {
   readonly title: string;
-  readonly unit: string;
+  readonly subtitle: string;
   /** The x values (times), ascending. Each line has one value per entry; null is a gap. */
   readonly times: readonly number[];
   readonly lines: readonly {
@@ -24,85 +24,73 @@ const MAX_BUCKETS = 80;
 const MAX_SAMPLES = 160;
 
 /** Colors in the order of `OUTCOMES`. */
-const OUTCOME_COLORS = ['good', 'bad', 'doubt'];
+const OUTCOME_COLORS = ['good', 'bad', 'warning'];
 const REQUESTED = getKindCode('requested');
 
+/** Divides a run into at most `maxCount` buckets of equal length, and returns the first tick of each. */
+function divideRun({ times: { lastTick } }: Branch, maxCount: number) {
+  const bucketTicks = Math.max(1, Math.ceil((lastTick + 1) / maxCount));
+  const length = Math.ceil((lastTick + 1) / bucketTicks);
+  return { bucketTicks, startTicks: Array.from({ length }, (_, index) => index * bucketTicks) };
+}
+
 /** Builds two charts of client operations: replies by outcome, and latency percentiles. */
-export function buildOperationCharts({ playback, times }: Branch): readonly Chart[] {
-  const { log } = playback;
-  const bucketTicks = Math.max(1, Math.ceil((times.lastTick + 1) / MAX_BUCKETS));
-  const bucketCount = Math.ceil((times.lastTick + 1) / bucketTicks);
-  const replyCounts = OUTCOMES.map(() => new Array<number>(bucketCount).fill(0));
-  const latencies: number[][] = Array.from({ length: bucketCount }, () => []);
+export function buildOperationCharts(branch: Branch): readonly Chart[] {
+  const { log } = branch.playback;
+  const { bucketTicks, startTicks } = divideRun(branch, MAX_BUCKETS);
+  const replyCounts = OUTCOMES.map(() => startTicks.map(() => 0));
+  const latencies = startTicks.map((): number[] => []);
   for (let eventIndex = 0; eventIndex < log.length; eventIndex += 1) {
+    // The `partner` of a request is its reply, whose `peer` column holds the index of its outcome.
     const replyEvent = log.partner[eventIndex] as number;
     if (log.kind[eventIndex] !== REQUESTED || replyEvent === NONE) continue;
     const bucket = Math.floor((log.tick[replyEvent] as number) / bucketTicks);
-    // For a reply, the `peer` column holds the outcome.
     const countsOfOutcome = replyCounts[log.peer[replyEvent] as number];
     if (countsOfOutcome !== undefined) countsOfOutcome[bucket] = (countsOfOutcome[bucket] ?? 0) + 1;
     latencies[bucket]?.push((log.tick[replyEvent] as number) - (log.tick[eventIndex] as number));
   }
-  for (const latenciesInBucket of latencies) latenciesInBucket.sort((a, b) => a - b);
-  const ticks = Array.from({ length: bucketCount }, (_, index) => index * bucketTicks);
-  const percentile = (fraction: number) =>
-    latencies.map(
-      (sorted) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? null,
-    );
+  const replyLines = OUTCOMES.map((name, outcomeIndex) => ({
+    name,
+    color: OUTCOME_COLORS[outcomeIndex] ?? 'ink',
+    values: replyCounts[outcomeIndex] ?? [],
+  }));
   return [
-    {
-      title: 'Answers',
-      unit: `in ${bucketTicks} ticks`,
-      times: ticks,
-      lines: OUTCOMES.map((name, outcome) => ({
-        name,
-        color: OUTCOME_COLORS[outcome] ?? 'ink',
-        values: replyCounts[outcome] ?? [],
-      })),
-    },
-    {
-      title: 'How long answers took',
-      unit: 'ticks',
-      times: ticks,
-      lines: [
-        { name: 'median', color: 'node-0', values: percentile(0.5) },
-        { name: 'p95', color: 'node-1', values: percentile(0.95) },
-        { name: 'p99', color: 'node-3', values: percentile(0.99) },
-      ],
-    },
+    { title: 'Replies', subtitle: `per ${bucketTicks} ticks`, times: startTicks, lines: replyLines },
+    { title: 'Latency', subtitle: 'ticks', times: startTicks, lines: buildPercentileLines(latencies) },
   ];
 }
 
-/**
- * Builds a chart of disagreement over time: the number of suspicions, and of nodes whose ring differs from
- * the most common one.
- */
-export function buildAgreementChart({ playback, timeline, times }: Branch): Chart {
-  const sampleTicks = Math.max(1, Math.ceil((times.lastTick + 1) / MAX_SAMPLES));
-  const ticks = Array.from(
-    { length: Math.ceil((times.lastTick + 1) / sampleTicks) },
-    (_, index) => index * sampleTicks,
-  );
-  const { rows } = timeline;
-  const suspicions: number[] = [];
-  const staleCounts: number[] = [];
-  for (const tick of ticks) {
-    const state = timeline.stateAt(times.countBefore(tick + 1));
-    staleCounts.push(compareRingViews(state, rows, playback.ring).staleRows.size);
-    let suspicionCount = 0;
-    state.opinions.forEach((opinion, cell) => {
-      const observerRow = Math.floor(cell / rows.count);
-      if (opinion === OPINION.suspected && state.nodeStates[observerRow] === 'up') suspicionCount += 1;
-    });
-    suspicions.push(suspicionCount);
+function buildPercentileLines(latenciesByBucket: readonly (readonly number[])[]): Chart['lines'] {
+  const sortedBuckets = latenciesByBucket.map((latencies) => latencies.toSorted((a, b) => a - b));
+  const percentile = (fraction: number) =>
+    sortedBuckets.map((sorted) => sorted[Math.floor(sorted.length * fraction)] ?? null);
+  return [
+    { name: 'median', color: 'node-0', values: percentile(0.5) },
+    { name: 'p95', color: 'node-1', values: percentile(0.95) },
+    { name: 'p99', color: 'node-3', values: percentile(0.99) },
+  ];
+}
+
+/** Builds a chart of the number of suspicions, and of nodes whose ring differs from the most common one. */
+export function buildAgreementChart(branch: Branch): Chart {
+  const { playback, timeline } = branch;
+  const { startTicks } = divideRun(branch, MAX_SAMPLES);
+  const suspicionCounts: number[] = [];
+  const dissenterCounts: number[] = [];
+  for (const tick of startTicks) {
+    const state = timeline.stateAt(branch.times.countBefore(tick + 1));
+    dissenterCounts.push(compareRingViews(state, timeline.rows, playback.ring).dissentingRows.size);
+    suspicionCounts.push(
+      state.nodeStates.reduce((sum, _, row) => sum + countOpinions(state, row).suspectingCount, 0),
+    );
   }
   return {
     title: 'Agreement',
-    unit: 'suspicions, and nodes that see another ring than most',
-    times: ticks,
+    subtitle: 'suspicions, and nodes whose ring differs from the majority',
+    times: startTicks,
     lines: [
-      { name: 'suspicions', color: 'doubt', values: suspicions },
-      { name: 'other rings', color: 'bad', values: staleCounts },
+      { name: 'suspicions', color: 'warning', values: suspicionCounts },
+      { name: 'dissenting nodes', color: 'bad', values: dissenterCounts },
     ],
   };
 }
@@ -115,11 +103,11 @@ export function buildBalanceChart({ ticks, records, hosts: hostCount }: RecordCo
   const lineCount = Math.min(hostCount, MAX_LINES);
   return {
     title: 'Balance',
-    unit: 'records of each node',
+    subtitle: 'records of each node',
     times: [...ticks],
     lines: Array.from({ length: lineCount }, (_, hostIndex) => ({
       name: `n${hostIndex + 1}`,
-      color: nodeColor(hostIndex + 1),
+      color: hostColorName(hostIndex + 1),
       values: [...ticks].map((_, sampleIndex) => records[sampleIndex * hostCount + hostIndex] ?? null),
     })),
   };

@@ -2,35 +2,26 @@
 // The "charts" tab: replies, latency, ring agreement and record balance over the visible time range. Clicking
 // a chart seeks.
 
-import { shallowRef, watch } from 'vue';
 import { usePlayer } from '../player/player.ts';
+import { useAsync } from '../player/use-async.ts';
 import LineChart from './line-chart.vue';
-import type { Chart } from './series.ts';
 import { buildAgreementChart, buildBalanceChart, buildOperationCharts } from './series.ts';
 
 const player = usePlayer();
-const charts = shallowRef<readonly Chart[]>([]);
-
-// Rebuild the charts for each new branch, unless the user has switched again while its data was loading.
-watch(
-  player.currentBranch,
-  async (branch) => {
-    charts.value = [];
-    if (branch === undefined) return;
-    const recordCounts = await player.runSource.call('recordCounts', branch.run);
-    if (player.currentBranch.value !== branch) return;
-    const balanceCharts = recordCounts === undefined ? [] : [buildBalanceChart(recordCounts)];
-    charts.value = [...buildOperationCharts(branch), buildAgreementChart(branch), ...balanceCharts];
-  },
-  { immediate: true },
-);
+const charts = useAsync(async () => {
+  const branch = player.currentBranch.value;
+  if (branch === undefined) return [];
+  const recordCounts = await player.runSource.call('getRecordCounts', branch.runId);
+  const balanceCharts = recordCounts === undefined ? [] : [buildBalanceChart(recordCounts)];
+  return [...buildOperationCharts(branch), buildAgreementChart(branch), ...balanceCharts];
+});
 </script>
 
 <template>
   <div class="charts">
     <LineChart
       v-for="chart in charts" :key="chart.title"
-      :chart="chart" :now="player.time.value" :span="[player.view.value.from, player.view.value.to]"
+      :chart="chart" :now="player.time.value" :span="[player.visibleRange.value.from, player.visibleRange.value.to]"
       @pick="player.pauseAt($event)"
     />
   </div>

@@ -10,19 +10,18 @@ export const FAMILIES = ['members', 'operations', 'repair', 'ownership', 'lost']
 
 export type Family = (typeof FAMILIES)[number];
 
-/** The index of the gossip family in `FAMILIES`. */
-export const GOSSIP = FAMILIES.indexOf('members');
-const OPERATIONS = FAMILIES.indexOf('operations');
+export const GOSSIP_INDEX = FAMILIES.indexOf('members');
+const OPERATIONS_INDEX = FAMILIES.indexOf('operations');
 
-/** Maps a message code to its index in `FAMILIES`. */
-const FAMILY_BY_CODE = new Uint8Array(NO_MESSAGE + 1);
-// Bundles mostly carry operations. Messages of custom protocols (`guest`) are drawn as operations, too.
-for (const kind of ['bundle', 'guest']) FAMILY_BY_CODE[getKindCode(kind)] = OPERATIONS;
+/** The family index of each message code up to the highest, `NO_MESSAGE`. Unlisted codes are gossip. */
+const FAMILY_BY_CODE = new Uint8Array(NO_MESSAGE + 1).fill(GOSSIP_INDEX);
+// A `bundle` of messages mostly carries operations. Messages of custom protocols (`guest`) count as such.
+for (const kind of ['bundle', 'guest']) FAMILY_BY_CODE[getKindCode(kind)] = OPERATIONS_INDEX;
 for (const [family, kinds] of Object.entries(MESSAGE_FAMILIES))
   for (const kind of Object.keys(kinds))
     FAMILY_BY_CODE[getKindCode(kind)] = FAMILIES.indexOf(family as Family);
 
 /** Returns the index in `FAMILIES` for a message code of the event log. */
-export function familyOf(messageCode: number): number {
+export function familyIndexOf(messageCode: number): number {
   return FAMILY_BY_CODE[messageCode] as number;
 }

@@ -1,10 +1,9 @@
 import type { Playback } from '../../explore/recorded/playback.ts';
+import { NODE_STATE_AFTER } from '../world/apply-events.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import type { NodeState } from '../world/world-state.ts';
 
-/**
- * A segment of a node's lifeline in the message diagram: the ticks during which the node was in one state.
- */
+/** A segment of a node's lifeline in the message diagram: the ticks during which it was in one state. */
 export interface LifelineSegment {
   /** The node's row in `NodeRows`. */
   readonly row: number;
@@ -13,17 +12,7 @@ export interface LifelineSegment {
   readonly nodeState: NodeState;
 }
 
-const STATE_BY_EVENT_KIND: Readonly<Record<string, NodeState>> = {
-  'host-started': 'up',
-  'host-resumed': 'up',
-  'host-paused': 'paused',
-  'host-crashed': 'crashed',
-};
-
-/**
- * Splits the lifeline of every node into segments, starting a new segment at each start, pause, resume and
- * crash.
- */
+/** Splits the lifeline of every node into segments, at each start, pause, resume and crash. */
 export function listLifelines(
   { worldEvents, outcome }: Playback,
   rows: NodeRows,
@@ -31,7 +20,7 @@ export function listLifelines(
   const segments: LifelineSegment[] = [];
   const latestByRow = new Map<number, LifelineSegment>();
   for (const { event } of worldEvents) {
-    const nodeState = STATE_BY_EVENT_KIND[event.kind];
+    const nodeState = NODE_STATE_AFTER[event.kind];
     if (nodeState === undefined || !('node' in event)) continue;
     const row = rows.rowOf(event.node);
     const previous = latestByRow.get(row);

@@ -3,14 +3,12 @@
 // and a node selector.
 
 import { computed } from 'vue';
-import { getNodeName } from '../../explore/recorded/playback.ts';
 import { usePlayer } from '../player/player.ts';
 import type { Family } from './families.ts';
 import { FAMILIES } from './families.ts';
-import { useFilter } from './filter.ts';
+import { filter } from './filter.ts';
 
 const player = usePlayer();
-const filter = useFilter();
 const TOGGLED_FAMILIES = FAMILIES.filter((family) => family !== 'lost');
 const FAMILY_LABELS: Readonly<Record<Family, string>> = {
   members: 'gossip',
@@ -19,7 +17,6 @@ const FAMILY_LABELS: Readonly<Record<Family, string>> = {
   ownership: 'ownership',
   lost: 'lost',
 };
-const nameOf = (id: number): string => getNodeName(player.currentBranch.value?.playback ?? { names: [] }, id);
 const nodeIds = computed(() => player.currentBranch.value?.timeline.rows.ids ?? []);
 
 function toggleFamily(family: Family) {
@@ -41,7 +38,7 @@ function toggleFamily(family: Family) {
     </button>
     <select v-model="filter.onlyNode.value" class="small" aria-label="Node">
       <option :value="undefined">all nodes</option>
-      <option v-for="id in nodeIds" :key="id" :value="id">only {{ nameOf(id) }}</option>
+      <option v-for="id in nodeIds" :key="id" :value="id">only {{ player.getNodeName(id) }}</option>
     </select>
   </div>
 </template>

@@ -1,5 +1,6 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
 import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
+import { lowerBound } from '../../lib/lower-bound.ts';
 
 const BLOCK_PACKETS = 512;
 const SENT = getKindCode('sent');
@@ -49,21 +50,13 @@ export class PacketIndex {
     }
   }
 
-  /**
-   * Calls `visitor` with the number of each packet that was in flight between the ticks `from` and `to`,
-   * inclusive.
-   */
+  /** Calls `visitor` with the number of each packet in flight in the ticks `from` to `to`, inclusive. */
   visit(from: number, to: number, visitor: (packet: number) => void): void {
-    const { tick } = this.#log;
     const sentCount = this.#countSentThrough(to);
     for (let blockStart = 0; blockStart < sentCount; blockStart += BLOCK_PACKETS) {
       if ((this.#latestEndByBlock[blockStart / BLOCK_PACKETS] as number) < from) continue;
       for (let packet = blockStart; packet < Math.min(blockStart + BLOCK_PACKETS, sentCount); packet += 1)
-        if (
-          (this.endTicks[packet] as number) >= from &&
-          (tick[this.sendEvents[packet] as number] as number) <= to
-        )
-          visitor(packet);
+        if ((this.endTicks[packet] as number) >= from) visitor(packet);
     }
   }
 
@@ -77,15 +70,8 @@ export class PacketIndex {
     return (this.#lostBefore[end] as number) - (this.#lostBefore[first] as number);
   }
 
-  /** Counts the packets sent up to and including `lastTick`, by binary search. */
+  /** Counts the packets sent up to and including `lastTick`. */
   #countSentThrough(lastTick: number): number {
-    let low = 0;
-    let high = this.sendEvents.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#log.tick[this.sendEvents[middle] as number] as number) <= lastTick) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return lowerBound(this.sendEvents, lowerBound(this.#log.tick, lastTick + 1));
   }
 }

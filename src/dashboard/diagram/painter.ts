@@ -7,8 +7,8 @@ import type { TimeRange } from '../band/time-range.ts';
 import { listAxisTicks } from '../band/time-range.ts';
 import type { Branch } from '../branches/branch.ts';
 import type { Palette } from '../style/palette.ts';
-import { nodeColor } from '../style/palette.ts';
-import { FAMILIES, familyOf, GOSSIP } from './families.ts';
+import { hostColorName } from '../style/palette.ts';
+import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from './families.ts';
 import type { LifelineSegment } from './lifelines.ts';
 import type { PacketIndex } from './packet-index.ts';
 import { Raster, toPixelColor } from './raster.ts';
@@ -21,6 +21,10 @@ const BOTTOM_MARGIN = 22;
 /** The vertical space that a node name needs. With less, only every n-th row is labeled. */
 const NAME_HEIGHT_PX = 13;
 const AXIS_LABEL_SPACING_PX = 60;
+/** The baselines of the axis labels, above the bottom edge, and of a node name, below its lifeline. */
+const BASELINE_PX = { axis: 6, name: 4 };
+const NAME_GAP_PX = 10;
+const PLAYHEAD_OVERHANG_PX = { top: 8, bottom: 2 };
 const ARROWHEAD_LENGTH_PX = 7;
 const ARROWHEAD_HALF_ANGLE = 0.35;
 /** Highlighted packets sent up to this many ticks before the visible range may still reach into it. */
@@ -37,20 +41,25 @@ const MAX_SAMPLE = 16_384;
 const MIN_SAMPLE = 512;
 /** Time budget for the raster during a pan or zoom. */
 const MAX_RASTER_MS = 4;
+/** Shorter times are too imprecise to extrapolate from. */
+const MIN_MEASURED_MS = 0.2;
 /** With more visible marks than this, only a sample of them is drawn. */
 const MAX_MARKS = 1500;
 
 const SENT = getKindCode('sent');
 const DROPPED = getKindCode('dropped');
 const LOST = FAMILIES.indexOf('lost');
-/** Opacity by family index. Gossip and lost packets are numerous, so they are drawn fainter. */
+/**
+ * Opacity by message family (subsystem). Gossip (`members`) and lost packets are numerous, so they are
+ * fainter.
+ */
 const OPACITY = FAMILIES.map(
   (name) => ({ members: 0.2, lost: 0.4, operations: 0.9, repair: 0.9, ownership: 0.9 })[name],
 );
 
 const LIFELINE_STYLES = [
   { nodeState: 'up', color: 'line-strong', dash: [], width: 1.5 },
-  { nodeState: 'paused', color: 'doubt', dash: [6, 4], width: 2 },
+  { nodeState: 'paused', color: 'warning', dash: [6, 4], width: 2 },
   { nodeState: 'crashed', color: 'bad', dash: [2, 5], width: 2 },
 ] as const;
 
@@ -62,7 +71,7 @@ export interface DiagramContent {
   /** The packets that pass the filter. */
   readonly packetIndex: PacketIndex;
   /** The indexes of the events that are drawn as marks: requests, replies and faults. */
-  readonly marks: Int32Array;
+  readonly markedEvents: Int32Array;
   readonly lifelines: readonly LifelineSegment[];
   readonly view: TimeRange;
   readonly width: number;
@@ -72,7 +81,7 @@ export interface DiagramContent {
   /** The indexes of the events that explain the selected failure. Their packets are highlighted. */
   readonly storyEvents: ReadonlySet<number>;
   /** The send event of the packet that the user clicked. */
-  readonly selectedPacket: number | undefined;
+  readonly selectedSendEvent: number | undefined;
   /** True during a pan or zoom, when speed matters more than detail. */
   readonly isMoving: boolean;
 }
@@ -81,7 +90,7 @@ export interface DiagramContent {
  * Draws the space-time diagram of the "messages" tab: a horizontal lifeline for each node, with time running
  * left to right, and a slanted line for each packet from its sender to its receiver.
  */
-export class Painter {
+export class DiagramPainter {
   readonly #palette: Palette;
   readonly #raster = new Raster();
   /** Offscreen canvas that caches the rasterized packets. */
@@ -106,7 +115,7 @@ export class Painter {
     this.#paintLifelines(ctx, content);
     this.#paintPackets(ctx, content);
     this.#paintMarks(ctx, content);
-    this.#paintStory(ctx, content);
+    this.#paintHighlights(ctx, content);
     this.#paintPlayhead(ctx, content);
   }
 
@@ -114,8 +123,8 @@ export class Painter {
     const { view, height } = content;
     ctx.font = '11px Inter, sans-serif';
     ctx.textAlign = 'center';
-    ctx.fillStyle = this.#palette.of('muted');
-    ctx.strokeStyle = this.#palette.of('line');
+    ctx.fillStyle = this.#palette.getColor('muted');
+    ctx.strokeStyle = this.#palette.getColor('line');
     ctx.lineWidth = 1;
     ctx.beginPath();
     for (const tick of listAxisTicks(view, Math.max(2, content.width / AXIS_LABEL_SPACING_PX))) {
@@ -124,7 +133,7 @@ export class Painter {
       if (x < LEFT_MARGIN) continue;
       ctx.moveTo(x, TOP_MARGIN);
       ctx.lineTo(x, height - BOTTOM_MARGIN);
-      ctx.fillText(`${tick}`, x, height - 6);
+      ctx.fillText(`${tick}`, x, height - BASELINE_PX.axis);
     }
     ctx.stroke();
   }
@@ -138,25 +147,21 @@ export class Painter {
     );
     ids.forEach((id, row) => {
       if (row % rowsPerName !== 0) return;
-      ctx.fillStyle = this.#palette.of(nodeColor(hostNumber(id, branch.playback.outcome.hosts)));
-      const [rightX, baselineY, maxWidth] = [LEFT_MARGIN - 10, yOf(row, content) + 4, LEFT_MARGIN - 12];
-      ctx.fillText(getNodeName(branch.playback, id), rightX, baselineY, maxWidth);
+      ctx.fillStyle = this.#palette.getColor(hostColorName(hostNumber(id, branch.playback.outcome.hosts)));
+      const [rightX, baselineY] = [LEFT_MARGIN - NAME_GAP_PX, yOf(row, content) + BASELINE_PX.name];
+      ctx.fillText(getNodeName(branch.playback, id), rightX, baselineY, /* maxWidth */ rightX - 2);
     });
   }
 
   #paintLifelines(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    const { view, lifelines } = content;
     for (const { nodeState, color, dash, width } of LIFELINE_STYLES) {
-      ctx.strokeStyle = this.#palette.of(color);
+      ctx.strokeStyle = this.#palette.getColor(color);
       ctx.setLineDash(dash);
       ctx.lineWidth = width;
       ctx.beginPath();
-      for (const segment of content.lifelines) {
-        if (
-          segment.nodeState !== nodeState ||
-          segment.to < content.view.from ||
-          segment.from > content.view.to
-        )
-          continue;
+      for (const segment of lifelines) {
+        if (segment.nodeState !== nodeState || segment.to < view.from || segment.from > view.to) continue;
         const y = yOf(segment.row, content);
         ctx.moveTo(Math.max(LEFT_MARGIN, xOf(segment.from, content)), y);
         ctx.lineTo(Math.max(LEFT_MARGIN, Math.min(content.width, xOf(segment.to, content))), y);
@@ -186,10 +191,10 @@ export class Painter {
       sendEventsByFamily[drawnFamilyOf(log, sendEvent)]?.push(sendEvent);
     });
     sendEventsByFamily.forEach((sendEvents, family) => {
-      ctx.strokeStyle = this.#palette.of(`family-${FAMILIES[family]}`);
+      ctx.strokeStyle = this.#palette.getColor(`family-${FAMILIES[family]}`);
       ctx.fillStyle = ctx.strokeStyle;
       ctx.globalAlpha = OPACITY[family] ?? 1;
-      ctx.lineWidth = family === GOSSIP ? 1 : 1.4;
+      ctx.lineWidth = family === GOSSIP_INDEX ? 1 : 1.4;
       ctx.setLineDash(family === LOST ? [4, 4] : []);
       ctx.beginPath();
       for (const sendEvent of sendEvents) {
@@ -214,7 +219,7 @@ export class Painter {
     const sampleLimit = isMoving ? this.#sampleLimit : MAX_SAMPLE;
     const stride = 2 ** Math.ceil(Math.log2(Math.max(1, (end - first) / sampleLimit)));
     // Any color that differs between the themes identifies the current theme.
-    const theme = this.#palette.of('family-members');
+    const theme = this.#palette.getColor('family-members');
     const cached = this.#layerKey;
     const isCurrent =
       cached?.packetIndex === packetIndex &&
@@ -228,10 +233,8 @@ export class Painter {
       const tookMs = performance.now() - startMs;
       const drawnCount = (end - first) / stride;
       // Choose the next sample size so that rasterizing takes about MAX_RASTER_MS.
-      this.#sampleLimit = Math.max(
-        MIN_SAMPLE,
-        Math.min(MAX_SAMPLE, (drawnCount * MAX_RASTER_MS) / Math.max(0.2, tookMs)),
-      );
+      const affordableCount = (drawnCount * MAX_RASTER_MS) / Math.max(MIN_MEASURED_MS, tookMs);
+      this.#sampleLimit = Math.max(MIN_SAMPLE, Math.min(MAX_SAMPLE, affordableCount));
       this.#layerKey = { packetIndex, view, width, height, stride, theme };
     }
     ctx.drawImage(this.#layer, 0, 0);
@@ -248,7 +251,7 @@ export class Painter {
     }
     const image = this.#raster.finish(
       FAMILIES.map((name, family) => ({
-        color: toPixelColor(this.#palette.of(`family-${name}`)),
+        color: toPixelColor(this.#palette.getColor(`family-${name}`)),
         transparency: 1 - (OPACITY[family] ?? 1),
       })),
     );
@@ -261,16 +264,14 @@ export class Painter {
   }
 
   #paintMarks(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
-    const { marks, view, branch } = content;
+    const { markedEvents, view, branch } = content;
     const { log } = branch.playback;
-    const [first, end] = [
-      lowerBound(marks, branch.times.countBefore(view.from)),
-      lowerBound(marks, branch.times.countBefore(view.to + 1)),
-    ];
+    const first = lowerBound(markedEvents, branch.times.countBefore(view.from));
+    const end = lowerBound(markedEvents, branch.times.countBefore(view.to + 1));
     const stride = Math.max(1, Math.ceil((end - first) / MAX_MARKS));
     for (let markIndex = first; markIndex < end; markIndex += stride) {
-      const eventIndex = marks[markIndex] as number;
-      const x = xOf(branch.times.timeOf(eventIndex + 1), content);
+      const eventIndex = markedEvents[markIndex] as number;
+      const x = xOf(branch.times.timeAfter(eventIndex), content);
       const row = branch.timeline.rows.rowOf(log.node[eventIndex] as number);
       if (row >= 0 && x >= LEFT_MARGIN)
         paintMark(ctx, x, yOf(row, content), log.kind[eventIndex] as number, this.#palette);
@@ -278,13 +279,15 @@ export class Painter {
   }
 
   /** Highlights the packets that explain the selected failure, and the packet that the user clicked. */
-  #paintStory(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+  #paintHighlights(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
     const { log } = content.branch.playback;
-    ctx.strokeStyle = this.#palette.of('ink');
+    ctx.strokeStyle = this.#palette.getColor('ink');
     ctx.lineWidth = 2.4;
     ctx.beginPath();
-    const { storyEvents, selectedPacket } = content;
-    for (const eventIndex of selectedPacket === undefined ? storyEvents : [...storyEvents, selectedPacket]) {
+    const { storyEvents, selectedSendEvent } = content;
+    for (const eventIndex of selectedSendEvent === undefined
+      ? storyEvents
+      : [...storyEvents, selectedSendEvent]) {
       const tick = log.tick[eventIndex] as number;
       const isVisible = tick <= content.view.to && tick >= content.view.from - HIGHLIGHT_LOOKBACK_TICKS;
       if (log.kind[eventIndex] !== SENT || !isVisible) continue;
@@ -298,33 +301,33 @@ export class Painter {
   #paintPlayhead(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
     const x = xOf(content.time, content);
     if (x < LEFT_MARGIN || x > content.width) return;
-    ctx.fillStyle = this.#palette.of('brass');
-    ctx.fillRect(x - 1, TOP_MARGIN - 8, 2, content.height - TOP_MARGIN - BOTTOM_MARGIN + 10);
+    ctx.fillStyle = this.#palette.getColor('accent');
+    const { top, bottom } = PLAYHEAD_OVERHANG_PX;
+    ctx.fillRect(x - 1, TOP_MARGIN - top, 2, content.height - TOP_MARGIN - BOTTOM_MARGIN + top + bottom);
   }
 }
 
-function xOf(tick: number, { view, width }: Pick<DiagramContent, 'view' | 'width'>): number {
+function xOf(tick: number, { view, width }: DiagramContent): number {
   return LEFT_MARGIN + ((tick - view.from) / (view.to - view.from)) * (width - LEFT_MARGIN - RIGHT_MARGIN);
 }
 
-function yOf(row: number, { branch, height }: Pick<DiagramContent, 'branch' | 'height'>): number {
-  return (
-    TOP_MARGIN +
-    ((row + 0.5) / Math.max(1, branch.timeline.rows.count)) * (height - TOP_MARGIN - BOTTOM_MARGIN)
-  );
+export function xToTick(x: number, { view, width }: DiagramContent): number {
+  return view.from + ((x - LEFT_MARGIN) / (width - LEFT_MARGIN - RIGHT_MARGIN)) * (view.to - view.from);
+}
+
+function yOf(row: number, { branch, height }: DiagramContent): number {
+  const plotHeight = height - TOP_MARGIN - BOTTOM_MARGIN;
+  return TOP_MARGIN + ((row + 0.5) / Math.max(1, branch.timeline.rows.count)) * plotHeight;
 }
 
 /** Returns a packet's line in canvas coordinates, given the index of its send event. */
-export function lineOf(
-  sendEvent: number,
-  content: Pick<DiagramContent, 'branch' | 'view' | 'width' | 'height'>,
-): Line {
+export function lineOf(sendEvent: number, content: DiagramContent): Line {
   const { playback, times, timeline } = content.branch;
   const { log } = playback;
+  // The `partner` of a send is the packet's delivery or drop. It has none if the run ended first.
   const endEvent = log.partner[sendEvent] as number;
-  const startTime = times.timeOf(sendEvent + 1);
-  // A packet with no delivery or drop event was still in flight when the run ended.
-  const endTime = endEvent === NONE ? startTime + 1 : times.timeOf(endEvent + 1);
+  const startTime = times.timeAfter(sendEvent);
+  const endTime = endEvent === NONE ? startTime + 1 : times.timeAfter(endEvent);
   return [
     xOf(startTime, content),
     yOf(timeline.rows.rowOf(log.node[sendEvent] as number), content),
@@ -336,7 +339,7 @@ export function lineOf(
 /** Returns the index of the family that a packet is drawn as: `lost` if it was dropped, otherwise that of its message. */
 function drawnFamilyOf({ kind, partner, message }: EventLog, sendEvent: number): number {
   const endEvent = partner[sendEvent] as number;
-  return endEvent !== NONE && kind[endEvent] === DROPPED ? LOST : familyOf(message[sendEvent] as number);
+  return endEvent !== NONE && kind[endEvent] === DROPPED ? LOST : familyIndexOf(message[sendEvent] as number);
 }
 
 /** Draws a cross at the end of a lost packet's line. */
@@ -371,7 +374,7 @@ function paintMark(
   palette: Palette,
 ): void {
   const dotColor = START_KINDS.includes(kind) ? 'muted' : 'bad';
-  ctx.fillStyle = palette.of(kind === REQUESTED || kind === REPLIED ? 'ink' : dotColor);
+  ctx.fillStyle = palette.getColor(kind === REQUESTED || kind === REPLIED ? 'ink' : dotColor);
   ctx.beginPath();
   if (kind === REQUESTED) {
     ctx.moveTo(x, y - 1);

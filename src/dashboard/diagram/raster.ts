@@ -65,11 +65,7 @@ export class Raster {
     }
   }
 
-  /**
-   * Renders the lines into an image that is reused between frames. Returns undefined before the first
-   * `clear`.
-   * @param styles the style of each group
-   */
+  /** Renders the lines, styled by group, into a reused image. Returns undefined before the first `clear`. */
   finish(styles: readonly LineStyle[]): ImageData | undefined {
     const image = this.#image;
     if (image === undefined) return undefined;

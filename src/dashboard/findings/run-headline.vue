@@ -1,42 +1,34 @@
 <script setup lang="ts">
-// The headline above the timeline: one sentence about the selected failure, the effect of a fork, or the
-// faults that the run survived. Its buttons replay the failure, rerun without the faults that caused it, and
-// step through the failures.
+// The headline above the timeline: one sentence about the selected failure (finding), the effect of a fork (a
+// rerun with changes), or the faults that the run survived. Its buttons replay the failure, rerun without the
+// faults that caused it, and step through the failures.
 
 import { computed } from 'vue';
-import type { ChangedResult } from '../branches/changed-results.ts';
-import { describeChangedResults, findChangedResults } from '../branches/changed-results.ts';
+import { describeChangedResults } from '../branches/changed-results.ts';
+import type { UrlSync } from '../link/use-url-sync.ts';
 import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
-import type { CopyStatus } from '../shell/use-copy.ts';
+import { useCopy } from '../shell/use-copy.ts';
 import LegibleText from '../style/legible-text.vue';
 import { describeUnmetExpectations } from './unmet-expectations.ts';
 import type { Findings } from './use-findings.ts';
 
-const props = defineProps<{
-  findings: Findings;
-  /** The status of the button that copies the link. */
-  copyStatus: CopyStatus;
-}>();
-const emit = defineEmits<{ share: [] }>();
+const props = defineProps<{ findings: Findings; urlSync: UrlSync }>();
 
 const player = usePlayer();
 const selectedFinding = computed(() => props.findings.selected.value);
-const outcome = computed(() => player.currentBranch.value?.playback.outcome);
-/** The name and effect of the current fork, while it is being compared with another run. */
+const { outcome, changedResults } = player;
+const { copyStatus, copy } = useCopy();
+/** The name of the current fork and its effect on clients, while it is being compared with another run. */
 const fork = computed(() => {
-  const [current, compared] = [player.currentBranch.value, player.comparedBranch.value];
-  if (current?.forkedAt === undefined || compared === undefined) return undefined;
-  return {
-    name: current.name,
-    summary: describeFork(findChangedResults(compared.playback.operations, current.playback.operations)),
-  };
+  const branch = player.currentBranch.value;
+  if (branch?.forkedAt === undefined || player.comparedBranch.value === undefined) return undefined;
+  const remainingFailure = changedResults.value.length === 0 ? selectedFinding.value?.what : undefined;
+  const effect = remainingFailure
+    ? `The failure remains. ${remainingFailure}`
+    : describeChangedResults(changedResults.value);
+  return { name: branch.name, effect };
 });
-/** Describes a fork's effect on clients. If it has none, says that the failure remains. */
-function describeFork(changedResults: readonly ChangedResult[]): string {
-  const failure = changedResults.length === 0 ? selectedFinding.value?.what : undefined;
-  return failure === undefined ? describeChangedResults(changedResults) : `The failure remains. ${failure}`;
-}
 
 /** A note that the selected failure is expected, since some testcases demonstrate a failure on purpose. */
 const remark = computed(() => {
@@ -47,9 +39,7 @@ const remark = computed(() => {
   if (rowIndex === undefined) return verdict === 'holds' ? 'The testcase expects or allows this.' : '';
   return rows[rowIndex]?.met === true ? 'The testcase is there to show this.' : '';
 });
-const unmetExpectations = computed(() =>
-  outcome.value === undefined ? undefined : describeUnmetExpectations(outcome.value),
-);
+const unmetExpectations = computed(() => outcome.value && describeUnmetExpectations(outcome.value));
 /** The 1-based position of the selected failure among all failures; 0 if none is selected. */
 const failurePosition = computed(() => {
   const findingsInOrder = props.findings.inOrder.value;
@@ -61,8 +51,13 @@ const failurePosition = computed(() => {
 const SHARE_LABELS = {
   idle: 'Copy link to this moment',
   copied: 'Link copied',
-  failed: 'Copy it from the address line',
+  failed: 'Copy it from the address bar',
 };
+
+async function copyLink() {
+  await props.urlSync.write();
+  await copy(location.href);
+}
 
 /** The lead-in and lead-out when replaying a failure. */
 const TICKS_BEFORE = 6;
@@ -77,15 +72,12 @@ function playFailure() {
   player.playThrough(from, to);
 }
 
-/**
- * The label of the button that reruns without the suspected cause: network faults, all faults, or faults of
- * `nodes`.
- */
+/** The label of the button that reruns without the suspected cause of the failure. */
 const whatIfLabel = computed(() => {
-  const { blame = 'all', nodes = [] } = selectedFinding.value ?? {};
-  if (blame === 'links') return 'What if the network had been whole?';
-  if (blame === 'all') return 'What if nothing had gone wrong?';
-  return nodes.length > 1 ? 'What if they had not?' : 'What if it had not?';
+  const { blame: suspectedCause = 'all', nodes = [] } = selectedFinding.value ?? {};
+  if (suspectedCause === 'links') return 'What if the network had not failed?';
+  if (suspectedCause === 'all') return 'What if nothing had gone wrong?';
+  return `What if ${nodes.length > 1 ? 'these nodes' : 'this node'} had not failed?`;
 });
 
 /** Forks the run without the scenario actions (`acts`) suspected of causing the selected failure. */
@@ -98,19 +90,18 @@ async function forkWithoutCause() {
 
 <template>
   <section class="headline" aria-label="What happened" aria-live="polite" data-headline>
-    <h1 v-if="fork" :class="{ bad: selectedFinding && !selectedFinding.acts.length }">
-      <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.summary" />
+    <h1 v-if="fork">
+      <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.effect" />
     </h1>
-    <h1 v-else-if="selectedFinding" class="bad">
+    <h1 v-else-if="selectedFinding">
       <LegibleText class="what" :text="selectedFinding.what" />
       <template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
     </h1>
-    <h1 v-else-if="findings.all.value && unmetExpectations" class="bad" data-missed>
-      <LegibleText :text="unmetExpectations" />
+    <h1 v-else-if="findings.summary.value">
+      <LegibleText :text="unmetExpectations ?? findings.summary.value.survival" />
     </h1>
-    <h1 v-else-if="findings.all.value">{{ findings.all.value.survival }}</h1>
     <h1 v-else class="muted">…</h1>
-    <div class="acts">
+    <div class="buttons">
       <button
         v-if="selectedFinding && !fork"
         type="button" class="primary" data-show
@@ -118,21 +109,21 @@ async function forkWithoutCause() {
       >Show me</button>
       <button
         v-if="selectedFinding && selectedFinding.acts.length > 0 && !fork"
-        type="button" data-undo
+        type="button" data-fork-without-cause
         @click="forkWithoutCause"
       >
         {{ whatIfLabel }}
       </button>
       <button v-if="fork" type="button" @click="player.showOriginal()">Back to the run as written</button>
-      <button type="button" data-share @click="emit('share')">{{ SHARE_LABELS[copyStatus] }}</button>
+      <button type="button" data-share @click="copyLink">{{ SHARE_LABELS[copyStatus] }}</button>
       <span v-if="failurePosition.total > 1" class="steps small">
         <button
-          type="button" class="quiet" aria-label="The failure before" title="The failure before (p)"
+          type="button" class="quiet" aria-label="Previous failure" title="Previous failure (p)"
           @click="findings.step(-1)"
         >‹</button>
         <span class="numbers">{{ failurePosition.ordinal || '–' }} of {{ failurePosition.total }} failures</span>
         <button
-          type="button" class="quiet" aria-label="The next failure" title="The next failure (n)"
+          type="button" class="quiet" aria-label="Next failure" title="Next failure (n)"
           data-next-failure
           @click="findings.step(1)"
         >›</button>
@@ -157,13 +148,13 @@ h1 {
 }
 .what { font-weight: 560; }
 .why, .name { color: var(--soft); }
-.acts { display: flex; flex-wrap: wrap; align-items: center; gap: 0.4rem 0.5rem; }
-.acts button { min-height: 32px; }
+.buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 0.4rem 0.5rem; }
+.buttons button { min-height: 32px; }
 .steps { display: inline-flex; align-items: center; margin-left: 0.3rem; }
 .steps button { padding: 0 0.5rem; font-size: 1.15rem; }
 
 @media (max-width: 899px) {
   h1 { display: block; }
-  .acts button { padding-inline: 0.6rem; }
+  .buttons button { padding-inline: 0.6rem; }
 }
 </style>

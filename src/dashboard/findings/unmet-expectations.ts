@@ -1,22 +1,22 @@
+import { isMissed } from '../../check/points/points-table.ts';
 import type { RunOutcome } from '../../explore/recorded/playback.ts';
 
 /**
- * Builds the headline for a run that failed although no operation did, listing its missed points and unmet
- * checks.
+ * Builds the headline for a run that failed although no operation did. It lists the grading criteria that
+ * lost points, and the checkers whose verdict was not the expected one.
  * @returns undefined if the run passed or could not be judged
  */
 export function describeUnmetExpectations(
   outcome: Pick<RunOutcome, 'verdict' | 'points' | 'rows'>,
 ): string | undefined {
   if (outcome.verdict !== 'broken') return undefined;
-  const missedPoints = (outcome.points?.rows ?? []).filter(
-    ({ gradable, earned, points }) => gradable && earned < points,
-  );
+  const missedCriteria = outcome.points?.rows.filter(isMissed) ?? [];
+  const unmetChecks = outcome.rows.filter(({ met }) => !met);
   const descriptions = [
-    ...missedPoints.map(({ claim, earned, points }) => `${claim} (${earned} of ${points} points)`),
-    ...outcome.rows.flatMap(({ checker, wanted, verdict, met }) =>
-      met ? [] : [`${checker} should be ${wanted}, and is ${verdict}`],
+    ...missedCriteria.map(
+      ({ claim, earned, points: maxPoints }) => `${claim} (${earned} of ${maxPoints} points)`,
     ),
+    ...unmetChecks.map(({ checker, wanted, verdict }) => `${checker} should be ${wanted}, and is ${verdict}`),
   ];
   return `No operation failed, but the run did not meet its expectations: ${descriptions.join('; ')}`;
 }

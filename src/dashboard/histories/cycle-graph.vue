@@ -29,10 +29,7 @@ const nodes = computed(() => {
   });
 });
 
-/**
- * One curved arrow per dependency. The curve keeps two opposite arrows between the same nodes from
- * overlapping.
- */
+/** One arrow per dependency. It is curved, so that two opposite arrows do not overlap. */
 const arrows = computed(() =>
   props.steps.flatMap(({ from, to, why }) => {
     const [source, target] = [from, to].map((transaction) =>

@@ -18,10 +18,12 @@ const emit = defineEmits<{ close: [] }>();
 const scrollContainer = ref<HTMLElement>();
 const ROW_HEIGHT_PX = 34;
 const CHARACTER_WIDTH_PX = 6.4;
-const EVENT_WIDTH_PX = { min: 30, max: 130 };
+const COLUMN_WIDTH_PX = { min: 30, max: 130 };
 const BAR_GAP_PX = 4;
 /** The part of a bar's width that its label cannot use. */
 const LABEL_INSET_PX = 12;
+/** The width that a column needs beyond the text of a typical label. */
+const COLUMN_PADDING_PX = 18;
 const MIN_LABEL_LENGTH = 3;
 
 const processes = computed(() => [...new Set(props.history.bars.map(({ process }) => process))]);
@@ -29,21 +31,22 @@ const processes = computed(() => [...new Set(props.history.bars.map(({ process }
 const columnCount = computed(
   () => props.history.bars.reduce((last, { from, to = 0 }) => Math.max(last, from, to), 0) + 2,
 );
-/** The width per event in pixels, chosen so that most labels fit in their bars. */
+/** The width of a column in pixels, chosen so that most labels fit in their bars. */
 const columnWidth = computed(() => {
   const lengths = props.history.bars.map(({ text }) => text.length).sort((a, b) => a - b);
   // Use the 80th percentile of the label lengths.
   const typicalLength = lengths[Math.floor(lengths.length * 0.8)] ?? 0;
-  return Math.min(EVENT_WIDTH_PX.max, Math.max(EVENT_WIDTH_PX.min, typicalLength * CHARACTER_WIDTH_PX + 18));
+  const fittingWidth = typicalLength * CHARACTER_WIDTH_PX + COLUMN_PADDING_PX;
+  return Math.min(COLUMN_WIDTH_PX.max, Math.max(COLUMN_WIDTH_PX.min, fittingWidth));
 });
-/** The operations that contradict each other, in the checker's order. */
+/** The operations that contradict each other. `proof` is a bar's index among them. */
 const proofBars = computed(() =>
-  props.history.bars.filter((bar) => bar.proof !== undefined).sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0)),
+  props.history.bars
+    .filter(({ proof }) => proof !== undefined)
+    .sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0)),
 );
 const hasCycle = computed(() => props.history.cycle.length > 0);
-/**
- * Returns the name by which the cycle graph refers to a transaction, such as `T2 `; '' if there is no cycle.
- */
+/** Returns a transaction's name in the cycle graph, such as `T2 `; '' if there is no cycle. */
 const formatTransactionPrefix = ({ proof: proofIndex }: HistoryBar): string =>
   hasCycle.value ? `T${(proofIndex ?? 0) + 1} ` : '';
 
@@ -76,10 +79,7 @@ const summary = computed(() => {
   return `${operationCount.toLocaleString('en')} operations on ${keys}, model ${model}${drawnSuffix}`;
 });
 
-/**
- * Scrolls to an operation and focuses it. Defaults to the last operation of the proof, which contradicts the
- * others.
- */
+/** Scrolls to an operation and focuses it: by default the last of the proof, which contradicts the others. */
 function scrollToBar(bar: HistoryBar | undefined = proofBars.value.at(-1)) {
   if (bar === undefined || scrollContainer.value === undefined) return;
   scrollContainer.value.scrollTo({
@@ -102,7 +102,7 @@ watch(
       <span class="verdict" :class="history.verdict">{{ history.verdict }}:</span> <LegibleText
         :text="history.why" />
     </h1>
-    <div class="acts">
+    <div class="actions">
       <button
         v-if="proofBars.length > 0"
         type="button" class="primary" data-jump
@@ -113,14 +113,16 @@ watch(
     </div>
     <div class="bars panel">
       <ol class="names small" aria-hidden="true">
-        <li v-for="process in processes" :key="process"><LegibleText :text="process" /></li>
+        <li v-for="process in processes" :key="process" :style="{ height: `${ROW_HEIGHT_PX}px` }">
+          <LegibleText :text="process" />
+        </li>
       </ol>
       <div
-        ref="scrollContainer" class="box" tabindex="0" role="region"
+        ref="scrollContainer" class="scroller" tabindex="0" role="region"
         aria-label="Operations in the order of events"
       >
         <div
-          class="drawn"
+          class="track"
           :style="{ width: `${columnCount * columnWidth}px`, height: `${processes.length * ROW_HEIGHT_PX}px` }"
         >
           <button
@@ -175,8 +177,8 @@ h1 {
 .verdict { font-weight: 560; }
 .holds { color: var(--good); }
 .broken { color: var(--bad); }
-.undecided { color: var(--doubt); }
-.acts { display: flex; flex-wrap: wrap; align-items: center; gap: 0.5rem 0.7rem; }
+.undecided { color: var(--warning); }
+.actions { display: flex; flex-wrap: wrap; align-items: center; gap: 0.5rem 0.7rem; }
 .bars {
   display: grid;
   grid-template-columns: auto minmax(0, 1fr);
@@ -185,15 +187,9 @@ h1 {
   overflow-y: auto;
 }
 .names { list-style: none; margin: 0; padding: 0 0.8rem 0 0; color: var(--muted); }
-.names li {
-  height: 34px;
-  line-height: 28px;
-  max-width: 9rem;
-  overflow: hidden;
-  text-overflow: ellipsis;
-}
-.box { overflow-x: auto; padding-bottom: 0.5rem; }
-.drawn { position: relative; }
+.names li { line-height: 28px; max-width: 9rem; overflow: hidden; text-overflow: ellipsis; }
+.scroller { overflow-x: auto; padding-bottom: 0.5rem; }
+.track { position: relative; }
 .bar {
   position: absolute;
   min-height: 0;

@@ -5,10 +5,10 @@
 import { computed, ref, watch } from 'vue';
 import type { Tab } from '../panels/tabs.ts';
 import { usePlayer } from '../player/player.ts';
-import type { Lesson, Step } from './lessons.ts';
+import type { Lesson } from './lessons.ts';
 import { LESSONS } from './lessons.ts';
 
-const emit = defineEmits<{ close: []; run: [file: string, seed: number | undefined]; tab: [tab: Tab] }>();
+const emit = defineEmits<{ close: []; run: [file: string]; selectTab: [tab: Tab] }>();
 
 const player = usePlayer();
 const lesson = ref<Lesson>();
@@ -22,41 +22,37 @@ function startLesson(selectedLesson: Lesson) {
   lesson.value = selectedLesson;
   stepIndex.value = 0;
   isLoadingRun = true;
-  emit('run', selectedLesson.testcase, selectedLesson.seed);
+  emit('run', selectedLesson.testcase);
 }
 
 // Show the first step once the lesson's run has opened.
 watch(player.currentBranch, () => {
-  if (isLoadingRun && step.value !== undefined) showStep(step.value);
+  if (isLoadingRun) goToStep(stepIndex.value);
   isLoadingRun = false;
 });
 
 function goToStep(index: number) {
   stepIndex.value = index;
-  const nextStep = lesson.value?.steps[index];
-  if (nextStep !== undefined) showStep(nextStep);
-}
-
-function showStep({ tick, tab, node, key }: Step) {
-  player.isPlaying.value = false;
+  if (step.value === undefined) return;
+  const { tick, tab, node, key } = step.value;
   if (key !== undefined) player.selectedKey.value = key;
   player.selectedNode.value = node;
-  player.goTo(tick);
-  if (tab !== undefined) emit('tab', tab);
+  player.pauseAt(tick);
+  if (tab !== undefined) emit('selectTab', tab);
 }
 </script>
 
 <template>
   <section class="lessons panel" aria-label="Lessons" data-lessons>
-    <div class="head">
-      <h2>{{ lesson?.title ?? 'Ten lessons' }}</h2>
+    <div class="row">
+      <h2>{{ lesson?.title ?? `${LESSONS.length} lessons` }}</h2>
       <button v-if="lesson" type="button" class="small quiet" @click="lesson = undefined">all lessons</button>
       <button
         type="button" class="small quiet" aria-label="Close the lessons"
         @click="emit('close')"
       >✕</button>
     </div>
-    <ol v-if="!lesson" class="all">
+    <ol v-if="!lesson" class="lesson-list">
       <li v-for="entry in LESSONS" :key="entry.title">
         <button type="button" @click="startLesson(entry)">
           <b>{{ entry.title }}</b>
@@ -65,13 +61,13 @@ function showStep({ tick, tab, node, key }: Step) {
       </li>
     </ol>
     <template v-else>
-      <p class="gist muted">{{ lesson.summary }}</p>
-      <p class="say" aria-live="polite">
+      <p class="muted">{{ lesson.summary }}</p>
+      <p class="step-text" aria-live="polite">
         <b class="numbers">{{ stepIndex + 1 }}/{{ lesson.steps.length }}</b> {{ step?.text }}
       </p>
-      <div class="head">
+      <div class="row">
         <button type="button" :disabled="stepIndex === 0" @click="goToStep(stepIndex - 1)">Back</button>
-        <button type="button" @click="step && showStep(step)">Show tick {{ step?.tick }}</button>
+        <button type="button" @click="goToStep(stepIndex)">Show tick {{ step?.tick }}</button>
         <button
           type="button" class="primary" :disabled="stepIndex >= lesson.steps.length - 1" data-next
           @click="goToStep(stepIndex + 1)"
@@ -86,20 +82,19 @@ function showStep({ tick, tab, node, key }: Step) {
   padding: 0.9rem 1.1rem 1.1rem;
   display: grid;
   gap: 0.6rem;
-  border-color: var(--brass-dim);
+  border-color: var(--accent-dim);
 }
-.head { display: flex; gap: 0.5rem; align-items: center; }
-.head h2 { flex: 1; font-size: 1.25rem; }
-.all {
+.row { display: flex; gap: 0.5rem; align-items: center; }
+.row h2 { flex: 1; font-size: 1.25rem; }
+.lesson-list {
   list-style: none;
   margin: 0;
   padding: 0;
   display: grid;
   grid-template-columns: repeat(auto-fill, minmax(230px, 1fr));
   gap: 0.5rem;
-  counter-reset: lesson;
 }
-.all button {
+.lesson-list button {
   width: 100%;
   height: 100%;
   text-align: left;
@@ -109,6 +104,6 @@ function showStep({ tick, tab, node, key }: Step) {
   align-content: start;
   background: var(--raised);
 }
-.say { font: 400 1.125rem/1.5 var(--serif); max-width: 62ch; }
-.say b { color: var(--brass); font-weight: 500; margin-right: 0.4rem; }
+.step-text { font: 400 1.125rem/1.5 var(--serif); max-width: 62ch; }
+.step-text b { color: var(--accent); font-weight: 500; margin-right: 0.4rem; }
 </style>

@@ -7,13 +7,11 @@ export interface Lesson {
   readonly summary: string;
   /** The name of a bundled testcase. */
   readonly testcase: string;
-  /** Overrides the testcase's seed. */
-  readonly seed?: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly LessonStep[];
 }
 
 /** One step of a lesson: the tick to seek to, and the explanation to show. */
-export interface Step {
+export interface LessonStep {
   readonly tick: number;
   readonly text: string;
   /** The panel to open. */
@@ -37,11 +35,11 @@ export const LESSONS: readonly Lesson[] = [
       {
         tick: 1,
         tab: 'nodes',
-        text: 'Four nodes start in each tick. All but n1 know a single address, that of n1, and ask it to join.',
+        text: 'Four nodes start in each tick. All but n1 know a single address, that of n1, and join the cluster through it.',
       },
       {
         tick: 4,
-        text: 'Each node sends its list of members to three random nodes. Choose a node to see the ring as it sees it: ≠ marks nodes that see another ring than most.',
+        text: 'Each node sends its list of members to three random nodes. Select a node to see its view of the ring. ≠ marks the nodes whose view differs from the majority.',
       },
       {
         tick: 12,
@@ -116,7 +114,7 @@ export const LESSONS: readonly Lesson[] = [
         tick: 320,
         tab: 'key',
         key: 'k0',
-        text: 'A quarter of all packets are delayed for long, so a write is often at one replica and not yet at the others: older versions are marked in the table.',
+        text: 'A quarter of all packets are heavily delayed, so a write has often reached one replica but not yet the others. Older versions are marked in the table.',
       },
       {
         tick: 420,
@@ -144,7 +142,7 @@ export const LESSONS: readonly Lesson[] = [
         tick: 1100,
         tab: 'nodes',
         node: 5,
-        text: 'n5 has had no heartbeat of the other half for long, and has removed it. The owners of the ring stay the same: a change takes a majority, and three of six are none.',
+        text: 'n5 has not heard from the other side for a long time, and has removed those nodes. The owners of the ring stay the same: a change needs a majority, and three of six is not one.',
       },
       {
         tick: 1700,
@@ -172,7 +170,7 @@ export const LESSONS: readonly Lesson[] = [
         tick: 420,
         tab: 'nodes',
         node: 3,
-        text: 'n3 has crashed, but stays a member for long. Writes to its keys still reach two of three replicas.',
+        text: 'n3 has crashed, but stays a member for a long time. Writes to its keys still reach two of three replicas.',
       },
       {
         tick: 700,
@@ -182,7 +180,7 @@ export const LESSONS: readonly Lesson[] = [
       {
         tick: 1520,
         node: 3,
-        text: 'n3 is back, and has missed all writes since its crash. The nodes with hints send them, in batches that grow as long as they arrive.',
+        text: 'n3 is back, and has missed all writes since its crash. The nodes with hints send them in batches, which grow while n3 keeps acknowledging them.',
       },
       {
         tick: 2200,
@@ -249,7 +247,7 @@ export const LESSONS: readonly Lesson[] = [
       {
         tick: 695,
         tab: 'nodes',
-        text: 'Five nodes own the ring, and they agree on that: this is epoch 1, whichever members each of them suspects.',
+        text: 'Five nodes own the ring, and they agree on that, even if some of them suspect each other. This is epoch 1.',
       },
       {
         tick: 810,

@@ -29,9 +29,12 @@ export async function decompressText(compressed: string, maxBytes = MAX_BYTES): 
 }
 
 /** Reads a stream to its end. Cancels it and throws once it exceeds `maxBytes`. */
-async function readBytes(stream: ReadableStream<Uint8Array>, maxBytes: number): Promise<Uint8Array> {
+async function readBytes(
+  stream: ReadableStream<Uint8Array<ArrayBuffer>>,
+  maxBytes: number,
+): Promise<Uint8Array> {
   const reader = stream.getReader();
-  const chunks: Uint8Array[] = [];
+  const chunks: BlobPart[] = [];
   let length = 0;
   for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
     chunks.push(chunk.value);
@@ -40,11 +43,5 @@ async function readBytes(stream: ReadableStream<Uint8Array>, maxBytes: number): 
     await reader.cancel();
     throw new Error(`decompresses to more than ${maxBytes} bytes`);
   }
-  const bytes = new Uint8Array(length);
-  let offset = 0;
-  for (const chunk of chunks) {
-    bytes.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return bytes;
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }

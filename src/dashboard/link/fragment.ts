@@ -15,10 +15,7 @@ export interface LinkedRun {
   readonly seed: number | undefined;
   /** The faults added or removed by a fork, as JSON; '' for the original run. */
   readonly changes: string;
-  /**
-   * The hash of the run's events when the link was created, used to verify that the link reproduces the same
-   * run.
-   */
+  /** The hash of the run's events when the link was created, to verify that the link reproduces the run. */
   readonly digest: string | undefined;
 }
 
@@ -81,8 +78,7 @@ async function decompress(compressed: string): Promise<string> {
 const MAX_CHANGES = 1000;
 
 /**
- * Parses the `changes` field of a link. Only the shape is checked here; the scenario builder validates the
- * content.
+ * Parses the `changes` field of a link. Checks only the shape; the scenario builder validates the content.
  * @throws InvalidLink
  */
 export function parseChanges(text: string): readonly Change[] {

@@ -1,16 +1,20 @@
 import type { Ref } from 'vue';
-import { nextTick, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { nextTick, onMounted, ref, watch } from 'vue';
 import type { Branch } from '../branches/branch.ts';
 import type { Tab } from '../panels/tabs.ts';
 import { TABS } from '../panels/tabs.ts';
 import type { Player } from '../player/player.ts';
+import { useWindowEvent } from '../shell/use-window-event.ts';
 import { formatFragment, parseChanges, parseFragment } from './fragment.ts';
 import { formatViewState, parseViewState } from './view-state.ts';
 
 /** Debounce delay for writing the playback time to the URL. */
 const WRITE_DELAY_MS = 300;
 
-/** Two-way sync between the URL fragment and the player: run, time, visible range, selected node, key and tab. */
+/**
+ * Two-way sync between the player and the fragment (hash) of its URL, which makes the URL a shareable link.
+ * The fragment holds the current branch (the original run or a rerun with changes) and the `ViewState`.
+ */
 export class UrlSync {
   /** The error message for the most recent link, or '' if it opened. */
   readonly linkProblem = ref('');
@@ -22,7 +26,7 @@ export class UrlSync {
   /** Incremented on each navigation, so that the async result of an earlier one can be discarded. */
   #navigationId = 0;
   /** True while a link is being opened, to keep intermediate states out of the browser history. */
-  #isFollowing = false;
+  #isOpeningLink = false;
   /** The fragment most recently written or opened. */
   #currentFragment = location.hash;
 
@@ -37,40 +41,40 @@ export class UrlSync {
    */
   async write(historyMethod: 'pushState' | 'replaceState' = 'replaceState'): Promise<void> {
     const [navigationId, branch] = [this.#navigationId, this.#player.currentBranch.value];
-    if (branch === undefined || this.#isFollowing) return;
+    if (branch === undefined || this.#isOpeningLink) return;
     const runFragment = await this.#formatRun(branch);
     if (navigationId !== this.#navigationId || branch !== this.#player.currentBranch.value) return;
-    const { time, selectedNode, selectedKey, view, isZoomed } = this.#player;
+    const { time, selectedNode, selectedKey, visibleRange, isZoomed } = this.#player;
     const viewState = formatViewState({
       time: time.value,
       node: selectedNode.value,
       key: selectedKey.value,
       tab: this.#tab.value,
-      view: isZoomed ? view.value : undefined,
+      visibleRange: isZoomed ? visibleRange.value : undefined,
     });
     // Without a run in front of it, the view state's leading `&` becomes the `#`.
-    const link = runFragment === '' ? `#${viewState.slice(1)}` : runFragment + viewState;
+    const fragment = runFragment === '' ? `#${viewState.slice(1)}` : runFragment + viewState;
     // If the hash differs, the user has navigated and the `hashchange` event is still pending.
-    if (link === this.#currentFragment || location.hash !== this.#currentFragment) return;
-    history[historyMethod](null, '', link);
+    if (fragment === this.#currentFragment || location.hash !== this.#currentFragment) return;
+    history[historyMethod](null, '', fragment);
     this.#currentFragment = location.hash;
   }
 
   /**
-   * Opens the run in a URL fragment. On failure, sets `linkProblem` and leaves the page unchanged.
-   * @param openDefault called if the fragment does not specify a run
+   * Opens the run in a URL fragment. On failure, sets `linkProblem` and keeps the current run.
+   * @param openDefault called if the fragment does not specify a run, or if it fails while no run is open
    */
-  async follow(fragment: string, openDefault: () => Promise<void>): Promise<void> {
+  async openLink(fragment: string, openDefault: () => Promise<void>): Promise<void> {
     this.#navigationId += 1;
     const navigationId = this.#navigationId;
     this.#currentFragment = location.hash;
-    this.#isFollowing = true;
+    this.#isOpeningLink = true;
     this.linkProblem.value = '';
     await this.#open(fragment, navigationId, openDefault);
-    // Let the watchers of the player fire while `#isFollowing` still keeps them out of the history.
+    // Let the watchers of the player fire while `#isOpeningLink` still keeps them out of the history.
     await nextTick();
     if (navigationId !== this.#navigationId) return;
-    this.#isFollowing = false;
+    this.#isOpeningLink = false;
     await this.write();
   }
 
@@ -87,7 +91,7 @@ export class UrlSync {
       }
       const { file, text, seed, changes, digest } = linkedRun;
       const request = { file, text, seed, changes: parseChanges(changes) };
-      if ((await this.#showOpenBranch(fragment)) || (await this.#player.open(request, digest))) {
+      if ((await this.#switchToExistingBranch(fragment)) || (await this.#player.open(request, digest))) {
         if (isLatest()) this.#applyViewState(fragment);
         return;
       }
@@ -99,15 +103,12 @@ export class UrlSync {
     if (isLatest() && this.#player.currentBranch.value === undefined) await openDefault();
   }
 
-  /**
-   * Switches to the linked run if it is already open as a branch.
-   * @returns whether it was open
-   */
-  async #showOpenBranch(fragment: string): Promise<boolean> {
-    const { branches, currentBranch } = this.#player;
+  /** Switches to the linked run if it is already open as a branch, and returns whether it was. */
+  async #switchToExistingBranch(fragment: string): Promise<boolean> {
+    const { branches, currentBranch, originalBranch } = this.#player;
     for (const branch of branches.value) {
       if (!fragment.startsWith(await this.#formatRun(branch))) continue;
-      if (branch === branches.value[0]) this.#player.showOriginal();
+      if (branch === originalBranch) this.#player.showOriginal();
       else if (branch !== currentBranch.value) this.#player.switchTo(branch);
       return true;
     }
@@ -116,13 +117,13 @@ export class UrlSync {
 
   #applyViewState(fragment: string): void {
     const player = this.#player;
-    const { time, node, key, tab, view } = parseViewState(fragment);
+    const { time, node, key, tab, visibleRange } = parseViewState(fragment);
     this.#tab.value = TABS.find((name) => name === tab) ?? 'story';
     player.selectedNode.value = node;
     if (key !== undefined) player.selectedKey.value = key;
     if (time === undefined) return;
     player.pauseAt(time);
-    player.setView(view ?? player.fullRange);
+    player.setVisibleRange(visibleRange ?? player.fullRange);
   }
 
   /** Returns the part of the fragment that encodes a branch's run. Cached, since it involves compression. */
@@ -131,12 +132,12 @@ export class UrlSync {
     if (cached !== undefined) return cached;
     const { file = '', text = '' } = this.#player.request.value ?? {};
     // A report page embeds a single fixed run, so its URL does not need to encode the run.
-    if (this.#player.runSource.commandFor !== undefined) return Promise.resolve('');
+    if (!this.#player.runSource.canFork) return Promise.resolve('');
     const { seed, digest } = branch.playback.outcome;
     const changes = branch.changes.length === 0 ? '' : JSON.stringify(branch.changes);
-    const link = formatFragment({ file, text, seed, changes, digest });
-    this.#fragmentByBranch.set(branch, link);
-    return link;
+    const fragment = formatFragment({ file, text, seed, changes, digest });
+    this.#fragmentByBranch.set(branch, fragment);
+    return fragment;
   }
 }
 
@@ -153,16 +154,11 @@ export function useUrlSync(player: Player, tab: Ref<Tab>, openDefault: () => Pro
     if (previousBranch !== undefined && branch !== undefined) void urlSync.write('pushState');
   });
   // Frequent changes only replace the current entry, and only once playback has stopped.
-  watch([player.time, player.view, player.selectedKey, player.isPlaying], () => {
+  watch([player.time, player.visibleRange, player.selectedKey, player.isPlaying], () => {
     clearTimeout(writeTimer);
     if (!player.isPlaying.value) writeTimer = window.setTimeout(() => void urlSync.write(), WRITE_DELAY_MS);
   });
-  const handleHashChange = ({ newURL }: HashChangeEvent) =>
-    void urlSync.follow(new URL(newURL).hash, openDefault);
-  onMounted(() => {
-    window.addEventListener('hashchange', handleHashChange);
-    void urlSync.follow(location.hash, openDefault);
-  });
-  onBeforeUnmount(() => window.removeEventListener('hashchange', handleHashChange));
+  useWindowEvent('hashchange', ({ newURL }) => void urlSync.openLink(new URL(newURL).hash, openDefault));
+  onMounted(() => void urlSync.openLink(location.hash, openDefault));
   return urlSync;
 }

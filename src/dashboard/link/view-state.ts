@@ -7,20 +7,20 @@ export interface ViewState {
   readonly node: number | undefined;
   readonly key: string | undefined;
   readonly tab: string | undefined;
-  /** The visible time range; undefined for the whole run. */
-  readonly view: TimeRange | undefined;
+  /** Undefined for the whole run. */
+  readonly visibleRange: TimeRange | undefined;
 }
 
 /** Encodes the UI state as `&name=value` pairs to append to the run's URL fragment. */
-export function formatViewState({ time, node, key, tab, view }: ViewState): string {
+export function formatViewState({ time, node, key, tab, visibleRange }: ViewState): string {
   const fields = new URLSearchParams();
   if (time !== undefined) fields.set('at', formatTime(time));
   if (node !== undefined) fields.set('node', `${node}`);
   if (key !== undefined) fields.set('key', key);
   if (tab !== undefined) fields.set('tab', tab);
-  if (view !== undefined) {
-    fields.set('from', formatTime(view.from));
-    fields.set('to', formatTime(view.to));
+  if (visibleRange !== undefined) {
+    fields.set('from', formatTime(visibleRange.from));
+    fields.set('to', formatTime(visibleRange.to));
   }
   return fields.size === 0 ? '' : `&${fields}`;
 }
@@ -43,6 +43,6 @@ export function parseViewState(fragment: string): ViewState {
     node: getNumber('node'),
     key: fields.get('key') ?? undefined,
     tab: fields.get('tab') ?? undefined,
-    view: from !== undefined && to !== undefined && from < to ? { from, to } : undefined,
+    visibleRange: from !== undefined && to !== undefined && from < to ? { from, to } : undefined,
   };
 }

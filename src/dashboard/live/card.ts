@@ -8,9 +8,7 @@ export interface NodeCard {
   readonly pid: number | undefined;
   /** How many times the node's process has been started. */
   readonly startCount: number;
-  /**
-   * `gone` means that the process has exited. It is shown briefly even if the process was restarted at once.
-   */
+  /** `gone` means that the process has exited. It is shown briefly even after an immediate restart. */
   readonly nodeState: 'up' | 'paused' | 'gone' | 'starting';
   /** The node's role in the ring; undefined if it has none. */
   readonly ringRole: 'owner' | 'joining' | 'leaving' | undefined;
@@ -25,15 +23,14 @@ export interface NodeCard {
 }
 
 /**
- * Builds a card for each node by joining the controller's process list with the statuses that the nodes
- * report.
+ * Builds a card for each node from the controller's process list and the statuses that the nodes report.
  * @param statuses node statuses by address
- * @param recentlyEnded the addresses whose process has just exited
+ * @param recentlyExited the addresses whose process has just exited
  */
 export function createCards(
   { nodes, ring }: ClusterUpdate,
   statuses: ReadonlyMap<string, NodeStatus>,
-  recentlyEnded: ReadonlySet<string>,
+  recentlyExited: ReadonlySet<string>,
 ): readonly NodeCard[] {
   const newestEpoch = Math.max(0, ...[...statuses.values()].map(({ epoch }) => epoch?.number ?? 0));
   const onlineStatuses = nodes.flatMap(({ address, status }) =>
@@ -55,7 +52,7 @@ export function createCards(
       reportedStatus,
       node: id ?? undefined,
       pid: pid ?? undefined,
-      nodeState: getNodeState(processInfo, recentlyEnded),
+      nodeState: getNodeState(processInfo, recentlyExited),
       ringRole: member?.state,
       share: member?.share,
       suspectedBy: suspectingNodes.map(({ node_id }) => node_id),
@@ -66,10 +63,10 @@ export function createCards(
 
 function getNodeState(
   { node_id: id, address, status }: ProcessInfo,
-  recentlyEnded: ReadonlySet<string>,
+  recentlyExited: ReadonlySet<string>,
 ): NodeCard['nodeState'] {
   if (id === null) return 'starting';
-  if (status === 'offline' || recentlyEnded.has(address)) return 'gone';
+  if (status === 'offline' || recentlyExited.has(address)) return 'gone';
   return status === 'paused' ? 'paused' : 'up';
 }
 
@@ -79,10 +76,7 @@ export interface LostOwner {
   readonly share: number;
 }
 
-/**
- * Returns the ring owners that have no process. Returns an empty list while a process is starting, since it
- * could turn out to be one of them.
- */
+/** Returns the ring owners that have no process; none while a process starts, which could be one of them. */
 export function findLostOwners({ nodes, ring }: ClusterUpdate): readonly LostOwner[] {
   const nodeIds = new Set(nodes.map(({ node_id: id }) => id));
   if (ring === null || nodeIds.has(null)) return [];
@@ -92,7 +86,7 @@ export function findLostOwners({ nodes, ring }: ClusterUpdate): readonly LostOwn
 }
 
 /** Returns the addresses whose process is offline or has been restarted since the previous update. */
-export function findEndedProcesses(
+export function findExitedProcesses(
   previousUpdate: ClusterUpdate | undefined,
   { nodes }: ClusterUpdate,
 ): readonly string[] {

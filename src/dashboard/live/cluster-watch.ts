@@ -1,5 +1,5 @@
 import { computed, ref, shallowRef } from 'vue';
-import { createCards, findEndedProcesses } from './card.ts';
+import { createCards, findExitedProcesses } from './card.ts';
 import type { ClusterDetails } from './cluster-details.ts';
 import type { ControllerClient } from './controller-client.ts';
 import type { Fault } from './faults.ts';
@@ -10,36 +10,34 @@ import type { ClusterUpdate, NodeStatus, NodeUpdate } from './updates.ts';
 
 /** Delay before reconnecting after the event stream closes. */
 const RECONNECT_MS = 1_000;
-/**
- * How long an exited process is shown as gone even if it restarts at once, so that the user can notice it.
- */
+/** How long an exited process is shown as gone even if it restarts at once, so that the user notices. */
 const GONE_DISPLAY_MS = 2_000;
 
+type ConnectionProblem = 'unauthorized' | 'unreachable';
 /**
  * Subscribes to the cluster controller's server-sent events and exposes them as reactive state for the live
  * cluster page. It reconnects automatically, and disconnects while the page is hidden.
  */
 export class ClusterWatch {
   /** The controller's latest report on processes, the ring and faults. */
-  readonly update = shallowRef<ClusterUpdate>();
+  readonly latestReport = shallowRef<ClusterUpdate>();
   /** The latest status of each running node, by address. */
   readonly statuses = shallowRef<ReadonlyMap<string, NodeStatus>>(new Map());
+  /** One card per node, which combines the two above for display. */
   readonly cards = computed(() =>
-    this.update.value === undefined
+    this.latestReport.value === undefined
       ? []
-      : createCards(this.update.value, this.statuses.value, this.#recentlyEnded.value),
+      : createCards(this.latestReport.value, this.statuses.value, this.#recentlyExited.value),
   );
   /** The faults of the last hour, newest first. */
   readonly faults = shallowRef<readonly Fault[]>([]);
-  /**
-   * Why the stream is down: the cluster requires a `token`, or the controller is `silent`. Empty while
-   * connected.
-   */
-  readonly connectionProblem = ref<'' | 'token' | 'silent'>('');
+  /** Why the stream is down; undefined while connected. */
+  readonly connectionProblem = ref<ConnectionProblem>();
   readonly #controller: ControllerClient;
+  /** Is notified of each `node_update`, to refetch the selected key and the ring. */
   readonly #details: ClusterDetails;
   /** The addresses whose process exited within the last `GONE_DISPLAY_MS`. */
-  readonly #recentlyEnded = shallowRef<ReadonlySet<string>>(new Set());
+  readonly #recentlyExited = shallowRef<ReadonlySet<string>>(new Set());
   #connection = new AbortController();
 
   constructor(controller: ControllerClient, details: ClusterDetails) {
@@ -77,16 +75,16 @@ export class ClusterWatch {
   }
 
   /** Applies events until the connection ends, and returns the reason. */
-  async #receive(signal: AbortSignal): Promise<'token' | 'silent'> {
+  async #receive(signal: AbortSignal): Promise<ConnectionProblem> {
     try {
       const { status, ok, body } = await this.#controller.openStream('/cluster/events', signal);
-      if (!ok || body === null) return status === 401 ? 'token' : 'silent';
-      this.connectionProblem.value = '';
+      if (!ok || body === null) return status === 401 ? 'unauthorized' : 'unreachable';
+      this.connectionProblem.value = undefined;
       for await (const event of readEvents(body)) this.#apply(event);
     } catch {
       // The controller is down or closed the connection. The caller retries.
     }
-    return 'silent';
+    return 'unreachable';
   }
 
   #apply({ event, data }: ServerEvent): void {
@@ -95,14 +93,14 @@ export class ClusterWatch {
   }
 
   #applyClusterUpdate(update: ClusterUpdate): void {
-    const previous = this.update.value;
-    const endedAddresses = findEndedProcesses(previous, update);
-    this.update.value = update;
+    const previous = this.latestReport.value;
+    const exitedAddresses = findExitedProcesses(previous, update);
+    this.latestReport.value = update;
     // The status of a process that has exited says nothing about its successor.
     this.statuses.value = new Map(
-      [...this.statuses.value].filter(([address]) => !endedAddresses.includes(address)),
+      [...this.statuses.value].filter(([address]) => !exitedAddresses.includes(address)),
     );
-    for (const address of endedAddresses) this.#showGone(address);
+    for (const address of exitedAddresses) this.#showGone(address);
     this.#trackFaults(update);
   }
 
@@ -113,17 +111,17 @@ export class ClusterWatch {
       return latestStatus === undefined ? [] : [[address, latestStatus] as const];
     });
     this.statuses.value = new Map(entries);
-    if (this.update.value !== undefined) this.#trackFaults(this.update.value);
+    if (this.latestReport.value !== undefined) this.#trackFaults(this.latestReport.value);
     this.#details.update(update);
   }
 
   /** Shows a node as gone for `GONE_DISPLAY_MS`. */
   #showGone(address: string): void {
-    if (this.#recentlyEnded.value.has(address)) return;
-    this.#recentlyEnded.value = new Set([...this.#recentlyEnded.value, address]);
+    if (this.#recentlyExited.value.has(address)) return;
+    this.#recentlyExited.value = new Set([...this.#recentlyExited.value, address]);
     setTimeout(() => {
-      this.#recentlyEnded.value = new Set(
-        [...this.#recentlyEnded.value].filter((candidate) => candidate !== address),
+      this.#recentlyExited.value = new Set(
+        [...this.#recentlyExited.value].filter((candidate) => candidate !== address),
       );
     }, GONE_DISPLAY_MS);
   }

@@ -4,10 +4,7 @@ export interface ControllerResponse {
   readonly text: string;
 }
 
-/**
- * HTTP client for the cluster controller, the process that manages the nodes and serves the live cluster
- * page.
- */
+/** HTTP client for the controller, the process that manages a cluster's nodes and serves its page. */
 export class ControllerClient {
   /** The bearer token entered by the user, or ''. It is kept only in memory. */
   token = '';
@@ -51,9 +48,7 @@ export class ControllerClient {
   }
 }
 
-/**
- * Encodes a key as a URL path segment. Lone surrogates, on which `encodeURIComponent` throws, become U+FFFD.
- */
+/** Encodes a key as a path segment. Lone surrogates, which `encodeURIComponent` refuses, become U+FFFD. */
 export function encodeKey(key: string): string {
   return encodeURIComponent(key.replace(/\p{Surrogate}/gu, '\ufffd'));
 }
@@ -71,17 +66,12 @@ export function formatValueBody(input: string): string {
   }
 }
 
-/**
- * Whether a key can be used in a URL. Browsers resolve `.` and `..` as path segments, even when percent-encoded.
- */
+/** Whether a key can be used in a URL. Browsers resolve `.` and `..` as path segments, even if encoded. */
 export function isAddressable(key: string): boolean {
   return key !== '' && key !== '.' && key !== '..';
 }
 
-/**
- * Returns the error message for a failed request: the `detail` field of the response if present, otherwise
- * the status.
- */
+/** Returns the error message for a failed request: the response's `detail` field, or else its status. */
 export function describeFailure({ status, text }: ControllerResponse): string {
   if (status === 0) return 'the controller does not answer; what was asked may have happened';
   try {

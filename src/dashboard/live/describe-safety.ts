@@ -4,8 +4,9 @@ import type { ControllerResponse } from './controller-client.ts';
 import { describeFailure } from './controller-client.ts';
 
 /** What the live cluster page knows about the keys and the nodes that store them. */
-export interface ClusterKeys {
-  readonly cards: readonly NodeCard[];
+export interface ClusterSnapshot {
+  /** The state of each node's process. */
+  readonly nodes: readonly NodeCard[];
   /** Ring owners that are permanently gone, for example after a restart without their disk. */
   readonly lostNodes: readonly number[];
   /** The replication factor. */
@@ -33,63 +34,58 @@ export function countSpareReplicas(replicaCount: number): number {
  * Builds the headline of the live cluster page: one sentence on whether all keys are safe and readable. A key
  * is readable while a majority of its replicas responds.
  */
-export function describeSafety(cluster: ClusterKeys): Safety {
-  const { cards, lostNodes, replicaCount, keys, isPartial = false, replicasByKey } = cluster;
-  const unresponsive = findUnresponsiveNodes(cards);
-  const unavailable = [...lostNodes, ...unresponsive];
-  if (cards.length === 0) return { text: 'Looking for the cluster …', state: 'unknown' };
-  if (unresponsive.length === cards.length)
+export function describeSafety(cluster: ClusterSnapshot): Safety {
+  const { nodes, lostNodes, replicaCount, keys, isPartial = false, replicasByKey } = cluster;
+  if (nodes.length === 0) return { text: 'Looking for the cluster …', state: 'unknown' };
+  const unresponsive = findUnresponsiveNodes(nodes);
+  if (unresponsive.length === nodes.length)
     return { text: 'Nothing can be read: no node replies', state: 'unreadable' };
+  const lostOrUnresponsive = [...lostNodes, ...unresponsive];
+  const outage = describeOutage(lostNodes, unresponsive);
+  if (keys === undefined) return { text: outage ?? 'Every node replies', state: 'unknown' };
   // A cluster with fewer nodes than the replication factor has one replica per node.
-  const spareReplicas = countSpareReplicas(Math.min(replicaCount, cards.length + lostNodes.length));
-  const reason = describeOutage(lostNodes, unresponsive);
-  if (keys === undefined)
-    return { text: unavailable.length === 0 ? 'Every node replies' : reason, state: 'unknown' };
+  const spareCount = countSpareReplicas(Math.min(replicaCount, nodes.length + lostNodes.length));
   // Only keys whose replicas are known can be judged.
   const locatedKeys = keys.filter((key) => replicasByKey.has(key));
   const unreadableKeys = locatedKeys.filter(
-    (key) => countUnavailable(replicasByKey.get(key), unavailable) > spareReplicas,
+    (key) => countAmong(replicasByKey.get(key), lostOrUnresponsive) > spareCount,
   );
-  const [firstUnreadable] = unreadableKeys;
-  if (firstUnreadable !== undefined) {
+  if (unreadableKeys.length > 0) {
     const subject =
       unreadableKeys.length === 1
-        ? firstUnreadable
+        ? unreadableKeys[0]
         : `${unreadableKeys.length} of ${locatedKeys.length} keys`;
-    return { text: `${subject} cannot be read: ${reason}`, state: 'unreadable' };
+    return { text: `${subject} cannot be read: ${outage}`, state: 'unreadable' };
   }
   // With this many nodes out, any key that was not judged may have lost its majority.
-  if (unavailable.length > spareReplicas && (isPartial || locatedKeys.length < keys.length))
-    return { text: `Some keys may not be readable: ${reason}`, state: 'degraded' };
-  if (keys.length === 0)
-    return unavailable.length === 0
-      ? { text: 'Every node replies, and there are no keys yet', state: 'safe' }
-      : { text: reason, state: 'degraded' };
-  const subject = keys.length === 1 ? `${keys[0]} is` : `All ${keys.length} keys are`;
-  return unavailable.length === 0
-    ? { text: `${subject} safe`, state: 'safe' }
-    : { text: `${subject} readable, though ${reason}`, state: 'degraded' };
+  if (lostOrUnresponsive.length > spareCount && (isPartial || locatedKeys.length < keys.length))
+    return { text: `Some keys may not be readable: ${outage}`, state: 'degraded' };
+  return { text: describeReadableKeys(keys, outage), state: outage === undefined ? 'safe' : 'degraded' };
 }
 
-function describeOutage(lostNodes: readonly number[], unresponsive: readonly number[]): string {
+function describeReadableKeys(keys: readonly string[], outage: string | undefined): string {
+  if (keys.length === 0) return outage ?? 'Every node replies, and there are no keys yet';
+  const subject = keys.length === 1 ? `${keys[0]} is` : `All ${keys.length} keys are`;
+  return outage === undefined ? `${subject} safe` : `${subject} readable, though ${outage}`;
+}
+
+/** Returns undefined if all nodes reply. */
+function describeOutage(lostNodes: readonly number[], unresponsive: readonly number[]): string | undefined {
   const clauses: string[] = [];
   if (lostNodes.length > 0)
     clauses.push(`${formatNodeList(lostNodes)} ${lostNodes.length === 1 ? 'is' : 'are'} lost`);
   if (unresponsive.length > 0)
     clauses.push(`${formatNodeList(unresponsive)} ${unresponsive.length === 1 ? 'does' : 'do'} not reply`);
-  return clauses.join(', and ');
+  return clauses.length === 0 ? undefined : clauses.join(', and ');
 }
 
-/**
- * Builds the line below the headline: whether data may be lost, and when it will be readable again. Returns
- * '' if all is well.
- */
-export function describeOutlook(cluster: ClusterKeys): string {
-  const { cards, lostNodes, replicaCount } = cluster;
+/** Builds the line below the headline: whether data may be lost, and when it is readable again; or ''. */
+export function describeOutlook(cluster: ClusterSnapshot): string {
+  const { nodes, lostNodes, replicaCount } = cluster;
   if (lostNodes.length > 0) return `Writes that only ${formatNodeList(lostNodes)} had may be lost.`;
-  const unresponsive = findUnresponsiveNodes(cards);
+  const unresponsive = findUnresponsiveNodes(nodes);
   if (unresponsive.length === 0) return '';
-  if (unresponsive.length <= countSpareReplicas(Math.min(replicaCount, cards.length)))
+  if (unresponsive.length <= countSpareReplicas(Math.min(replicaCount, nodes.length)))
     return 'Nothing is known to be lost.';
   const verb = unresponsive.length === 1 ? 'replies' : 'reply';
   return `Nothing is known to be lost. What cannot be read now is readable again when ${formatNodeList(unresponsive)} ${verb}.`;
@@ -102,9 +98,10 @@ export function describeOutlook(cluster: ClusterKeys): string {
 export function describeKeyFailure(
   response: ControllerResponse,
   replicas: readonly number[],
-  cards: readonly NodeCard[],
+  nodes: readonly NodeCard[],
 ): string {
-  const unresponsive = findUnresponsiveNodes(cards).filter((node) => replicas.includes(node));
+  const unresponsive = findUnresponsiveNodes(nodes).filter((node) => replicas.includes(node));
+  // A pattern instead of `JSON.parse`, because the body is empty if the request got no response.
   const outcome = /"outcome":"(failed|unknown)"/.exec(response.text)?.[1];
   if (outcome === undefined || unresponsive.length <= Math.max(0, countSpareReplicas(replicas.length)))
     return describeFailure(response);
@@ -112,12 +109,12 @@ export function describeKeyFailure(
   return `it needs a majority of the ${replicas.length} replicas, and got no reply from ${formatNodeList(unresponsive)}; ${effect}; retry when they are back`;
 }
 
-function findUnresponsiveNodes(cards: readonly NodeCard[]): readonly number[] {
-  return cards.flatMap(({ node, nodeState }) => (nodeState === 'up' || node === undefined ? [] : [node]));
+function findUnresponsiveNodes(nodes: readonly NodeCard[]): readonly number[] {
+  return nodes.flatMap(({ node, nodeState }) => (nodeState === 'up' || node === undefined ? [] : [node]));
 }
 
-function countUnavailable(replicas: readonly number[] = [], unavailable: readonly number[]): number {
-  return replicas.filter((node) => unavailable.includes(node)).length;
+function countAmong(replicas: readonly number[] = [], nodeIds: readonly number[]): number {
+  return replicas.filter((node) => nodeIds.includes(node)).length;
 }
 
 /** Formats node IDs as a sorted list, such as `n2 and n3`. */

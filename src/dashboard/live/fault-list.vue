@@ -14,25 +14,25 @@ const emit = defineEmits<{ replay: [fault: Fault] }>();
 
 const MAX_ROWS = 6;
 
-/** Returns the elapsed seconds, but at least 1, because node status arrives only once a second. */
+/** Takes Unix times in seconds. Returns at least 1, because node status arrives only once a second. */
 const secondsBetween = (from: number | undefined, to: number | undefined) =>
   from === undefined || to === undefined ? undefined : Math.max(1, Math.round(to - from));
 
 /** The text for a fault that has no detection time. */
-function explainMissingDetection({ isWatched, backAt }: Fault): string {
-  if (!isWatched) return 'not observed';
-  return backAt === undefined ? '…' : 'came back first';
+function explainMissingDetection({ isObserved, resumedAt }: Fault): string {
+  if (!isObserved) return 'not observed';
+  return resumedAt === undefined ? '…' : 'ended before detection';
 }
 
-const isRecovering = ({ isWatched, backAt }: Fault) => isWatched && backAt !== undefined;
+const hasRecoveryStarted = ({ isObserved, resumedAt }: Fault) => isObserved && resumedAt !== undefined;
 
 /** The most recent faults, with bars that are scaled to the longest duration among them. */
 const rows = computed(() => {
   const recentFaults = props.faults.slice(0, MAX_ROWS).map((fault) => ({
     ...fault,
     timeOfDay: new Date(fault.beganAt * 1_000).toTimeString().slice(0, 'hh:mm:ss'.length),
-    detectionSeconds: secondsBetween(fault.beganAt, fault.noticedAt),
-    recoverySeconds: secondsBetween(fault.backAt, fault.settledAt),
+    detectionSeconds: secondsBetween(fault.beganAt, fault.detectedAt),
+    recoverySeconds: secondsBetween(fault.resumedAt, fault.recoveredAt),
   }));
   const maxSeconds = Math.max(
     1,
@@ -53,9 +53,9 @@ const rows = computed(() => {
 <template>
   <figure data-faults>
     <figcaption><b>After a fault</b> <span class="small muted">in seconds</span></figcaption>
-    <p v-if="rows.length === 0" class="small muted">Pause or kill a node, and see how long it takes.</p>
+    <p v-if="rows.length === 0" class="small muted">Pause or kill a node to see how fast the others detect it.</p>
     <table v-else class="small numbers">
-      <thead><tr><th>fault</th><th>others noticed</th><th>all agreed again</th></tr></thead>
+      <thead><tr><th>fault</th><th>detected after</th><th>recovered after</th></tr></thead>
       <tbody>
         <tr v-for="row in rows" :key="`${row.node} ${row.beganAt}`" :data-fault="row.node">
           <td>n{{ row.node }} {{ row.kind }}
@@ -71,7 +71,7 @@ const rows = computed(() => {
             <i class="detection" :style="{ width: row.detectionBarWidth }"></i>{{ row.detectionSeconds ?? explainMissingDetection(row) }}
           </td>
           <td>
-            <i class="recovery" :style="{ width: row.recoveryBarWidth }"></i>{{ row.recoverySeconds ?? (isRecovering(row) ? '…' : '–') }}
+            <i class="recovery" :style="{ width: row.recoveryBarWidth }"></i>{{ row.recoverySeconds ?? (hasRecoveryStarted(row) ? '…' : '–') }}
           </td>
         </tr>
       </tbody>
@@ -91,6 +91,6 @@ td, th { padding: 0.2rem 0.7rem 0.2rem 0; width: 30%; }
 td:first-child { width: 40%; }
 button { min-height: 24px; margin-left: 0.6rem; padding: 0 0.5rem; }
 i { display: block; height: 3px; border-radius: 2px; }
-.detection { background: var(--doubt); }
+.detection { background: var(--warning); }
 .recovery { background: var(--good); }
 </style>

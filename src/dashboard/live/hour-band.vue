@@ -6,8 +6,8 @@ import { getBandHeight, paintBand } from '../band/band-painter.ts';
 import { Palette } from '../style/palette.ts';
 import type { Size } from '../style/use-canvas.ts';
 import { useCanvas } from '../style/use-canvas.ts';
+import { chooseScale, listIntervals } from './fault-timeline.ts';
 import type { Fault } from './faults.ts';
-import { chooseScale, listIntervals } from './faults.ts';
 
 const props = defineProps<{
   faults: readonly Fault[];
@@ -42,20 +42,9 @@ function paint(ctx: CanvasRenderingContext2D, { width, height }: Size) {
     const time = firstLabel + index * labelInterval;
     return { tick: time, text: formatMinute(time) };
   });
-  paintBand(
-    ctx,
-    {
-      width,
-      height,
-      view,
-      time: props.now,
-      axisLabels,
-      faults: intervals.value,
-      bars: [],
-      changedRequests: new Set(),
-    },
-    palette,
-  );
+  const faults = intervals.value;
+  const frame = { width, height, view, time: props.now, axisLabels, faults };
+  paintBand(ctx, { ...frame, bars: [], changedRequests: new Set() }, palette);
 }
 
 const { repaint } = useCanvas(canvas, paint);

@@ -13,10 +13,10 @@ import { formatIncidentQuery } from './use-incident.ts';
 const props = defineProps<{ controller: ControllerClient; incident: IncidentId }>();
 const emit = defineEmits<{ close: [] }>();
 
-const { node, since: beganAtMs } = props.incident;
-const about = {
+const { node, beganAtMs } = props.incident;
+const metadata = {
   name: `What happened around ${new Date(beganAtMs).toLocaleTimeString('en-GB')}, when n${node} failed`,
-  isReal: true,
+  isFromLiveCluster: true,
 };
 
 async function fetchRecording() {
@@ -24,12 +24,12 @@ async function fetchRecording() {
   if (response.status !== 200) throw new Error(describeFailure(response));
   return parseRecordedRun(response.text);
 }
-// An incident cannot be forked, so there is no command to offer.
-const source = new RecordedSource(fetchRecording, () => '');
+// A real fault cannot be rerun with changes, neither here nor by a shell command.
+const source = new RecordedSource(fetchRecording, { canFork: false });
 </script>
 
 <template>
-  <RecordedApp :about="about" :source="source">
-    <button type="button" class="small" data-back @click="emit('close')">Back to the live cluster</button>
+  <RecordedApp :metadata="metadata" :source="source">
+    <button type="button" class="small" data-back-to-live @click="emit('close')">Back to the live cluster</button>
   </RecordedApp>
 </template>

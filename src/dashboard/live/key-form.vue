@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// A form to put, get and delete keys in the live cluster. It emits `chosen` to select a key, and `written`
-// after each request so that the page can refresh the key's records.
+// A form to put, get and delete keys in the live cluster. It emits `requestDone` after each request, so that
+// the page can refresh the key's records.
 
 import { ref, watch } from 'vue';
 import LegibleText from '../style/legible-text.vue';
@@ -16,9 +16,9 @@ const props = defineProps<{
   replicas: readonly number[];
   cards: readonly NodeCard[];
 }>();
-const emit = defineEmits<{ chosen: [key: string]; written: [] }>();
+const emit = defineEmits<{ select: [key: string]; requestDone: [] }>();
 
-const MAX_VALUE_LENGTH = 2_000;
+const MAX_SHOWN_LENGTH = 2_000;
 const RANDOM_KEY_COUNT = 20;
 
 const key = ref('greeting');
@@ -43,7 +43,7 @@ async function runWithStatus(label: string, operation: () => Promise<string>) {
   message.value = `${label} …`;
   message.value = `${label}: ${await operation()}`;
   isBusy.value = false;
-  emit('written');
+  emit('requestDone');
 }
 
 function describeWrite(response: ControllerResponse, method: 'PUT' | 'DELETE'): string {
@@ -59,18 +59,18 @@ function describeWrite(response: ControllerResponse, method: 'PUT' | 'DELETE'): 
 function describeRead(response: ControllerResponse): string {
   const { value: storedValue } = JSON.parse(response.text) as { readonly value: unknown };
   const text = JSON.stringify(storedValue);
-  return text.length > MAX_VALUE_LENGTH
-    ? `${text.slice(0, MAX_VALUE_LENGTH)} … (${text.length} characters)`
+  return text.length > MAX_SHOWN_LENGTH
+    ? `${text.slice(0, MAX_SHOWN_LENGTH)} … (${text.length} characters)`
     : text;
 }
 
 async function submit(method: 'PUT' | 'GET' | 'DELETE') {
   const keyName = key.value;
   if (!isAddressable(keyName)) {
-    message.value = `${keyName} is a key that no browser can ask for; the command get reads it`;
+    message.value = `a browser cannot use the key '${keyName}' in a URL; use the command line instead`;
     return;
   }
-  emit('chosen', keyName);
+  emit('select', keyName);
   const body = method === 'PUT' ? formatValueBody(value.value) : undefined;
   await runWithStatus(`${method.toLowerCase()} ${keyName}`, async () => {
     const response = await requestKey(method, keyName, body);
@@ -101,7 +101,7 @@ async function putRandomKeys() {
       <input
         v-model="key"
         type="text" class="mono" autocomplete="off" data-key
-        @change="emit('chosen', key)"
+        @change="emit('select', key)"
       />
     </label>
     <label>
@@ -109,15 +109,15 @@ async function putRandomKeys() {
       <input v-model="value" type="text" class="mono" autocomplete="off" data-value />
     </label>
     <span class="buttons">
-      <button type="submit" class="primary" :disabled="isBusy || key === ''" data-do="put">Put</button>
-      <button type="button" :disabled="isBusy || key === ''" data-do="get" @click="submit('GET')">Get</button>
+      <button type="submit" class="primary" :disabled="isBusy || key === ''" data-action="put">Put</button>
+      <button type="button" :disabled="isBusy || key === ''" data-action="get" @click="submit('GET')">Get</button>
       <button
-        type="button" :disabled="isBusy || key === ''" data-do="delete"
+        type="button" :disabled="isBusy || key === ''" data-action="delete"
         @click="submit('DELETE')"
       >Delete</button>
-      <button type="button" :disabled="isBusy" data-do="random" @click="putRandomKeys">Random data</button>
+      <button type="button" :disabled="isBusy" data-action="random" @click="putRandomKeys">Random data</button>
     </span>
-    <p class="small message" role="status" data-told><LegibleText :text="message" /></p>
+    <p class="small message" role="status" data-request-status><LegibleText :text="message" /></p>
   </form>
 </template>
 

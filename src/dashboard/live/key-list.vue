@@ -10,40 +10,38 @@ const props = defineProps<{
   /** The error of the last listing, or '' if it succeeded. */
   listError: string;
   selectedKey: string;
-  /** The selected node; undefined for the whole cluster. */
-  node: number | undefined;
+  /** Undefined for the whole cluster. */
+  selectedNode: number | undefined;
 }>();
-const emit = defineEmits<{ chosen: [key: string]; all: [] }>();
+const emit = defineEmits<{ select: [key: string]; showAll: [] }>();
 
-const title = computed(() => (props.node === undefined ? 'All keys' : `Keys on n${props.node}`));
+const isWholeCluster = computed(() => props.selectedNode === undefined);
+const title = computed(() => (isWholeCluster.value ? 'All keys' : `Keys on n${props.selectedNode}`));
 
-const MAX_LENGTH = 80;
-const truncate = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)} …` : text);
+const MAX_SHOWN_LENGTH = 80;
+const truncate = (text: string) =>
+  text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)} …` : text;
 </script>
 
 <template>
   <section class="list" data-keys>
     <h2>
       {{ title }}
-      <button
-        v-if="node !== undefined"
-        type="button" class="small quiet"
-        @click="emit('all')"
-      >show all</button>
+      <button v-if="!isWholeCluster" type="button" class="small quiet" @click="emit('showAll')">show all</button>
     </h2>
-    <p
-      v-if="listError !== ''"
-      class="small unlisted" role="status" data-unlisted
-    >{{ node === undefined ? 'These are the keys known from nodes that reply. ' : '' }}The full list is not available now ({{ listError }})</p>
+    <p v-if="listError !== ''" class="small list-error" role="status" data-unlisted>
+      {{ isWholeCluster ? 'These are the keys known from nodes that reply.' : '' }}
+      The full list is not available now ({{ listError }})
+    </p>
     <p v-else-if="keys === undefined" class="small muted">
-      {{ node === undefined ? 'looking …' : `n${node} has not answered yet` }}
+      {{ isWholeCluster ? 'loading …' : `n${selectedNode} has not replied yet` }}
     </p>
     <p v-else-if="keys.length === 0" class="small muted">
-      {{ node === undefined ? 'None yet: put one, or some random ones.' : 'It holds none.' }}
+      {{ isWholeCluster ? 'No keys yet. Add some with Put or Random data.' : 'This node stores no keys.' }}
     </p>
     <ul v-if="keys !== undefined && keys.length > 0" tabindex="0" :aria-label="title">
       <li v-for="key in keys" :key="key">
-        <button type="button" class="mono" :aria-pressed="key === selectedKey" @click="emit('chosen', key)">
+        <button type="button" class="mono" :aria-pressed="key === selectedKey" @click="emit('select', key)">
           <LegibleText :text="truncate(key)" />
         </button>
       </li>
@@ -53,8 +51,8 @@ const truncate = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, 
 
 <style scoped>
 .list { display: flex; flex-direction: column; gap: 0.5rem; min-height: 0; }
-.unlisted { color: var(--doubt); }
-h2 button { font-family: var(--sans); min-height: 0; color: var(--brass); }
+.list-error { color: var(--warning); }
+h2 button { font-family: var(--sans); min-height: 0; color: var(--accent); }
 ul {
   min-height: 0;
   list-style: none;

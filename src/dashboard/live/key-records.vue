@@ -12,11 +12,11 @@ const props = defineProps<{
   selectedKey: string;
   replicas: readonly number[];
   records: ReadonlyMap<number, KnownRecord>;
-  /** The current Unix time in milliseconds. */
-  now: number;
+  /** The current Unix time. */
+  nowMs: number;
 }>();
 
-const MAX_VALUE_LENGTH = 160;
+const MAX_SHOWN_LENGTH = 160;
 
 const storedRecords = computed(() => [...props.records.values()].flatMap(({ record }) => record ?? []));
 const newestVersion = computed(() => findNewestVersion(storedRecords.value));
@@ -26,26 +26,31 @@ const rows = computed(() => {
     ([node, { record }]) => record !== undefined && !props.replicas.includes(node),
   );
   return [...props.replicas, ...nonReplicas.map(([node]) => node)].map((node, index) => {
+    // A node without an entry has never replied.
     const { record, repliedAt, isUnresponsive = true } = props.records.get(node) ?? {};
     const role = index < props.replicas.length ? formatReplicaRole(index) : 'no replica';
-    const ageSeconds =
-      repliedAt === undefined ? undefined : Math.max(0, Math.round((props.now - repliedAt) / 1_000));
     return {
       node,
       role,
       record,
       isUnresponsive,
-      ageSeconds,
+      lastSeenSuffix: record === undefined || repliedAt === undefined ? '' : formatLastSeen(repliedAt),
       isOlder: record !== undefined && record.version !== newestVersion.value,
     };
   });
 });
 
+const formatLastSeen = (timeMs: number) =>
+  `; last seen ${Math.max(0, Math.round((props.nowMs - timeMs) / 1_000))} s ago`;
+
 function formatValue(record: KeyRecord | undefined, isUnresponsive: boolean): string {
   if (record === undefined) return isUnresponsive ? 'unknown' : 'does not have it';
-  const { value, length = 0 } = record;
+  // The controller sends only the start of a long value.
+  const { value, length: fullLength = 0 } = record;
   if (value === undefined) return 'deleted';
-  return length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)} … (${length} characters)` : value;
+  return fullLength > MAX_SHOWN_LENGTH
+    ? `${value.slice(0, MAX_SHOWN_LENGTH)} … (${fullLength} characters)`
+    : value;
 }
 </script>
 
@@ -53,22 +58,20 @@ function formatValue(record: KeyRecord | undefined, isUnresponsive: boolean): st
   <section data-records>
     <h2>
       <LegibleText class="mono name" :text="selectedKey" /> <span
-        class="small muted" data-held>{{ describeHolders(records) }}</span>
+        class="small muted" data-holders>{{ describeHolders(records) }}</span>
     </h2>
     <table class="small">
-      <thead><tr><th>node</th><th>place</th><th>stored there</th><th>version</th></tr></thead>
+      <thead><tr><th>node</th><th>role</th><th>value</th><th>version</th></tr></thead>
       <tbody>
         <tr
-          v-for="{ node, role, record, isOlder, isUnresponsive, ageSeconds } in rows" :key="node"
-          :class="{ silent: isUnresponsive }" :data-record="node"
+          v-for="{ node, role, record, isOlder, isUnresponsive, lastSeenSuffix } in rows" :key="node"
+          :class="{ unresponsive: isUnresponsive }" :data-record="node"
         >
           <td>n{{ node }}</td>
-          <td class="place">{{ role }}</td>
+          <td class="role">{{ role }}</td>
           <td class="mono value">
             <LegibleText :text="formatValue(record, isUnresponsive)" />
-            <span v-if="isUnresponsive" class="late">
-              did not reply{{ record === undefined || ageSeconds === undefined ? '' : `; last seen ${ageSeconds} s ago` }}
-            </span>
+            <span v-if="isUnresponsive" class="no-reply">{{ ` did not reply${lastSeenSuffix}` }}</span>
           </td>
           <td class="mono numbers">
             {{ record?.version ?? '–' }}<span v-if="isOlder" class="older"> older</span>
@@ -84,9 +87,9 @@ function formatValue(record: KeyRecord | undefined, isUnresponsive: boolean): st
 table { margin-top: 0.4rem; }
 td, th { padding: 0.2rem 0.7rem 0.2rem 0; vertical-align: top; }
 tbody tr { border-top: 1px solid var(--line); }
-.place { color: var(--brass); font-weight: 600; font-size: 0.75rem; }
+.role { color: var(--accent); font-weight: 600; font-size: 0.75rem; }
 .value { width: 50%; overflow-wrap: anywhere; }
-.silent bdi { color: var(--muted); }
-.late { color: var(--doubt); font-family: var(--sans); }
-.older { color: var(--doubt); }
+.unresponsive bdi { color: var(--muted); }
+.no-reply { color: var(--warning); font-family: var(--sans); }
+.older { color: var(--warning); }
 </style>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 // Root component of the live cluster page (live.html). It shows the health, ring, keys and load of a running
-// cluster, and lets the user add, pause, kill and remove nodes through the controller.
+// cluster, and lets the user add, pause, kill and remove nodes. All requests go to the controller, the
+// process that manages the nodes.
 
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch } from 'vue';
 import BrandMark from '../shell/brand-mark.vue';
 import ConfirmDialog from '../shell/confirm-dialog.vue';
 import ThemeButton from '../shell/theme-button.vue';
 import LegibleText from '../style/legible-text.vue';
-import { useTheme } from '../style/use-theme.ts';
 import { findLostOwners } from './card.ts';
 import { ClusterDetails } from './cluster-details.ts';
 import { ClusterWatch } from './cluster-watch.ts';
@@ -20,7 +20,7 @@ import KeyList from './key-list.vue';
 import KeyRecords from './key-records.vue';
 import LiveCards from './live-cards.vue';
 import LiveRing from './live-ring.vue';
-import { LoadWatch } from './load-watch.ts';
+import { LoadSampler } from './load-sampler.ts';
 import LostNodes from './lost-nodes.vue';
 import { useIncident } from './use-incident.ts';
 
@@ -28,26 +28,29 @@ const IncidentPlayer = defineAsyncComponent(() => import('./incident-player.vue'
 const LiveCharts = defineAsyncComponent(() => import('./live-charts.vue'));
 
 const controller = new ControllerClient();
+/** The selected node and key, and the data about them. */
 const details = new ClusterDetails(controller);
-const cluster = new ClusterWatch(controller, details);
-const load = new LoadWatch(() => cluster.statuses.value);
-const { cards, update, faults, connectionProblem } = cluster;
-const { node: selectedNode, arcs, keys, listError, key, replicas, records } = details;
-const theme = useTheme();
+const clusterWatch = new ClusterWatch(controller, details);
+const loadSampler = new LoadSampler();
+const { cards, latestReport, faults, connectionProblem } = clusterWatch;
+const { selectedNode, selectedKey, arcs, keys, listError, replicas, records } = details;
+/** The past fault that is being replayed in place of the live view, if any. */
 const { incident, open: openIncident } = useIncident();
 const operationStatus = ref('');
 const token = ref('');
 const confirmDialog = ref<InstanceType<typeof ConfirmDialog>>();
-/** The current Unix time in seconds, updated once a second. */
-const now = ref(Date.now() / 1_000);
-let clockTimer = 0;
+/** The current Unix time, updated once a second. */
+const nowMs = ref(Date.now());
+let refreshTimer = 0;
 
-const lostOwners = computed(() => (update.value === undefined ? [] : findLostOwners(update.value)));
+const lostOwners = computed(() =>
+  latestReport.value === undefined ? [] : findLostOwners(latestReport.value),
+);
 /** Assumed until the controller has reported the replication factor. */
 const DEFAULT_REPLICA_COUNT = 3;
-const replicaCount = computed(() => update.value?.replica_count ?? DEFAULT_REPLICA_COUNT);
+const replicaCount = computed(() => latestReport.value?.replica_count ?? DEFAULT_REPLICA_COUNT);
 const headerStatus = computed(() => {
-  if (update.value === undefined) return 'looking for the cluster …';
+  if (latestReport.value === undefined) return 'looking for the cluster …';
   const upCount = cards.value.filter(({ nodeState }) => nodeState === 'up').length;
   return `Live cluster, ${upCount} of ${cards.value.length} nodes up, ${replicaCount.value} replicas of each key`;
 });
@@ -56,29 +59,30 @@ const allKeys = ref<readonly string[]>();
 watch(keys, (listedKeys) => {
   if (selectedNode.value === undefined && listedKeys !== undefined) allKeys.value = listedKeys;
 });
-const clusterKeys = computed(() => ({
-  cards: cards.value,
+const clusterSnapshot = computed(() => ({
+  nodes: cards.value,
   lostNodes: lostOwners.value.map(({ node }) => node),
   replicaCount: replicaCount.value,
   keys: allKeys.value,
   isPartial: listError.value !== '',
   replicasByKey: details.replicasByKey.value,
 }));
-const safety = computed(() => describeSafety(clusterKeys.value));
-const outlook = computed(() => describeOutlook(clusterKeys.value));
+const safety = computed(() => describeSafety(clusterSnapshot.value));
+const outlook = computed(() => describeOutlook(clusterSnapshot.value));
+
+function refreshEverySecond() {
+  nowMs.value = Date.now();
+  loadSampler.sample(clusterWatch.statuses.value);
+  if (!document.hidden && connectionProblem.value === undefined) void details.pollSelectedRecords();
+}
 
 onMounted(() => {
-  clockTimer = window.setInterval(() => {
-    now.value = Date.now() / 1_000;
-    if (!document.hidden && connectionProblem.value === '') void details.pollKey();
-  }, 1_000);
-  cluster.start();
-  load.start();
+  refreshTimer = window.setInterval(refreshEverySecond, 1_000);
+  clusterWatch.start();
 });
 onBeforeUnmount(() => {
-  clearInterval(clockTimer);
-  cluster.stop();
-  load.stop();
+  clearInterval(refreshTimer);
+  clusterWatch.stop();
 });
 
 /** Sends a cluster management request, showing its progress and any error in the status line. */
@@ -88,8 +92,11 @@ async function runOperation(label: string, method: string, path: string) {
   operationStatus.value = response.status === 202 ? '' : `${label}: ${describeFailure(response)}`;
 }
 
-const replayFault = ({ node, beganAt }: Fault) => openIncident({ node, since: Math.round(beganAt * 1_000) });
+const replayFault = ({ node, beganAt }: Fault) =>
+  openIncident({ node, beganAtMs: Math.round(beganAt * 1_000) });
 const addNode = () => runOperation('add a node', 'POST', '/cluster/nodes');
+const removeNode = (node: number, query = '') =>
+  runOperation(`remove n${node}`, 'DELETE', `/cluster/nodes/${node}${query}`);
 const sendSignal = (action: string, node: number) =>
   runOperation(`${action} n${node}`, 'POST', `/cluster/nodes/${node}/${action}`);
 
@@ -101,7 +108,7 @@ function confirmRemove(node: number) {
       text: `It first hands ${keyCount === undefined ? 'its' : `its ${keyCount.toLocaleString('en')}`} keys to the other nodes, so that nothing is lost. Then it leaves the ring, and its process ends.`,
       action: `Remove n${node}`,
     },
-    () => void runOperation(`remove n${node}`, 'DELETE', `/cluster/nodes/${node}`),
+    () => void removeNode(node),
   );
 }
 
@@ -116,12 +123,7 @@ function confirmRemoveLost(node: number) {
         : 'The other nodes take over its part of the ring, and copy the keys from the replicas that are left. What only this node had is lost.',
       action: `Remove n${node}`,
     },
-    () =>
-      void runOperation(
-        `remove n${node}`,
-        'DELETE',
-        `/cluster/nodes/${node}?dead=true${isForced ? '&force=true' : ''}`,
-      ),
+    () => void removeNode(node, isForced ? '?dead=true&force=true' : '?dead=true'),
   );
 }
 
@@ -141,7 +143,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
 
 <template>
   <IncidentPlayer
-    v-if="incident !== undefined" :key="incident.since"
+    v-if="incident !== undefined" :key="incident.beganAtMs"
     :controller="controller" :incident="incident"
     @close="openIncident(undefined)"
   />
@@ -150,70 +152,70 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
       <BrandMark page-name="a live cluster" />
       <span class="small numbers" role="status" data-cluster>{{ headerStatus }}</span>
       <nav aria-label="Elsewhere"><a href="./index.html">Simulation player</a></nav>
-      <ThemeButton :theme="theme" @theme="theme = $event" />
+      <ThemeButton />
     </header>
     <main>
       <form
-        v-if="connectionProblem === 'token'"
+        v-if="connectionProblem === 'unauthorized'"
         class="panel alert"
         @submit.prevent="controller.token = token"
       >
-        <label>This cluster wants its token
+        <label>This cluster requires its access token
           <input v-model="token" type="password" autocomplete="off" data-token /></label> <button
           type="submit">Use it</button>
       </form>
       <p
-        v-else-if="connectionProblem === 'silent'"
-        role="alert" class="panel alert" data-silent
-      >The controller does not answer: what is shown is how it was.
-        The command <code>cluster</code> starts one, with this page.</p>
+        v-else-if="connectionProblem === 'unreachable'"
+        role="alert" class="panel alert"
+      >The controller does not reply, so this page shows the last known state.
+        Start a controller with the command <code>cluster</code>.</p>
       <template v-else>
         <div role="status">
           <h1 :class="safety.state" data-safety><LegibleText :text="safety.text" /></h1>
           <p class="outlook" data-outlook>{{ outlook }}</p>
         </div>
-        <HourBand :faults="faults" :now="now" />
+        <HourBand :faults="faults" :now="nowMs / 1_000" />
       </template>
-      <div class="stage">
-        <section class="panel sky" aria-label="Ring">
+      <div class="columns">
+        <section class="panel ring-panel" aria-label="Ring">
           <LiveRing
-            :cards="cards" :arcs="arcs" :is-changing="update?.ring?.pending != null"
-            :selected-key="key" :replicas="replicas" :selected-node="selectedNode"
-            @choose="details.selectNode($event)" @remove="confirmRemove" @signal="handleSignal"
+            :cards="cards" :arcs="arcs" :is-changing="latestReport?.ring?.pending != null"
+            :selected-key="selectedKey" :replicas="replicas" :selected-node="selectedNode"
+            @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
           />
         </section>
         <section class="panel keys" aria-label="Keys">
           <KeyForm
-            :controller="controller" :selected-key="key" :replicas="replicas" :cards="cards"
-            @chosen="details.selectKey($event)" @written="details.refreshKey()"
+            :controller="controller" :selected-key="selectedKey" :replicas="replicas" :cards="cards"
+            @select="details.selectKey($event)" @request-done="details.refreshSelectedRecords()"
           />
           <KeyRecords
-            v-if="key !== ''"
-            :selected-key="key" :replicas="replicas" :records="records" :now="now * 1_000"
+            v-if="selectedKey !== ''"
+            :selected-key="selectedKey" :replicas="replicas" :records="records" :now-ms="nowMs"
           />
           <KeyList
-            :keys="keys" :list-error="listError" :selected-key="key" :node="selectedNode"
-            @chosen="details.selectKey($event)" @all="details.selectNode(undefined)"
+            :keys="keys" :list-error="listError" :selected-key="selectedKey" :selected-node="selectedNode"
+            @select="details.selectKey($event)" @show-all="details.toggleNode(undefined)"
           />
         </section>
       </div>
       <section class="nodes" aria-labelledby="nodes">
         <div class="head">
           <h2 id="nodes">Nodes</h2>
-          <p class="small" role="status" data-operated>{{ operationStatus }}</p>
+          <p class="small" role="status">{{ operationStatus }}</p>
           <button type="button" data-add @click="addNode">Add a node</button>
         </div>
         <LostNodes :lost="lostOwners" @remove="confirmRemoveLost" />
         <LiveCards
-          :cards="cards" :rates="load.rates.value" :selected-key="key" :replicas="replicas"
+          :cards="cards" :rates="loadSampler.ratesByAddress.value" :replicas="replicas"
           :records="records" :selected-node="selectedNode"
-          @choose="details.selectNode($event)" @remove="confirmRemove" @signal="handleSignal"
+          @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
         />
       </section>
       <section class="panel charts" aria-label="Charts">
         <LiveCharts
-          :samples="load.samples.value" :faults="faults"
-          :is-recorded="update?.replays_faults === true"
+          :samples="loadSampler.clusterHistory.value" :faults="faults"
+          :is-recorded="latestReport?.replays_faults === true"
           @replay="replayFault"
         />
       </section>
@@ -233,7 +235,7 @@ header {
   background: var(--surface);
 }
 nav { margin-left: auto; }
-a { color: var(--brass); }
+a { color: var(--accent); }
 main {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
@@ -245,9 +247,9 @@ main {
 h1 { font: 400 clamp(1.2rem, 1rem + 0.9vw, 1.7rem) / 1.28 var(--serif); overflow-wrap: anywhere; }
 .outlook { min-height: 1.5em; color: var(--soft); }
 .unreadable { color: var(--bad); }
-.degraded { color: var(--doubt); }
-.stage { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr); gap: 0.8rem; }
-.sky {
+.degraded { color: var(--warning); }
+.columns { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr); gap: 0.8rem; }
+.ring-panel {
   background: var(--stage);
   padding: 0.2rem;
   display: grid;
@@ -278,6 +280,6 @@ h1 { font: 400 clamp(1.2rem, 1rem + 0.9vw, 1.7rem) / 1.28 var(--serif); overflow
   header { padding: 0.6rem 0.8rem; }
   header [role="status"] { order: 1; width: 100%; }
   main { padding: 0.6rem; }
-  .stage { grid-template-columns: minmax(0, 1fr); }
+  .columns { grid-template-columns: minmax(0, 1fr); }
 }
 </style>

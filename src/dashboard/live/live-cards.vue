@@ -1,9 +1,10 @@
 <script setup lang="ts">
-// A card for each node of the live cluster, with its statistics and buttons to pause, kill or remove it.
+// A card for each node of the live cluster, with its statistics and buttons to pause, kill or remove it. A
+// new node has no ID (`node`) until its first start is complete.
 
 import { computed } from 'vue';
 import { REPLICA_ROLES } from '../ring/placement.ts';
-import { nodeColor } from '../style/palette.ts';
+import { hostColorName } from '../style/palette.ts';
 import type { NodeCard } from './card.ts';
 import type { KnownRecord } from './known-records.ts';
 import type { Rates } from './request-rates.ts';
@@ -12,14 +13,13 @@ const props = defineProps<{
   cards: readonly NodeCard[];
   /** Request rates by node address. */
   rates: ReadonlyMap<string, Rates>;
-  selectedKey: string;
   /** The replicas of the selected key, and each node's record of it. */
   replicas: readonly number[];
   records: ReadonlyMap<number, KnownRecord>;
   selectedNode: number | undefined;
 }>();
 const emit = defineEmits<{
-  choose: [node: number];
+  select: [node: number];
   remove: [node: number];
   signal: [action: 'pause' | 'continue' | 'kill', node: number];
 }>();
@@ -32,6 +32,8 @@ const holders = computed(
   () => new Set([...props.records].flatMap(([id, { record }]) => (record?.value === undefined ? [] : [id]))),
 );
 
+const formatCount = (value: number | undefined) => value?.toLocaleString('en') ?? '–';
+const formatRate = (value: number | undefined) => value?.toFixed(value < 10 ? 1 : 0) ?? '–';
 const displayedCards = computed(() =>
   props.cards.map((card) => {
     const { node, reportedStatus, address } = card;
@@ -41,7 +43,7 @@ const displayedCards = computed(() =>
       ...card,
       hasKey: node !== undefined && holders.value.has(node),
       role: replicaIndex < 0 ? '' : (REPLICA_ROLES[replicaIndex] ?? 'replica'),
-      color: node === undefined ? 'var(--line)' : `var(--${nodeColor(node)})`,
+      color: node === undefined ? 'var(--line)' : `var(--${hostColorName(node)})`,
       barWidth: `${((reportedStatus?.keys ?? 0) / maxKeys.value) * 100}%`,
       stats: [
         [formatCount(reportedStatus?.keys), reportedStatus?.keys === 1 ? 'key' : 'keys'],
@@ -55,10 +57,6 @@ const displayedCards = computed(() =>
     };
   }),
 );
-
-const formatCount = (value: number | undefined) => value?.toLocaleString('en') ?? '–';
-const formatRate = (value: number | undefined) =>
-  value === undefined ? '–' : value.toFixed(value < 10 ? 1 : 0);
 
 /** Lists anything unusual about a node, or returns '' if there is nothing. */
 function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, startCount }: NodeCard): string {
@@ -75,31 +73,31 @@ function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, startCou
   <ul class="cards" aria-label="Nodes">
     <li
       v-for="card in displayedCards" :key="card.address"
-      :class="card.nodeState" :data-card="card.node" :data-life="card.nodeState"
-      :data-holds="card.hasKey"
+      :class="card.nodeState" :data-card="card.node" :data-node-state="card.nodeState"
+      :data-has-key="card.hasKey"
     >
       <button
-        type="button" class="face" :disabled="card.node === undefined"
+        type="button" class="summary-button" :disabled="card.node === undefined"
         :aria-pressed="selectedNode === card.node && card.node !== undefined"
         :title="card.node === undefined ? undefined : `Show the ring and the keys of n${card.node}`"
-        @click="card.node !== undefined && emit('choose', card.node)"
+        @click="card.node !== undefined && emit('select', card.node)"
       >
-        <span class="top">
+        <span class="heading">
           <i :style="{ background: card.color }"></i>
           <b>{{ card.node === undefined ? 'new node' : `n${card.node}` }}</b>
-          <span v-if="card.role" class="place">{{ card.role }}</span>
-          <span class="life small">{{ card.nodeState }}</span>
+          <span v-if="card.role" class="role">{{ card.role }}</span>
+          <span class="node-state small">{{ card.nodeState }}</span>
         </span>
         <span class="bar" aria-hidden="true">
           <i :style="{ width: card.barWidth, background: card.color }"></i>
         </span>
-        <span class="figures small numbers">
+        <span class="stats small numbers">
           <span v-for="[value, label] in card.stats" :key="label"><b>{{ value }}</b> {{ label }}</span>
         </span>
         <span class="small numbers muted">
           {{ card.address }}<span v-if="card.pid !== undefined" class="pid"> · pid {{ card.pid }}</span>
         </span>
-        <span v-if="card.problems" class="small doubt">{{ card.problems }}</span>
+        <span v-if="card.problems" class="small warning">{{ card.problems }}</span>
       </button>
       <span v-if="card.node !== undefined" class="buttons small">
         <button
@@ -150,8 +148,8 @@ li {
   overflow: hidden;
 }
 li.gone { border-color: var(--bad); border-style: dashed; }
-li.paused { border-color: var(--doubt); border-style: dashed; }
-.face {
+li.paused { border-color: var(--warning); border-style: dashed; }
+.summary-button {
   text-align: left;
   border: 0;
   border-radius: 0;
@@ -161,29 +159,29 @@ li.paused { border-color: var(--doubt); border-style: dashed; }
   gap: 0.35rem;
   padding: 0.7rem 0.8rem 0.4rem;
 }
-.face:hover:not(:disabled) { background: var(--raised); }
-.face:disabled { opacity: 1; }
-.face[aria-pressed="true"] { background: color-mix(in srgb, var(--brass) 13%, var(--surface)); }
-.top { display: flex; flex-wrap: wrap; align-items: center; gap: 0 0.45rem; }
-.top i { width: 12px; height: 12px; border-radius: 50%; }
-.place { color: var(--brass); font-weight: 600; font-size: 0.75rem; }
-.life { margin-left: auto; color: var(--good); }
-.gone .life { color: var(--bad); font-weight: 600; }
-.paused .life { color: var(--doubt); font-weight: 600; }
-.starting .life { color: var(--muted); }
+.summary-button:hover:not(:disabled) { background: var(--raised); }
+.summary-button:disabled { opacity: 1; }
+.summary-button[aria-pressed="true"] { background: color-mix(in srgb, var(--accent) 13%, var(--surface)); }
+.heading { display: flex; flex-wrap: wrap; align-items: center; gap: 0 0.45rem; }
+.heading i { width: 12px; height: 12px; border-radius: 50%; }
+.role { color: var(--accent); font-weight: 600; font-size: 0.75rem; }
+.node-state { margin-left: auto; color: var(--good); }
+.gone .node-state { color: var(--bad); font-weight: 600; }
+.paused .node-state { color: var(--warning); font-weight: 600; }
+.starting .node-state { color: var(--muted); }
 .bar { height: 3px; border-radius: 2px; background: var(--line); overflow: hidden; }
 .bar i { display: block; height: 100%; transition: width var(--slow); }
-.figures { display: grid; grid-template-columns: 1fr 1fr; gap: 0 0.6rem; color: var(--soft); }
-.figures b { color: var(--ink); }
-.doubt { color: var(--doubt); }
+.stats { display: grid; grid-template-columns: 1fr 1fr; gap: 0 0.6rem; color: var(--soft); }
+.stats b { color: var(--ink); }
+.warning { color: var(--warning); }
 .buttons { display: flex; padding: 0.1rem 0.3rem 0.3rem; }
 .buttons button { min-height: 30px; padding: 0 0.5rem; color: var(--soft); }
 .buttons button:hover:not(:disabled) { color: var(--ink); }
 
 @media (max-width: 480px) {
   .cards { grid-template-columns: 1fr 1fr; }
-  .face { padding: 0.6rem 0.6rem 0.3rem; }
-  .figures { grid-template-columns: 1fr; }
+  .summary-button { padding: 0.6rem 0.6rem 0.3rem; }
+  .stats { grid-template-columns: 1fr; }
   .pid { display: none; }
   .buttons button { padding: 0 0.35rem; }
 }

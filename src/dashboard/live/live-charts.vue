@@ -28,7 +28,7 @@ const charts = computed(() => {
   return [
     {
       title: 'Requests',
-      unit: 'per second, of all nodes',
+      subtitle: 'per second, of all nodes',
       times,
       lines: [
         { name: 'reads', color: 'node-0', values: column('reads') },
@@ -37,11 +37,11 @@ const charts = computed(() => {
     },
     {
       title: 'Latency',
-      unit: 'ms at most, at the slowest node',
+      subtitle: 'ms at most, at the slowest node',
       times,
       lines: [
-        { name: 'median', color: 'node-0', values: column('median') },
-        { name: 'p99', color: 'node-3', values: column('p99') },
+        { name: 'median', color: 'node-0', values: column('medianMs') },
+        { name: 'p99', color: 'node-3', values: column('p99Ms') },
       ],
     },
   ];

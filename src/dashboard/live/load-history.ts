@@ -1,24 +1,15 @@
 import type { Rates } from './request-rates.ts';
 
-/** The load of the whole cluster at one point in time, as plotted on the live cluster page. */
-export interface LoadSample {
+/** The load of the cluster at one time: the sum of the rates, and the latencies of the slowest node. */
+export interface LoadSample extends Rates {
   /** Unix time in seconds. */
   readonly time: number;
-  /** Reads and writes per second. */
-  readonly reads: number;
-  readonly writes: number;
-  /** Latency percentiles of the slowest node in milliseconds; null if there were no requests. */
-  readonly median: number | null;
-  readonly p99: number | null;
 }
 
 /** Four minutes of history at one sample per second. */
 const MAX_SAMPLES = 240;
 
-/**
- * Aggregates the per-node rates into a sample and appends it, keeping the last `MAX_SAMPLES`. Without rates,
- * it returns `samples` unchanged.
- */
+/** Aggregates the rates of all nodes into a sample and appends it, unless there are no rates. */
 export function appendSample(
   samples: readonly LoadSample[],
   time: number,
@@ -26,7 +17,7 @@ export function appendSample(
 ): readonly LoadSample[] {
   if (rates.length === 0) return samples;
   const sum = (column: 'reads' | 'writes') => rates.reduce((total, node) => total + node[column], 0);
-  const maxLatency = (column: 'median' | 'p99') => {
+  const maxLatency = (column: 'medianMs' | 'p99Ms') => {
     const latencies = rates.flatMap((node) => node[column] ?? []);
     return latencies.length === 0 ? null : Math.max(...latencies);
   };
@@ -34,8 +25,8 @@ export function appendSample(
     time,
     reads: sum('reads'),
     writes: sum('writes'),
-    median: maxLatency('median'),
-    p99: maxLatency('p99'),
+    medianMs: maxLatency('medianMs'),
+    p99Ms: maxLatency('p99Ms'),
   };
   return [...samples, sample].slice(-MAX_SAMPLES);
 }

@@ -29,7 +29,7 @@ ul {
   padding: 0;
   display: grid;
   gap: 0.4rem;
-  color: var(--doubt);
+  color: var(--warning);
 }
 button { margin-left: 0.6rem; }
 </style>

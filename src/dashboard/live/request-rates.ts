@@ -5,14 +5,14 @@ export interface Rates {
   /** Reads and writes per second. */
   readonly reads: number;
   readonly writes: number;
-  /** Latency percentiles in milliseconds; null if there were no requests. */
-  readonly median: number | null;
-  readonly p99: number | null;
+  /** Latency percentiles; null if there were no requests. */
+  readonly medianMs: number | null;
+  readonly p99Ms: number | null;
 }
 
 /**
  * Computes rates from two readings of a node's cumulative counters, taken `seconds` apart.
- * @returns undefined if the counters decreased, which means that the node restarted
+ * @returns undefined if no time has passed, or if the counters decreased because the node restarted
  */
 export function computeRates(
   before: RequestCounters,
@@ -21,25 +21,25 @@ export function computeRates(
 ): Rates | undefined {
   const [reads, writes] = [after.reads - before.reads, after.writes - before.writes];
   if (reads < 0 || writes < 0 || seconds <= 0) return undefined;
-  const histogram = after.within.map(
-    ([ms, count], bucket) => [ms, count - (before.within[bucket]?.[1] ?? 0)] as const,
-  );
+  // `within` is a cumulative histogram: each bucket counts the requests that took at most its bound.
+  const buckets = after.within.map(([upperBoundMs, count], index) => {
+    const [, countBefore = 0] = before.within[index] ?? [];
+    return { upperBoundMs, count: count - countBefore };
+  });
+  const total = buckets.at(-1)?.count ?? 0;
+  /** A percentile is estimated by the bound of its bucket, or the largest bound for the overflow bucket. */
+  const findPercentile = (fraction: number): number | null => {
+    if (total === 0) return null;
+    return (
+      buckets.find(({ count }) => count >= total * fraction)?.upperBoundMs ??
+      buckets.at(-2)?.upperBoundMs ??
+      null
+    );
+  };
   return {
     reads: reads / seconds,
     writes: writes / seconds,
-    median: findPercentile(histogram, 0.5),
-    p99: findPercentile(histogram, 0.99),
+    medianMs: findPercentile(0.5),
+    p99Ms: findPercentile(0.99),
   };
-}
-
-/**
- * Estimates a percentile as the upper bound of its histogram bucket. For the overflow bucket, it returns the
- * largest finite bound.
- */
-function findPercentile(histogram: RequestCounters['within'], fraction: number): number | null {
-  // The counts are cumulative, so the last bucket has the total.
-  const total = histogram.at(-1)?.[1] ?? 0;
-  if (total === 0) return null;
-  const [upperBoundMs] = histogram.find(([, count]) => count >= total * fraction) ?? [];
-  return upperBoundMs ?? histogram.at(-2)?.[0] ?? null;
 }

@@ -1,23 +1,21 @@
-// Payloads of the controller's server-sent events, limited to the fields that the live cluster page reads.
+// Payloads of the server-sent events of the controller, the process that manages a cluster's nodes. They are
+// limited to the fields that the live cluster page reads. The names are fixed by the HTTP API.
 
 /** The `cluster_update` event: the controller's view of the processes and the ring. */
 export interface ClusterUpdate {
-  readonly status: string;
   readonly replica_count: number;
   readonly nodes: readonly ProcessInfo[];
   readonly ring: RingInfo | null;
   /** The faults of the last hour, newest first. */
   readonly faults: readonly NodeFault[];
-  /**
-   * Whether the nodes write flight records, from which a fault can be replayed. Older controllers omit this
-   * field.
-   */
+  /** Whether the nodes write flight records, which replaying a fault needs. Older controllers omit it. */
   readonly replays_faults?: boolean;
 }
 
 /** A pause or exit of a node's process. Times are Unix time in milliseconds. */
 export interface NodeFault {
   readonly node_id: number;
+  /** `ended` means that the process exited. */
   readonly kind: 'paused' | 'ended';
   readonly since: number;
   /** null while the fault is ongoing. */
@@ -35,7 +33,6 @@ export interface ProcessInfo {
 }
 
 export interface RingInfo {
-  readonly epoch: number | null;
   /** The ring change in progress, if any. */
   readonly pending: object | null;
   readonly members: readonly {
@@ -59,6 +56,7 @@ export interface NodeUpdate {
 /** The status of a node, with its view of the others. */
 export interface NodeStatus {
   readonly node_id: number;
+  /** The number of stored keys. */
   readonly keys: number;
   /** The number of cached records. */
   readonly copies: number;

@@ -1,26 +1,24 @@
 import type { Ref } from 'vue';
-import { onBeforeUnmount, onMounted, ref } from 'vue';
+import { ref } from 'vue';
+import { useWindowEvent } from '../shell/use-window-event.ts';
 
-/**
- * Identifies an incident, a past fault of the live cluster, by its node and its start as Unix time in
- * milliseconds.
- */
+/** Identifies an incident, a past fault of the live cluster, by its node and the Unix time of its start. */
 export interface IncidentId {
   readonly node: number;
-  readonly since: number;
+  readonly beganAtMs: number;
 }
 
 /** Encodes an incident as a URL query string, without the leading `?`. */
-export function formatIncidentQuery({ node, since }: IncidentId): string {
-  return `${new URLSearchParams({ node: `${node}`, since: `${since}` })}`;
+export function formatIncidentQuery({ node, beganAtMs }: IncidentId): string {
+  return `${new URLSearchParams({ node: `${node}`, since: `${beganAtMs}` })}`;
 }
 
 /** Parses a query string. Returns undefined if it names no incident, which selects the live view. */
 export function parseIncidentQuery(query: string): IncidentId | undefined {
   const fields = new URLSearchParams(query);
-  const [node, since] = [Number(fields.get('node')), Number(fields.get('since'))];
-  return Number.isSafeInteger(node) && Number.isSafeInteger(since) && node > 0 && since > 0
-    ? { node, since }
+  const [node, beganAtMs] = [Number(fields.get('node')), Number(fields.get('since'))];
+  return Number.isSafeInteger(node) && Number.isSafeInteger(beganAtMs) && node > 0 && beganAtMs > 0
+    ? { node, beganAtMs }
     : undefined;
 }
 
@@ -36,11 +34,11 @@ export function useIncident(): {
   const syncFromUrl = (): void => {
     const urlIncident = parseIncidentQuery(location.search);
     // Assigning an equal but new object would needlessly rerender the page.
-    const isSame = urlIncident?.node === incident.value?.node && urlIncident?.since === incident.value?.since;
+    const isSame =
+      urlIncident?.node === incident.value?.node && urlIncident?.beganAtMs === incident.value?.beganAtMs;
     if (!isSame) incident.value = urlIncident;
   };
-  onMounted(() => window.addEventListener('popstate', syncFromUrl));
-  onBeforeUnmount(() => window.removeEventListener('popstate', syncFromUrl));
+  useWindowEvent('popstate', syncFromUrl);
   return {
     incident,
     open: (next) => {

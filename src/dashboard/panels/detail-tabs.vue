@@ -87,7 +87,7 @@ aside {
   text-transform: capitalize;
   font-size: var(--small);
 }
-[role="tab"][aria-selected="true"] { color: var(--ink); border-bottom-color: var(--brass); }
+[role="tab"][aria-selected="true"] { color: var(--ink); border-bottom-color: var(--accent); }
 [role="tab"]:hover:not([aria-selected="true"]) { color: var(--ink); border-color: transparent; }
 [role="tab"]:focus-visible { outline-offset: -3px; }
 [role="tabpanel"] { overflow: auto; padding: 0.8rem 0.8rem 1.2rem; overscroll-behavior: contain; }

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-// The "events" tab: a searchable, virtualized list of all events of the run that follows the playback time.
-// Event descriptions are fetched from the run source only for the visible rows.
+// The "events" tab: a searchable, virtualized list of all events of the current run (branch) that follows the
+// playback time. Descriptions are fetched from the simulator only for the visible rows.
 
 import { useVirtualizer } from '@tanstack/vue-virtual';
 import { computed, onMounted, ref, shallowRef, watch } from 'vue';
 import { getKindCode } from '../../explore/recorded/event-log.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
-import { useFilter } from '../diagram/filter.ts';
+import { filter } from '../diagram/filter.ts';
 import MessageFilter from '../diagram/message-filter.vue';
 import { usePlayer } from '../player/player.ts';
 import { listPacketActions } from '../ring/actions.ts';
@@ -14,35 +14,15 @@ import ActionMenu from '../shell/action-menu.vue';
 import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
 import { filterEvents } from './filter-events.ts';
+import { useEventSearch } from './use-event-search.ts';
+
+const LINE_HEIGHT_PX = 26;
 
 const player = usePlayer();
-const filter = useFilter();
 const log = computed(() => player.currentBranch.value?.playback.log);
 const scrollContainer = ref<HTMLElement>();
 const query = ref('');
-/** The indexes of the events that match the query; undefined if the query is empty. */
-const searchMatches = shallowRef<Int32Array>();
-const isSearching = ref(false);
-const LINE_HEIGHT_PX = 26;
-const SEARCH_DELAY_MS = 200;
-
-let searchTimer = 0;
-// Search again, debounced, when the query or the run changes.
-watch([query, player.currentBranch], () => {
-  clearTimeout(searchTimer);
-  isSearching.value = query.value !== '';
-  if (query.value === '') searchMatches.value = undefined;
-  else searchTimer = window.setTimeout(() => void search(query.value), SEARCH_DELAY_MS);
-});
-
-async function search(text: string) {
-  const branch = player.currentBranch.value;
-  if (branch === undefined) return;
-  const matches = await player.runSource.call('find', branch.run, text);
-  if (query.value !== text || player.currentBranch.value !== branch) return;
-  searchMatches.value = matches;
-  isSearching.value = false;
-}
+const { matches: searchMatches, isSearching } = useEventSearch(player, query);
 
 /** The event shown in each row of the list. */
 const eventIndexes = computed(() => {
@@ -63,7 +43,7 @@ const virtualizer = useVirtualizer(
 );
 
 /** The row of the last event before the playback time, or -1 if there is none. */
-const currentRow = computed(() => lowerBound(eventIndexes.value, player.eventCount.value) - 1);
+const currentRow = computed(() => lowerBound(eventIndexes.value, player.playedEventCount.value) - 1);
 function scrollToCurrentRow() {
   if (!player.isPlaying.value && currentRow.value >= 0)
     virtualizer.value.scrollToIndex(currentRow.value, { align: 'center' });
@@ -94,7 +74,7 @@ watch(
       .map(({ eventIndex }) => eventIndex)
       .filter((eventIndex) => !descriptions.value.has(eventIndex));
     if (branch === undefined || missing.length === 0) return;
-    const texts = await player.runSource.call('wordsOf', branch.run, missing);
+    const texts = await player.runSource.call('describeEvents', branch.runId, missing);
     if (player.currentBranch.value === branch)
       descriptions.value = new Map([
         ...descriptions.value,
@@ -105,7 +85,7 @@ watch(
 );
 
 const statusText = computed(() => {
-  if (isSearching.value) return 'looking …';
+  if (isSearching.value) return 'searching …';
   const totalCount = log.value?.length ?? 0;
   return `${eventIndexes.value.length.toLocaleString('en')} of ${totalCount.toLocaleString('en')} events`;
 });
@@ -113,9 +93,7 @@ const statusText = computed(() => {
 const menu = ref<InstanceType<typeof ActionMenu>>();
 const isSendEvent = (eventIndex: number) => log.value?.kind[eventIndex] === getKindCode('sent');
 
-/**
- * Opens a packet's context menu. It is offered here because packets on the ring are not keyboard-accessible.
- */
+/** Opens a packet's context menu, which cannot be reached by keyboard on the ring. */
 function openMenu(sendEvent: number, event: Event) {
   const branch = player.currentBranch.value;
   if (branch === undefined) return;
@@ -137,18 +115,17 @@ function openMenu(sendEvent: number, event: Event) {
     />
     <MessageFilter />
     <p class="small muted numbers" role="status">{{ statusText }}</p>
-    <div ref="scrollContainer" class="box" tabindex="0" role="region" aria-label="Events in order">
+    <div ref="scrollContainer" class="scroller" tabindex="0" role="region" aria-label="Events in order">
       <ol :style="{ height: `${virtualizer.getTotalSize()}px` }" class="numbers" data-events>
         <li
           v-for="{ key, index, offsetPx, eventIndex } in visibleRows" :key="key"
-          :style="{ transform: `translateY(${offsetPx}px)` }"
+          :style="{ height: `${LINE_HEIGHT_PX}px`, transform: `translateY(${offsetPx}px)` }"
           :class="{ past: index <= currentRow, now: index === currentRow }"
           :aria-current="index === currentRow ? 'step' : undefined"
         >
-          <!-- `goToEvent` takes a count of events, so + 1 includes the clicked one. -->
           <button
-            type="button" class="quiet" :title="makeLegible(descriptions.get(eventIndex) ?? '')"
-            @click="player.goToEvent(eventIndex + 1)"
+            type="button" class="quiet event" :title="makeLegible(descriptions.get(eventIndex) ?? '')"
+            @click="player.goPastEvent(eventIndex)"
           >
             <span class="tick">{{ log?.tick[eventIndex] }}</span>
             <LegibleText :text="descriptions.get(eventIndex) ?? '…'" />
@@ -172,7 +149,7 @@ function openMenu(sendEvent: number, event: Event) {
   grid-template-rows: auto auto auto minmax(0, 1fr);
   gap: 0.45rem;
 }
-.box { overflow: auto; min-height: 260px; }
+.scroller { overflow: auto; min-height: 260px; }
 ol {
   position: relative;
   list-style: none;
@@ -181,11 +158,11 @@ ol {
   font-size: var(--small);
 }
 li { position: absolute; inset: 0 0 auto; display: flex; gap: 0.3rem; }
-.change { min-height: 26px; padding: 0 0.5rem; }
-.quiet {
+.change { min-height: 0; padding: 0 0.5rem; }
+.event {
   min-width: 0;
   width: 100%;
-  min-height: 26px;
+  min-height: 0;
   padding: 0 0.4rem;
   display: grid;
   grid-template-columns: 3rem minmax(0, 1fr);
@@ -195,11 +172,11 @@ li { position: absolute; inset: 0 0 auto; display: flex; gap: 0.3rem; }
   color: var(--muted);
 }
 bdi { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.past .quiet { color: var(--ink); }
+.past .event { color: var(--ink); }
 .tick { color: var(--muted); }
-.now .quiet { background: color-mix(in srgb, var(--brass) 16%, transparent); }
+.now .event { background: color-mix(in srgb, var(--accent) 16%, transparent); }
 
 @media (max-width: 899px) {
-  .box { height: 50vh; }
+  .scroller { height: 50vh; }
 }
 </style>

@@ -1,7 +1,7 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
 import { getKindCode, NO_MESSAGE } from '../../explore/recorded/event-log.ts';
 import type { Family } from '../diagram/families.ts';
-import { FAMILIES, familyOf } from '../diagram/families.ts';
+import { FAMILIES, familyIndexOf } from '../diagram/families.ts';
 
 /** The filter of the event list. */
 export interface EventFilter {
@@ -13,9 +13,7 @@ export interface EventFilter {
   readonly candidates: Int32Array | undefined;
 }
 
-/**
- * Timer and log-append events. They are so frequent that they are hidden together with gossip (`members`).
- */
+/** Timer and log-append events are so frequent that they are hidden together with gossip (`members`). */
 const ROUTINE_KINDS = new Set(['elapsed', 'appended'].map(getKindCode));
 
 /** Returns the indexes of the events that pass the filter, in ascending order. */
@@ -27,7 +25,7 @@ export function filterEvents(log: EventLog, { hiddenFamilies, node, candidates }
     if (node !== undefined && log.node[eventIndex] !== node && log.peer[eventIndex] !== node) continue;
     const message = log.message[eventIndex] as number;
     let family: Family | undefined;
-    if (message !== NO_MESSAGE) family = FAMILIES[familyOf(message)];
+    if (message !== NO_MESSAGE) family = FAMILIES[familyIndexOf(message)];
     else if (ROUTINE_KINDS.has(log.kind[eventIndex] as number)) family = 'members';
     if (family !== undefined && hiddenFamilies.has(family)) continue;
     indexes[count] = eventIndex;

@@ -27,7 +27,7 @@ watch(
     isEdited.value = false;
     text.value = '';
     if (branch === undefined) return;
-    const yaml = await player.runSource.call('yaml', branch.run);
+    const yaml = await player.runSource.call('exportScenario', branch.runId);
     if (player.currentBranch.value === branch && !isEdited.value) text.value = yaml;
   },
   { immediate: true },

@@ -32,6 +32,10 @@ export class EventTimes {
     return firstEvent + Math.floor((time - tick) * (this.countBefore(tick + 1) - firstEvent) + EPSILON);
   }
 
+  /** Returns the time at which the event with this index has just happened. */
+  timeAfter(eventIndex: number): number {
+    return this.timeOf(eventIndex + 1);
+  }
   /** Returns the earliest time by which `count` events have happened. `count` is rounded down. */
   timeOf(count: number): number {
     const wholeCount = Math.floor(count);

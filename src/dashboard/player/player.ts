@@ -1,6 +1,7 @@
 import type { InjectionKey, Ref, ShallowRef } from 'vue';
 import { computed, inject, ref, shallowRef } from 'vue';
 import type { Change } from '../../explore/recorded/change.ts';
+import { getNodeName } from '../../explore/recorded/playback.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import type { TimeRange } from '../band/time-range.ts';
@@ -9,17 +10,14 @@ import type { Branch } from '../branches/branch.ts';
 import { createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
 import { describeChanges } from '../branches/describe-changes.ts';
-import type { RunSource } from '../simulator/run-source.ts';
-import type { OpenedRun, RunRequest } from '../simulator/simulator.ts';
+import type { ArgsOf, RunMethod, RunSource } from '../simulator/run-source.ts';
+import type { OpenedRun, RunRequest, Simulator } from '../simulator/simulator.ts';
 import { CancelledRun } from '../simulator/simulator-threads.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
 
-/**
- * Limits for auto-playing a new fork, in ticks: the lead-in before a late effect, the lead-out after it, and
- * the minimum and maximum length.
- */
-const FORK_TICKS = { before: 10, after: 5, min: 30, max: 120 };
+/** Limits for auto-playing a new fork: the time before a late effect and after it, and the length. */
+const FORK_TICKS = { leadIn: 10, leadOut: 5, min: 30, max: 120 };
 
 /**
  * The reactive state of the run player: which run is displayed, at what time, and what is selected.
@@ -40,8 +38,7 @@ export class Player {
   /** The playback time in fractional ticks. */
   readonly time = ref(0);
   readonly isPlaying = ref(false);
-  /** The visible time range. */
-  readonly view: ShallowRef<TimeRange> = shallowRef({ from: 0, to: 1 });
+  readonly visibleRange: ShallowRef<TimeRange> = shallowRef({ from: 0, to: 1 });
   /** The playback speed in ticks per second. */
   readonly speed = ref(NORMAL_SPEED);
   /** The ID of the node whose view of the cluster is displayed; undefined displays the actual state. */
@@ -52,28 +49,32 @@ export class Player {
   readonly history: ShallowRef<HistoryReport | undefined> = shallowRef();
   readonly isBusy = ref(false);
   readonly errorMessage = ref('');
-  /** A fork that the user requested but this page cannot run, with the command that can. */
-  readonly unavailableFork: ShallowRef<{ readonly name: string; readonly command: string } | undefined> =
-    shallowRef();
+  /** A fork that the user requested but this page cannot run, with the shell command that can, if any. */
+  readonly unavailableFork = shallowRef<{ readonly name: string; readonly command: string | undefined }>();
   /** Progress of the current simulation, from 0 to 1; 0 if none is running. */
   readonly progress = ref(0);
-  /**
-   * The number of runs in progress. It can exceed 1, since a canceled run may settle after the next has
-   * started.
-   */
+  /** Can exceed 1, since a canceled run may settle after the next has started. */
   #runsInProgress = 0;
   /** The time at which playback pauses automatically. */
   #stopTime = Number.POSITIVE_INFINITY;
 
   /** The number of events up to the playback time. */
-  readonly eventCount = computed(() => this.currentBranch.value?.times.eventsAt(this.time.value) ?? 0);
+  readonly playedEventCount = computed(() => this.currentBranch.value?.times.eventsAt(this.time.value) ?? 0);
   readonly tick = computed(() =>
     Math.min(Math.floor(this.time.value), this.currentBranch.value?.times.lastTick ?? 0),
   );
   /** The state of all nodes and links at the playback time. */
   readonly world = computed<WorldState | undefined>(() =>
-    this.currentBranch.value?.timeline.stateAt(this.eventCount.value),
+    this.currentBranch.value?.timeline.stateAt(this.playedEventCount.value),
   );
+  readonly outcome = computed(() => this.currentBranch.value?.playback.outcome);
+  /** The operations whose result differs between the compared and the current branch. */
+  readonly changedResults = computed(() => {
+    const [current, compared] = [this.currentBranch.value, this.comparedBranch.value];
+    return current && compared
+      ? findChangedResults(compared.playback.operations, current.playback.operations)
+      : [];
+  });
 
   constructor(runSource: RunSource) {
     this.runSource = runSource;
@@ -82,25 +83,42 @@ export class Player {
     };
   }
 
+  get originalBranch(): Branch | undefined {
+    return this.branches.value[0];
+  }
   /** The time range of the whole run. */
   get fullRange(): TimeRange {
     return { from: 0, to: (this.currentBranch.value?.times.lastTick ?? 0) + 1 };
   }
 
   get isZoomed(): boolean {
-    const { from, to } = this.view.value;
+    const { from, to } = this.visibleRange.value;
     // The factor allows for rounding errors.
     return to - from < (this.fullRange.to - this.fullRange.from) * 0.999;
   }
 
-  /** Sets the visible time range. */
-  setView(view: TimeRange): void {
-    this.view.value = clampView(view, this.fullRange);
+  /** Calls a `Simulator` method for the current branch. Returns undefined if no run is open. */
+  query<M extends RunMethod>(method: M, ...args: ArgsOf<M>): Promise<ReturnType<Simulator[M]>> | undefined {
+    const branch = this.currentBranch.value;
+    return branch && this.runSource.call(method, branch.runId, ...args);
+  }
+
+  getNodeName(nodeId: number): string {
+    return getNodeName(this.currentBranch.value?.playback ?? { names: [] }, nodeId);
+  }
+
+  /** Selects a node, or clears the selection if the node is already selected. */
+  toggleNode(nodeId: number): void {
+    this.selectedNode.value = this.selectedNode.value === nodeId ? undefined : nodeId;
+  }
+
+  setVisibleRange(view: TimeRange): void {
+    this.visibleRange.value = clampView(view, this.fullRange);
   }
 
   /** Zooms around the playback time. A factor below 1 zooms in. */
   zoom(factor: number): void {
-    this.view.value = zoomView(this.view.value, this.time.value, factor, this.fullRange);
+    this.visibleRange.value = zoomView(this.visibleRange.value, this.time.value, factor, this.fullRange);
   }
 
   /**
@@ -113,28 +131,28 @@ export class Player {
     const hasChanges = request.changes.length > 0;
     const opened = await this.#run({ ...request, changes: [] });
     if (opened === undefined) return false;
-    const base = createBranch(opened, {
+    const original = createBranch(opened, {
       name: 'as written',
       changes: [],
       forkedAt: undefined,
       expectedDigest: hasChanges ? undefined : expectedDigest,
     });
     // Pin the seed that the original run used, so that forks differ from it only by their changes.
-    const baseRequest = { ...request, seed: base.playback.outcome.seed, changes: [] };
+    const originalRequest = { ...request, seed: original.playback.outcome.seed, changes: [] };
     // Update the UI only after the fork is ready, or the user would mistake the original run for it.
-    const fork = await this.#runFork(baseRequest, base, request.changes, expectedDigest);
-    for (const { run } of this.branches.value) this.runSource.close(run);
-    this.request.value = baseRequest;
+    const fork = await this.#runFork(originalRequest, original, request.changes, expectedDigest);
+    for (const { runId } of this.branches.value) this.runSource.close(runId);
+    this.request.value = originalRequest;
     this.history.value = undefined;
-    this.branches.value = [base];
-    this.currentBranch.value = base;
+    this.branches.value = [original];
+    this.currentBranch.value = original;
     this.comparedBranch.value = undefined;
     this.selectedNode.value = undefined;
-    this.selectedKey.value = base.playback.keys[0];
+    this.selectedKey.value = original.playback.keys[0];
     this.isPlaying.value = false;
     this.time.value = 0;
-    if (fork !== undefined) this.#showFork(fork, base);
-    this.view.value = this.fullRange;
+    if (fork !== undefined) this.#showFork(fork, original);
+    this.visibleRange.value = this.fullRange;
     return true;
   }
 
@@ -142,31 +160,27 @@ export class Player {
    * Reruns the current branch with additional changes, then plays the part where clients first see a
    * difference.
    * @param label the text of the button that requested the fork
-   * @returns whether the fork was opened
    */
-  async fork(addedChanges: readonly Change[], label: string): Promise<boolean> {
-    const parent = this.currentBranch.value;
-    if (this.runSource.commandFor !== undefined) {
-      this.unavailableFork.value = { name: label, command: this.runSource.commandFor(addedChanges) };
-      return false;
+  async fork(addedChanges: readonly Change[], label: string): Promise<void> {
+    if (!this.runSource.canFork) {
+      this.unavailableFork.value = { name: label, command: this.runSource.formatForkCommand?.(addedChanges) };
+      return;
     }
-    const request = this.request.value;
-    if (request === undefined || parent === undefined) return false;
+    const [request, parent] = [this.request.value, this.currentBranch.value];
+    if (request === undefined || parent === undefined) return;
     const fork = await this.#runFork(request, parent, addedChanges);
-    if (fork === undefined) return false;
+    if (fork === undefined) return;
     this.#showFork(fork, parent);
-    this.#playFirstEffect(fork, parent);
-    return true;
+    this.#playFirstEffect(fork.forkedAt ?? 0);
   }
 
   /** Plays from where a fork departs from its parent until the first operation whose result has changed. */
-  #playFirstEffect(fork: Branch, parent: Branch): void {
-    const [firstChange] = findChangedResults(parent.playback.operations, fork.playback.operations);
-    const forkedAt = fork.forkedAt ?? 0;
+  #playFirstEffect(forkedAt: number): void {
+    const operation = this.changedResults.value[0]?.after;
     // The first effect on clients may come long after the change.
-    const isLate = firstChange !== undefined && firstChange.after.from > forkedAt + FORK_TICKS.max;
-    const from = isLate ? firstChange.after.from - FORK_TICKS.before : forkedAt;
-    const effectEnd = (firstChange?.after.to ?? 0) + FORK_TICKS.after;
+    const isLate = operation !== undefined && operation.from > forkedAt + FORK_TICKS.max;
+    const from = isLate ? operation.from - FORK_TICKS.leadIn : forkedAt;
+    const effectEnd = (operation?.to ?? 0) + FORK_TICKS.leadOut;
     this.playThrough(from, Math.min(from + FORK_TICKS.max, Math.max(from + FORK_TICKS.min, effectEnd)));
   }
 
@@ -176,7 +190,7 @@ export class Player {
     this.isBusy.value = true;
     this.errorMessage.value = '';
     try {
-      this.history.value = await this.runSource.readHistory(name, text);
+      this.history.value = await this.runSource.checkHistory(name, text);
     } catch (error) {
       this.errorMessage.value = `${name}: ${error instanceof Error ? error.message : String(error)}`;
     } finally {
@@ -187,12 +201,10 @@ export class Player {
   /** Displays the original run, without a comparison. */
   showOriginal(): void {
     this.comparedBranch.value = undefined;
-    this.currentBranch.value = this.branches.value[0];
+    this.currentBranch.value = this.originalBranch;
   }
 
-  /**
-   * Runs a fork of `parent`. Returns undefined if there are no changes, or if the run failed or was canceled.
-   */
+  /** Runs a fork of `parent`. Returns undefined if there are no changes, or if it failed or was canceled. */
   async #runFork(
     request: RunRequest,
     parent: Branch,
@@ -204,7 +216,7 @@ export class Player {
     const forkedAt = Math.min(...addedChanges.map(({ at }) => at));
     const opened = await this.#run({ ...request, changes });
     if (opened === undefined) return undefined;
-    const name = describeChanges(addedChanges, parent.playback, opened.film);
+    const name = describeChanges(addedChanges, parent.playback, /* playback */ opened.film);
     return createBranch(opened, { name, changes, forkedAt, expectedDigest });
   }
 
@@ -214,9 +226,7 @@ export class Player {
     this.currentBranch.value = fork;
   }
 
-  /**
-   * Switches to another branch, keeping the playback time. Switching to the compared branch swaps the two.
-   */
+  /** Switches to another branch, keeping the playback time. Switching to the compared one swaps the two. */
   switchTo(branch: Branch): void {
     if (this.comparedBranch.value === branch) this.comparedBranch.value = this.currentBranch.value;
     this.currentBranch.value = branch;
@@ -227,7 +237,7 @@ export class Player {
     const endTime = this.fullRange.to;
     this.time.value = Math.max(0, Math.min(time, endTime));
     if (this.time.value >= endTime) this.isPlaying.value = false;
-    this.view.value = followTime(this.view.value, this.time.value, this.fullRange);
+    this.visibleRange.value = followTime(this.visibleRange.value, this.time.value, this.fullRange);
   }
 
   /** Pauses playback and seeks to a time. */
@@ -245,22 +255,26 @@ export class Player {
 
   /** Zooms in on a time range and plays it. */
   playThrough(from: number, to: number): void {
-    this.setView(viewAround(from, to, this.fullRange));
+    this.setVisibleRange(viewAround(from, to, this.fullRange));
     this.goTo(from);
     this.#stopTime = to;
     this.isPlaying.value = true;
   }
 
   /** Seeks to the time at which `eventCount` events have happened. */
-  goToEvent(eventCount: number): void {
+  goToEventCount(eventCount: number): void {
     const times = this.currentBranch.value?.times;
     if (times !== undefined) this.goTo(times.timeOf(eventCount));
   }
 
+  /** Seeks to just after the event with this index. */
+  goPastEvent(eventIndex: number): void {
+    this.goToEventCount(eventIndex + 1);
+  }
   /** Pauses and moves by `count` events; backward if negative. */
   stepEvent(count: number): void {
     this.isPlaying.value = false;
-    this.goToEvent(this.eventCount.value + count);
+    this.goToEventCount(this.playedEventCount.value + count);
   }
 
   /** Pauses and moves by `count` tick boundaries; backward if negative. */
@@ -277,10 +291,7 @@ export class Player {
     this.isPlaying.value = !this.isPlaying.value;
   }
 
-  /**
-   * Opens a run while tracking the busy state. Returns undefined if it was canceled, or if it failed, which
-   * sets `errorMessage`.
-   */
+  /** Opens a run while tracking the busy state. Returns undefined if it was canceled or failed. */
   async #run(request: RunRequest): Promise<OpenedRun | undefined> {
     this.#runsInProgress += 1;
     this.isBusy.value = true;

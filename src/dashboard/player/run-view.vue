@@ -1,17 +1,18 @@
 <script setup lang="ts">
 // The main layout for a run: the headline, the timeline, the ring (two rings when comparing runs), the detail
-// tabs, and the list of forks.
+// tabs, and the list of branches (the original run and its reruns with changes).
 
 import type { Component } from 'vue';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 import TimeSection from '../band/time-section.vue';
 import BranchBar from '../branches/branch-bar.vue';
+import { isAboutOperation } from '../findings/finding-events.ts';
 import RunHeadline from '../findings/run-headline.vue';
 import type { Findings } from '../findings/use-findings.ts';
+import type { UrlSync } from '../link/use-url-sync.ts';
 import DetailTabs from '../panels/detail-tabs.vue';
 import type { Tab } from '../panels/tabs.ts';
 import RingView from '../ring/ring-view.vue';
-import type { CopyStatus } from '../shell/use-copy.ts';
 import { usePlayer } from './player.ts';
 import './page.css';
 
@@ -20,35 +21,29 @@ const props = defineProps<{
   findings: Findings;
   /** Components for the optional tabs. A tab without a component is hidden. */
   panels: Readonly<Partial<Record<Tab, Component>>>;
-  /** The status of the button that copies the link. */
-  copyStatus: CopyStatus;
+  urlSync: UrlSync;
 }>();
-const emit = defineEmits<{ share: [] }>();
 
 const player = usePlayer();
 
 /** Selects the failure that belongs to the operation, if there is one. Otherwise seeks to the operation. */
-function handleOperationClick(bar: OperationBar) {
-  // A failed operation is located at its request, and a checker's finding (with a `row`) at the reply.
-  const finding = props.findings.all.value?.findings.find(
-    ({ moment: eventCount, row }) => eventCount - 1 === (row === undefined ? bar.requestEvent : bar.endEvent),
+function selectOperation(operation: OperationBar) {
+  const finding = props.findings.summary.value?.findings.find((candidate) =>
+    isAboutOperation(candidate, operation),
   );
-  if (finding !== undefined) {
-    props.findings.select(finding);
-    return;
-  }
+  if (finding !== undefined) return props.findings.select(finding);
   player.isPlaying.value = false;
-  if (bar.key !== undefined) player.selectedKey.value = bar.key;
-  player.goToEvent(bar.requestEvent + 1);
+  if (operation.key !== undefined) player.selectedKey.value = operation.key;
+  player.goPastEvent(operation.requestEvent);
 }
 </script>
 
 <template>
   <template v-if="player.currentBranch.value">
-    <RunHeadline :findings="findings" :copy-status="copyStatus" @share="emit('share')" />
-    <TimeSection @operation="handleOperationClick" />
-    <div class="stage" :class="[tab, { two: player.comparedBranch.value }]">
-      <div class="sky" :class="{ two: player.comparedBranch.value }">
+    <RunHeadline :findings="findings" :url-sync="urlSync" />
+    <TimeSection @select-operation="selectOperation" />
+    <div class="columns" :class="[tab, { comparing: player.comparedBranch.value }]">
+      <div class="rings" :class="{ comparing: player.comparedBranch.value }">
         <figure>
           <figcaption v-if="player.comparedBranch.value" class="small">
             {{ player.currentBranch.value.name }}
@@ -67,17 +62,17 @@ function handleOperationClick(bar: OperationBar) {
 </template>
 
 <style scoped>
-.stage {
+.columns {
   display: grid;
   grid-template-columns: minmax(0, 1fr) minmax(360px, 1fr);
   gap: 1rem;
   min-height: 0;
 }
-.stage.two { grid-template-columns: minmax(0, 1.5fr) minmax(330px, 1fr); }
-.stage.messages, .stage.charts { grid-template-columns: minmax(260px, 0.6fr) minmax(0, 1fr); }
-.sky { display: grid; min-height: 0; min-width: 0; }
-.sky.two { grid-template-columns: 1fr 1fr; gap: 0.6rem; }
-.messages .sky.two, .charts .sky.two { grid-template-columns: 1fr; }
+.columns.comparing { grid-template-columns: minmax(0, 1.5fr) minmax(330px, 1fr); }
+.columns.messages, .columns.charts { grid-template-columns: minmax(260px, 0.6fr) minmax(0, 1fr); }
+.rings { display: grid; min-height: 0; min-width: 0; }
+.rings.comparing { grid-template-columns: 1fr 1fr; gap: 0.6rem; }
+.messages .rings.comparing, .charts .rings.comparing { grid-template-columns: 1fr; }
 figure {
   margin: 0;
   min-height: 0;
@@ -90,17 +85,17 @@ figcaption { text-align: center; }
 
 @media (min-width: 900px) and (min-height: 600px) {
   /* Fixed row heights. Otherwise a change in one panel triggers a relayout of the other, including all ring labels. */
-  .stage, .sky { flex: 1; grid-auto-rows: minmax(0, 1fr); }
+  .columns, .rings { flex: 1; grid-auto-rows: minmax(0, 1fr); }
   /* If the lessons panel leaves too little space, the page scrolls. */
-  .stage { min-height: 15rem; }
-  .stage > * { contain: size layout; }
+  .columns { min-height: 15rem; }
+  .columns > * { contain: size layout; }
 }
 
 @media (max-width: 899px) {
-  .stage, .stage.two, .stage.messages, .stage.charts { grid-template-columns: minmax(0, 1fr); }
+  .columns, .columns.comparing, .columns.messages, .columns.charts { grid-template-columns: minmax(0, 1fr); }
 }
 
 @media (max-width: 599px) {
-  .sky.two { grid-template-columns: minmax(0, 1fr); }
+  .rings.comparing { grid-template-columns: minmax(0, 1fr); }
 }
 </style>

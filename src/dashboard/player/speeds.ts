@@ -9,10 +9,7 @@ export const REAL_SPEED = 1000;
 const MIN_PLAYBACK_SECONDS = 6;
 const SLOW_SPEED = 4;
 
-/**
- * Returns the highest speed at which playing `ticks` takes at least `MIN_PLAYBACK_SECONDS`, but no less than
- * `SLOW_SPEED`.
- */
+/** Returns the highest speed, from `SLOW_SPEED` up, at which `ticks` last `MIN_PLAYBACK_SECONDS`. */
 export function speedToFollow(ticks: number): number {
   return (
     SPEEDS.findLast((speed) => speed > SLOW_SPEED && ticks / speed >= MIN_PLAYBACK_SECONDS) ?? SLOW_SPEED

@@ -5,19 +5,16 @@ import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import HistoryView from '../histories/history-view.vue';
 import ThemeButton from '../shell/theme-button.vue';
 import LegibleText from '../style/legible-text.vue';
-import { useTheme } from '../style/use-theme.ts';
 import './header.css';
 import '../player/page.css';
 
 defineProps<{ history: HistoryReport }>();
-
-const theme = useTheme();
 </script>
 
 <template>
   <header class="recorded">
     <LegibleText class="name" :text="history.name" />
-    <ThemeButton :theme="theme" @theme="theme = $event" />
+    <ThemeButton />
   </header>
   <main class="run-page"><HistoryView :history="history" /></main>
 </template>

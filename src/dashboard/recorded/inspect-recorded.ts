@@ -8,37 +8,35 @@ import { WorldTimeline } from '../world/world-timeline.ts';
  * Implements `Simulator.inspect` for a recorded run: reconstructs a node's state at the end of a tick from
  * the recorded events. Returns undefined for an unknown node.
  */
-export function inspectRecorded(run: RecordedRun, node: number, tick: number): HostDetail | undefined {
+export function inspectRecorded(run: RecordedRun, nodeId: number, tick: number): HostDetail | undefined {
   const { playback } = run;
   const timeline = new WorldTimeline(playback);
-  const row = timeline.rows.rowOf(node);
+  // A node's row is its index in the arrays of `world`.
+  const row = timeline.rows.rowOf(nodeId);
   if (row < 0) return undefined;
-  const world = timeline.stateAt(
-    new EventTimes(playback.log, playback.outcome.endTick).countBefore(tick + 1),
-  );
+  const eventCountAtEndOfTick = new EventTimes(playback.log, playback.outcome.endTick).countBefore(tick + 1);
+  const world = timeline.stateAt(eventCountAtEndOfTick);
   const nodeState = world.nodeStates[row] ?? 'waiting';
-  const records = listRecords(run, node, tick);
+  const records = listRecords(run, nodeId, tick);
   return {
-    identity: node,
-    // `HostDetail` has no `replaced` state; such a node is no longer running.
+    identity: nodeId,
+    // A node whose host lost its disk and runs a new node is `replaced`, which `HostDetail` calls crashed.
     state: nodeState === 'replaced' ? 'crashed' : nodeState,
     members: getRingView(world, timeline.rows, playback.ring, row).members,
     ...(records === undefined ? {} : { records }),
   };
 }
 
-/**
- * Returns the records that a node stored at the end of `tick`, or undefined unless the recording covers all
- * keys.
- */
+/** Returns the records that a node stored at the end of `tick`; undefined unless all keys were recorded. */
 function listRecords(
   { playback, stored }: RecordedRun,
-  node: number,
+  nodeId: number,
   tick: number,
 ): readonly StoredValue[] | undefined {
+  // `holdings` has, for each key, the changes to its records in time order.
   if (stored === undefined || stored.holdings.size < playback.keys.length) return undefined;
-  return [...stored.holdings].flatMap(([key, holdings]) => {
-    const latest = holdings.findLast((holding) => holding.node === node && holding.tick <= tick);
+  return [...stored.holdings].flatMap(([key, changes]) => {
+    const latest = changes.findLast((change) => change.node === nodeId && change.tick <= tick);
     // An empty version means that the node has dropped its record.
     return latest === undefined || latest.version === ''
       ? []

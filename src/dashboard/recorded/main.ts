@@ -5,11 +5,11 @@ import { createApp } from 'vue';
 import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import { decompressText } from '../link/compress.ts';
-import type { AboutRun } from './about-run.ts';
-import { formatCommand } from './about-run.ts';
 import HistoryApp from './history-app.vue';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';
+import type { RunMetadata } from './run-metadata.ts';
+import { appendChangeFlag } from './run-metadata.ts';
 import '../style/theme.css';
 import './print.css';
 
@@ -27,17 +27,17 @@ function showHistory(history: HistoryReport): void {
 }
 
 async function showRun(): Promise<void> {
-  const about: AboutRun = JSON.parse(readElementText('about') ?? '{}');
+  const metadata: RunMetadata = JSON.parse(readElementText('about') ?? '{}');
   // The size limit is meant for links; the run in a report may be much larger.
   const recorded = parseRecordedRun(
     await decompressText(readElementText('run') ?? '', Number.POSITIVE_INFINITY),
   );
   hideSummary();
-  const source = new RecordedSource(
-    () => Promise.resolve(recorded),
-    (changes) => formatCommand(about.play ?? '', changes),
-  );
-  createApp(RecordedApp, { about, source }).mount('#app');
+  const source = new RecordedSource(() => Promise.resolve(recorded), {
+    canFork: false,
+    formatForkCommand: (changes) => (metadata.play ? appendChangeFlag(metadata.play, changes) : undefined),
+  });
+  createApp(RecordedApp, { metadata, source }).mount('#app');
 }
 
 const historyJson = readElementText('history');

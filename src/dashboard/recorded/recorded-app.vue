@@ -16,86 +16,72 @@ import { useClock } from '../player/use-clock.ts';
 import CommandDialog from '../shell/command-dialog.vue';
 import RunVerdict from '../shell/run-verdict.vue';
 import ThemeButton from '../shell/theme-button.vue';
-import { useCopy } from '../shell/use-copy.ts';
-import { useKeys } from '../shell/use-keys.ts';
+import { useKeyboardShortcuts } from '../shell/use-keyboard-shortcuts.ts';
 import type { RunSource } from '../simulator/run-source.ts';
 import LegibleText from '../style/legible-text.vue';
-import { useTheme } from '../style/use-theme.ts';
-import type { AboutRun } from './about-run.ts';
 import OddsPanel from './odds-panel.vue';
+import type { RunMetadata } from './run-metadata.ts';
 import './header.css';
 
-const props = defineProps<{ about: AboutRun; source: RunSource }>();
+const props = defineProps<{ metadata: RunMetadata; source: RunSource }>();
 
 const player = new Player(props.source);
-if (props.about.isReal) player.speed.value = REAL_SPEED;
+if (props.metadata.isFromLiveCluster) player.speed.value = REAL_SPEED;
 provide(PLAYER, player);
 useClock(player);
-const theme = useTheme();
-const { copyStatus, copy } = useCopy();
 const tab = ref<Tab>('story');
-const urlSync = useUrlSync(player, tab, async () => {
-  // This page has a single run, so keep it open when the user navigates back.
-  if (player.currentBranch.value !== undefined) return;
-  const { name, changes = [] } = props.about;
-  await player.open({ file: name, text: '', seed: undefined, changes });
-});
+const urlSync = useUrlSync(player, tab, openDefaultRun);
 const { linkProblem } = urlSync;
 const findings = useFindings(player, () => urlSync.linkHasTime);
-useKeys(player, findings);
-const outcome = computed(() => player.currentBranch.value?.playback.outcome);
+useKeyboardShortcuts(player, findings);
+const { outcome } = player;
+
+/** Opens the page's single run if the URL names none. It stays open when the user navigates back. */
+async function openDefaultRun() {
+  if (player.currentBranch.value !== undefined) return;
+  const { name, changes = [] } = props.metadata;
+  // The source knows its testcase, so it needs no text.
+  await player.open({ file: name, text: '', seed: undefined, changes });
+}
 
 /** Whether the run has a testcase file to show. An incident of a live cluster does not. */
 const hasScenario = ref(false);
 watch(player.currentBranch, async (branch) => {
-  hasScenario.value = branch !== undefined && (await player.runSource.call('yaml', branch.run)) !== '';
+  hasScenario.value =
+    branch !== undefined && (await player.runSource.call('exportScenario', branch.runId)) !== '';
 });
-/**
- * The optional tabs for which this run has data. Only reports from `orrery explain` contain the odds chart.
- */
+/** The optional tabs for which this run has data. `orrery explain` puts `#odds` into the static HTML. */
 const panels = computed(() => ({
   nodes: NodeCards,
   ...(player.currentBranch.value?.playback.keys.length ? { key: KeyHolders } : {}),
   ...(document.getElementById('odds') === null ? {} : { charts: OddsPanel }),
   ...(hasScenario.value ? { scenario: ScenarioEditor } : {}),
 }));
-
-async function copyLink() {
-  await urlSync.write();
-  await copy(location.href);
-}
 </script>
 
 <template>
   <header class="recorded">
-    <LegibleText class="name" :text="about.name" />
-    <template v-if="!about.isReal">
+    <LegibleText class="name" :text="metadata.name" />
+    <template v-if="!metadata.isFromLiveCluster">
       <span class="muted small">seed <span class="numbers">{{ outcome?.seed }}</span></span>
       <RunVerdict />
     </template>
     <slot></slot>
-    <ThemeButton :theme="theme" @theme="theme = $event" />
+    <ThemeButton />
   </header>
   <main class="run-page" :aria-busy="player.isBusy.value">
-    <p v-if="linkProblem || player.errorMessage.value" role="alert" class="mistake" data-mistake>
+    <p v-if="linkProblem || player.errorMessage.value" role="alert" class="error" data-mistake>
       {{ linkProblem || player.errorMessage.value }}
     </p>
     <p v-if="player.isBusy.value && !player.currentBranch.value" class="muted" role="status">
-      {{ about.isReal ? 'the nodes’ records are replayed …' : 'simulating …' }}
+      {{ metadata.isFromLiveCluster ? 'replaying the nodes’ records …' : 'simulating …' }}
     </p>
-    <p
-      v-for="remark in outcome?.remarks" :key="remark"
-      class="small muted"
-    >note: {{ remark }}</p>
-    <RunView
-      v-model="tab"
-      :findings="findings" :panels="panels" :copy-status="copyStatus"
-      @share="copyLink"
-    />
+    <p v-for="remark in outcome?.remarks" :key="remark" class="small muted">note: {{ remark }}</p>
+    <RunView v-model="tab" :findings="findings" :panels="panels" :url-sync="urlSync" />
   </main>
   <CommandDialog />
 </template>
 
 <style scoped>
-.mistake { color: var(--bad); white-space: pre-wrap; overflow-wrap: anywhere; }
+.error { color: var(--bad); white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>

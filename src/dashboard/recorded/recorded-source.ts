@@ -1,24 +1,21 @@
-import type { Change } from '../../explore/recorded/change.ts';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { must } from '../../lib/assert.ts';
-import type { ArgsOf, RunMethod, RunSource } from '../simulator/run-source.ts';
+import type { ArgsOf, ForkSupport, RunMethod, RunSource } from '../simulator/run-source.ts';
 import type { OpenedRun, RunRequest, Simulator } from '../simulator/simulator.ts';
 import { inspectRecorded } from './inspect-recorded.ts';
 
 /** The per-run `Simulator` methods, taking a recording in place of the run ID. */
 type RecordedMethods = {
-  readonly [M in RunMethod]: (run: RecordedRun, ...args: ArgsOf<M>) => ReturnType<Simulator[M]>;
+  readonly [M in RunMethod]: (recording: RecordedRun, ...args: ArgsOf<M>) => ReturnType<Simulator[M]>;
 };
 
 // Event descriptions are deduplicated: `textOf[i]` is the index in `texts` of the description of event i.
 const METHODS: RecordedMethods = {
-  words: ({ texts, textOf }, from, to) =>
+  describeEventRange: ({ texts, textOf }, from, to) =>
     Array.from(textOf.slice(from, to), (textIndex) => texts[textIndex] ?? ''),
-  wordsOf: ({ texts, textOf }, eventIndexes) =>
+  describeEvents: ({ texts, textOf }, eventIndexes) =>
     eventIndexes.map((eventIndex) => texts[textOf[eventIndex] ?? 0] ?? ''),
-  findings: ({ findings }) => findings,
-  story: ({ stories }, findingIndex) => stories[findingIndex],
-  find: ({ texts, textOf }, text) => {
+  searchEvents: ({ texts, textOf }, text) => {
     const query = text.toLowerCase();
     const isMatch = texts.map((candidate) => candidate.toLowerCase().includes(query));
     const matches: number[] = [];
@@ -26,10 +23,12 @@ const METHODS: RecordedMethods = {
       if (isMatch[textOf[eventIndex] as number] === true) matches.push(eventIndex);
     return Int32Array.from(matches);
   },
-  holdings: ({ stored }, key) => stored?.holdings.get(key),
-  recordCounts: ({ stored }) => stored?.counts,
-  inspect: inspectRecorded,
-  yaml: ({ scenario }) => scenario,
+  getFindings: ({ findings }) => findings,
+  explainFinding: ({ stories }, findingIndex) => stories[findingIndex],
+  getKeyHistory: ({ stored }, key) => stored?.holdings.get(key),
+  getRecordCounts: ({ stored }) => stored?.counts,
+  inspectNode: inspectRecorded,
+  exportScenario: ({ scenario }) => scenario,
 };
 
 /**
@@ -39,52 +38,50 @@ const METHODS: RecordedMethods = {
 export class RecordedSource implements RunSource {
   onProgress: (fraction: number) => void = () => {};
   readonly canRunTestcases = false;
-  readonly commandFor?: (changes: readonly Change[]) => string;
+  readonly canFork: boolean;
+  readonly formatForkCommand: ForkSupport['formatForkCommand'];
   readonly #load: (request: RunRequest) => Promise<RecordedRun>;
-  readonly #runs = new Map<number, RecordedRun>();
+  readonly #recordings = new Map<number, RecordedRun>();
   #lastRunId = 0;
 
-  /**
-   * @param load returns the recording for a request
-   * @param commandFor formats the shell command that runs a fork; pass it if `load` cannot apply changes
-   */
+  /** @param load returns the recording for a request, with its changes applied if `canFork` is set */
   constructor(
     load: (request: RunRequest) => Promise<RecordedRun>,
-    commandFor?: (changes: readonly Change[]) => string,
+    { canFork, formatForkCommand }: ForkSupport,
   ) {
     this.#load = load;
-    if (commandFor !== undefined) this.commandFor = commandFor;
+    this.canFork = canFork;
+    this.formatForkCommand = formatForkCommand;
   }
 
   async open(request: RunRequest): Promise<OpenedRun> {
-    if (request.changes.length > 0 && this.commandFor !== undefined)
-      throw new Error(
-        `This page holds the run as it was recorded. The link is to a change of it: ${this.commandFor(request.changes) || 'no command can run it'}`,
-      );
+    if (request.changes.length > 0 && !this.canFork) {
+      const command = this.formatForkCommand?.(request.changes);
+      const advice = command === undefined ? '' : ` To see it, run: ${command}`;
+      throw new Error(`The link asks for a changed run, but this page has only the recorded one.${advice}`);
+    }
     const startMs = performance.now();
-    const recorded = await this.#load(request);
+    const recording = await this.#load(request);
     this.#lastRunId += 1;
-    this.#runs.set(this.#lastRunId, recorded);
-    return { run: this.#lastRunId, film: recorded.playback, tookMs: performance.now() - startMs };
+    this.#recordings.set(this.#lastRunId, recording);
+    return { run: this.#lastRunId, film: recording.playback, tookMs: performance.now() - startMs };
   }
 
-  /** No-op: loading a recording cannot be canceled. */
-  cancel(): void {}
-
-  close(run: number): void {
-    this.#runs.delete(run);
+  close(runId: number): void {
+    this.#recordings.delete(runId);
   }
 
   async call<M extends RunMethod>(
     method: M,
-    run: number,
+    runId: number,
     ...args: ArgsOf<M>
   ): Promise<ReturnType<Simulator[M]>> {
+    const recording = must(this.#recordings.get(runId), `run ${runId}`);
     // `Reflect.apply` avoids a cast: TypeScript cannot match `args` to the method chosen by `M`.
-    return Reflect.apply(METHODS[method], undefined, [must(this.#runs.get(run), `run ${run}`), ...args]);
+    return Reflect.apply(METHODS[method], undefined, [recording, ...args]);
   }
 
-  readHistory(): Promise<never> {
+  checkHistory(): Promise<never> {
     return Promise.reject(new Error('this page shows one run; check histories with orrery check'));
   }
 }

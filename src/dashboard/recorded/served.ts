@@ -4,9 +4,9 @@ import { createApp } from 'vue';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import type { RunRequest } from '../simulator/simulator.ts';
-import type { AboutRun } from './about-run.ts';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';
+import type { RunMetadata } from './run-metadata.ts';
 import '../style/fonts.css';
 import '../style/theme.css';
 
@@ -14,7 +14,7 @@ import '../style/theme.css';
  * Asks the server to run its testcase with the request's changes, and returns the recording.
  * @throws Error if the run fails, or if the request names a different testcase or seed than the server runs
  */
-async function fetchRun({ name }: AboutRun, { file, seed, changes }: RunRequest): Promise<RecordedRun> {
+async function fetchRun({ name }: RunMetadata, { file, seed, changes }: RunRequest): Promise<RecordedRun> {
   if (file !== name)
     throw new Error(
       `The link is to ${file}, but this server runs ${name}: start orrery play with that testcase`,
@@ -37,7 +37,7 @@ async function fetchRun({ name }: AboutRun, { file, seed, changes }: RunRequest)
 
 void fetch('./about.json')
   .then((response) => response.json())
-  .then((about: AboutRun) => {
-    const source = new RecordedSource((request) => fetchRun(about, request));
-    createApp(RecordedApp, { about, source }).mount('#app');
+  .then((metadata: RunMetadata) => {
+    const source = new RecordedSource((request) => fetchRun(metadata, request), { canFork: true });
+    createApp(RecordedApp, { metadata, source }).mount('#app');
   });

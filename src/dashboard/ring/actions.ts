@@ -5,6 +5,7 @@ import type { Branch } from '../branches/branch.ts';
 import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../branches/packet-changes.ts';
 import type { Player } from '../player/player.ts';
+import type { NodeState } from '../world/world-state.ts';
 
 /** An entry of a context menu. */
 export interface MenuAction {
@@ -14,12 +15,13 @@ export interface MenuAction {
   readonly isDestructive?: boolean;
 }
 
-/** For each node state, matches the labels of the `HOST_BUTTONS` that apply to it. */
-const FAULT_LABELS_BY_STATE: Readonly<Record<string, RegExp>> = {
-  up: /^(Crash|Pause)/,
-  paused: /^(Resume|Crash)/,
-  crashed: /^Restart/,
+/** The kinds of `HOST_BUTTONS` that apply to a node in each state. */
+const BUTTON_KINDS_BY_STATE: Readonly<Partial<Record<NodeState, readonly string[]>>> = {
+  up: ['crash', 'pause'],
+  paused: ['crash', 'resume'],
+  crashed: ['restart'],
 };
+const RECOVERY_KINDS = ['resume', 'restart'];
 const DELAY_TICKS = 10;
 const SKEW_TICKS = 50;
 
@@ -29,65 +31,68 @@ const SKEW_TICKS = 50;
  */
 export function listNodeActions(
   player: Player,
-  branch: Branch,
-  id: number,
-  nodeState: string,
+  { playback }: Branch,
+  nodeId: number,
+  nodeState: NodeState,
 ): readonly MenuAction[] {
-  const { hosts: hostCount } = branch.playback.outcome;
-  const host = hostNumber(id, hostCount);
+  const hostCount = playback.outcome.hosts;
+  // Faults name hosts. A host's number differs from its node's ID after a disk loss.
+  const host = hostNumber(nodeId, hostCount);
   const tick = player.tick.value;
-  const isSelected = player.selectedNode.value === id;
-  const toggleViewpoint: MenuAction = {
-    label: isSelected ? 'See the ring as it is' : `See the ring as ${getNodeName(branch.playback, id)} does`,
-    onSelect: () => {
-      player.selectedNode.value = isSelected ? undefined : id;
-    },
+  const isSelected = player.selectedNode.value === nodeId;
+  const toggleViewpoint = {
+    label: isSelected ? 'See the whole cluster' : `See the ring as ${getNodeName(playback, nodeId)} does`,
+    onSelect: () => player.toggleNode(nodeId),
   };
-  const labelPattern = FAULT_LABELS_BY_STATE[nodeState];
-  const buttons = HOST_BUTTONS.filter(({ label }) => labelPattern?.test(label) === true);
-  const extraFaults: readonly (readonly [string, Change])[] = [
-    ['Cut off from all others', cutOff(tick, host, hostCount)],
-    [`Slow by ${DELAY_TICKS} ticks`, slowDown(tick, host, DELAY_TICKS)],
-    [`Clock ${SKEW_TICKS} ticks ahead`, skewClock(tick, host, SKEW_TICKS)],
-  ];
+  const buttons = HOST_BUTTONS.filter(({ kind }) => BUTTON_KINDS_BY_STATE[nodeState]?.includes(kind));
+  const hostActions = buttons.map(({ kind, label, createChange }) => ({
+    ...createForkAction(player, label, [createChange(tick, `n${host}`)]),
+    isDestructive: !RECOVERY_KINDS.includes(kind),
+  }));
+  if (nodeState !== 'up') return [toggleViewpoint, ...hostActions];
   return [
     toggleViewpoint,
-    ...buttons.map(({ label, createChange }) =>
-      createForkAction(player, label, [createChange(tick, `n${host}`)]),
-    ),
-    ...(nodeState === 'up'
-      ? extraFaults.map(([label, change]) => createForkAction(player, label, [change]))
-      : []),
+    ...hostActions,
+    createForkAction(player, 'Cut off from all others', [cutOff(tick, host, hostCount)]),
+    createForkAction(player, `Slow by ${DELAY_TICKS} ticks`, [slowDown(tick, host, DELAY_TICKS)]),
+    createForkAction(player, `Clock ${SKEW_TICKS} ticks ahead`, [skewClock(tick, host, SKEW_TICKS)]),
   ];
 }
 
-/** Returns the context menu of a packet, given the index of its send event. Each entry forks the run. */
-export function listPacketActions(player: Player, branch: Branch, sendEvent: number): readonly MenuAction[] {
-  const { log, outcome } = branch.playback;
-  const { hosts: hostCount } = outcome;
-  const [from = 0, to = 0] = [log.node[sendEvent], log.peer[sendEvent]].map((id) =>
-    hostNumber(id ?? 1, hostCount),
-  );
+/** Returns the entries of a packet's context menu. Each entry forks the run. */
+export function listPacketActions(
+  player: Player,
+  { playback }: Branch,
+  sendEventIndex: number,
+): readonly MenuAction[] {
+  const { log } = playback;
+  const hostCount = playback.outcome.hosts;
+  const [senderId, receiverId] = [log.node[sendEventIndex] as number, log.peer[sendEventIndex] as number];
+  // Cut the link one tick before the send, so that it affects this packet.
+  const cutTick = Math.max(1, (log.tick[sendEventIndex] as number) - 1);
+  const cut = cutOneWay(cutTick, hostNumber(senderId, hostCount), hostNumber(receiverId, hostCount));
   const forks: readonly (readonly [string, readonly Change[]])[] = [
-    ['Drop it', dropPacket(log, hostCount, sendEvent)],
-    [`${DELAY_TICKS} ticks late`, delayPacket(log, hostCount, sendEvent, DELAY_TICKS)],
-    ['Deliver it first', deliverFirst(log, hostCount, sendEvent)],
-    [
-      `Cut the link from ${getNodeName(branch.playback, from)} to ${getNodeName(branch.playback, to)}`,
-      // Cut the link one tick before the send, so that it affects this packet.
-      [cutOneWay(Math.max(1, (log.tick[sendEvent] ?? 1) - 1), from, to)],
-    ],
+    ['Drop it', dropPacket(log, hostCount, sendEventIndex)],
+    [`${DELAY_TICKS} ticks late`, delayPacket(log, hostCount, sendEventIndex, DELAY_TICKS)],
+    ['Deliver it first', deliverFirst(log, hostCount, sendEventIndex)],
+    [`Cut the link from ${getNodeName(playback, senderId)} to ${getNodeName(playback, receiverId)}`, [cut]],
   ];
   return forks.flatMap(([label, changes]) =>
     changes.length === 0 ? [] : createForkAction(player, label, changes),
   );
 }
 
+/** Returns a packet's context menu, with the description of its send event as the title. */
+export async function createPacketMenu(player: Player, branch: Branch, sendEventIndex: number) {
+  const [title = ''] = await player.runSource.call(
+    'describeEventRange',
+    branch.runId,
+    sendEventIndex,
+    sendEventIndex + 1,
+  );
+  return { title, actions: listPacketActions(player, branch, sendEventIndex) };
+}
+
 function createForkAction(player: Player, label: string, changes: readonly Change[]): MenuAction {
-  return {
-    label,
-    // Every action is a fault except Resume and Restart.
-    isDestructive: !/^Res/.test(label),
-    onSelect: () => void player.fork(changes, label),
-  };
+  return { label, isDestructive: true, onSelect: () => void player.fork(changes, label) };
 }

@@ -2,7 +2,7 @@ import { placeTokens } from '../../core/ring/tokens.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { Palette } from '../style/palette.ts';
-import { nodeColor } from '../style/palette.ts';
+import { hostColorName } from '../style/palette.ts';
 import { BAND_RADIUS, CENTER, positionToAngle } from './layout.ts';
 import { createRingMembers } from './views.ts';
 
@@ -10,9 +10,7 @@ const LINE_WIDTH_PX = 13;
 /** Canvas angles start at 3 o'clock, but the ring starts at 12. */
 const QUARTER_TURN = Math.PI / 2;
 
-/**
- * The arcs of the hash ring in clockwise order, as parallel arrays. An arc is the range between two tokens.
- */
+/** The arcs of the hash ring (the ranges between two tokens) in clockwise order, as parallel arrays. */
 export interface Arcs {
   /** The upper 32 bits of each arc's end position, ascending. */
   readonly endPositions: ArrayLike<number>;
@@ -30,14 +28,14 @@ export function paintRing(
 ): void {
   ctx.lineWidth = LINE_WIDTH_PX;
   if (memberIds.length === 0) {
-    ctx.strokeStyle = palette.of('line');
+    ctx.strokeStyle = palette.getColor('line');
     ctx.beginPath();
     ctx.arc(CENTER, CENTER, BAND_RADIUS, 0, 2 * Math.PI);
     ctx.stroke();
     return;
   }
   const { high, owners } = placeTokens(createRingMembers(memberIds, plan), plan.tokensPerNode);
-  const colorOf = (owner: number) => palette.of(nodeColor(hostNumber(owner, plan.seats.length)));
+  const colorOf = (owner: number) => palette.getColor(hostColorName(hostNumber(owner, plan.seats.length)));
   paintArcs(ctx, { endPositions: high, owners }, colorOf, highlightedNode);
 }
 

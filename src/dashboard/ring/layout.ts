@@ -12,8 +12,6 @@ export const CENTER = SIDE / 2;
 export const BAND_RADIUS = 206;
 /** The radius of the circle on which the nodes are placed. */
 export const ORBIT_RADIUS = 262;
-/** The radius at which the selected key is marked, just inside the hash ring. */
-export const KEY_MARKER_RADIUS = BAND_RADIUS - 14;
 const MAX_NODE_RADIUS = 23;
 const MIN_NODE_RADIUS = 5;
 /** The length of orbit that a node needs, as a multiple of its diameter. */
@@ -33,7 +31,7 @@ export interface PlacedNode {
   readonly y: number;
   readonly radius: number;
   readonly angle: number;
-  /** The angle of the node's token, if it has exactly one. */
+  /** The angle of the node's token, if it was placed by it. */
   readonly tokenAngle: number | undefined;
 }
 
@@ -53,7 +51,7 @@ const TEXT_RADIUS = 115;
 const BEND_FACTOR = 0.8;
 
 /** Returns an SVG path between two points that curves toward the center but avoids the text there. */
-export function drawBentLine([x1, y1]: Point, [x2, y2]: Point): string {
+export function createBentLinePath([x1, y1]: Point, [x2, y2]: Point): string {
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
   const [unitX, unitY] = [(x2 - x1) / length, (y2 - y1) / length];
   // The projection of the center onto the straight line, and the signed distance between the two.
@@ -68,27 +66,27 @@ export function drawBentLine([x1, y1]: Point, [x2, y2]: Point): string {
 }
 
 /**
- * Places the nodes around the ring. With one token per node, each node sits as close to its token as possible
- * without overlapping others. With more tokens, the nodes are spaced evenly in the order of `ids`.
+ * Places the nodes around the ring: each as close to its first token as possible without overlapping others,
+ * or evenly in the order of `ids`, which suits nodes with many tokens.
  */
-export function placeNodes(ids: readonly number[], tokensPerNode: number): readonly PlacedNode[] {
+export function placeNodes(ids: readonly number[], spacing: 'by-token' | 'evenly'): readonly PlacedNode[] {
   const radius = Math.max(
     MIN_NODE_RADIUS,
     Math.min(MAX_NODE_RADIUS, (Math.PI * ORBIT_RADIUS) / Math.max(1, ids.length) / ORBIT_PER_DIAMETER),
   );
-  const hasOneToken = tokensPerNode === 1;
+  const isByToken = spacing === 'by-token';
   const preferred = ids.map((id, index) => ({
     id,
-    angle: hasOneToken ? positionToAngle(tokenPosition(id as NodeId, 0)) : (index / ids.length) * FULL_TURN,
+    angle: isByToken ? positionToAngle(tokenPosition(id as NodeId, 0)) : (index / ids.length) * FULL_TURN,
   }));
   const sorted = [...preferred].sort((a, b) => a.angle - b.angle || a.id - b.id);
   const preferredAngles = sorted.map(({ angle }) => angle);
   const minGap = Math.min(FULL_TURN / ids.length, (MIN_SPACING_RADII * radius) / ORBIT_RADIUS);
-  const angles = hasOneToken ? spreadAngles(preferredAngles, minGap) : preferredAngles;
+  const angles = isByToken ? spreadAngles(preferredAngles, minGap) : preferredAngles;
   return sorted.map(({ id, angle: preferredAngle }, index) => {
     const angle = angles[index] ?? preferredAngle;
     const [x, y] = pointAt(angle, ORBIT_RADIUS);
-    return { id, x, y, radius, angle, tokenAngle: hasOneToken ? preferredAngle : undefined };
+    return { id, x, y, radius, angle, tokenAngle: isByToken ? preferredAngle : undefined };
   });
 }
 

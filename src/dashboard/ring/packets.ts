@@ -1,11 +1,11 @@
 import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import type { Branch } from '../branches/branch.ts';
-import { FAMILIES, familyOf, GOSSIP } from '../diagram/families.ts';
+import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from '../diagram/families.ts';
 import type { Palette } from '../style/palette.ts';
 import type { PlacedNode } from './layout.ts';
 import { CENTER } from './layout.ts';
 
-const DROPPED = getKindCode('dropped');
+const DROPPED_KIND_CODE = getKindCode('dropped');
 /** Limit on animated packets. More would be impossible to follow. */
 const MAX_PACKETS = 600;
 /** How far a path's control point is pulled toward the center, from 0 to 1. */
@@ -20,46 +20,42 @@ export interface FlyingPacket {
   /** The fraction of the path covered so far, from 0 to 1. */
   readonly progress: number;
   readonly isLost: boolean;
-  /** The index of the message's family in `FAMILIES`. */
+  /** The index in `FAMILIES` of the subsystem that the message belongs to, such as gossip. */
   readonly family: number;
 }
 
-/** Returns the packets in flight at the playback position, given as both a time and an event count. */
+/** Returns the packets in flight at a playback time. */
 export function findPacketsInFlight(
   { playback: { log }, packetIndex, times }: Branch,
   placedNodes: ReadonlyMap<number, PlacedNode>,
-  { time, eventCount }: { readonly time: number; readonly eventCount: number },
+  time: number,
 ): readonly FlyingPacket[] {
   const packets: FlyingPacket[] = [];
-  const tick = Math.floor(time);
+  const [tick, eventCount] = [Math.floor(time), times.eventsAt(time)];
+  // A packet that never ends is indexed under its send tick alone, but is drawn into the next tick.
   packetIndex.visit(tick - 1, tick, (packetNumber) => {
     if (packets.length >= MAX_PACKETS) return;
     const sendEvent = packetIndex.sendEvents[packetNumber] as number;
+    // The `partner` of a send is the packet's delivery or drop.
     const endEvent = log.partner[sendEvent] as number;
     // Skip packets that have not been sent yet or have already arrived.
     if (sendEvent >= eventCount || (endEvent !== NONE && endEvent < eventCount)) return;
     const from = placedNodes.get(log.node[sendEvent] as number);
     const to = placedNodes.get(log.peer[sendEvent] as number);
     if (from === undefined || to === undefined || from === to) return;
-    const sentAt = times.timeOf(sendEvent + 1);
+    const sentAt = times.timeAfter(sendEvent);
     // A packet that was still in flight when the run ended is given one tick.
-    const endedAt = endEvent === NONE ? sentAt + 1 : times.timeOf(endEvent + 1);
+    const endedAt = endEvent === NONE ? sentAt + 1 : times.timeAfter(endEvent);
     const progress = endedAt <= sentAt ? 1 : Math.min(1, (time - sentAt) / (endedAt - sentAt));
-    const isLost = endEvent !== NONE && log.kind[endEvent] === DROPPED;
-    packets.push({
-      sendEvent,
-      from,
-      to,
-      progress: Math.max(0, progress),
-      isLost,
-      family: familyOf(log.message[sendEvent] as number),
-    });
+    const isLost = endEvent !== NONE && log.kind[endEvent] === DROPPED_KIND_CODE;
+    const family = familyIndexOf(log.message[sendEvent] as number);
+    packets.push({ sendEvent, from, to, progress: Math.max(0, progress), isLost, family });
   });
   return packets;
 }
 
 /** Returns the point at `progress` along a packet's path, a quadratic Bézier curve. */
-export function pointOf({ from, to }: FlyingPacket, progress: number): readonly [x: number, y: number] {
+export function pointOnPath({ from, to }: FlyingPacket, progress: number): readonly [x: number, y: number] {
   const middle = [(from.x + to.x) / 2, (from.y + to.y) / 2] as const;
   const controlX = middle[0] + (CENTER - middle[0]) * BEND;
   const controlY = middle[1] + (CENTER - middle[1]) * BEND;
@@ -79,9 +75,9 @@ export function findNearestPacket(
   let nearest: FlyingPacket | undefined;
   let minDistance = maxDistance;
   for (const packet of packets) {
-    const [px, py] = pointOf(packet, packet.progress);
+    const [px, py] = pointOnPath(packet, packet.progress);
     // Gossip packets are everywhere, so penalize them in favor of other packets.
-    const distance = Math.hypot(px - x, py - y) + (packet.family === GOSSIP ? maxDistance / 3 : 0);
+    const distance = Math.hypot(px - x, py - y) + (packet.family === GOSSIP_INDEX ? maxDistance / 3 : 0);
     if (distance < minDistance) [nearest, minDistance] = [packet, distance];
   }
   return nearest;
@@ -95,10 +91,7 @@ const MIN_DOT_RADIUS = 0.6;
 /** The opacity that a lost packet loses over its whole path. */
 const LOSS_FADE = 0.6;
 
-/**
- * Draws each packet as a dot with a fading tail. Gossip is smaller and fainter, and lost packets fade along
- * the way.
- */
+/** Draws each packet as a dot with a fading tail. Gossip is smaller and fainter; lost packets fade out. */
 export function paintPackets(
   ctx: CanvasRenderingContext2D,
   packets: readonly FlyingPacket[],
@@ -106,11 +99,11 @@ export function paintPackets(
 ): void {
   for (const packet of packets) {
     const { progress, isLost, family } = packet;
-    ctx.fillStyle = palette.of(`family-${isLost ? 'lost' : FAMILIES[family]}`);
-    const { radius, opacity } = family === GOSSIP ? DOT_STYLES.gossip : DOT_STYLES.other;
+    ctx.fillStyle = palette.getColor(`family-${isLost ? 'lost' : FAMILIES[family]}`);
+    const { radius, opacity } = family === GOSSIP_INDEX ? DOT_STYLES.gossip : DOT_STYLES.other;
     const lossOpacity = isLost ? 1 - progress * LOSS_FADE : 1;
     for (let dot = 0; dot < TAIL_DOTS; dot += 1) {
-      const [x, y] = pointOf(packet, Math.max(0, progress - dot * TAIL_STEP.progress));
+      const [x, y] = pointOnPath(packet, Math.max(0, progress - dot * TAIL_STEP.progress));
       ctx.globalAlpha = lossOpacity * (1 - dot * TAIL_STEP.opacity) * opacity;
       ctx.beginPath();
       ctx.arc(x, y, Math.max(MIN_DOT_RADIUS, radius - dot * TAIL_STEP.radius), 0, 2 * Math.PI);

@@ -10,45 +10,35 @@ import { getOpinion, OPINION } from '../world/world-state.ts';
 export interface RingView {
   /** The IDs of the ring's owners, ascending. */
   readonly members: readonly number[];
-  /** The owners after the pending change, if there is one. */
-  readonly target: readonly number[] | undefined;
-  /**
-   * The number of this ring configuration, or undefined if the cluster does not run consensus on the ring.
-   */
+  /** The number of this ring configuration; undefined if the cluster does not run consensus on the ring. */
   readonly epoch: number | undefined;
   /** A key that is the same for identical views. */
   readonly fingerprint: string;
 }
 
 /**
- * Returns the ring as seen by the node in `row`: the owners in its current epoch if the cluster runs
- * consensus on the ring, and otherwise the members that its failure detector knows.
+ * Returns the ring as seen by the node in `row`, its index in `rows` and in the arrays of `state`: the owners
+ * in its current epoch if the cluster runs consensus on the ring, and otherwise the members that it knows.
  */
-export function getRingView(
-  state: WorldState,
-  rows: NodeRows,
-  { isAgreed }: RingPlan,
-  row: number,
-): RingView {
-  if (isAgreed) {
+export function getRingView(state: WorldState, rows: NodeRows, plan: RingPlan, row: number): RingView {
+  const usesRingConsensus = plan.isAgreed;
+  if (usesRingConsensus) {
     const epoch = state.epochs[row];
     const members = [...(epoch?.owners ?? [])].sort((a, b) => a - b);
-    const target = epoch?.target;
-    const targetSuffix = target === undefined ? '' : `>${target}`;
-    return { members, target, epoch: epoch?.number, fingerprint: `${epoch?.number ?? '-'}${targetSuffix}` };
+    // `target` lists the owners after a pending change.
+    const targetSuffix = epoch?.target === undefined ? '' : `>${epoch.target}`;
+    return { members, epoch: epoch?.number, fingerprint: `${epoch?.number ?? '-'}${targetSuffix}` };
   }
   const members = rows.ids.filter((_, subjectRow) => getOpinion(state, row, subjectRow) !== OPINION.unknown);
-  return { members, target: undefined, epoch: undefined, fingerprint: `${members}` };
+  return { members, epoch: undefined, fingerprint: `${members}` };
 }
 
 /** The ring views of all nodes at one point in time. */
 export interface RingViews {
-  /** Each node's view, or undefined for a node that is not up. */
-  readonly byRow: readonly (RingView | undefined)[];
   /** The most common view among the running nodes. */
   readonly mostCommon: RingView | undefined;
   /** The rows of the running nodes whose view differs from the most common one. */
-  readonly staleRows: ReadonlySet<number>;
+  readonly dissentingRows: ReadonlySet<number>;
 }
 
 /** Collects the view of every running node and finds the nodes that disagree with the most common view. */
@@ -61,20 +51,17 @@ export function compareRingViews(state: WorldState, rows: NodeRows, plan: RingPl
     if (view !== undefined) votes.set(view.fingerprint, (votes.get(view.fingerprint) ?? 0) + 1);
   const maxVotes = Math.max(0, ...votes.values());
   const mostCommon = byRow.find((view) => view !== undefined && votes.get(view.fingerprint) === maxVotes);
-  const staleRows = new Set(
+  const dissentingRows = new Set(
     byRow.flatMap((view, row) =>
       view === undefined || view.fingerprint === mostCommon?.fingerprint ? [] : [row],
     ),
   );
-  return { byRow, mostCommon, staleRows };
+  return { mostCommon, dissentingRows };
 }
 
 /** Pairs node IDs with their seats (zone and weight), which is the input for building a ring. */
 export function createRingMembers(ids: readonly number[], { seats }: RingPlan): RingMembers {
   // `seats` has one entry per host, and hosts are numbered from 1.
   const getSeat = (id: number): number => seats[hostNumber(id, seats.length) - 1] ?? PLAIN_SEAT;
-  return {
-    ids: Int32Array.from(ids),
-    seats: Int32Array.from(ids, getSeat),
-  };
+  return { ids: Int32Array.from(ids), seats: Int32Array.from(ids, getSeat) };
 }

@@ -17,8 +17,9 @@ const ITEM_HEIGHT_PX = 36;
 /** The title and the padding take about as much space as this many items. */
 const EXTRA_ITEMS = 2;
 const WINDOW_MARGIN_PX = 4;
+const ANCHOR_GAP_PX = 6;
 
-/** Opens the menu at a point in viewport coordinates and focuses its first item. */
+/** Opens the menu just right of a point in viewport coordinates, and focuses its first item. */
 async function open(
   anchor: { readonly x: number; readonly y: number },
   menuTitle: string,
@@ -28,7 +29,7 @@ async function open(
   title.value = menuTitle;
   actions.value = items;
   position.value = {
-    x: Math.max(WINDOW_MARGIN_PX, Math.min(anchor.x, innerWidth - MENU_WIDTH_PX)),
+    x: Math.max(WINDOW_MARGIN_PX, Math.min(anchor.x + ANCHOR_GAP_PX, innerWidth - MENU_WIDTH_PX)),
     y: Math.max(
       WINDOW_MARGIN_PX,
       Math.min(anchor.y, innerHeight - (items.length + EXTRA_ITEMS) * ITEM_HEIGHT_PX),
@@ -115,7 +116,7 @@ button {
   border-radius: 7px;
 }
 button:hover, button:focus-visible {
-  background: color-mix(in srgb, var(--brass) 18%, transparent);
+  background: color-mix(in srgb, var(--accent) 18%, transparent);
   outline: none;
 }
 .harm { color: var(--bad); }

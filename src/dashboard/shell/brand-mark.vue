@@ -32,8 +32,8 @@ defineProps<{
   letter-spacing: 0.01em;
 }
 .brand svg { width: 30px; height: 30px; }
-.orbit { fill: none; stroke: var(--brass); stroke-width: 2.5; }
-.sun { fill: var(--brass); }
+.orbit { fill: none; stroke: var(--accent); stroke-width: 2.5; }
+.sun { fill: var(--accent); }
 .right-planet { fill: var(--node-0); }
 .inner-planet { fill: var(--node-1); }
 .top-planet { fill: var(--node-2); }

@@ -44,16 +44,7 @@ watch(player.unavailableFork, (fork) => {
 </template>
 
 <style scoped>
-dialog {
-  width: min(40rem, 94vw);
-  padding: 1.2rem 1.3rem;
-  color: var(--ink);
-  background: var(--surface);
-  border: 1px solid var(--line-strong);
-  border-radius: 14px;
-  box-shadow: var(--shadow);
-}
-dialog::backdrop { background: rgb(0 0 0 / 45%); }
+dialog { width: min(40rem, 94vw); }
 p { margin: 0.5rem 0; color: var(--soft); }
 pre {
   margin: 0.6rem 0 1.1rem;

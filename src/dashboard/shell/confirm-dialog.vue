@@ -8,9 +8,7 @@ const dialog = ref<HTMLDialogElement>();
 const content = ref({ title: '', text: '', action: '' });
 let onConfirm: () => void = () => {};
 
-/**
- * Shows the dialog and calls `callback` if the user confirms. `action` is the label of the confirm button.
- */
+/** Shows the dialog and calls `callback` if the user confirms. `action` labels the confirm button. */
 function open(
   question: { readonly title: string; readonly text: string; readonly action: string },
   callback: () => void,
@@ -40,16 +38,7 @@ defineExpose({ open });
 </template>
 
 <style scoped>
-dialog {
-  width: min(30rem, 92vw);
-  padding: 1.2rem 1.3rem;
-  color: var(--ink);
-  background: var(--surface);
-  border: 1px solid var(--line-strong);
-  border-radius: 14px;
-  box-shadow: var(--shadow);
-}
-dialog::backdrop { background: rgb(0 0 0 / 45%); }
+dialog { width: min(30rem, 92vw); }
 p { margin: 0.5rem 0 1.1rem; color: var(--soft); }
 div { display: flex; justify-content: flex-end; gap: 0.6rem; }
 .harm { border-color: var(--bad); color: var(--bad); font-weight: 600; }

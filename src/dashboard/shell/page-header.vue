@@ -2,27 +2,22 @@
 // The header of the simulation player: testcase picker, seed input, verdict, and the lessons and theme
 // buttons.
 
-import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
+import { computed, ref } from 'vue';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
-import type { Theme } from '../style/use-theme.ts';
 import BrandMark from './brand-mark.vue';
 import RunVerdict from './run-verdict.vue';
 import SearchBox from './search-box.vue';
 import ThemeButton from './theme-button.vue';
+import { useWindowEvent } from './use-window-event.ts';
 
-defineProps<{ theme: Theme }>();
-const emit = defineEmits<{
-  run: [file: string, seed: number | undefined];
-  theme: [theme: Theme];
-  lessons: [];
-}>();
+const emit = defineEmits<{ run: [file: string, seed: number | undefined]; lessons: [] }>();
 
 const player = usePlayer();
 const searchBox = ref<InstanceType<typeof SearchBox>>();
 const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
-const outcome = computed(() => player.currentBranch.value?.playback.outcome);
+const { outcome } = player;
 const file = computed(() => player.request.value?.file ?? '');
 /** The file name as words, without its folder and extension. */
 const testcaseName = computed(() =>
@@ -32,10 +27,7 @@ const testcaseName = computed(() =>
     .replaceAll('-', ' '),
 );
 
-/**
- * Reruns the testcase with the entered seed. For an invalid seed, the browser shows its validation message
- * instead.
- */
+/** Reruns the testcase with the entered seed, unless the browser finds it invalid and says so. */
 function changeSeed(event: Event) {
   const field = event.target as HTMLInputElement;
   if (field.reportValidity()) emit('run', file.value, field.valueAsNumber);
@@ -49,8 +41,7 @@ function handleSearchShortcut(event: KeyboardEvent) {
   event.preventDefault();
   void searchBox.value?.open();
 }
-onMounted(() => window.addEventListener('keydown', handleSearchShortcut));
-onBeforeUnmount(() => window.removeEventListener('keydown', handleSearchShortcut));
+useWindowEvent('keydown', handleSearchShortcut);
 </script>
 
 <template>
@@ -79,7 +70,7 @@ onBeforeUnmount(() => window.removeEventListener('keydown', handleSearchShortcut
     <RunVerdict v-if="!player.history.value" />
     <div class="tools">
       <button type="button" class="quiet" @click="emit('lessons')">Lessons</button>
-      <ThemeButton :theme="theme" @theme="emit('theme', $event)" />
+      <ThemeButton />
     </div>
     <SearchBox ref="searchBox" @run="emit('run', $event, undefined)" />
   </header>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // Shows the verdict and the digest (a hash of all events) of the current run. If the run came from a link, it
-// also shows whether the digest matches the link's.
+// also shows whether the digest matches the link's. The `data-` attributes serve tests and benchmarks.
 
 import { computed } from 'vue';
 import { labelVerdict } from '../../report/terminal/verdict-label.ts';
@@ -16,13 +16,11 @@ const ICONS = {
 };
 
 const player = usePlayer();
-const outcome = computed(() => player.currentBranch.value?.playback.outcome);
+const { outcome } = player;
 const label = computed(
-  () => outcome.value && labelVerdict(outcome.value, player.branches.value[0]?.playback.outcome),
+  () => outcome.value && labelVerdict(outcome.value, player.originalBranch?.playback.outcome),
 );
-/**
- * Whether the run's digest matches the one in the link that opened it; undefined if there is none to compare.
- */
+/** Whether the run's digest matches that of the link that opened it; undefined if there is none. */
 const matchesLink = computed(() => {
   const expectedDigest = player.currentBranch.value?.expectedDigest;
   return expectedDigest === undefined ? undefined : expectedDigest === outcome.value?.digest;
@@ -30,26 +28,26 @@ const matchesLink = computed(() => {
 </script>
 
 <template>
-  <div v-if="outcome && label" class="came" aria-live="polite">
+  <div v-if="outcome && label" class="run-verdict" aria-live="polite">
     <span class="verdict" :class="label.style" data-verdict>
       <svg viewBox="0 0 16 16" aria-hidden="true"><path :d="ICONS[label.style]" /></svg>
       {{ label.text }}<template
         v-if="outcome.points">&nbsp;{{ outcome.points.earned }}/{{ outcome.points.gradable }}</template>
     </span>
-    <span
-      class="digest small muted"
-      title="All events of the run, in sixteen digits: equal digests are equal runs"
-    >
+    <span class="small muted" title="A hash of all events of the run: equal digests mean equal runs">
       <code data-digest :data-took="player.currentBranch.value?.tookMs">{{ outcome.digest }}</code>
     </span>
-    <span v-if="matchesLink !== undefined" class="small" :class="matchesLink ? 'same' : 'other'" data-promise>
-      {{ matchesLink ? '= as promised by the link' : '≠ the link promised another' }}
+    <span
+      v-if="matchesLink !== undefined"
+      class="small" :class="matchesLink ? 'digest-match' : 'digest-mismatch'" data-digest-check
+    >
+      {{ matchesLink ? '= digest matches the link' : '≠ digest differs from the link' }}
     </span>
   </div>
 </template>
 
 <style scoped>
-.came { display: flex; flex-wrap: wrap; align-items: center; gap: 0.2rem 0.9rem; }
+.run-verdict { display: flex; flex-wrap: wrap; align-items: center; gap: 0.2rem 0.9rem; }
 .verdict { display: inline-flex; align-items: center; gap: 0.35rem; font-weight: 600; }
 .verdict svg {
   width: 17px;
@@ -60,7 +58,7 @@ const matchesLink = computed(() => {
   stroke-linecap: round;
   stroke-linejoin: round;
 }
-.holds, .same { color: var(--good); }
-.broken, .other { color: var(--bad); }
-.undecided, .intended { color: var(--doubt); }
+.holds, .digest-match { color: var(--good); }
+.broken, .digest-mismatch { color: var(--bad); }
+.undecided, .intended { color: var(--warning); }
 </style>

@@ -3,32 +3,42 @@
 
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
 import { keyName } from '../../trace/format/name.ts';
+import { useEventSearch } from '../panels/use-event-search.ts';
 import { usePlayer } from '../player/player.ts';
+import { useAsync } from '../player/use-async.ts';
 import LegibleText from '../style/legible-text.vue';
-import type { Example } from '../testcases/example.ts';
-import { createExample, findExamples } from '../testcases/example.ts';
+import type { TestcaseEntry } from '../testcases/search-testcases.ts';
+import { createTestcaseEntry, FAILURE_TAG, searchTestcases } from '../testcases/search-testcases.ts';
 
 const emit = defineEmits<{ run: [file: string] }>();
 
 const player = usePlayer();
 const dialog = ref<HTMLDialogElement>();
 const query = ref('');
-const examples = shallowRef<readonly Example[]>([]);
-const matchingEvents = shallowRef<readonly { readonly eventIndex: number; readonly text: string }[]>([]);
+const testcaseEntries = shallowRef<readonly TestcaseEntry[]>([]);
 const activeIndex = ref(0);
 
-const MAX_RESULTS = { examples: 60, keys: 8, events: 12 };
-/** Events are searched only for queries of at least this length, since shorter ones match too many. */
-const MIN_SEARCH_LENGTH = 2;
-const SEARCH_DELAY_MS = 150;
+const MAX_RESULTS = { testcases: 60, keys: 8, events: 12 };
+/** Shorter queries would match too many events. */
+const MIN_EVENT_QUERY_LENGTH = 2;
+
+const eventQuery = computed(() => (query.value.length < MIN_EVENT_QUERY_LENGTH ? '' : query.value));
+const { matches, isSearching } = useEventSearch(player, eventQuery);
+const matchingEvents = useAsync(async () => {
+  if (isSearching.value || matches.value === undefined) return [];
+  const eventIndexes = [...matches.value.slice(0, MAX_RESULTS.events)];
+  const texts = await player.query('describeEvents', eventIndexes);
+  return eventIndexes.map((eventIndex, index) => ({ eventIndex, text: texts?.[index] ?? '' }));
+});
 
 interface SearchResult {
   readonly id: string;
   readonly group: string;
   readonly text: string;
-  readonly detail: string;
-  /** The folder of a testcase, such as `museum`. */
+  readonly detail?: string;
+  /** For a testcase: its folder, such as `museum`, and whether it demonstrates a failure. */
   readonly folder?: string;
+  readonly isMeantToFail?: boolean;
   readonly onSelect: () => void;
 }
 
@@ -37,74 +47,51 @@ const results = computed<readonly SearchResult[]>(() => {
   const matchingKeys =
     query.value === '' ? [] : keys.filter((key) => key.includes(query.value)).slice(0, MAX_RESULTS.keys);
   return [
-    ...findExamples(examples.value, query.value)
-      .slice(0, MAX_RESULTS.examples)
+    ...searchTestcases(testcaseEntries.value, query.value)
+      .slice(0, MAX_RESULTS.testcases)
       .map(({ file, title, isMeantToFail }) => ({
         id: file,
         group: 'Testcases',
         text: title,
         folder: file.split('/').slice(0, -1).join('/'),
-        detail: isMeantToFail ? 'shows a failure' : '',
+        isMeantToFail,
         onSelect: () => emit('run', file),
       })),
     ...matchingKeys.map((key) => ({
       id: `key ${key}`,
       group: 'Keys of this run',
       text: keyName(key),
-      detail: '',
       onSelect: () => {
         player.selectedKey.value = key;
       },
     })),
-    ...matchingEvents.value.map(({ eventIndex, text }) => ({
+    ...(matchingEvents.value ?? []).map(({ eventIndex, text }) => ({
       id: `event ${eventIndex}`,
       group: 'Events of this run',
       text,
       detail: `tick ${player.currentBranch.value?.playback.log.tick[eventIndex] ?? 0}`,
-      onSelect: () => player.goToEvent(eventIndex + 1),
+      onSelect: () => player.goPastEvent(eventIndex),
     })),
   ];
 });
 
-let searchTimer = 0;
-// Testcases and keys are filtered at once. Searching the events is slow, so it is debounced.
 watch([query, player.currentBranch], () => {
   activeIndex.value = 0;
-  matchingEvents.value = [];
-  clearTimeout(searchTimer);
-  if (query.value.length >= MIN_SEARCH_LENGTH)
-    searchTimer = window.setTimeout(() => void findEvents(query.value), SEARCH_DELAY_MS);
 });
 
-async function findEvents(text: string) {
-  const branch = player.currentBranch.value;
-  if (branch === undefined) return;
-  const eventIndexes = [
-    ...(await player.runSource.call('find', branch.run, text)).slice(0, MAX_RESULTS.events),
-  ];
-  const descriptions = await player.runSource.call('wordsOf', branch.run, eventIndexes);
-  if (query.value === text && player.currentBranch.value === branch)
-    matchingEvents.value = eventIndexes.map((eventIndex, index) => ({
-      eventIndex,
-      text: descriptions[index] ?? '',
-    }));
-}
+/** Set when the dialog first opens. Loading the testcases only then keeps the initial download small. */
+let testcasesLoaded: Promise<void> | undefined;
 
-/**
- * Set when the dialog first opens. The testcases are loaded only then, to keep the initial download small.
- */
-let examplesLoaded: Promise<void> | undefined;
-
-async function loadExamples() {
+async function loadTestcases() {
   const { testcases } = await import('../testcases/bundled-testcases.ts');
-  examples.value = [...testcases].map(([file, text]) => createExample(file, text));
+  testcaseEntries.value = [...testcases].map(([file, text]) => createTestcaseEntry(file, text));
 }
 
 async function open() {
   query.value = '';
   dialog.value?.showModal();
-  examplesLoaded ??= loadExamples();
-  await examplesLoaded;
+  testcasesLoaded ??= loadTestcases();
+  await testcasesLoaded;
 }
 
 function choose(result: SearchResult | undefined) {
@@ -119,7 +106,7 @@ async function handleKey(event: KeyboardEvent) {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (event.key === 'Enter') {
     // The testcases may still be loading if the user types quickly.
-    await Promise.allSettled([examplesLoaded]);
+    await Promise.allSettled([testcasesLoaded]);
     if (dialog.value?.open === true) choose(results.value[activeIndex.value]);
   }
   if (step === undefined) return;
@@ -127,7 +114,7 @@ async function handleKey(event: KeyboardEvent) {
   const { length } = results.value;
   activeIndex.value = (activeIndex.value + step + length) % Math.max(1, length);
   await nextTick();
-  document.getElementById(`choice-${activeIndex.value}`)?.scrollIntoView({ block: 'nearest' });
+  document.getElementById(`result-${activeIndex.value}`)?.scrollIntoView({ block: 'nearest' });
 }
 
 defineExpose({ open });
@@ -138,24 +125,25 @@ defineExpose({ open });
     <input
       v-model="query"
       type="text" role="combobox" aria-label="Search testcases, keys and events"
-      placeholder="Search testcases, keys and events" aria-expanded="true" aria-controls="choices"
-      :aria-activedescendant="results.length > 0 ? `choice-${activeIndex}` : undefined"
+      placeholder="Search testcases, keys and events" aria-expanded="true" aria-controls="results"
+      :aria-activedescendant="results.length > 0 ? `result-${activeIndex}` : undefined"
       autocomplete="off" spellcheck="false" data-search
       @keydown="handleKey"
     />
-    <ul id="choices" role="listbox" aria-label="Found">
+    <ul id="results" role="listbox" aria-label="Found">
       <template v-for="(result, index) in results" :key="result.id">
         <li v-if="result.group !== results[index - 1]?.group" class="group small" role="presentation">
           {{ result.group }}
         </li>
         <li
-          :id="`choice-${index}`" role="option" :aria-selected="index === activeIndex"
+          :id="`result-${index}`" role="option" :aria-selected="index === activeIndex"
           :data-choice="result.id"
           @click="choose(result)" @pointermove="activeIndex = index"
         >
-          <LegibleText :text="result.text" /> <span class="small" :class="result.detail === 'shows a failure' ? 'bad' : 'muted'">
-            {{ result.detail }}
-          </span> <span v-if="result.folder" class="small muted" data-folder>{{ result.folder }}</span>
+          <LegibleText :text="result.text" />
+          <span v-if="result.isMeantToFail" class="small bad">{{ FAILURE_TAG }}</span>
+          <span v-if="result.detail" class="small muted">{{ result.detail }}</span>
+          <span v-if="result.folder" class="small muted" data-folder>{{ result.folder }}</span>
         </li>
       </template>
     </ul>
@@ -164,20 +152,8 @@ defineExpose({ open });
 </template>
 
 <style scoped>
-dialog {
-  width: min(44rem, 94vw);
-  max-height: 76vh;
-  margin: 9vh auto auto;
-  padding: 0;
-  overflow: hidden;
-  color: var(--ink);
-  background: var(--surface);
-  border: 1px solid var(--line-strong);
-  border-radius: 14px;
-  box-shadow: var(--shadow);
-}
+dialog { width: min(44rem, 94vw); max-height: 76vh; margin: 9vh auto auto; padding: 0; overflow: hidden; }
 dialog[open] { display: grid; grid-template-rows: auto minmax(0, 1fr); }
-dialog::backdrop { background: rgb(0 0 0 / 45%); }
 input {
   width: 100%;
   min-height: 50px;
@@ -188,7 +164,7 @@ input {
   font-size: 1.05rem;
   background: none;
 }
-input:focus-visible { outline: none; border-bottom-color: var(--brass); }
+input:focus-visible { outline: none; border-bottom-color: var(--accent); }
 ul { list-style: none; margin: 0; padding: 0.3rem 0.4rem 0.6rem; overflow: auto; }
 li[role="option"] {
   display: flex;
@@ -201,7 +177,7 @@ li[role="option"] {
 }
 li > :first-child { margin-right: auto; }
 li span { white-space: nowrap; }
-li[aria-selected="true"] { background: color-mix(in srgb, var(--brass) 18%, transparent); }
+li[aria-selected="true"] { background: color-mix(in srgb, var(--accent) 18%, transparent); }
 .group { padding: 0.6rem 0.7rem 0.2rem; color: var(--muted); }
 .bad { color: var(--bad); }
 .none { padding: 1rem 1.1rem; }

@@ -1,6 +1,7 @@
 import type { Ref } from 'vue';
-import { onBeforeUnmount, onMounted, ref } from 'vue';
+import { ref } from 'vue';
 import type { Player } from '../player/player.ts';
+import { useWindowEvent } from './use-window-event.ts';
 
 /** File size limit. Reading a larger file would freeze the page for too long. */
 const MAX_BYTES = 64_000_000;
@@ -52,18 +53,10 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
     void openText('pasted', text);
   }
 
-  onMounted(() => {
-    window.addEventListener('dragover', handleDragOver);
-    window.addEventListener('dragleave', handleDragLeave);
-    window.addEventListener('drop', handleDrop);
-    window.addEventListener('paste', handlePaste);
-  });
-  onBeforeUnmount(() => {
-    window.removeEventListener('dragover', handleDragOver);
-    window.removeEventListener('dragleave', handleDragLeave);
-    window.removeEventListener('drop', handleDrop);
-    window.removeEventListener('paste', handlePaste);
-  });
+  useWindowEvent('dragover', handleDragOver);
+  useWindowEvent('dragleave', handleDragLeave);
+  useWindowEvent('drop', handleDrop);
+  useWindowEvent('paste', handlePaste);
   return isDraggingFile;
 }
 
@@ -75,10 +68,7 @@ function isHistory(name: string, text: string): boolean {
   return !/^(\{? *")?(title|cluster|faults|workload|profile|services|protocol|MAX_NNB)"? *:/m.test(text);
 }
 
-/**
- * Adds the extension that selects the parser, if `name` lacks one. Only classic `.conf` testcases contain
- * `MAX_NNB`.
- */
+/** Adds the extension that selects the parser, if `name` lacks one. Only `.conf` testcases have `MAX_NNB`. */
 function addExtension(name: string, text: string): string {
   if (/\.(ya?ml|conf)$/.test(name)) return name;
   return /^MAX_NNB *:/m.test(text) ? `${name}.conf` : `${name}.yaml`;

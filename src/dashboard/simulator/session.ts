@@ -30,7 +30,7 @@ import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.t
  * and answers the page's queries about them. See `Simulator` for the method docs.
  */
 export class Session implements Simulator {
-  readonly #failuresByRun = new WeakMap<PlayedRun, readonly Finding[]>();
+  readonly #findingsByRun = new WeakMap<PlayedRun, readonly Finding[]>();
   readonly #recordsByRun = new WeakMap<PlayedRun, StoredRecords>();
   /** Open runs by ID. IDs start at 1. */
   readonly #runs = new Map<number, PlayedRun>();
@@ -45,39 +45,37 @@ export class Session implements Simulator {
   open(request: RunRequest): OpenedRun {
     const scenario = buildScenario(request);
     const startMs = performance.now();
-    const playedRun = playScenario(scenario, request.changes.length > 0, this.#onProgress);
+    const isChanged = request.changes.length > 0;
+    const playedRun = playScenario(scenario, isChanged, this.#onProgress);
     const tookMs = performance.now() - startMs;
     this.#lastRunId += 1;
     this.#runs.set(this.#lastRunId, playedRun);
     return { run: this.#lastRunId, film: playedRun.playback, tookMs };
   }
 
-  close(run: number): void {
-    this.#runs.delete(run);
+  close(runId: number): void {
+    this.#runs.delete(runId);
   }
 
-  words(run: number, from: number, to: number): readonly string[] {
+  describeEventRange(runId: number, from: number, to: number): readonly string[] {
     const texts: string[] = [];
-    this.#visitEvents(this.#getRun(run), from, to, (event) => texts.push(formatEvent(event, TIMER_NAMES)));
+    this.#visitEvents(this.#getRun(runId), from, to, (event) => texts.push(formatEvent(event, TIMER_NAMES)));
     return texts;
   }
 
-  wordsOf(run: number, eventIndexes: readonly number[]): readonly string[] {
+  describeEvents(runId: number, eventIndexes: readonly number[]): readonly string[] {
     const requested = new Set(eventIndexes);
     const texts: string[] = [];
-    this.#visitEvents(
-      this.#getRun(run),
-      eventIndexes[0] ?? 0,
-      (eventIndexes.at(-1) ?? -1) + 1,
-      (event, index) => {
-        if (requested.has(index)) texts.push(formatEvent(event, TIMER_NAMES));
-      },
-    );
+    // The indexes are ascending.
+    const [from, to] = [eventIndexes[0] ?? 0, (eventIndexes.at(-1) ?? -1) + 1];
+    this.#visitEvents(this.#getRun(runId), from, to, (event, index) => {
+      if (requested.has(index)) texts.push(formatEvent(event, TIMER_NAMES));
+    });
     return texts;
   }
 
-  find(run: number, text: string): Int32Array<ArrayBuffer> {
-    const playedRun = this.#getRun(run);
+  searchEvents(runId: number, text: string): Int32Array<ArrayBuffer> {
+    const playedRun = this.#getRun(runId);
     const query = text.toLowerCase();
     const matches: number[] = [];
     this.#visitEvents(playedRun, 0, playedRun.playback.log.length, (event, index) => {
@@ -86,31 +84,28 @@ export class Session implements Simulator {
     return Int32Array.from(matches);
   }
 
-  findings(run: number): RunFindings {
-    const playedRun = this.#getRun(run);
-    // Omit each finding's events, which the page does not need.
-    const findings = this.#findFailures(playedRun).map(({ events: _, ...finding }) => finding);
+  getFindings(runId: number): RunFindings {
+    const playedRun = this.#getRun(runId);
+    // Omit each finding's events, which the page does not need. `survival` is the headline if nothing failed.
+    const findings = this.#getCachedFindings(playedRun).map(({ events: _, ...finding }) => finding);
     return { findings, survival: describeSurvival(playedRun.trace, playedRun.playback.worldEvents) };
   }
 
-  story(run: number, findingIndex: number): Story | undefined {
-    const playedRun = this.#getRun(run);
-    const failure = this.#findFailures(playedRun)[findingIndex];
-    return failure === undefined ? undefined : explainFinding(playedRun, failure);
+  explainFinding(runId: number, findingIndex: number): Story | undefined {
+    const playedRun = this.#getRun(runId);
+    const finding = this.#getCachedFindings(playedRun)[findingIndex];
+    return finding === undefined ? undefined : explainFinding(playedRun, finding);
   }
 
-  /**
-   * Returns the failures of a run. Cached, because the page first requests the list and then explains entries
-   * of it.
-   */
-  #findFailures(playedRun: PlayedRun): readonly Finding[] {
-    const failures = this.#failuresByRun.get(playedRun) ?? findFailures(playedRun);
-    this.#failuresByRun.set(playedRun, failures);
-    return failures;
+  /** Cached, because the page first requests the list and then has entries of it explained. */
+  #getCachedFindings(playedRun: PlayedRun): readonly Finding[] {
+    const findings = this.#findingsByRun.get(playedRun) ?? findFailures(playedRun);
+    this.#findingsByRun.set(playedRun, findings);
+    return findings;
   }
 
-  holdings(run: number, key: string): readonly Holding[] {
-    return this.#followRecords(this.#getRun(run), [key]).holdings.get(key) ?? [];
+  getKeyHistory(runId: number, key: string): readonly Holding[] {
+    return this.#followRecords(this.#getRun(runId), [key]).holdings.get(key) ?? [];
   }
 
   /**
@@ -129,8 +124,8 @@ export class Session implements Simulator {
     return records;
   }
 
-  inspect(run: number, node: number, tick: number): HostDetail | undefined {
-    const state = findHostState(this.#getRun(run).scenario, tickOf(tick), nodeId(node));
+  inspectNode(runId: number, node: number, tick: number): HostDetail | undefined {
+    const state = findHostState(this.#getRun(runId).scenario, tickOf(tick), nodeId(node));
     if (state === undefined) return undefined;
     const records = state.records.map(({ key, value, version }) => ({
       key,
@@ -140,11 +135,11 @@ export class Session implements Simulator {
     return { ...state, records };
   }
 
-  recordCounts(run: number): RecordCounts {
-    return this.#followRecords(this.#getRun(run), []).counts;
+  getRecordCounts(runId: number): RecordCounts {
+    return this.#followRecords(this.#getRun(runId), []).counts;
   }
 
-  readHistory(name: string, text: string): HistoryReport {
+  checkHistory(name: string, text: string): HistoryReport {
     const reader = new EventReader();
     // Strip a byte order mark.
     reader.push(text.replace(/^\uFEFF/, ''));
@@ -153,14 +148,11 @@ export class Session implements Simulator {
     return describeHistory({ name, judged: judgeEvents(reader.table), placeOf }, reader.table);
   }
 
-  yaml(run: number): string {
-    return formatScenario(this.#getRun(run).scenario);
+  exportScenario(runId: number): string {
+    return formatScenario(this.#getRun(runId).scenario);
   }
 
-  /**
-   * Calls `visitor` for the events in [from, to). Re-simulates the run if it was too long to keep its events
-   * in memory.
-   */
+  /** Calls `visitor` for the events in [from, to). Simulates again if they did not fit into memory. */
   #visitEvents(
     { scenario, events }: PlayedRun,
     from: number,
@@ -180,7 +172,7 @@ export class Session implements Simulator {
     simulate(scenario, new Recorder({ onEvent }));
   }
 
-  #getRun(run: number): PlayedRun {
-    return must(this.#runs.get(run), `run ${run}`);
+  #getRun(runId: number): PlayedRun {
+    return must(this.#runs.get(runId), `run ${runId}`);
   }
 }

@@ -2,15 +2,15 @@ import type { Simulator } from './simulator.ts';
 
 type Method = keyof Simulator;
 
-/** A message from the page to the worker: a call of a `Simulator` method. */
+/** A message from the page to the worker: a call of a `Simulator` method. A release fixed the field names. */
 export interface ThreadRequest {
   readonly id: number;
   readonly method: Method;
-  /** The call's arguments. The field name is part of the released worker protocol. */
+  /** The call's arguments. */
   readonly words: readonly unknown[];
 }
 
-/** A message from the worker to the page. It carries one of the optional fields. */
+/** A message from the worker to the page. It has one of the optional fields. A release fixed their names. */
 export interface ThreadReply {
   readonly id: number;
   /** The progress of the run, from 0 to 1. The result follows in a later message. */
@@ -23,17 +23,12 @@ export interface ThreadReply {
   readonly bug?: string;
 }
 
-/** An error in a testcase. The message says what is wrong and where. */
-export class InvalidTestcase extends Error {
-  override readonly name = 'InvalidTestcase';
-}
-
 interface PendingRequest {
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: Error) => void;
 }
 
-/** An RPC client for the `Simulator` in one web worker. Replies are matched to calls by ID. */
+/** An RPC client for the `Simulator` in one thread (a web worker). Replies are matched to calls by ID. */
 export class SimulatorThread {
   readonly #worker: Worker;
   readonly #pendingRequests = new Map<number, PendingRequest>();
@@ -47,16 +42,13 @@ export class SimulatorThread {
     worker.addEventListener('error', ({ message }) => this.#rejectAll(new Error(message)));
   }
 
-  /** Calls a method in the worker. Rejects with `InvalidTestcase` if the input is invalid. */
-  call<M extends Method>(
-    method: M,
-    ...parameters: Parameters<Simulator[M]>
-  ): Promise<ReturnType<Simulator[M]>> {
+  /** Calls a method in the worker. */
+  call<M extends Method>(method: M, ...args: Parameters<Simulator[M]>): Promise<ReturnType<Simulator[M]>> {
     this.#lastId += 1;
     const id = this.#lastId;
     return new Promise((resolve, reject) => {
       this.#pendingRequests.set(id, { resolve: resolve as PendingRequest['resolve'], reject });
-      this.#worker.postMessage({ id, method, words: parameters } satisfies ThreadRequest);
+      this.#worker.postMessage({ id, method, words: args } satisfies ThreadRequest);
     });
   }
 
@@ -66,7 +58,7 @@ export class SimulatorThread {
   }
 
   /** Terminates the worker. Pending calls reject with `reason`; without a reason they never settle. */
-  end(reason?: Error): void {
+  terminate(reason?: Error): void {
     this.#worker.terminate();
     if (reason === undefined) this.#pendingRequests.clear();
     else this.#rejectAll(reason);
@@ -77,12 +69,12 @@ export class SimulatorThread {
     this.#pendingRequests.clear();
   }
 
-  #handleReply({ id, progress, ok, mistake, bug }: ThreadReply): void {
+  #handleReply({ id, progress, ok: result, mistake: inputError, bug: internalError }: ThreadReply): void {
     if (progress !== undefined) return this.#onProgress(progress);
     const pending = this.#pendingRequests.get(id);
     this.#pendingRequests.delete(id);
-    if (mistake !== undefined) pending?.reject(new InvalidTestcase(mistake));
-    else if (bug !== undefined) pending?.reject(new Error(bug));
-    else pending?.resolve(ok);
+    const errorMessage = inputError ?? internalError;
+    if (errorMessage === undefined) pending?.resolve(result);
+    else pending?.reject(new Error(errorMessage));
   }
 }

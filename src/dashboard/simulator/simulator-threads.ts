@@ -22,12 +22,10 @@ interface FinishedRun {
  */
 export class SimulatorThreads implements RunSource {
   readonly canRunTestcases = true;
+  readonly canFork = true;
   readonly #startWorker: () => Worker;
   readonly #runs = new Map<number, FinishedRun>();
-  /**
-   * A prestarted thread for the next run. It is not refilled while a run is simulating, to avoid competing
-   * for the CPU.
-   */
+  /** A prestarted thread for the next run. It is not refilled during a simulation, to leave it the CPU. */
   #spareThread: SimulatorThread | undefined;
   /** The thread that is simulating right now. */
   #runningThread: SimulatorThread | undefined;
@@ -52,7 +50,7 @@ export class SimulatorThreads implements RunSource {
       this.#runs.set(this.#lastRunId, { thread, localId: opened.run });
       return { ...opened, run: this.#lastRunId };
     } catch (error) {
-      thread.end();
+      thread.terminate();
       throw error;
     } finally {
       // A newer run may have replaced this one in the meantime.
@@ -68,30 +66,31 @@ export class SimulatorThreads implements RunSource {
 
   /** Cancels the run in progress. */
   cancel(): void {
-    this.#runningThread?.end(new CancelledRun('the run was cancelled'));
+    this.#runningThread?.terminate(new CancelledRun('the run was cancelled'));
   }
 
   /** Frees a run. Pending queries about it never settle. */
-  close(run: number): void {
-    const finishedRun = this.#runs.get(run);
+  close(runId: number): void {
+    const finishedRun = this.#runs.get(runId);
     if (finishedRun === undefined) return;
-    this.#runs.delete(run);
+    this.#runs.delete(runId);
     // A busy thread cannot become the spare, and a busy spare (checking a history) must not be replaced.
-    if (!finishedRun.thread.isIdle || this.#spareThread?.isIdle === false) return finishedRun.thread.end();
+    if (!finishedRun.thread.isIdle || this.#spareThread?.isIdle === false)
+      return finishedRun.thread.terminate();
     // Reuse the thread as the spare: its JIT-optimized code simulates several times faster than a new worker.
     void finishedRun.thread.call('close', finishedRun.localId);
-    this.#spareThread?.end();
+    this.#spareThread?.terminate();
     this.#spareThread = finishedRun.thread;
   }
 
-  call<M extends RunMethod>(method: M, run: number, ...args: ArgsOf<M>): Promise<ReturnType<Simulator[M]>> {
-    const { thread, localId } = must(this.#runs.get(run), `run ${run}`);
+  call<M extends RunMethod>(method: M, runId: number, ...args: ArgsOf<M>): Promise<ReturnType<Simulator[M]>> {
+    const { thread, localId } = must(this.#runs.get(runId), `run ${runId}`);
     // TypeScript cannot tell that the run ID followed by `ArgsOf<M>` makes up the parameters of `M`.
     return thread.call(method, ...([localId, ...args] as unknown as Parameters<Simulator[M]>));
   }
 
-  readHistory(name: string, text: string): Promise<HistoryReport> {
-    return this.#getSpareThread().call('readHistory', name, text);
+  checkHistory(name: string, text: string): Promise<HistoryReport> {
+    return this.#getSpareThread().call('checkHistory', name, text);
   }
 
   #getSpareThread(): SimulatorThread {

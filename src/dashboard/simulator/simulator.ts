@@ -17,7 +17,10 @@ export interface RunRequest {
   readonly changes: readonly Change[];
 }
 
-/** The state of a host and of its node at the end of a tick. */
+/**
+ * The state of a host and of its node at the end of a tick. `identity` is the node ID, and `own` the state of
+ * a custom protocol as JSON.
+ */
 export interface HostDetail extends Pick<HostState, 'identity' | 'state' | 'members' | 'own'> {
   /** `clock`, `timers` and `records` are unavailable if a recorded run does not contain them. */
   readonly clock?: HostState['clock'];
@@ -33,51 +36,40 @@ export interface StoredValue {
   readonly version: string;
 }
 
-/** A run that was simulated or loaded. */
+/** A run that was simulated or loaded. The field names are part of the released worker protocol. */
 export interface OpenedRun {
   /** The run ID to pass to later calls. */
   readonly run: number;
-  /** The data that the player displays. The field name is part of the released worker protocol. */
+  /** The data that the player displays. */
   readonly film: Playback;
   /** How long it took to simulate and check the run. */
   readonly tookMs: number;
 }
 
-/**
- * The API that the simulator's web worker exposes to the page. `run` is the ID returned by `open`. Method
- * names are part of the released worker protocol.
- */
+/** The API that the simulator's web worker exposes to the page. `runId` is the ID returned by `open`. */
 export interface Simulator {
-  /**
-   * Simulates a testcase.
-   * @throws InvalidTestcase
-   */
+  /** Simulates a testcase. Throws if it is invalid. */
   open(request: RunRequest): OpenedRun;
   /** Frees the memory of a run. */
-  close(run: number): void;
+  close(runId: number): void;
   /** Returns the descriptions of the events with indexes in [from, to). */
-  words(run: number, from: number, to: number): readonly string[];
-  /** Returns the failures of a run. */
-  findings(run: number): RunFindings;
-  /** Explains a failure step by step, given its index in the result of `findings`. */
-  story(run: number, findingIndex: number): Story | undefined;
-  /** Returns the indexes of the events whose description contains `text`, ignoring case. */
-  find(run: number, text: string): Int32Array<ArrayBuffer>;
+  describeEventRange(runId: number, from: number, to: number): readonly string[];
   /** Returns the descriptions of the given events. The indexes must be ascending. */
-  wordsOf(run: number, eventIndexes: readonly number[]): readonly string[];
-  /**
-   * Returns each change to a key's record on any node, in time order, or undefined if this was not recorded.
-   */
-  holdings(run: number, key: string): readonly Holding[] | undefined;
+  describeEvents(runId: number, eventIndexes: readonly number[]): readonly string[];
+  /** Returns the indexes of the events whose description contains `text`, ignoring case. */
+  searchEvents(runId: number, text: string): Int32Array<ArrayBuffer>;
+  /** Returns the failed operations and violated checks of a run. */
+  getFindings(runId: number): RunFindings;
+  /** Explains a finding step by step, given its index in the result of `getFindings`. */
+  explainFinding(runId: number, findingIndex: number): Story | undefined;
+  /** Returns each change to a key's record on any node, in time order; undefined if not recorded. */
+  getKeyHistory(runId: number, key: string): readonly Holding[] | undefined;
+  /** Returns the number of records on each host over time; undefined if not recorded. */
+  getRecordCounts(runId: number): RecordCounts | undefined;
   /** Returns the state of a node at the end of a tick. */
-  inspect(run: number, node: number, tick: number): HostDetail | undefined;
-  /** Returns the number of records on each host over time, or undefined if this was not recorded. */
-  recordCounts(run: number): RecordCounts | undefined;
-  /**
-   * Parses and checks an operation history recorded from any system.
-   * @throws HistoryError
-   */
-  readHistory(name: string, text: string): HistoryReport;
-  /** Returns the run as a testcase file, including its changes. */
-  yaml(run: number): string;
+  inspectNode(runId: number, nodeId: number, tick: number): HostDetail | undefined;
+  /** Returns the run as a YAML testcase, including its changes. */
+  exportScenario(runId: number): string;
+  /** Parses and checks an operation history recorded from any system. Throws if it is malformed. */
+  checkHistory(name: string, text: string): HistoryReport;
 }

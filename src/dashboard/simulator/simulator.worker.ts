@@ -11,47 +11,43 @@ import type { ThreadReply, ThreadRequest } from './simulator-thread.ts';
 /** The ID of the call being handled, used to tag progress messages. */
 let currentCallId = 0;
 
-const session: Simulator = new Session((progress) =>
+const simulator: Simulator = new Session((progress) =>
   postMessage({ id: currentCallId, progress } satisfies ThreadReply),
 );
 
-addEventListener(
-  'message',
-  async ({ data: { id, method, words: parameters } }: MessageEvent<ThreadRequest>) => {
-    if (method === 'open') await fetchProtocol(parameters[0] as RunRequest);
-    // Set this only after the `await`, during which other calls may have been handled.
-    currentCallId = id;
-    const reply = callSession(method, parameters);
-    postMessage({ id, ...reply } satisfies ThreadReply, {
-      transfer: method === 'open' ? listTransferables(reply.ok) : [],
-    });
-  },
-);
+/** The names under which an earlier release had these methods. They keep working. */
+const METHOD_BY_OLD_NAME: Readonly<Record<string, keyof Simulator>> = {
+  words: 'describeEventRange',
+  story: 'explainFinding',
+  holdings: 'getKeyHistory',
+  inspect: 'inspectNode',
+  yaml: 'exportScenario',
+};
 
-/**
- * Calls a method and converts its result or error into a reply, separating invalid input from internal
- * errors.
- */
-function callSession(method: keyof Simulator, parameters: readonly unknown[]): Omit<ThreadReply, 'id'> {
+addEventListener('message', async ({ data }: MessageEvent<ThreadRequest>) => {
+  const { id, method, words: args } = data;
+  // `open` is synchronous, so a custom protocol that the testcase names must be loaded before.
+  if (method === 'open') await fetchProtocol(args[0] as RunRequest);
+  // Set this only after the `await`, during which other calls may have been handled.
+  currentCallId = id;
   try {
-    return { ok: Reflect.apply(session[method], session, parameters) };
+    const result: unknown = Reflect.apply(simulator[METHOD_BY_OLD_NAME[method] ?? method], simulator, args);
+    const transfer = method === 'open' ? listLogBuffers(result as OpenedRun) : [];
+    postMessage({ id, ok: result } satisfies ThreadReply, { transfer });
   } catch (error) {
-    if (
-      error instanceof ScenarioError ||
-      error instanceof CustomProtocolError ||
-      error instanceof HistoryError
-    )
-      return { mistake: error.message };
-    return { bug: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+    postMessage(createErrorReply(id, error));
   }
+});
+
+/** Reports invalid input as a `mistake`, and an internal error as a `bug`. */
+function createErrorReply(id: number, error: unknown): ThreadReply {
+  if (error instanceof ScenarioError || error instanceof CustomProtocolError || error instanceof HistoryError)
+    return { id, mistake: error.message };
+  return { id, bug: error instanceof Error ? (error.stack ?? error.message) : String(error) };
 }
 
-/**
- * Returns the event log's buffers. They are transferred instead of copied, since the worker no longer reads
- * them.
- */
-function listTransferables(opened: unknown): ArrayBuffer[] {
-  if (opened === undefined) return [];
-  const { log } = (opened as OpenedRun).film;
-  return [log.kind, log.tick, log.node, log.peer, log.message, log.partner].map((column) => column.buffer);
+/** These buffers are transferred instead of copied, since the worker no longer reads them. */
+function listLogBuffers({ film: playback }: OpenedRun): ArrayBuffer[] {
+  const { kind, tick, node, peer, message, partner } = playback.log;
+  return [kind, tick, node, peer, message, partner].map((column) => column.buffer);
 }

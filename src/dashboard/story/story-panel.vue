@@ -4,39 +4,32 @@
 // seeks to its event.
 
 import { computed, ref, watch } from 'vue';
-import type { RunOutcome } from '../../explore/recorded/playback.ts';
-import { findChangedResults } from '../branches/changed-results.ts';
 import type { Findings } from '../findings/use-findings.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
+import TestcaseResults from './testcase-results.vue';
 
 const MAX_CHANGED_RESULTS = 30;
 
 const props = defineProps<{ findings: Findings }>();
 
 const player = usePlayer();
-const outcome = computed(() => player.currentBranch.value?.playback.outcome);
 const story = computed(() => props.findings.story.value);
 /** The operations whose result differs between the fork and the compared run. */
-const changedResults = computed(() => {
-  const [current, compared] = [player.currentBranch.value, player.comparedBranch.value];
-  if (current?.forkedAt === undefined || compared === undefined) return [];
-  return findChangedResults(compared.playback.operations, current.playback.operations).slice(
-    0,
-    MAX_CHANGED_RESULTS,
-  );
-});
+const changedResults = computed(() =>
+  player.currentBranch.value?.forkedAt === undefined
+    ? []
+    : player.changedResults.value.slice(0, MAX_CHANGED_RESULTS),
+);
 
 /** The event index of the last story line before the playback time. */
-const currentLineEvent = computed(
-  () => story.value?.lines.findLast(({ eventIndex }) => eventIndex < player.eventCount.value)?.eventIndex,
+const currentEventIndex = computed(
+  () =>
+    story.value?.lines.findLast(({ eventIndex }) => eventIndex < player.playedEventCount.value)?.eventIndex,
 );
 
 const container = ref<HTMLElement>();
-/**
- * Scrolls the current line into view. Only the panel scrolls, since on a phone scrolling the page would hide the
- * ring.
- */
+/** Centers the current line if it is hidden. Only the panel scrolls, so a phone keeps the ring in view. */
 function scrollToCurrentLine() {
   const panel = container.value?.parentElement;
   const line = container.value?.querySelector('[aria-current]')?.getBoundingClientRect();
@@ -45,34 +38,16 @@ function scrollToCurrentLine() {
   if (line.top < top || line.bottom > bottom) panel.scrollTop += (line.top + line.bottom - top - bottom) / 2;
 }
 // `post` waits until the current line has been rendered.
-watch([currentLineEvent, container], scrollToCurrentLine, { flush: 'post' });
-
-const MARKS = { met: '✓', unmet: '✗', open: '–' };
-/** Whether a claim was met, was not met, or could not be judged. It is also the row's CSS class. */
-type RowStatus = keyof typeof MARKS;
-
-function getPointsStatus({
-  earned,
-  points,
-  gradable,
-}: NonNullable<RunOutcome['points']>['rows'][number]): RowStatus {
-  if (earned === points) return 'met';
-  return gradable ? 'unmet' : 'open';
-}
-
-function getVerdictStatus({ met, verdict }: RunOutcome['rows'][number]): RowStatus {
-  if (met) return 'met';
-  return verdict === 'undecided' ? 'open' : 'unmet';
-}
+watch([currentEventIndex, container], scrollToCurrentLine, { flush: 'post' });
 
 function seekToEvent(eventIndex: number) {
   player.isPlaying.value = false;
-  player.goToEvent(eventIndex + 1);
+  player.goPastEvent(eventIndex);
 }
 </script>
 
 <template>
-  <div v-if="outcome" ref="container" class="panel-body">
+  <div v-if="player.outcome.value" ref="container" class="panel-body">
     <section v-if="changedResults.length > 0" aria-label="What the change does" data-changed>
       <ol class="steps">
         <li v-for="{ request, before, after } in changedResults" :key="request" class="past">
@@ -93,9 +68,9 @@ function seekToEvent(eventIndex: number) {
           v-for="line in story.lines" :key="line.eventIndex"
           :class="[
             line.weight,
-            { past: line.eventIndex < player.eventCount.value, now: line.eventIndex === currentLineEvent },
+            { past: line.eventIndex < player.playedEventCount.value, now: line.eventIndex === currentEventIndex },
           ]"
-          :aria-current="line.eventIndex === currentLineEvent ? 'step' : undefined"
+          :aria-current="line.eventIndex === currentEventIndex ? 'step' : undefined"
         >
           <button type="button" class="quiet" @click="seekToEvent(line.eventIndex)">
             <span class="numbers tick">{{ line.tick }}</span>
@@ -109,30 +84,7 @@ function seekToEvent(eventIndex: number) {
       </details>
     </section>
     <p v-else-if="findings.selected.value" class="muted small" role="status">…</p>
-    <section class="testcase" aria-label="The testcase">
-      <h2><LegibleText :text="outcome.title" /></h2>
-      <p v-if="outcome.why" class="small soft">
-        <LegibleText :text="outcome.why.trim().replace(/\s+/g, ' ')" />
-      </p>
-      <p v-if="outcome.source" class="small muted">{{ outcome.source }}</p>
-      <ul v-if="outcome.points" class="rows small" data-points>
-        <li v-for="row in outcome.points.rows" :key="row.claim" :class="getPointsStatus(row)">
-          <span class="mark" aria-hidden="true">{{ MARKS[getPointsStatus(row)] }}</span>
-          <span>{{ row.claim }} <LegibleText class="muted" :text="row.seen" /></span>
-          <span class="numbers muted">{{ row.earned }}/{{ row.points }}</span>
-        </li>
-      </ul>
-      <ul v-if="outcome.rows.length > 0" class="rows small" data-verdicts>
-        <li v-for="row in outcome.rows" :key="row.checker" :class="getVerdictStatus(row)">
-          <span class="mark" aria-hidden="true">{{ MARKS[getVerdictStatus(row)] }}</span>
-          <span>
-            {{ row.checker.replaceAll('-', ' ') }} <b>{{ row.verdict }}</b>
-            <template v-if="row.wanted === 'broken'"> as claimed</template> <LegibleText
-              class="muted" :text="row.seen" />
-          </span>
-        </li>
-      </ul>
-    </section>
+    <TestcaseResults :outcome="player.outcome.value" />
   </div>
 </template>
 
@@ -154,18 +106,9 @@ ul, ol { list-style: none; margin: 0; padding: 0; }
 .past button { color: var(--ink); }
 .tick { color: var(--muted); font-size: var(--small); }
 .strong bdi { font-weight: 600; }
-.now button { background: color-mix(in srgb, var(--brass) 15%, transparent); }
-.now .tick { color: var(--brass); }
+.now button { background: color-mix(in srgb, var(--accent) 15%, transparent); }
+.now .tick { color: var(--accent); }
 details { margin-top: 0.5rem; }
 summary { cursor: pointer; color: var(--muted); padding: 0 0.5rem; }
 details ul { padding: 0.3rem 0.5rem 0 1.4rem; list-style: disc; }
-.testcase { display: grid; gap: 0.35rem; }
-.testcase:not(:first-child) { border-top: 1px solid var(--line); padding-top: 0.9rem; }
-.soft { color: var(--soft); }
-.rows { display: grid; gap: 0.25rem; margin-top: 0.3rem; }
-.rows li { display: grid; grid-template-columns: 1.2rem minmax(0, 1fr) auto; }
-.mark { font-weight: 700; }
-.met .mark { color: var(--good); }
-.unmet .mark { color: var(--bad); }
-.open .mark { color: var(--doubt); }
 </style>

@@ -1,5 +1,5 @@
 /** The style sheet defines `--node-0` … `--node-7`. */
-const NODE_COLORS = 8;
+const NODE_COLOR_COUNT = 8;
 
 /**
  * Resolves the theme's CSS color variables for canvas drawing, which cannot use `var()`. Values are cached
@@ -10,7 +10,7 @@ export class Palette {
   #theme = '';
 
   /** Returns the value of a CSS custom property, named without the leading dashes, such as `node-0`. */
-  of(name: string): string {
+  getColor(name: string): string {
     const theme = document.documentElement.dataset['theme'] ?? '';
     if (theme !== this.#theme) {
       this.#cache.clear();
@@ -24,9 +24,7 @@ export class Palette {
   }
 }
 
-/**
- * Returns the name of the color variable for a 1-based host number. Colors repeat after `NODE_COLORS` hosts.
- */
-export function nodeColor(host: number): string {
-  return `node-${(host - 1) % NODE_COLORS}`;
+/** Returns the name of the color variable for a 1-based host number. Colors repeat in large clusters. */
+export function hostColorName(host: number): string {
+  return `node-${(host - 1) % NODE_COLOR_COUNT}`;
 }

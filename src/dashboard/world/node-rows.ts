@@ -6,10 +6,7 @@ import type { EventLog } from '../../explore/recorded/event-log.ts';
  */
 export class NodeRows {
   readonly ids: readonly number[];
-  /**
-   * The row of each ID, or -1. An array suffices because IDs are small: each disk loss adds the host count to
-   * the ID.
-   */
+  /** The row of each ID, or -1. IDs are small enough for an array: a disk loss adds the host count to one. */
   readonly #rows: Int32Array;
 
   constructor(ids: Iterable<number>) {

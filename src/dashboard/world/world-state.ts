@@ -10,8 +10,6 @@ export const OPINION = { unknown: 0, member: 1, suspected: 2 } as const;
 /** An active network fault. */
 export interface ActiveFault {
   readonly id: number;
-  readonly name: string;
-  readonly startTick: number;
   /** For a partition: the groups of hosts that cannot reach each other. */
   readonly groups: readonly (readonly number[])[];
 }
@@ -31,20 +29,34 @@ export interface AdoptedEpoch {
 export interface WorldState {
   /** The number of events that led to this state. */
   readonly eventCount: number;
+  /** How many of them are among the playback's `worldEvents`. */
+  readonly worldEventCount: number;
   readonly nodeStates: readonly NodeState[];
   /** Each node's clock fault and disk fault, or '' if it has none. */
-  readonly clocks: readonly string[];
-  readonly disks: readonly string[];
-  /** The delay added to each node's inputs, in ticks. */
-  readonly slowBy: readonly number[];
+  readonly clockFaults: readonly string[];
+  readonly diskFaults: readonly string[];
+  readonly inputDelayTicks: readonly number[];
   readonly epochs: readonly (AdoptedEpoch | undefined)[];
-  readonly faults: readonly ActiveFault[];
+  readonly linkFaults: readonly ActiveFault[];
   /** The packet loss rate, such as `1/10`, during the lossy period of a classic testcase; otherwise ''. */
-  readonly loss: string;
+  readonly lossRate: string;
   /** A square matrix of `OPINION` values in row-major order. Read it with `getOpinion`. */
   readonly opinions: Uint8Array;
 }
 
+/** Describes the clock fault, disk fault and slowdown of the node in `row`, as far as it has them. */
+export function describeHostFaults(state: WorldState, row: number): readonly string[] {
+  const [clock, disk, delayTicks] = [
+    state.clockFaults[row],
+    state.diskFaults[row],
+    state.inputDelayTicks[row],
+  ];
+  return [
+    clock && `clock: ${clock}`,
+    disk && `disk: ${disk}`,
+    delayTicks ? `slow by ${delayTicks}` : '',
+  ].flatMap((text) => text || []);
+}
 /** Returns what the node in `observerRow` believes about the node in `subjectRow`, as an `OPINION` value. */
 export function getOpinion(
   { nodeStates, opinions }: WorldState,
@@ -70,10 +82,7 @@ export function countOpinions(
   return counts;
 }
 
-/**
- * Returns one node ID per host, in host order: the host's most recently started node, or its first node if
- * none has started.
- */
+/** Returns one node ID per host, in host order: its most recently started node, or else its first. */
 export function listCurrentNodes(
   { nodeStates }: WorldState,
   rows: NodeRows,

@@ -1,15 +1,15 @@
 import test from 'ava';
-import { createCards, findEndedProcesses, findLostOwners } from '../../../src/dashboard/live/card.ts';
+import { createCards, findExitedProcesses, findLostOwners } from '../../../src/dashboard/live/card.ts';
 import { processes, self } from './cluster-state.ts';
 
 const NOBODY = new Set<string>();
 
 test('a process that was restarted between two updates counts as ended', (t) => {
   const [first, second] = [processes(['online', 1], ['online', 1]), processes(['online', 2], ['online', 1])];
-  t.deepEqual(findEndedProcesses(undefined, first), []);
-  t.deepEqual(findEndedProcesses(first, second), ['1']);
-  t.deepEqual(findEndedProcesses(second, second), []);
-  t.deepEqual(findEndedProcesses(second, processes(['offline', 2], ['online', 1])), ['1']);
+  t.deepEqual(findExitedProcesses(undefined, first), []);
+  t.deepEqual(findExitedProcesses(first, second), ['1']);
+  t.deepEqual(findExitedProcesses(second, second), []);
+  t.deepEqual(findExitedProcesses(second, processes(['offline', 2], ['online', 1])), ['1']);
 });
 
 test('a card shows whether its process is up, paused, starting, or ended a moment ago', (t) => {

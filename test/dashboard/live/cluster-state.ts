@@ -6,7 +6,6 @@ export function processes(
 ): ClusterUpdate {
   const ids = states.map((_, nth) => nth + 1);
   return {
-    status: 'ready',
     replica_count: 3,
     nodes: states.map(([status, starts = 1], nth) => ({
       node_id: nth + 1,
@@ -16,7 +15,6 @@ export function processes(
       pid: 100 + starts,
     })),
     ring: {
-      epoch: ids.length,
       pending: null,
       members: ids.map((id) => ({ node_id: id, state: 'owner' as const, share: 1 / ids.length })),
     },

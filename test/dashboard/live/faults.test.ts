@@ -1,6 +1,7 @@
 import test from 'ava';
+import { chooseScale, listIntervals } from '../../../src/dashboard/live/fault-timeline.ts';
 import type { ClusterState, Fault } from '../../../src/dashboard/live/faults.ts';
-import { chooseScale, listIntervals, trackFaults } from '../../../src/dashboard/live/faults.ts';
+import { trackFaults } from '../../../src/dashboard/live/faults.ts';
 import type { ClusterUpdate, NodeFault } from '../../../src/dashboard/live/updates.ts';
 import { processes, self } from './cluster-state.ts';
 
@@ -43,7 +44,7 @@ test('a pause is noticed when all others suspect or have removed the node, and s
     { update: back, statuses: calm },
   ]);
   t.deepEqual(found, [
-    { node: 3, kind: 'paused', beganAt: 1, isWatched: true, noticedAt: 3, backAt: 4, settledAt: 7 },
+    { node: 3, kind: 'paused', beganAt: 1, isObserved: true, detectedAt: 3, resumedAt: 4, recoveredAt: 7 },
   ]);
 });
 
@@ -52,20 +53,20 @@ test('a fault that began before the page was opened has its start time, but no t
   const suspecting = new Map([self(1, [1, 2]), self(2, [1, 2]), self(3, ALL)]);
   const seen = { update: paused, statuses: suspecting };
   t.like(follow([seen, seen], 900), [
-    { beganAt: 1, isWatched: false, noticedAt: undefined, settledAt: undefined },
+    { beganAt: 1, isObserved: false, detectedAt: undefined, recoveredAt: undefined },
   ]);
 });
 
 test('faults of one kind and one minute are one stretch of the band, which names all their nodes', (t) => {
-  const fault = (node: number, at: number, backAt?: number) =>
+  const fault = (node: number, at: number, resumedAt?: number) =>
     ({
       node,
       kind: 'paused',
       beganAt: at,
-      backAt,
-      isWatched: false,
-      noticedAt: undefined,
-      settledAt: undefined,
+      resumedAt,
+      isObserved: false,
+      detectedAt: undefined,
+      recoveredAt: undefined,
     }) as const;
   t.deepEqual(listIntervals([fault(1, 905), fault(4, 900), fault(2, 100, 110)], 1000), [
     { startEvent: 0, from: 100, to: 110, text: 'n2 paused' },

@@ -21,7 +21,7 @@ const keys = [...replicasByKey.keys()];
 
 test('the replicas of the keys determine whether the data is safe, readable or unreadable', (t) => {
   const say = (seen: readonly NodeCard[], of = replicasByKey) =>
-    describeSafety({ cards: seen, lostNodes: [], replicaCount: 3, keys: [...of.keys()], replicasByKey: of })
+    describeSafety({ nodes: seen, lostNodes: [], replicaCount: 3, keys: [...of.keys()], replicasByKey: of })
       .text;
   t.is(say(healthy), 'All 2 keys are safe');
   t.is(say(hurt), 'greeting cannot be read: n2 and n3 do not reply');
@@ -32,7 +32,7 @@ test('the replicas of the keys determine whether the data is safe, readable or u
 test('replicas whose processes are gone for good are missing, though every node replies', (t) => {
   const say = (lostNodes: readonly number[]) =>
     describeSafety({
-      cards: cards('online', 'online'),
+      nodes: cards('online', 'online'),
       lostNodes,
       replicaCount: 3,
       keys: ['k'],
@@ -44,7 +44,7 @@ test('replicas whose processes are gone for good are missing, though every node 
 
 test('a key with unknown replicas is not called safe', (t) => {
   const { text, state } = describeSafety({
-    cards: hurt,
+    nodes: hurt,
     lostNodes: [],
     replicaCount: 3,
     keys,
@@ -65,7 +65,7 @@ test('a node that does not reply keeps its last known record', (t) => {
 
 test('keys that only the responding nodes listed are not called all keys', (t) => {
   const { text } = describeSafety({
-    cards: hurt,
+    nodes: hurt,
     lostNodes: [],
     replicaCount: 3,
     keys: ['other'],
@@ -77,7 +77,7 @@ test('keys that only the responding nodes listed are not called all keys', (t) =
 
 test('nodes that do not reply are no loss of data, and nodes that are gone for good may be', (t) => {
   const describe = (seen: readonly NodeCard[], lostNodes: readonly number[] = []) =>
-    describeOutlook({ cards: seen, lostNodes, replicaCount: 3, keys, replicasByKey });
+    describeOutlook({ nodes: seen, lostNodes, replicaCount: 3, keys, replicasByKey });
   t.is(describe(healthy), '');
   t.is(describe(cards('online', 'paused', 'online')), 'Nothing is known to be lost.');
   t.regex(describe(hurt), /^Nothing is known to be lost\. .* readable again when n2 and n3 reply\.$/);

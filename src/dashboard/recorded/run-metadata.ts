@@ -1,20 +1,19 @@
 import type { Change } from '../../explore/recorded/change.ts';
 
 /** Metadata about a recorded run, embedded in a report page or served as `about.json`. */
-export interface AboutRun {
+export interface RunMetadata {
   /** The testcase name. */
   readonly name: string;
-  /** The shell command that opens the run in the player; '' if the run cannot be reproduced. */
+  /** The shell command that opens the run in the player; '' or absent if the run cannot be reproduced. */
   readonly play?: string;
-  /** Whether the run was recorded on a live cluster, in which case it has no seed and no verdicts. */
-  readonly isReal?: boolean;
+  /** A run that was recorded on a live cluster has no seed and no verdicts. */
+  readonly isFromLiveCluster?: boolean;
   /** Changes (added or removed faults) to apply when the page opens. */
   readonly changes?: readonly Change[];
 }
 
-/** Appends a `--change` flag to the play command. Returns '' if there is no such command. */
-export function formatCommand(playCommand: string, changes: readonly Change[]): string {
-  if (playCommand === '') return '';
+/** Appends a `--change` flag to the play command. */
+export function appendChangeFlag(playCommand: string, changes: readonly Change[]): string {
   const json = JSON.stringify(changes.length === 1 ? changes[0] : changes);
   return `${playCommand} --change '${escapeQuotes(json)}'`;
 }

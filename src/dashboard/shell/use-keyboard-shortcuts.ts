@@ -1,12 +1,12 @@
-import { onBeforeUnmount, onMounted } from 'vue';
 import type { Findings } from '../findings/use-findings.ts';
 import type { Player } from '../player/player.ts';
+import { useWindowEvent } from './use-window-event.ts';
 
 const ZOOM_FACTOR = 0.6;
 
 /** Registers the player's global keyboard shortcuts for playback, zoom and stepping through failures. */
-export function useKeys(player: Player, findings: Findings): void {
-  const handleKey = (event: KeyboardEvent): void => {
+export function useKeyboardShortcuts(player: Player, findings: Findings): void {
+  useWindowEvent('keydown', (event) => {
     const { target, key, shiftKey } = event;
     if (event.altKey || event.ctrlKey || event.metaKey || event.defaultPrevented) return;
     // Leave keys alone when the focused element uses them itself.
@@ -28,7 +28,7 @@ export function useKeys(player: Player, findings: Findings): void {
       p: () => findings.step(-1),
       '+': () => player.zoom(ZOOM_FACTOR),
       '-': () => player.zoom(1 / ZOOM_FACTOR),
-      0: () => player.setView(player.fullRange),
+      0: () => player.setVisibleRange(player.fullRange),
       Escape: () => {
         player.selectedNode.value = undefined;
       },
@@ -37,7 +37,5 @@ export function useKeys(player: Player, findings: Findings): void {
     if (shortcut === undefined) return;
     event.preventDefault();
     shortcut();
-  };
-  onMounted(() => window.addEventListener('keydown', handleKey));
-  onBeforeUnmount(() => window.removeEventListener('keydown', handleKey));
+  });
 }

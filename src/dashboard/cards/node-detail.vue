@@ -1,0 +1,100 @@
+<script setup lang="ts">
+// The state of the selected node in the "nodes" tab: its ring members, timers and records. It is updated
+// whenever playback is paused.
+
+import { ref, shallowRef, watch } from 'vue';
+import { keyName, valueName } from '../../trace/format/name.ts';
+import { usePlayer } from '../player/player.ts';
+import type { HostDetail } from '../simulator/simulator.ts';
+import LegibleText from '../style/legible-text.vue';
+
+const MAX_SHOWN_RECORDS = 200;
+const MAX_SHOWN_TIMERS = 6;
+/** Loading is debounced by this long, because it simulates the run again up to the tick. */
+const INSPECT_DELAY_MS = 160;
+
+const player = usePlayer();
+const detail = shallowRef<HostDetail>();
+/** The tick that `detail` describes. */
+const inspectedTick = ref(0);
+
+let inspectTimer = 0;
+watch(
+  [player.selectedNode, player.tick, player.currentBranch, player.isPlaying],
+  ([nodeId, tick, branch, isPlaying]) => {
+    clearTimeout(inspectTimer);
+    if (nodeId === undefined || branch === undefined) detail.value = undefined;
+    else if (!isPlaying)
+      inspectTimer = window.setTimeout(async () => {
+        const result = await player.runSource.call('inspectNode', branch.runId, nodeId, tick);
+        if (player.selectedNode.value === nodeId && player.currentBranch.value === branch)
+          [detail.value, inspectedTick.value] = [result, tick];
+      }, INSPECT_DELAY_MS);
+  },
+  { immediate: true },
+);
+
+function formatTimers(timers: NonNullable<HostDetail['timers']>): string {
+  const texts = timers.slice(0, MAX_SHOWN_TIMERS).map(({ purpose, due }) => `${purpose} at ${due}`);
+  const omittedCount = timers.length - texts.length;
+  return texts.join(', ') + (omittedCount > 0 ? ` and ${omittedCount} more` : '');
+}
+</script>
+
+<template>
+  <section v-if="detail" class="detail" :aria-label="`State of n${detail.identity}`" data-detail>
+    <h2>n{{ detail.identity }} <span class="small muted">at the end of tick {{ inspectedTick }}</span></h2>
+    <dl class="small numbers">
+      <dt>state</dt>
+      <dd>{{ detail.state }}</dd>
+      <template v-if="detail.clock !== undefined">
+        <dt>its clock shows</dt>
+        <dd>{{ detail.clock }}</dd>
+      </template>
+      <dt>members of its ring</dt>
+      <dd>{{ detail.members.map((nodeId) => `n${nodeId}`).join(' ') }}</dd>
+      <template v-if="detail.own !== undefined">
+        <dt>protocol state</dt>
+        <dd class="mono"><LegibleText :text="detail.own" /></dd>
+      </template>
+      <template v-if="detail.timers !== undefined">
+        <dt>timers</dt>
+        <dd>{{ formatTimers(detail.timers) }}</dd>
+      </template>
+    </dl>
+    <p v-if="detail.records === undefined" class="small muted">Its records are not part of this recording.</p>
+    <h3 v-else>{{ detail.records.length }} records</h3>
+    <div v-if="detail.records !== undefined" class="records">
+      <table class="small">
+        <thead><tr><th>key</th><th>value</th><th>version</th></tr></thead>
+        <tbody>
+          <tr v-for="record in detail.records.slice(0, MAX_SHOWN_RECORDS)" :key="record.key">
+            <td>
+              <button
+                type="button" class="quiet mono" :title="`Show the replicas of ${keyName(record.key)}`"
+                @click="player.selectedKey.value = record.key"
+              >
+                <LegibleText :text="keyName(record.key)" />
+              </button>
+            </td>
+            <td class="mono value">
+              <LegibleText :text="record.value === null ? 'deleted' : valueName(record.value)" />
+            </td>
+            <td class="mono muted">{{ record.version }}</td>
+          </tr>
+        </tbody>
+      </table>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.detail { border-top: 1px solid var(--line); padding-top: 0.8rem; display: grid; gap: 0.5rem; }
+dl { display: grid; grid-template-columns: auto 1fr; gap: 0.15rem 0.8rem; margin: 0; }
+dt { color: var(--muted); }
+dd { margin: 0; overflow-wrap: anywhere; }
+.records { max-height: 18rem; overflow: auto; }
+td, th { padding: 0.12rem 0.4rem 0.12rem 0; vertical-align: top; }
+td button { min-height: 0; padding: 0 0.2rem; text-align: left; overflow-wrap: anywhere; }
+.value { overflow-wrap: anywhere; }
+</style>

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+// The end of the "story" tab: the testcase's title and purpose, the points for each grading criterion, and
+// the verdict of each checker. `seen` says what a criterion or checker observed.
+
+import type { RunOutcome, VerdictRow } from '../../explore/recorded/playback.ts';
+import LegibleText from '../style/legible-text.vue';
+
+defineProps<{ outcome: RunOutcome }>();
+
+const MARKS = { met: '✓', unmet: '✗', undecided: '–' };
+/** Also the CSS class of a row. */
+type Status = keyof typeof MARKS;
+type Criterion = NonNullable<RunOutcome['points']>['rows'][number];
+
+function getCriterionStatus({ earned, points: maxPoints, gradable }: Criterion): Status {
+  if (earned === maxPoints) return 'met';
+  return gradable ? 'unmet' : 'undecided';
+}
+
+function getCheckStatus({ met, verdict }: VerdictRow): Status {
+  if (met) return 'met';
+  return verdict === 'undecided' ? 'undecided' : 'unmet';
+}
+</script>
+
+<template>
+  <section class="testcase" aria-label="The testcase">
+    <h2><LegibleText :text="outcome.title" /></h2>
+    <p v-if="outcome.why" class="small purpose"><LegibleText :text="outcome.why.trim().replace(/\s+/g, ' ')" /></p>
+    <p v-if="outcome.source" class="small muted">{{ outcome.source }}</p>
+    <ul v-if="outcome.points" class="small" data-points>
+      <li v-for="criterion in outcome.points.rows" :key="criterion.claim" :class="getCriterionStatus(criterion)">
+        <span class="mark" aria-hidden="true">{{ MARKS[getCriterionStatus(criterion)] }}</span>
+        <span>{{ criterion.claim }} <LegibleText class="muted" :text="criterion.seen" /></span>
+        <span class="numbers muted">{{ criterion.earned }}/{{ criterion.points }}</span>
+      </li>
+    </ul>
+    <ul v-if="outcome.rows.length > 0" class="small" data-verdicts>
+      <li v-for="check in outcome.rows" :key="check.checker" :class="getCheckStatus(check)">
+        <span class="mark" aria-hidden="true">{{ MARKS[getCheckStatus(check)] }}</span>
+        <span>
+          {{ check.checker.replaceAll('-', ' ') }} <b>{{ check.verdict }}</b>
+          <template v-if="check.wanted === 'broken'"> as claimed</template> <LegibleText
+            class="muted" :text="check.seen" />
+        </span>
+      </li>
+    </ul>
+  </section>
+</template>
+
+<style scoped>
+.testcase { display: grid; gap: 0.35rem; }
+.testcase:not(:first-child) { border-top: 1px solid var(--line); padding-top: 0.9rem; }
+.purpose { color: var(--soft); }
+ul { list-style: none; margin: 0.3rem 0 0; padding: 0; display: grid; gap: 0.25rem; }
+li { display: grid; grid-template-columns: 1.2rem minmax(0, 1fr) auto; }
+.mark { font-weight: 700; }
+.met .mark { color: var(--good); }
+.unmet .mark { color: var(--bad); }
+.undecided .mark { color: var(--warning); }
+</style>
