@@ -14,6 +14,7 @@ const RECONNECT_MS = 1_000;
 const GONE_DISPLAY_MS = 2_000;
 
 type ConnectionProblem = 'unauthorized' | 'unreachable';
+
 /**
  * Subscribes to the cluster controller's server-sent events and exposes them as reactive state for the live
  * cluster page. It reconnects automatically, and disconnects while the page is hidden.

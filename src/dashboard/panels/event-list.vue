@@ -44,6 +44,7 @@ const virtualizer = useVirtualizer(
 
 /** The row of the last event before the playback time, or -1 if there is none. */
 const currentRow = computed(() => lowerBound(eventIndexes.value, player.playedEventCount.value) - 1);
+
 function scrollToCurrentRow() {
   if (!player.isPlaying.value && currentRow.value >= 0)
     virtualizer.value.scrollToIndex(currentRow.value, { align: 'center' });

@@ -36,6 +36,7 @@ export class EventTimes {
   timeAfter(eventIndex: number): number {
     return this.timeOf(eventIndex + 1);
   }
+
   /** Returns the earliest time by which `count` events have happened. `count` is rounded down. */
   timeOf(count: number): number {
     const wholeCount = Math.floor(count);

@@ -86,6 +86,7 @@ export class Player {
   get originalBranch(): Branch | undefined {
     return this.branches.value[0];
   }
+
   /** The time range of the whole run. */
   get fullRange(): TimeRange {
     return { from: 0, to: (this.currentBranch.value?.times.lastTick ?? 0) + 1 };
@@ -271,6 +272,7 @@ export class Player {
   goPastEvent(eventIndex: number): void {
     this.goToEventCount(eventIndex + 1);
   }
+
   /** Pauses and moves by `count` events; backward if negative. */
   stepEvent(count: number): void {
     this.isPlaying.value = false;

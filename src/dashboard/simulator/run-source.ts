@@ -14,6 +14,7 @@ export interface ForkSupport {
   /** For a source that cannot: returns the shell command that runs the fork, if there is one. */
   readonly formatForkCommand?: ((changes: readonly Change[]) => string | undefined) | undefined;
 }
+
 /**
  * The player's backend: opens runs and answers queries about them. `SimulatorThreads` simulates in web
  * workers, and `RecordedSource` serves runs that were recorded elsewhere.

@@ -29,6 +29,7 @@ const currentEventIndex = computed(
 );
 
 const container = ref<HTMLElement>();
+
 /** Centers the current line if it is hidden. Only the panel scrolls, so a phone keeps the ring in view. */
 function scrollToCurrentLine() {
   const panel = container.value?.parentElement;

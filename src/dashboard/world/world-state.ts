@@ -57,6 +57,7 @@ export function describeHostFaults(state: WorldState, row: number): readonly str
     delayTicks ? `slow by ${delayTicks}` : '',
   ].flatMap((text) => text || []);
 }
+
 /** Returns what the node in `observerRow` believes about the node in `subjectRow`, as an `OPINION` value. */
 export function getOpinion(
   { nodeStates, opinions }: WorldState,

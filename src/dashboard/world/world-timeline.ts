@@ -10,6 +10,7 @@ const MAX_SNAPSHOT_BYTES = 48_000_000;
 const MIN_SNAPSHOT_INTERVAL = 2048;
 /** The approximate size of a node's state in a snapshot, apart from its opinions. */
 const BYTES_PER_NODE = 64;
+
 /**
  * Provides random access to the state of all nodes and links during a run. A lookup starts from the nearest
  * earlier snapshot and replays the events since, so seeking backward gives the same state as playing forward.

@@ -40,10 +40,6 @@ export interface HistoryReport {
 /** More bars than this would be unreadable. */
 const MAX_BARS = 500;
 
-/** Returns the operations that prove the violation, in the checker's order. */
-export function listProofBars({ bars }: HistoryReport): readonly HistoryBar[] {
-  return bars.filter(({ proof }) => proof !== undefined).sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0));
-}
 /** Builds the report for a checked history from the table of its events. */
 export function describeHistory({ name, judged, placeOf }: CheckedHistory, table: EventTable): HistoryReport {
   const { verdict, model, operations, keys, notes } = judged;

@@ -3,6 +3,7 @@ import { isMissed } from '../../check/points/points-table.ts';
 import { printable } from '../../trace/format/name.ts';
 import type { Paint } from './paint.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
+
 /** Formats the score table of a graded run: a pass mark, the points, the claim and what was observed. */
 export function formatPoints({ rows }: Pick<PointsTable, 'rows'>, paint: Paint): readonly string[] {
   return formatTable(

@@ -20,6 +20,7 @@ export function createStatusCell(hasPassed: boolean | undefined, paint: Paint): 
   if (hasPassed === undefined) return { text: '–', paint: paint.faint };
   return hasPassed ? { text: '✓', paint: paint.good } : { text: '✗', paint: paint.bad };
 }
+
 /**
  * Formats rows as aligned columns, each as wide as its widest cell, with no trailing spaces. Width is
  * measured in code points, so the output is the same on every machine.

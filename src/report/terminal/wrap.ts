@@ -1,4 +1,5 @@
 import { measureWidth } from './table.ts';
+
 /** Word-wraps each line of help output at `columns`. Continuations of list entries get a hanging indent. */
 export function wrapLines(text: string, columns: number): string {
   return text
