@@ -1,4 +1,10 @@
+/**
+ * The `always`, `sometimes` and `eventually` assertions, as used in the test function that is passed to the
+ * library's `simulate`. Simulated protocols and services are given their own implementations. Anywhere else,
+ * such as in production, these functions are no-ops.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { listGoals } from '../cli/protocol/find-assertions.ts';
 import {
   createEventuallyPredicate,
   evaluateAlways,
@@ -6,21 +12,13 @@ import {
 } from '../hosted/globals/define-assertions.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 
-/**
- * The `always`, `sometimes` and `eventually` assertions, as used in a test function of `simulate`. Simulated
- * protocols and services are given their own implementations. Anywhere else, such as in production, these
- * functions are no-ops.
- */
-
 /** Receives the assertions made during one run of `simulate`. */
 export interface AssertionRecorder {
   /** Called when a `sometimes` is reached. A goal is its name, prefixed with `SOMETIMES_PREFIX`. */
   recordGoal(goal: string): void;
   /** Called when an `always` condition is true. */
-  recordPassed(): void;
-  /**
-   * Registers an `eventually` condition. `error` is thrown if it has not become true by the end of the run.
-   */
+  recordAlwaysPassed(): void;
+  /** Registers an `eventually` condition. `error` is thrown if it is still false when the run ends. */
   expectEventually(condition: () => unknown, error: Error): void;
 }
 
@@ -36,9 +34,10 @@ export function withAssertions<T>(recorder: AssertionRecorder, callback: () => T
 export function always(name: string, condition: boolean): void {
   const recorder = currentRecorder.getStore();
   if (recorder === undefined) return;
+  // This also rejects a function or promise, which a JavaScript caller could pass and which is always truthy.
   if (!evaluateAlways(name, condition))
     throw new CustomProtocolError(`always ${name}: the condition is false`);
-  recorder.recordPassed();
+  recorder.recordAlwaysPassed();
 }
 
 /**
@@ -62,20 +61,13 @@ export function eventually(name: string, condition: () => boolean): void {
     );
 }
 
-/**
- * Matches `sometimes('name')` and its compiled form `(0, library.sometimes)('name')`, capturing the name in
- * group 2. Also matches whole comments and string literals, so that calls inside them are skipped.
- */
-const SOMETIMES_CALL_OR_SKIPPED_TEXT =
-  /\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bsometimes\)?\(\s*(["'`])((?:\\.|(?!\1)[^\\])*)\1|(["'`])(?:\\.|(?!\3)[^\\])*\3/g;
+const COMMENT = String.raw`//[^\n]*|/\*[\s\S]*?\*/`;
+/** Matches `sometimes('name'`, and its compiled form `(0, library.sometimes)('name'`. */
+const SOMETIMES_CALL = String.raw`\bsometimes\)?\(\s*(?<open>["'\x60])(?<name>(?:\\.|(?!\k<open>)[^\\])*)\k<open>`;
+const STRING_LITERAL = String.raw`(?<quote>["'\x60])(?:\\.|(?!\k<quote>)[^\\])*\k<quote>`;
 
 /** Scans the source of a test function for `sometimes` calls, and returns the goals they declare. */
 export function findTestGoals(testFunction: unknown): readonly string[] {
-  const names = [...`${testFunction}`.matchAll(SOMETIMES_CALL_OR_SKIPPED_TEXT)].flatMap(([, , name]) =>
-    name === undefined ? [] : [name],
-  );
-  // A name containing `${…}` is only known at run time.
-  const literalNames = names.filter((name) => !name.includes('${'));
-  // Remove the backslashes of escapes such as `\'`.
-  return literalNames.map((name) => `${SOMETIMES_PREFIX}${name.replace(/\\(.)/g, '$1')}`);
+  // Comments and strings are matched as a whole, so that calls inside them are skipped.
+  return listGoals(`${testFunction}`, new RegExp([COMMENT, SOMETIMES_CALL, STRING_LITERAL].join('|'), 'g'));
 }

@@ -1,6 +1,6 @@
 /**
- * Support for custom protocols that are defined inline in a test. They are not sandboxed, so their
- * determinism has to be verified.
+ * Support for custom protocols that are defined inside a test, and so run in its process. They are not
+ * sandboxed, so their determinism has to be verified.
  */
 import { computeDigest } from '../cli/run/simulate-run.ts';
 import { badInput } from '../cli/user-error.ts';
@@ -27,7 +27,7 @@ export function createInProcessProgram(protocol: unknown): ProtocolProgram {
  * Such a frame is outside this library, and is either the top frame or was called by the library.
  */
 function locateError(error: unknown): string {
-  // The top frame of a new error tells which file this library was loaded from.
+  // This library is bundled into one file. The top frame of a new error tells which.
   const [libraryFrame] = parseStack(new Error('here'));
   const frames = parseStack(error);
   const isLibraryFrame = ({ file }: Frame): boolean => file === libraryFrame?.file;
@@ -39,8 +39,7 @@ function locateError(error: unknown): string {
 }
 
 /**
- * Repeats a run and compares the digests. An inline protocol can reach the real clock or shared state, so two
- * runs may differ.
+ * Repeats a run and compares the digests. An in-process protocol can reach the real clock or shared state.
  * @param digest the digest of the first run
  * @throws UserError showing the first event that differs
  */
@@ -49,18 +48,16 @@ export function checkDeterministic(scenario: Scenario, digest: string): void {
   throw badInput(
     [
       `${scenario.protocol?.file} is not deterministic: two runs with seed ${scenario.seed} differ${describeFirstDifference(scenario)}.`,
-      'Allowed: what `node` gives, and what never changes around the function; no clock, no Math.random, and no variable that outlives a run.',
+      'Use only the API of `node` and constants: no clock, no Math.random, and no variable that outlives a run.',
     ].join('\n'),
   );
 }
 
 /** Runs the scenario twice more and describes the first differing event. Returns '' if there is none. */
 function describeFirstDifference(scenario: Scenario): string {
-  const [firstRun, secondRun] = [recordRun(scenario).events, recordRun(scenario).events].map((events) =>
-    events.map((event) => `tick ${event.tick}: ${formatEvent(event, TIMER_NAMES)}`),
-  );
-  const eventIndex = firstRun?.findIndex((line, index) => line !== secondRun?.[index]) ?? -1;
-  return eventIndex === -1
-    ? ''
-    : ` from here on:\n  ${firstRun?.[eventIndex]}\n  ${secondRun?.[eventIndex] ?? 'the end'}`;
+  const listEvents = (): readonly string[] =>
+    recordRun(scenario).events.map((event) => `tick ${event.tick}: ${formatEvent(event, TIMER_NAMES)}`);
+  const [firstRun, secondRun] = [listEvents(), listEvents()];
+  const index = firstRun.findIndex((line, index) => line !== secondRun[index]);
+  return index === -1 ? '' : ` from here on:\n  ${firstRun[index]}\n  ${secondRun[index] ?? 'the end'}`;
 }

@@ -12,7 +12,7 @@ import { Recorder } from '../trace/recorder.ts';
  * random choices, so this keeps the scenario's own acts unaffected.
  */
 const FIRST_ACT_NUMBER = 50_000_000;
-/** Each added act reserves a block of this many numbers. */
+/** As in a scenario file, where one entry may expand to several acts with consecutive numbers. */
 const NUMBERS_PER_ACT = 1000;
 
 /** A pending wait of the test function. */
@@ -63,17 +63,17 @@ export class InteractiveRun {
   }
 
   /** Returns the host's boot count, or `undefined` while it is down. */
-  getIncarnation(host: number): number | undefined {
+  getBootCount(host: number): number | undefined {
     const { state, bootCount } = this.#simulation.world.host(host);
     return state === 'up' || state === 'paused' ? bootCount : undefined;
   }
 
   /** The run so far, as a scenario that reproduces it without the test function. */
   get recordedScenario(): Scenario {
-    return this.#recordUntil(this.#endTick);
+    return this.#scenarioUntil(this.#endTick);
   }
 
-  #recordUntil(endTick: number): Scenario {
+  #scenarioUntil(endTick: number): Scenario {
     const { heal } = this.#scenario;
     return {
       ...this.#scenario,
@@ -116,9 +116,7 @@ export class InteractiveRun {
     this.#pendingConditions = [...this.#pendingConditions, { condition, error }];
   }
 
-  /**
-   * Defers `callback` to the end of the current tick, and yields to the test function before the next one.
-   */
+  /** Defers `callback` to the end of this tick, and yields to the test function before the next one. */
   continueAfterTick(callback: () => void): void {
     this.#shouldYieldToTest = true;
     this.#afterTickCallbacks.push(callback);
@@ -141,7 +139,9 @@ export class InteractiveRun {
       });
       if (isDone) return;
       if (this.#simulation.isOver)
-        throw badInput(`the run is over at tick ${this.now}, and the test still waits; end allows more`);
+        throw badInput(
+          `the run ended at tick ${this.now} while the test was still waiting; raise the option end`,
+        );
     }
   }
 
@@ -173,12 +173,10 @@ export class InteractiveRun {
 
   #requireOpen(): void {
     if (this.#isClosed)
-      throw badUsage('this simulated cluster is gone, for its test is over: await all that the test does');
+      throw badUsage('the simulated cluster was used after its test had returned; an await may be missing');
   }
 
-  /**
-   * Plays ticks until `shouldStop` returns true. A custom protocol runs under a watchdog for endless loops.
-   */
+  /** Plays ticks until `shouldStop` returns true. A custom protocol is watched for endless loops. */
   #playUntil(shouldStop: () => boolean): void {
     const program = this.#scenario.protocol?.program;
     if (program === undefined) {
@@ -192,10 +190,11 @@ export class InteractiveRun {
       playTick: () => this.#playTick(),
     };
     if (findEndlessTick(timedRun, shouldStop) === undefined) return;
-    // A tick exceeded its real-time limit. Replay the run through that tick, which throws with the location
-    // if there is an endless loop. If the replay succeeds, the machine was merely busy.
+    // A tick exceeded its real-time limit. The clock may or may not have advanced to it, so replay through
+    // the next tick: that throws with the location of an endless loop. If it succeeds, the machine was merely
+    // busy.
     const lastSuspectTick = this.now + 1;
-    simulate(this.#recordUntil(lastSuspectTick + 1), new Recorder());
+    simulate(this.#scenarioUntil(/* exclusive */ lastSuspectTick + 1), new Recorder());
     throw badInput(`tick ${this.now}: ${MACHINE_BUSY_MESSAGE}`);
   }
 

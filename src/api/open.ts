@@ -1,9 +1,11 @@
-/** Loads the scenario passed to a library function (a path, URL or object) as a runnable testcase. */
-import { existsSync, writeFileSync } from 'node:fs';
+/**
+ * Loads the scenario passed to a library function (a path, URL or object) as a runnable testcase, and saves a
+ * scenario object as a file for the command line.
+ */
+import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { makeFolder } from '../cli/make-folder.ts';
-import { explainFailedWrite } from '../cli/system-error.ts';
+import { writeFile } from '../cli/make-folder.ts';
 import { suggestFile } from '../cli/testcase/find.ts';
 import { formatRunCommand } from '../cli/testcase/open-run.ts';
 import type { Testcase } from '../cli/testcase/testcase.ts';
@@ -13,8 +15,8 @@ import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts
 import { stringify } from '../hosted/protocol/json-text.ts';
 import { moveCommand } from '../programs/command-words.ts';
 import { ScenarioError } from '../scenario/scenario-error.ts';
-import type { ExportedProtocol } from './find-export.ts';
-import { findExport } from './find-export.ts';
+import type { BundledProtocol } from './bundle-protocol.ts';
+import { findAndBundleProtocol } from './bundle-protocol.ts';
 import { createInProcessProgram } from './in-process-protocol.ts';
 import type { ProgramCommand, ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
 
@@ -23,12 +25,13 @@ export type ScenarioSource = string | URL | Scenario;
 
 /** A loaded and validated scenario. */
 export interface OpenedScenario {
+  /** The scenario, loaded as the command line loads a file. */
   readonly testcase: Testcase;
   /** True if it was read from a file, false if it was passed as an object. */
   readonly isFile: boolean;
   /** Base folder for relative paths in a scenario object. */
   readonly folder: string;
-  /** Set if the protocol is an inline function or class, which cannot be sent to worker processes. */
+  /** Set if the protocol is a function or class that cannot be sent to worker processes. */
   readonly inProcessProtocol: ProtocolFunction | ProtocolClass | undefined;
   /** Returns the command that reproduces a run. */
   readonly commandFor: (seed: number) => string;
@@ -36,17 +39,13 @@ export interface OpenedScenario {
 
 /** Placeholder file name for a scenario object. The extension selects the parser. */
 export const DEFAULT_FILE_NAME = 'scenario.json';
-const MAX_NAME_LENGTH = 60;
+const MAX_FOLDER_NAME_LENGTH = 60;
 
-/**
- * Loads and validates a scenario.
- * @param folder base folder for relative paths
- * @throws UserError, ScenarioError
- */
+/** Loads a scenario, whose paths are relative to `folder`. Throws a `UserError` or `ScenarioError`. */
 export function openScenario(source: ScenarioSource, folder: string): OpenedScenario {
   if (typeof source === 'string') return openFile(isAbsolute(source) ? source : join(folder, source), folder);
   if (typeof source !== 'object' || source === null)
-    throw badInput(`a scenario is ${String(source)}; allowed: the path or URL of a file, or an object`);
+    throw badInput(`the scenario must be the path or URL of a file, or an object, but is ${String(source)}`);
   return isUrl(source)
     ? openFile(relative('', fileURLToPath(source.href)), folder)
     : openObject(source, folder);
@@ -67,17 +66,16 @@ function openFile(file: string, folder: string): OpenedScenario {
 /** Serializes a scenario object to JSON, and loads it like a file with that content. */
 function openObject(scenario: Scenario, folder: string): OpenedScenario {
   const { protocol } = scenario;
-  const exported = typeof protocol === 'function' ? findExport(protocol) : undefined;
-  const inProcessProtocol = typeof protocol === 'function' && exported === undefined ? protocol : undefined;
+  // If a function can be traced to its file, nodes run it sandboxed, also in worker processes.
+  const bundled = typeof protocol === 'function' ? findAndBundleProtocol(protocol) : undefined;
+  const inProcessProtocol = typeof protocol === 'function' && bundled === undefined ? protocol : undefined;
   const text = stringifyScenario({
     ...scenario,
-    protocol: exported ? formatExportPath(exported, folder) : formatProtocol(protocol, folder),
+    protocol: bundled ? formatExportPath(bundled, folder) : toSerializableProtocol(protocol, folder),
   });
   try {
-    // An exported protocol is already bundled, so pass the bundle along.
-    const testcaseFile = { file: join(folder, DEFAULT_FILE_NAME), text };
     const testcase = prepareTestcase(
-      exported === undefined ? testcaseFile : { ...testcaseFile, program: exported.bundle },
+      { file: join(folder, DEFAULT_FILE_NAME), text, ...(bundled && { program: bundled.bundle }) },
       inProcessProtocol && createInProcessProgram(inProcessProtocol),
     );
     return {
@@ -95,12 +93,15 @@ function openObject(scenario: Scenario, folder: string): OpenedScenario {
 }
 
 /** Formats an export as the `protocol` field of a scenario, such as `raft.ts#Replica`. */
-function formatExportPath({ file, name }: ExportedProtocol, folder: string): string {
+function formatExportPath({ file, name }: BundledProtocol, folder: string): string {
   return `${relative(folder, file)}${name === 'default' ? '' : `#${name}`}`;
 }
 
-/** Returns the serializable form of the `protocol` field: a URL becomes a path, a function its name. */
-function formatProtocol(protocol: Scenario['protocol'], folder: string): string | ProgramCommand | undefined {
+/** Validates the `protocol` field, and converts a URL to a path, and a function to its name. */
+function toSerializableProtocol(
+  protocol: Scenario['protocol'],
+  folder: string,
+): string | ProgramCommand | undefined {
   if (typeof protocol === 'function') return protocol.name === '' ? 'protocol' : protocol.name;
   if (isUrl(protocol)) return relative(folder, fileURLToPath(protocol.href));
   if (typeof protocol === 'object' && 'command' in protocol) return protocol;
@@ -138,8 +139,9 @@ function formatFieldPath(path: readonly (string | number)[]): string {
 
 /** Turns a title into a slug, used as the name of the output folder. */
 function createFolderName(title: string): string {
+  // The template literal covers a JavaScript caller's title that is not a string.
   const words = `${title}`.toLowerCase().match(/[a-z0-9]+/g) ?? ['scenario'];
-  return words.join('-').slice(0, MAX_NAME_LENGTH);
+  return words.join('-').slice(0, MAX_FOLDER_NAME_LENGTH);
 }
 
 /** Duck-typed, because `instanceof` fails for URLs from the `vm` contexts that test runners use. */
@@ -151,9 +153,8 @@ function isUrl(value: unknown): value is URL {
 const RESULT_NAME = 'result';
 
 /**
- * Saves a scenario object as a file in `runFolder`, so that the `explain`, `replay` and `shrink` commands can
- * read it, and returns the scenario pointing at that file. No-op for a scenario file, and for an inline
- * protocol, which cannot be serialized.
+ * Saves a scenario object as a file in `runFolder`, for the `explain`, `replay` and `shrink` commands, and
+ * returns the scenario pointing at that file. No-op for a scenario file, and for an in-process protocol.
  */
 export function saveScenario(opened: OpenedScenario, runFolder: string): OpenedScenario {
   const { testcase, folder, inProcessProtocol, isFile } = opened;
@@ -164,10 +165,8 @@ export function saveScenario(opened: OpenedScenario, runFolder: string): OpenedS
     readonly protocol?: string | ProgramCommand;
   };
   const movedFields = protocol === undefined ? {} : { protocol: rebaseProtocol(folder, runFolder, protocol) };
-  explainFailedWrite(file, 'choose another folder with the option out', () => {
-    makeFolder(runFolder);
-    writeFileSync(file, `${JSON.stringify({ ...fields, ...movedFields }, undefined, 2)}\n`);
-  });
+  const text = `${JSON.stringify({ ...fields, ...movedFields }, undefined, 2)}\n`;
+  writeFile(file, text, 'choose another folder with the option out');
   return { ...opened, testcase: { ...testcase, file }, commandFor: (seed) => formatRunCommand(file, seed) };
 }
 

@@ -29,10 +29,7 @@ export function resolveFolder({ folder = '' }: { readonly folder?: string | URL 
   return relative('', path.startsWith('file:') ? fileURLToPath(path) : path);
 }
 
-/**
- * Converts the `seeds` option, a count or a `[first, last]` pair, to a range.
- * @throws UserError if it is invalid
- */
+/** Converts the `seeds` option, a count or a `[first, last]` pair, to a range, or throws a `UserError`. */
 export function parseSeeds(seeds: number | readonly [number, number] | undefined): SeedRange | undefined {
   if (seeds === undefined) return undefined;
   if (typeof seeds !== 'number' && !(Array.isArray(seeds) && seeds.length === 2))

@@ -7,12 +7,11 @@ import { runTestcase } from '../cli/run/run-testcase.ts';
 import { ClientHistory, chooseHistoryFamily } from '../explore/client-history.ts';
 import type { Recording } from '../explore/explain/recording.ts';
 import { recordRun } from '../explore/explain/recording.ts';
-import { Judge } from '../explore/judge.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
 import { MAX_SEED } from '../lib/random.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
-import type { Scenario as BuiltScenario } from '../scenario/scenario.ts';
+import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import { SERVICES } from '../scenario/services.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
@@ -28,41 +27,37 @@ import { getVerdict, listChecks, toPlainEvent } from './result.ts';
 export interface RunOptions {
   /** Seed for all random choices. Default: the scenario's seed, or 1. */
   readonly seed?: number | undefined;
-  /**
-   * Base folder for the scenario's path or, for a scenario object, its protocol's path. Default: the working
-   * directory.
-   */
+  /** Base folder for the path of the scenario, or of its protocol. Default: the working directory. */
   readonly folder?: string | URL | undefined;
   /** Folder to write the run's output files to, as the command line does. By default nothing is written. */
   readonly out?: string | undefined;
 }
 
-const OPTIONS: Readonly<Record<keyof RunOptions, true>> = { seed: true, folder: true, out: true };
+const KNOWN_OPTIONS: Readonly<Record<keyof RunOptions, true>> = { seed: true, folder: true, out: true };
 
 export async function runScenario(source: ScenarioSource, options: RunOptions): Promise<RunResult> {
-  rejectUnknownOptions(options, OPTIONS);
-  const openedSource = openScenario(source, resolveFolder(options));
-  const { seed = openedSource.testcase.seed, out } = options;
+  rejectUnknownOptions(options, KNOWN_OPTIONS);
+  let opened = openScenario(source, resolveFolder(options));
+  const { seed = opened.testcase.seed, out } = options;
   requireInteger('seed', seed, 0, MAX_SEED);
-  const runFolder = out === undefined ? undefined : join(out, openedSource.testcase.name, `${seed}`);
-  const opened = runFolder === undefined ? openedSource : saveScenario(openedSource, runFolder);
-  const { testcase } = opened;
-  const scenario = testcase.build(seed);
-  return runInMacrotask(() => runOpened(opened, scenario, runFolder));
+  const runFolder = out === undefined ? undefined : join(out, opened.testcase.name, `${seed}`);
+  // The files of a run refer to its scenario file, so a scenario object has to become one.
+  if (runFolder !== undefined) opened = saveScenario(opened, runFolder);
+  const scenario = opened.testcase.build(seed);
+  // Services cannot be simulated from inside a promise callback, since they drain the microtask queue.
+  return runInMacrotask(() => runAndCheck(opened, scenario, runFolder));
 }
 
-function runOpened(
+function runAndCheck(
   opened: OpenedScenario,
-  scenario: BuiltScenario,
+  scenario: InternalScenario,
   runFolder: string | undefined,
 ): RunResult {
   const { testcase } = opened;
   const { seed } = scenario;
-  // Only scenarios have expectations. A classic testcase is graded by points.
-  const judge = testcase.kind === 'scenario' ? new Judge(scenario) : undefined;
   const command = opened.commandFor(seed);
   const testcaseResult = withReproduction(scenario, command, () =>
-    runTestcase({ testcase, scenario, judge, folder: runFolder, trace: false }),
+    runTestcase({ testcase, scenario, folder: runFolder }),
   );
   const digest = `${testcaseResult.digest}`;
   if (opened.inProcessProtocol !== undefined)
@@ -73,11 +68,10 @@ function runOpened(
     return recording;
   };
   const verdict = getVerdict(testcaseResult);
-  // Services cannot be simulated from inside a promise callback, which is where a test would call `history()`
-  // or `events()`. So compute both eagerly.
-  const isService = scenario.protocol?.file === SERVICES;
-  const history = isService ? recordHistory(scenario) : undefined;
-  if (isService) getRecording();
+  // With services, a test could not call `history()` or `events()` after an `await`, so compute both now.
+  const hasServices = scenario.protocol?.file === SERVICES;
+  const history = hasServices ? recordHistory(scenario) : undefined;
+  if (hasServices) getRecording();
   const result = {
     passed: verdict === 'passed',
     verdict,
@@ -93,7 +87,7 @@ function runOpened(
 }
 
 /** Repeats a run to collect its client history. */
-function recordHistory(scenario: BuiltScenario): readonly HistoryEvent[] {
+function recordHistory(scenario: InternalScenario): readonly HistoryEvent[] {
   const clients = new ClientHistory(chooseHistoryFamily(scenario));
   const history: HistoryEvent[] = [];
   const onRareEvent = (event: RareEvent): void => {
@@ -116,10 +110,8 @@ class ProtocolError extends Error {
 /** Number of events shown in a `ProtocolError`. More would bury the stack trace. */
 const MAX_EVENTS = 10;
 
-/**
- * Calls `work`, adding the reproduction command to any error, and the preceding events to a protocol error.
- */
-function withReproduction<T>(scenario: BuiltScenario, command: string, work: () => T): T {
+/** Calls `work`, adding the reproduction command to any error, and the last events to a protocol's. */
+function withReproduction<T>(scenario: InternalScenario, command: string, work: () => T): T {
   try {
     return InternalError.guard(command, work);
   } catch (error) {

@@ -2,22 +2,19 @@
 import { badUsage } from '../cli/user-error.ts';
 import { judge } from '../explore/judge.ts';
 import { formatFields } from '../scenario/format/scenario.ts';
-import type { Scenario as BuiltScenario } from '../scenario/scenario.ts';
+import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import { SwarmRandom } from '../scenario/swarm/swarm-random.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import { findTestGoals } from './assertions.ts';
 import { openScenario } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, resolveFolder } from './options.ts';
 import type { Scenario } from './scenario.ts';
-import type { SimulatedWorld } from './simulated-world.ts';
+import type { SimulatedWorld, TestRun } from './simulated-world.ts';
 import { runWithTest } from './simulated-world.ts';
 import { createSimulationError } from './simulation-error.ts';
 import { sweepScenario } from './sweep.ts';
 
-/**
- * Describes the cluster and its faults. These are the fields of a scenario, minus those the test function
- * replaces.
- */
+/** Describes the cluster and its faults: the fields of a scenario, minus those that the test replaces. */
 export interface SimulateOptions
   extends Omit<Partial<Scenario>, 'workload' | 'swarm' | 'seed' | 'faults' | 'grading' | 'maelstrom'> {
   /** Number of nodes. Default: 3. */
@@ -26,14 +23,14 @@ export interface SimulateOptions
   readonly seeds?: number | readonly [first: number, last: number] | undefined;
   /**
    * Faults in addition to those the test injects. `swarm` draws random faults for each seed, up to tick 3000;
-   * with even seeds, the test starts just before one of them.
+   * with even-numbered seeds, the test starts just before one of them.
    */
   readonly faults?: Scenario['faults'] | 'swarm';
   /** Base folder for relative paths, as in `run`. */
   readonly folder?: string | URL | undefined;
 }
 
-const OPTIONS: Readonly<Record<keyof SimulateOptions, true>> = {
+const KNOWN_OPTIONS: Readonly<Record<keyof SimulateOptions, true>> = {
   nodes: true,
   protocol: true,
   seeds: true,
@@ -61,45 +58,60 @@ const DEFAULT_SEEDS = { from: 1, to: 100 };
 /** The largest allowed `end`. In practice the run ends earlier, when the test function returns. */
 const MAX_TICK = 100_000_000;
 
+/**
+ * @throws SimulationError at the first seed that fails
+ * @throws Error if all runs pass, but tested less than the test asks for
+ */
 export async function simulateSeeds(
   options: SimulateOptions,
   testFunction: (world: SimulatedWorld) => unknown,
 ): Promise<{ readonly runs: number }> {
   requireArguments(options, testFunction);
-  const folder = resolveFolder(options);
   const { from, to } = parseSeeds(options.seeds) ?? DEFAULT_SEEDS;
-  const { testcase } = openScenario(createBaseScenario(options), folder);
+  const { testcase } = openScenario(createBaseScenario(options), resolveFolder(options));
   const { goals = [] } = testcase.build(from).protocol?.program ?? {};
-  // Both sets shrink as runs proceed: `sometimes` goals that no run has reached, and expected checkers that
-  // have had nothing to judge.
+  // Both sets shrink as runs proceed: `sometimes` names that no run has reached, and expected checkers that
+  // have had nothing to check.
   const unreachedGoals = new Set([...goals, ...findTestGoals(testFunction)]);
-  const vacuousCheckers = new Set(Object.keys(options.expect ?? {}));
+  const idleCheckers = new Set(Object.keys(options.expect ?? {}));
   for (let seed = from; seed <= to; seed += 1) {
-    const built = withoutStoreWorkload(testcase.build(seed));
-    const startTick = options.faults === 'swarm' ? drawStartTick(built) : 0;
-    const run = await runWithTest(built, testFunction, startTick, {
+    const scenario = withoutUnusedParts(testcase.build(seed));
+    const startTick = options.faults === 'swarm' ? drawStartTick(scenario) : 0;
+    const run = await runWithTest(scenario, testFunction, startTick, {
       recordGoal: (goal) => unreachedGoals.delete(goal),
-      recordPassed: () => vacuousCheckers.delete('always'),
+      recordAlwaysPassed: () => idleCheckers.delete('always'),
     });
-    const { scenario } = run;
-    const judged = scenario.expectations.length === 0 ? undefined : judge(scenario, run.events);
-    for (const { checker, vacuous } of judged?.rows ?? [])
-      if (vacuous !== true) vacuousCheckers.delete(checker);
-    const failure =
-      run.thrown ?? (judged?.met === 'no' ? await sweepFailingSeed(scenario, options, folder) : undefined);
-    if (failure !== undefined)
-      throw await runInMacrotask(() =>
-        createSimulationError(scenario, toScenarioObject(scenario, options), failure.error),
-      );
+    for (const checker of await checkRun(run, options)) idleCheckers.delete(checker);
   }
-  if (vacuousCheckers.size > 0)
+  if (idleCheckers.size > 0)
     throw new Error(
-      `nothing to judge in any run, though the test expects it: ${[...vacuousCheckers].join(', ')}`,
+      `the test expects checks that had nothing to check in any run: ${[...idleCheckers].join(', ')}`,
     );
   // A single seed is usually run to debug a failure, so it need not reach every goal.
   if (to > from && unreachedGoals.size > 0)
     throw new Error(`no run reached ${[...unreachedGoals].join(', ')}`);
   return { runs: to - from + 1 };
+}
+
+/**
+ * Checks a run against its expectations, and returns the names of the checkers that had something to check.
+ * @throws SimulationError if one is not met, or if the test function or the protocol threw
+ */
+async function checkRun({ scenario, events, thrown }: TestRun, options: SimulateOptions): Promise<string[]> {
+  const fail = async (cause: unknown): Promise<never> => {
+    // Creating the error replays the run, which for services is impossible inside a promise callback.
+    throw await runInMacrotask(() =>
+      createSimulationError(scenario, toScenarioObject(scenario, options), cause),
+    );
+  };
+  const judged = scenario.expectations.length === 0 ? undefined : judge(scenario, events);
+  if (thrown !== undefined) return fail(thrown.error);
+  if (judged?.met === 'no') {
+    // A sweep of this one seed rejects with the failed checks and a shrunk scenario.
+    const seeds = [scenario.seed, scenario.seed] as const;
+    await sweepScenario(toScenarioObject(scenario, options), { seeds, folder: options.folder }).catch(fail);
+  }
+  return judged?.rows.flatMap(({ checker, vacuous }) => (vacuous === true ? [] : [checker])) ?? [];
 }
 
 /** Converts the options to the scenario that every run starts from, before the test adds its own acts. */
@@ -122,20 +134,17 @@ function toFaultFields(faults: SimulateOptions['faults']): Partial<Scenario> {
   return faults === undefined ? {} : { faults };
 }
 
-/**
- * Validates the arguments, since JavaScript callers can pass anything.
- * @throws UserError
- */
+/** Validates the arguments, since JavaScript callers can pass anything. */
 function requireArguments(options: unknown, testFunction: unknown): void {
   if (typeof options !== 'object' || options === null)
     throw badUsage(
-      `the options are ${typeof options}; allowed: an object, such as { nodes: 3, protocol: Replica }`,
+      `the options must be an object, such as { nodes: 3, protocol: Replica }, but are of type ${typeof options}`,
     );
-  rejectUnknownOptions(options, OPTIONS);
+  rejectUnknownOptions(options, KNOWN_OPTIONS);
   const { faults } = options as { readonly faults?: unknown };
   if (typeof faults === 'string' && faults !== 'swarm')
     throw badUsage(
-      `faults are ${JSON.stringify(faults)}; allowed: a list of faults, or "swarm", by which each seed draws its own`,
+      `faults are ${JSON.stringify(faults)}; allowed: a list of faults, or "swarm" for random faults`,
     );
   if (typeof testFunction !== 'function')
     throw badUsage(
@@ -145,9 +154,9 @@ function requireArguments(options: unknown, testFunction: unknown): void {
 
 /**
  * Picks the tick at which the test function starts. Swarm faults are far apart, and a short test would finish
- * before the first one, so with even seeds the test starts just before a fault begins or ends.
+ * before the first one, so with even-numbered seeds it starts just before a fault begins or ends.
  */
-function drawStartTick({ seed, acts, endTick }: BuiltScenario): number {
+function drawStartTick({ seed, acts, endTick }: InternalScenario): number {
   // If the test sets `end`, leave it at least half of the run.
   const faultTicks = acts.map(({ at }) => at).filter((at) => at > MAX_LEAD_TICKS && at < endTick / 2);
   if (seed % 2 === 1 || faultTicks.length === 0) return 0;
@@ -155,31 +164,15 @@ function drawStartTick({ seed, acts, endTick }: BuiltScenario): number {
   return random.pick('fault', faultTicks) - random.integer('lead', { min: 0, max: MAX_LEAD_TICKS });
 }
 
-/**
- * Drops the generated workload, which the test function replaces, and the store settings if a custom protocol
- * runs.
- */
-function withoutStoreWorkload(scenario: BuiltScenario): BuiltScenario {
+/** Drops the workload, which the test function replaces, and the store's settings if no store runs. */
+function withoutUnusedParts(scenario: InternalScenario): InternalScenario {
   const settings = scenario.protocol === undefined ? scenario.settings : {};
   return { ...scenario, settings, workload: undefined };
 }
 
-/** Reruns a failed seed as a sweep, to get a `SweepError` with the failed checks and a shrunk scenario. */
-async function sweepFailingSeed(
-  scenario: BuiltScenario,
-  options: SimulateOptions,
-  folder: string,
-): Promise<{ readonly error: unknown } | undefined> {
-  const { seed } = scenario;
-  return sweepScenario(toScenarioObject(scenario, options), { seeds: [seed, seed], folder }).then(
-    () => undefined,
-    (error: unknown) => ({ error }),
-  );
-}
-
 /** Converts a recorded run to a scenario object that reproduces it without the test function. */
-function toScenarioObject(built: BuiltScenario, { protocol }: SimulateOptions): Scenario {
+function toScenarioObject(scenario: InternalScenario, { protocol }: SimulateOptions): Scenario {
   // The round trip through JSON drops the fields that are `undefined`.
-  const fields = JSON.parse(JSON.stringify(formatFields(built, 'exact'))) as Scenario;
+  const fields = JSON.parse(JSON.stringify(formatFields(scenario, 'exact'))) as Scenario;
   return protocol === undefined ? fields : { ...fields, protocol };
 }

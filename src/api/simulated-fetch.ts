@@ -12,7 +12,7 @@ import type { ExternalResponse } from '../services/http/http-operation.ts';
 /** Connects `fetch` to the simulated hosts, which are identified by number. */
 export interface HostConnector {
   readonly isDown: (host: number) => boolean;
-  readonly send: (operation: Operation, host: number) => Promise<OperationResult>;
+  readonly sendOperation: (operation: Operation, host: number) => Promise<OperationResult>;
 }
 
 /** A request with its body in memory, so that it can be resent after a redirect. */
@@ -33,7 +33,7 @@ const MAX_REDIRECTS = 20;
  * (`shop`), whose running hosts are used round-robin.
  */
 export function createSimulatedFetch(scenario: Scenario, connector: HostConnector): typeof fetch {
-  const send = createSender(scenario, connector);
+  const sendOnce = createSender(scenario, connector);
   return async (input, init) => {
     const original = new Request(input, init);
     const { method, headers, signal, redirect } = original;
@@ -41,7 +41,7 @@ export function createSimulatedFetch(scenario: Scenario, connector: HostConnecto
     let request: BufferedRequest = { url: new URL(original.url), method, headers, body };
     for (let redirectCount = 0; redirectCount <= MAX_REDIRECTS; redirectCount += 1) {
       signal.throwIfAborted();
-      const response = await unlessAborted(send(request), signal);
+      const response = await unlessAborted(sendOnce(request), signal);
       const location = REDIRECT_STATUS_CODES.includes(response.status)
         ? response.headers.get('location')
         : null;
@@ -52,7 +52,7 @@ export function createSimulatedFetch(scenario: Scenario, connector: HostConnecto
           redirected: { value: redirectCount > 0 },
         });
       if (redirect === 'error') throw createFetchError('unexpected redirect');
-      request = redirectRequest(request, response.status, location);
+      request = createRedirectedRequest(request, response.status, location);
     }
     throw createFetchError('redirect count exceeded');
   };
@@ -64,42 +64,44 @@ function createSender(
   connector: HostConnector,
 ): (request: BufferedRequest) => Promise<Response> {
   const hostNames = formatHostNames(hosts);
-  /** Round-robin counter for each hostname. */
+  /** Round-robin counter for each name in a URL. */
   const requestCounts = new Map<string, number>();
-  /** @param refusingHosts hosts that already refused this request, and are skipped on retry */
-  const send = async (request: BufferedRequest, refusingHosts: readonly number[] = []): Promise<Response> => {
-    const { url } = request;
-    const { hostname } = url;
-    const matchingHosts = hosts.filter(
-      ({ process }, index) => process?.service === hostname || hostNames[index] === hostname,
+
+  /** Returns the next host for a service or host name, and whether there is another to fall back on. */
+  function chooseHost(name: string, refusingHosts: readonly number[]) {
+    const matching = hosts.filter(
+      ({ process }, index) => process?.service === name || hostNames[index] === name,
     );
-    const runningHosts = matchingHosts.filter(
+    const usable = matching.filter(
       ({ number }) => !connector.isDown(number) && !refusingHosts.includes(number),
     );
-    // If no host is running, send the request anyway, so that it fails as a refused connection.
-    const candidates = runningHosts.length > 0 ? runningHosts : matchingHosts;
-    const requestCount = requestCounts.get(hostname) ?? 0;
-    requestCounts.set(hostname, requestCount + 1);
+    // If no host is usable, send the request anyway, so that it fails as a refused connection.
+    const candidates = usable.length > 0 ? usable : matching;
+    const requestCount = requestCounts.get(name) ?? 0;
+    requestCounts.set(name, requestCount + 1);
     const host = candidates[requestCount % candidates.length];
-    if (host === undefined)
-      throw new TypeError(`there is no service or host ${hostname}; allowed: ${hostNames.join(', ')}`);
-    const port = Number(url.port || getServicePort(host));
-    const operation = encodeRequest(request, { isOtherPort: port !== getServicePort(host) });
-    const result = await connector.send(operation, host.number);
+    if (host !== undefined) return { host, hasFallback: usable.length > 1 };
+    throw new TypeError(`there is no service or host ${name}; allowed: ${hostNames.join(', ')}`);
+  }
+
+  return async function sendWithFailover(request, refusingHosts: readonly number[] = []): Promise<Response> {
+    const { host, hasFallback } = chooseHost(request.url.hostname, refusingHosts);
+    const port = Number(request.url.port || getServicePort(host));
+    const operation = toOperation(request, { isOtherPort: port !== getServicePort(host) });
+    const result = await connector.sendOperation(operation, host.number);
     if (result.kind === 'ok') return toResponse(JSON.parse(result.value ?? '') as ExternalResponse);
-    const hostName = hostNames[host.number - 1];
+    const name = hostNames[host.number - 1];
     // A refused request had no effect, so it is safe to retry on another host.
-    if (result.kind === 'failed' && runningHosts.length > 1)
-      return send(request, [...refusingHosts, host.number]);
+    if (result.kind === 'failed' && hasFallback)
+      return sendWithFailover(request, [...refusingHosts, host.number]);
     if (result.kind === 'failed')
-      throw createFetchError(`nothing listens at port ${port} of ${hostName}`, 'ECONNREFUSED');
-    if (connector.isDown(host.number)) throw createFetchError(`${hostName} is down`, 'ECONNRESET');
+      throw createFetchError(`nothing listens at port ${port} of ${name}`, 'ECONNREFUSED');
+    if (connector.isDown(host.number)) throw createFetchError(`${name} is down`, 'ECONNRESET');
     throw createFetchError(
-      `${hostName} has closed the connection, or sent no whole response in time`,
+      `${name} has closed the connection, or sent no whole response in time`,
       'ECONNRESET',
     );
   };
-  return send;
 }
 
 function getServicePort({ process }: Scenario['hosts'][number]): number {
@@ -107,7 +109,7 @@ function getServicePort({ process }: Scenario['hosts'][number]): number {
 }
 
 /** An operation has no field for a port, so one other than the service's own travels in the `host` header. */
-function encodeRequest(
+function toOperation(
   { url, method, headers, body }: BufferedRequest,
   { isOtherPort }: { readonly isOtherPort: boolean },
 ): Operation {
@@ -131,7 +133,11 @@ function toResponse({ status, headers: rawHeaders, body }: ExternalResponse): Re
 }
 
 /** Builds the follow-up request for a redirect, per "HTTP-redirect fetch" in the Fetch standard. */
-function redirectRequest(request: BufferedRequest, status: number, location: string): BufferedRequest {
+function createRedirectedRequest(
+  request: BufferedRequest,
+  status: number,
+  location: string,
+): BufferedRequest {
   const url = new URL(location, request.url);
   const headers = new Headers(request.headers);
   if (url.origin !== request.url.origin) for (const name of ['authorization', 'cookie']) headers.delete(name);

@@ -35,10 +35,7 @@ export interface SimulatedClient {
   update(key: string, value: string): Promise<ClientAnswer>;
   put(key: string, value: string): Promise<ClientAnswer>;
   delete(key: string): Promise<ClientAnswer>;
-  /**
-   * Compare-and-set: writes `value` if the key's value is `expected`. In both parameters, `null` means
-   * absent.
-   */
+  /** Compare-and-set: writes `value` if the key's value is `expected`. In both, `null` means absent. */
   cas(key: string, expected: string | null, value: string | null): Promise<ClientAnswer>;
   /** Returns a client that sends all requests to the given node. */
   at(node: number): SimulatedClient;
@@ -96,7 +93,7 @@ const MAX_SLEEP_TICKS = 100_000_000;
 export interface TestRun {
   /** A scenario that reproduces the run without the test function. */
   readonly scenario: Scenario;
-  /** Input for the checkers. Empty if the scenario has no expectations. */
+  /** Input for the checkers: all events but packets and timers. Empty if the scenario has no expectations. */
   readonly events: readonly RareEvent[];
   /** Set if the test function or the protocol threw. Boxed, because `undefined` can be thrown. */
   readonly thrown?: { readonly error: unknown };
@@ -111,7 +108,7 @@ export async function runWithTest(
   scenario: Scenario,
   testFunction: (world: SimulatedWorld) => unknown,
   startTick: number,
-  recorder: Pick<AssertionRecorder, 'recordGoal' | 'recordPassed'>,
+  recorder: Pick<AssertionRecorder, 'recordGoal' | 'recordAlwaysPassed'>,
 ): Promise<TestRun> {
   const events: RareEvent[] = [];
   const isJudged = scenario.expectations.length > 0;
@@ -143,6 +140,7 @@ export async function runWithTest(
   try {
     await run.play(() => isTestDone);
     await testDone;
+    // Ending plays ticks, which for services is impossible inside a promise callback.
     if (thrown === undefined) await runInMacrotask(() => run.end());
   } catch (error) {
     thrown = { error };
@@ -161,18 +159,18 @@ function createWorld(
   const nodes = hosts.map(({ number }) => number);
   const toNodeNumber = createNodeResolver(scenario);
   const sendOperation = createOperationSender(run, replyHandlers);
-  const sendForAnswer: SendForAnswer = async (operation, host) => ({
+  const sendWithTimeout: SendWithTimeout = async (operation, host) => ({
     value: null,
     ...(await sendOperation(operation, host, createTimeout(run, REQUEST_TIMEOUT_TICKS))),
   });
   return {
     seed,
     nodes,
-    client: createClient(sendForAnswer, toNodeNumber),
+    client: createClient(sendWithTimeout, toNodeNumber),
     hosts: formatHostNames(hosts),
     fetch: createSimulatedFetch(scenario, {
-      isDown: (host) => run.getIncarnation(host) === undefined,
-      send: (operation, host) => sendOperation(operation, host, watchConnection(run, host)),
+      isDown: (host) => run.getBootCount(host) === undefined,
+      sendOperation: (operation, host) => sendOperation(operation, host, createFetchTimeout(run, host)),
     }),
     now: () => run.now,
     sleep: async (ticks) => {
@@ -187,7 +185,7 @@ function hasServices({ hosts }: Scenario): boolean {
   return hosts[0]?.process !== undefined;
 }
 
-/** Returns a function that converts a `NodeName` to its number, and throws a `UserError` for an unknown one. */
+/** Returns a function that converts a `NodeName` to its number, and rejects an unknown one. */
 function createNodeResolver(scenario: Scenario): (node: NodeName) => number {
   const names = formatHostNames(scenario.hosts);
   const numbers = scenario.hosts.map(({ number }) => number);
@@ -197,7 +195,7 @@ function createNodeResolver(scenario: Scenario): (node: NodeName) => number {
       hasServices(scenario) && typeof node === 'string' ? names.indexOf(node) + 1 : (node as number);
     if (numbers.includes(number)) return number;
     const allowed = (hasServices(scenario) ? names : numbers).join(', ');
-    const hint = Array.isArray(node) ? ', not in a list' : '';
+    const hint = Array.isArray(node) ? ', as separate arguments instead of an array' : '';
     throw badUsage(`there is no node ${JSON.stringify(node)}; allowed: ${allowed}${hint}`);
   };
 }
@@ -251,16 +249,14 @@ function createTimeout(run: InteractiveRun, ticks: number): HasGivenUp {
   return () => run.now >= deadline;
 }
 
-/**
- * Gives up on an HTTP request when it times out, or when the host goes down or restarts after receiving it.
- */
-function watchConnection(run: InteractiveRun, host: number): HasGivenUp {
+/** Gives up on an HTTP request when it times out, or when the host stops or restarts after receiving it. */
+function createFetchTimeout(run: InteractiveRun, host: number): HasGivenUp {
   const hasTimedOut = createTimeout(run, FETCH_TIMEOUT_TICKS);
-  let receivingIncarnation: number | undefined;
+  let receivingBoot: number | undefined;
   return () => {
-    const incarnation = run.getIncarnation(host);
-    receivingIncarnation ??= incarnation;
-    return incarnation === undefined || incarnation !== receivingIncarnation || hasTimedOut();
+    const boot = run.getBootCount(host);
+    receivingBoot ??= boot;
+    return boot === undefined || boot !== receivingBoot || hasTimedOut();
   };
 }
 
@@ -271,10 +267,7 @@ type SendOperation = (
   hasGivenUp: HasGivenUp,
 ) => Promise<OperationResult>;
 
-/**
- * Creates a sender that schedules each operation as an act, and resolves at the end of the tick in which the
- * reply arrives.
- */
+/** Creates a sender that schedules each operation as an act, and resolves after the tick of its reply. */
 function createOperationSender(
   run: InteractiveRun,
   replyHandlers: Map<number, (result: OperationResult) => void>,
@@ -299,10 +292,7 @@ function createOperationSender(
   };
 }
 
-/**
- * Validates the groups of a partition. If there is only one, adds the remaining nodes as a second group.
- * @throws UserError
- */
+/** Validates the groups of a partition. If there is only one, adds the remaining nodes as a second. */
 function completeGroups(
   groups: readonly (readonly number[])[],
   nodes: readonly number[],
@@ -321,12 +311,12 @@ function completeGroups(
   return [...groups, otherNodes];
 }
 
-type SendForAnswer = (operation: Operation, host: number | undefined) => Promise<ClientAnswer>;
+type SendWithTimeout = (operation: Operation, host: number | undefined) => Promise<ClientAnswer>;
 
 /** @param host receives all requests; by default, any running host */
 function createClient(
-  sendOperation: SendForAnswer,
-  requireNode: (node: number) => number | undefined,
+  sendWithTimeout: SendWithTimeout,
+  toNodeNumber: (node: number) => number,
   host?: number,
 ): SimulatedClient {
   const send = async (operation: Readonly<Record<string, string | null>>): Promise<ClientAnswer> => {
@@ -339,7 +329,7 @@ function createClient(
         );
     }
     // The callers below build well-formed operations, and the loop has checked the values they were given.
-    return sendOperation(operation as unknown as Operation, host);
+    return sendWithTimeout(operation as unknown as Operation, host);
   };
   return {
     read: (key) => send({ kind: 'read', key }),
@@ -348,6 +338,6 @@ function createClient(
     put: (key, value) => send({ kind: 'put', key, value }),
     delete: (key) => send({ kind: 'delete', key }),
     cas: (key, expected, value) => send({ kind: 'cas', key, expected, value }),
-    at: (node) => createClient(sendOperation, requireNode, requireNode(node)),
+    at: (node) => createClient(sendWithTimeout, toNodeNumber, toNodeNumber(node)),
   };
 }

@@ -1,21 +1,21 @@
-import { repeatsOperation } from '../cli/explain/http-events.ts';
-import { formatEventLines, formatLeadUp } from '../cli/explain/lead-up.ts';
+import { isDuplicateNote } from '../cli/explain/http-events.ts';
+import { formatEvents, formatLeadUp } from '../cli/explain/lead-up.ts';
 import { findSignal } from '../explore/explain/signal-note.ts';
 import { runUntilFailure } from '../explore/failures.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
-import type { Scenario as BuiltScenario } from '../scenario/scenario.ts';
+import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
 import type { Scenario } from './scenario.ts';
 import { findCallerPosition } from './stack-frames.ts';
 import { formatCounterexample, SweepError } from './sweep-error.ts';
 
-/**
- * Thrown by `simulate` when a run fails. `cause` is the error from the test function, the protocol or a
- * check.
- */
+/** Limit on the activity events shown, and separately on the faults. More would bury the stack trace. */
+const MAX_EVENTS = 15;
+
+/** Thrown by `simulate` when a run fails. `cause` is the error of the test, the protocol or a check. */
 export class SimulationError extends Error {
   override readonly name = 'SimulationError';
   readonly seed: number;
@@ -32,49 +32,42 @@ export class SimulationError extends Error {
   }
 }
 
-/**
- * Creates the error for a failed run, replaying the run to show the last events.
- * @param built the recorded run in its internal form
- * @param scenario the same run as a public scenario object
- */
+/** Creates the error for a failed run, which is given in both its internal and its public form. */
 export function createSimulationError(
-  built: BuiltScenario,
+  internalScenario: InternalScenario,
   scenario: Scenario,
   cause: unknown,
 ): SimulationError {
-  const { title, seed } = built;
+  const { title, seed } = internalScenario;
   const lines = [
     `${title}: failed with seed ${seed}`,
-    ...formatCause(built, cause),
+    ...formatCause(internalScenario, cause),
     `reproduce: the same test with the option seeds: [${seed}, ${seed}]`,
   ];
   return new SimulationError(lines.join('\n'), seed, scenario, cause);
 }
 
 /** Formats a failed check with its shrunk scenario, and any other error with the events that preceded it. */
-function formatCause(built: BuiltScenario, cause: unknown): readonly string[] {
+function formatCause(internalScenario: InternalScenario, cause: unknown): readonly string[] {
   if (cause instanceof SweepError)
     return cause.failures.flatMap((failure) => [failure.why, ...formatCounterexample(failure)]);
-  const { message = String(cause), cause: reason } = (cause ?? {}) as Partial<Error>;
-  // `fetch failed` is uninformative without its cause.
-  const hasReason = cause instanceof TypeError && reason instanceof Error;
-  const events =
-    cause instanceof CustomProtocolError ? formatLeadUp(built, MAX_EVENTS, PLAIN) : formatLastEvents(built);
-  const position = cause instanceof CustomProtocolError ? undefined : findCallerPosition(cause);
-  return [
-    hasReason ? `${message}: ${reason.message}` : message,
-    ...(position === undefined ? [] : [`at ${position}`]),
-    ...(events.length === 0 ? [] : ['what happened last:', ...events]),
-  ];
+  if (cause instanceof CustomProtocolError)
+    return [cause.message, ...withHeading(formatLeadUp(internalScenario, MAX_EVENTS, PLAIN))];
+  const { message = String(cause) } = (cause ?? {}) as Partial<Error>;
+  // The `TypeError` of `fetch` only says `fetch failed`. The reason is in its own cause.
+  const detail = cause instanceof TypeError && cause.cause instanceof Error ? `: ${cause.cause.message}` : '';
+  const position = findCallerPosition(cause);
+  const location = position === undefined ? [] : [`at ${position}`];
+  return [message + detail, ...location, ...withHeading(formatLastEvents(internalScenario))];
 }
 
-/**
- * Limit on the activity events shown, and separately on the fault events. More would bury the stack trace.
- */
-const MAX_EVENTS = 15;
+function withHeading(eventLines: readonly string[]): readonly string[] {
+  return eventLines.length === 0 ? [] : ['what happened last:', ...eventLines];
+}
+
 /** Events that occur in every run, and are not worth showing. */
 const ROUTINE_EVENTS: readonly RareEvent['kind'][] = ['host-created', 'surveyed'];
-/** Events that change the environment of the nodes, as opposed to client and node activity. */
+/** Events that change the environment of the nodes. Crashes and pauses count as activity of the nodes. */
 const FAULT_EVENTS: readonly RareEvent['kind'][] = [
   'fault-installed',
   'fault-removed',
@@ -84,18 +77,19 @@ const FAULT_EVENTS: readonly RareEvent['kind'][] = [
   'loss-changed',
 ];
 
-function formatLastEvents(built: BuiltScenario): readonly string[] {
+/** Replays the run, and formats its last events apart from packets and timers. */
+function formatLastEvents(internalScenario: InternalScenario): readonly string[] {
   const events: RareEvent[] = [];
-  runUntilFailure(() => simulate(built, new Recorder({ onRareEvent: (event) => void events.push(event) })));
-  const notableEvents = events.filter(
-    (event) => !ROUTINE_EVENTS.includes(event.kind) && !repeatsOperation(event),
+  runUntilFailure(() =>
+    simulate(internalScenario, new Recorder({ onRareEvent: (event) => void events.push(event) })),
   );
-  return formatEventLines(selectRecentEvents(notableEvents), built, PLAIN);
+  const notableEvents = events.filter(
+    (event) => !ROUTINE_EVENTS.includes(event.kind) && !isDuplicateNote(event),
+  );
+  return formatEvents(selectRecentEvents(notableEvents), internalScenario, PLAIN);
 }
 
-/**
- * Selects the most recent client and node activity, plus the faults that were active at any time during it.
- */
+/** Selects the most recent activity of clients and nodes, plus the faults that were active during it. */
 function selectRecentEvents(events: readonly RareEvent[]): readonly RareEvent[] {
   const activity = events.filter(({ kind }) => !FAULT_EVENTS.includes(kind)).slice(-MAX_EVENTS);
   const firstIndex = activity[0] === undefined ? 0 : events.indexOf(activity[0]);
@@ -105,9 +99,9 @@ function selectRecentEvents(events: readonly RareEvent[]): readonly RareEvent[] 
   return events.filter((event) => selectedEvents.has(event));
 }
 
-/** Returns the events that started a fault which is still active after the last of `events`. */
+/** Returns the events that started a fault, crash or pause which still lasts after the last of `events`. */
 function findActiveFaults(events: readonly RareEvent[]): readonly RareEvent[] {
-  // Keyed by what is affected (a link fault, a process, a clock, a disk), so a later event replaces an earlier one.
+  // Keyed by what is affected (a link, process, clock or disk), so a later event replaces an earlier one.
   const activeFaults = new Map<string, RareEvent>();
   for (const event of events) {
     if (event.kind === 'healed') activeFaults.clear();
@@ -117,6 +111,7 @@ function findActiveFaults(events: readonly RareEvent[]): readonly RareEvent[] {
       activeFaults.delete(`process ${event.node}`);
     else if (event.kind === 'host-crashed' || event.kind === 'host-paused')
       activeFaults.set(`process ${event.node}`, event);
+    // A signal such as SIGTERM may have stopped a service. It has no event of its own, only a log note.
     else if (event.kind === 'noted' && findSignal(event) !== undefined)
       activeFaults.set(`process ${event.node}`, event);
     else if (FAULT_EVENTS.includes(event.kind))

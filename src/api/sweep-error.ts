@@ -8,6 +8,7 @@ import type { Scenario } from './scenario.ts';
 export interface SweepSummary {
   /** The title of the scenario. */
   readonly title: string;
+  /** Number of finished runs. */
   readonly runs: number;
   /** Number of runs that did not pass. */
   readonly failed: number;
@@ -30,10 +31,7 @@ export interface SweepFailure {
   readonly count: number;
   /** The command that reproduces the first of `seeds`. */
   readonly command: string;
-  /**
-   * The smallest scenario found that fails in the same way, ready for `run`. `undefined` if it was not
-   * shrunk.
-   */
+  /** The smallest scenario found that fails in the same way, ready for `run`, if it was shrunk. */
   readonly shrunk: Scenario | undefined;
   /** `shrunk` as the text of a scenario file. */
   readonly text: string | undefined;
@@ -45,10 +43,7 @@ const MAX_SEEDS_SHOWN = 5;
 /** Matches the top-level scenario fields that are only documentation. */
 const DESCRIPTIVE_FIELD = /^(why|source|remarks):/;
 
-/**
- * Thrown by `sweep` when not every run passed. The message describes the first few failures; `failures` has
- * all of them.
- */
+/** Thrown by `sweep` if a run did not pass. The message shows a few failures; `failures` has all. */
 export class SweepError extends Error {
   override readonly name = 'SweepError';
   readonly summary: SweepSummary;
@@ -73,6 +68,7 @@ export const MAX_FAILURES_SHOWN = 3;
 
 function formatHeadline({ title, runs, failed }: SweepSummary): string {
   if (runs === 0) return `${title}: undecided, because no run finished in time`;
+  // No run failed, so the error is about a check that had nothing to judge in any of them.
   return failed === 0
     ? `${title}: undecided after ${count(runs, 'run')}`
     : `${title}: ${failed} of ${count(runs, 'run')} did not pass`;

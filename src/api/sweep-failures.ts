@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { formatLeadUp } from '../cli/explain/lead-up.ts';
-import { computeDigest } from '../cli/run/simulate-run.ts';
 import { canShrink } from '../cli/sweep/shrink-failures.ts';
 import type { ShrinkResult } from '../cli/sweep/shrink-in-worker.ts';
 import { shrinkInWorker, shrinkSeed } from '../cli/sweep/shrink-in-worker.ts';
@@ -8,12 +7,14 @@ import { recordRun } from '../explore/explain/recording.ts';
 import { parseFingerprint } from '../explore/fingerprint.ts';
 import { SOMETIMES_PREFIX } from '../hosted/globals/define-assertions.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
+import { simulate } from '../hosted/simulate.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
 import { readYaml } from '../scenario/file/yaml-text.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { FailureGroup, TestcaseSummary } from '../sweep/summary.ts';
 import { STUCK_WORKER } from '../sweep/worker-pool.ts';
-import { formatEvents } from './explain.ts';
+import { Recorder } from '../trace/recorder.ts';
+import { formatFailureEvents } from './explain.ts';
 import type { OpenedScenario } from './open.ts';
 import { DEFAULT_FILE_NAME, openScenario } from './open.ts';
 import type { Scenario } from './scenario.ts';
@@ -32,9 +33,9 @@ const IN_PROCESS_SHRINK_TIMEOUT_MS = 2_000;
  * Converts the summary of a sweep to the public `SweepFailure` list: one entry per failure group, the first
  * few with a shrunk scenario, followed by one per check that had nothing to judge in any run.
  */
-export async function describeFailures(
+export async function shrinkAndDescribeFailures(
   opened: OpenedScenario,
-  { groups, unjudged: vacuousClaims, runs }: TestcaseSummary,
+  { groups, unjudged: idleChecks, runs: runCount }: TestcaseSummary,
   signal: AbortSignal | undefined,
 ): Promise<readonly SweepFailure[]> {
   const shrinkResults = await Promise.all(
@@ -44,46 +45,45 @@ export async function describeFailures(
         : undefined,
     ),
   );
+  // Describing a failure reruns it, which for services is impossible inside a promise callback.
   return runInMacrotask(() => [
-    ...groups.map((group, index): SweepFailure => {
-      const { seeds, count, failure } = group;
-      const [seed = 0] = seeds;
-      const text = shrinkResults[index]?.text;
-      const shrunkScenario = text === undefined ? undefined : parseScenarioText(text, opened);
-      return {
-        why: describeReason(opened, seed, failure),
-        seeds,
-        count,
-        command: opened.commandFor(seed),
-        shrunk: shrunkScenario,
-        text,
-        story:
-          shrunkScenario === undefined
-            ? undefined
-            : describeEvents(shrunkScenario, opened.folder, parseFingerprint(failure).checker),
-      };
-    }),
-    ...vacuousClaims.map((claim) => ({
-      why: claim.startsWith(SOMETIMES_PREFIX)
-        ? `${claim}: no run reached it`
-        : `${claim} is undecided: there was nothing to judge under any seed`,
-      seeds: [],
-      count: runs,
-      command: opened.commandFor(opened.testcase.seed),
-      shrunk: undefined,
-      text: undefined,
-      story: undefined,
-    })),
+    ...groups.map((group, index) => describeGroup(opened, group, shrinkResults[index]?.text)),
+    ...idleChecks.map((name) => describeIdleCheck(opened, name, runCount)),
   ]);
+}
+
+function describeGroup(
+  opened: OpenedScenario,
+  group: FailureGroup,
+  shrunkYaml: string | undefined,
+): SweepFailure {
+  const { seeds, count, failure: fingerprint } = group;
+  const [seed = 0] = seeds;
+  const shrunk = shrunkYaml === undefined ? undefined : parseScenarioText(shrunkYaml, opened);
+  const why = describeReason(opened, seed, fingerprint);
+  const story = shrunk && describeEvents(shrunk, opened.folder, parseFingerprint(fingerprint).checker);
+  return { why, seeds, count, command: opened.commandFor(seed), shrunk, text: shrunkYaml, story };
+}
+
+function describeIdleCheck(
+  { testcase, commandFor }: OpenedScenario,
+  name: string,
+  count: number,
+): SweepFailure {
+  const why = name.startsWith(SOMETIMES_PREFIX)
+    ? `${name}: no run reached it`
+    : `${name} is undecided: there was nothing to judge under any seed`;
+  const command = commandFor(testcase.seed);
+  return { why, seeds: [], count, command, shrunk: undefined, text: undefined, story: undefined };
 }
 
 /** Shrinks the first seed of a failure group. Returns `undefined` if nothing smaller was found in time. */
 async function shrinkGroup(
   { testcase, folder, inProcessProtocol }: OpenedScenario,
-  { failure, seeds: [seed = 0] }: FailureGroup,
+  { failure: fingerprint, seeds: [seed = 0] }: FailureGroup,
   signal: AbortSignal | undefined,
 ): Promise<ShrinkResult | undefined> {
-  const { checker } = parseFingerprint(failure);
+  const { checker } = parseFingerprint(fingerprint);
   const plan = { seed, checker, path: join(folder, DEFAULT_FILE_NAME), runs: MAX_SHRINK_RUNS };
   if (inProcessProtocol !== undefined)
     return shrinkSeed(testcase, { ...plan, timeMs: IN_PROCESS_SHRINK_TIMEOUT_MS });
@@ -96,17 +96,14 @@ async function shrinkGroup(
   );
 }
 
-/**
- * Runs a shrunk scenario and formats the events that lead to its failure or, if the protocol throws, the last
- * events before the error.
- */
+/** Runs a shrunk scenario, and formats the events that lead to its failure or to its protocol's error. */
 function describeEvents(shrunkScenario: Scenario, folder: string, checker: string): string | undefined {
   const { testcase } = openScenario(shrunkScenario, folder);
   const scenario = testcase.build(testcase.seed);
   try {
     const recording = recordRun(scenario);
     const row = recording.judged.rows.find((judgedRow) => judgedRow.checker === checker);
-    return row === undefined ? undefined : formatEvents(recording, row, MAX_STORY_LINES).join('\n');
+    return row === undefined ? undefined : formatFailureEvents(recording, row, MAX_STORY_LINES).join('\n');
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
     return formatLeadUp(scenario, MAX_STORY_LINES, PLAIN).join('\n');
@@ -117,13 +114,13 @@ function describeEvents(shrunkScenario: Scenario, folder: string, checker: strin
  * Returns a readable reason for a failure fingerprint. Fingerprints omit numbers so that similar failures
  * group together, so for a protocol error this reruns the seed to get the original message.
  */
-function describeReason({ testcase }: OpenedScenario, seed: number, failure: string): string {
-  const { checker, reason } = parseFingerprint(failure);
+function describeReason({ testcase }: OpenedScenario, seed: number, fingerprint: string): string {
+  const { checker, reason } = parseFingerprint(fingerprint);
   if (checker === 'crash' && reason === STUCK_WORKER) return 'a run did not end within the timeout';
-  if (checker !== 'protocol') return failure;
+  if (checker !== 'protocol') return fingerprint;
   try {
-    computeDigest(testcase.build(seed));
-    return failure;
+    simulate(testcase.build(seed), new Recorder());
+    return fingerprint;
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
     return `protocol: ${error.message}`;

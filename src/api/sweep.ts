@@ -1,6 +1,6 @@
 /** Implements the library's `sweep`: runs one scenario under many seeds. */
 import { availableParallelism } from 'node:os';
-import { parseDuration } from '../cli/parse-number.ts';
+import { MAX_DURATION_MS, MAX_WORKERS, parseDuration } from '../cli/parse-number.ts';
 import { computeDigest } from '../cli/run/simulate-run.ts';
 import { defaultSeeds } from '../cli/sweep/resume.ts';
 import { createLocalExecutor } from '../cli/sweep/spawn-worker.ts';
@@ -17,13 +17,10 @@ import { openScenario } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
 import type { SweepSummary } from './sweep-error.ts';
 import { SweepError } from './sweep-error.ts';
-import { describeFailures } from './sweep-failures.ts';
+import { shrinkAndDescribeFailures } from './sweep-failures.ts';
 
 export interface SweepOptions {
-  /**
-   * A number of seeds starting at 1, or a `[first, last]` range. Default: 1000 or, if `time` is set, as many
-   * as fit.
-   */
+  /** A number of seeds starting at 1, or `[first, last]`. Default: 1000, or with `time` as many as fit. */
   readonly seeds?: number | readonly [first: number, last: number] | undefined;
   /** Number of worker processes. Default: one per core. */
   readonly workers?: number | undefined;
@@ -49,10 +46,7 @@ export interface SweepProgress {
 }
 
 const DEFAULT_RUN_TIMEOUT_MS = 60_000;
-const MAX_WORKERS = 1024;
-/** The longest delay that `setTimeout` supports. */
-const MAX_TIMER_MS = 2 ** 31 - 1;
-const OPTIONS: Readonly<Record<keyof SweepOptions, true>> = {
+const KNOWN_OPTIONS: Readonly<Record<keyof SweepOptions, true>> = {
   seeds: true,
   workers: true,
   time: true,
@@ -62,6 +56,7 @@ const OPTIONS: Readonly<Record<keyof SweepOptions, true>> = {
   folder: true,
 };
 
+/** @throws SweepError if a run did not pass, a check had nothing to judge, or no run finished in time */
 export async function sweepScenario(source: ScenarioSource, options: SweepOptions): Promise<SweepSummary> {
   const {
     signal,
@@ -69,52 +64,46 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
     workers = availableParallelism(),
     timeout = DEFAULT_RUN_TIMEOUT_MS,
   } = options;
-  rejectUnknownOptions(options, OPTIONS);
+  rejectUnknownOptions(options, KNOWN_OPTIONS);
   signal?.throwIfAborted();
   requireInteger('workers', workers, 1, MAX_WORKERS);
-  requireInteger('timeout', timeout, 1, MAX_TIMER_MS);
-  const timeMs = parseTimeLimit(options);
-  const seeds = parseSeeds(options.seeds) ?? defaultSeeds(timeMs);
+  requireInteger('timeout', timeout, 1, MAX_DURATION_MS);
+  const timeLimitMs = parseTimeLimit(options);
+  const seeds = parseSeeds(options.seeds) ?? defaultSeeds(timeLimitMs);
   const opened = openScenario(source, resolveFolder(options));
   const { testcase, inProcessProtocol } = opened;
   if (inProcessProtocol !== undefined) requireDeterministic(opened, seeds.from);
-  const { testcases, ended } = await sweep({
+
+  const { testcases, ended: endReason } = await sweep({
     testcaseCount: 1,
     seeds,
     workers,
-    timeMs,
+    timeMs: timeLimitMs,
     executor:
       inProcessProtocol === undefined
         ? createLocalExecutor([testcase], { workers, runTimeoutMs: timeout, stderr: 'ignore' })
-        : createInThreadExecutor((_, seed) => runSeed(testcase, seed)),
+        : createInProcessExecutor((_, seed) => runSeed(testcase, seed)),
     stop: signal ?? new AbortController().signal,
     // The library's sweeps cannot be resumed, so they keep no journal.
     journal: { add: () => {} },
     previous: undefined,
     onProgress: ({ done, planned, failed }) => onProgress({ done, wanted: planned, failed }),
   });
+
   signal?.throwIfAborted();
   const testcaseSummary = must(testcases[0], 'summary');
   const { title } = testcase.build(seeds.from);
   const { runs, held: passedCount, digest } = testcaseSummary;
-  const summary = {
-    title,
-    runs,
-    failed: runs - passedCount,
-    // An aborted sweep has already thrown.
-    ended: ended === 'time' ? ended : 'finished',
-    digest,
-  } as const;
-  const failures = await describeFailures(opened, testcaseSummary, signal);
+  // An aborted sweep has already thrown.
+  const ended = endReason === 'time' ? 'time' : 'finished';
+  const summary: SweepSummary = { title, runs, failed: runs - passedCount, ended, digest };
+  const failures = await shrinkAndDescribeFailures(opened, testcaseSummary, signal);
   signal?.throwIfAborted();
   if (failures.length > 0 || runs === 0) throw new SweepError(summary, failures);
   return summary;
 }
 
-/**
- * Rejects a nondeterministic protocol before the sweep starts.
- * @throws UserError
- */
+/** Throws a `UserError` for a nondeterministic protocol, before the sweep starts. */
 function requireDeterministic({ testcase }: OpenedScenario, seed: number): void {
   const scenario = testcase.build(seed);
   try {
@@ -132,10 +121,10 @@ function parseTimeLimit({ time }: SweepOptions): number | undefined {
 }
 
 /**
- * Creates an executor that runs all batches on this thread, for inline protocols, which cannot be sent to
- * worker processes. It yields to the event loop after each progress report.
+ * Creates an executor that runs all batches in this process, for protocols that cannot be sent to workers. It
+ * yields to the event loop after each progress report.
  */
-function createInThreadExecutor(run: RunSeed): Executor {
+function createInProcessExecutor(run: RunSeed): Executor {
   return (backlog, onResult) => {
     let isStopped = false;
     const runAll = async (): Promise<void> => {

@@ -1,13 +1,14 @@
 /** Workarounds for the quirks of yargs, which `command-line.ts` applies before and after parsing. */
 import { badUsage } from './user-error.ts';
 
-/**
- * Prefix for operands after `--`, so that yargs does not parse them as flags. A real argument cannot contain
- * NUL.
- */
+/** Prefix for operands after `--`, so that yargs does not parse them as flags. No real argument has a NUL. */
 const OPERAND_MARK = '\0';
 /** Operands that are paths. All others, such as keys and values, are passed on exactly as typed. */
 const PATH_OPERANDS = ['testcases', 'testcase', 'scenario', 'run', 'history', 'file'];
+/** Operands that take several values. */
+const REPEATABLE_OPERANDS = ['_', 'testcases', 'names', 'history', 'args'];
+/** Placeholder for the operand `-`, which yargs would drop. */
+export const STANDARD_INPUT = '/dev/stdin';
 
 /** Removes `--` from the arguments, and prefixes each operand after it with `OPERAND_MARK`. */
 export function markOperands(args: readonly string[]): string[] {
@@ -32,51 +33,34 @@ export function restoreOperands(flags: Record<string, unknown>): void {
 }
 
 /** Removes every `OPERAND_MARK` from `text`, such as an error message from yargs. */
-export function removeMarks(text: string): string {
+export function removeOperandMarks(text: string): string {
   return text.replaceAll(OPERAND_MARK, '');
 }
 
 function restoreOperand(text: string, isPath: boolean): string {
-  const operand = removeMarks(text);
-  return isPath && text !== operand && operand.startsWith('-') ? `./${operand}` : operand;
+  const operand = removeOperandMarks(text);
+  const wasMarked = text !== operand;
+  return isPath && wasMarked && operand.startsWith('-') ? `./${operand}` : operand;
 }
 
-/** Operands that take several values. */
-const REPEATABLE_OPERANDS = ['_', 'testcases', 'names', 'history', 'args'];
-
-/**
- * Throws if a flag is given more than once, which yargs would turn into an array. Returns `true` for
- * `yargs.check`.
- */
+/** Throws if a flag is repeated, which yargs would turn into an array. Returns `true` for `yargs.check`. */
 export function checkRepeatedFlags(flags: object): true {
   for (const [name, value] of Object.entries(flags)) {
     if (Array.isArray(value) && !REPEATABLE_OPERANDS.includes(name))
-      throw badUsage(`--${name} is given ${value.length} times; allowed is once`);
+      throw badUsage(`--${name} is given ${value.length} times; give it only once`);
   }
   return true;
 }
 
-/** A yargs method that is missing from its type declarations. */
-export interface OptionsSource {
-  readonly getOptions: () => unknown;
+/** The flags that the current command accepts. yargs has this table, but its type declarations omit it. */
+export interface FlagTable {
+  /** All flags, by name. */
+  readonly key: Readonly<Record<string, unknown>>;
+  /** The names of the boolean flags. */
+  readonly boolean: readonly string[];
 }
 
-/** Extracts the names of all flags, and of the boolean flags (switches), from the result of `getOptions`. */
-export function listFlags(options: unknown): {
-  readonly names: readonly string[];
-  readonly switches: readonly string[];
-} {
-  const { key: flagsByName, boolean: switches } = options as {
-    readonly key: Readonly<Record<string, unknown>>;
-    readonly boolean: readonly string[];
-  };
-  return { names: Object.keys(flagsByName), switches };
-}
-
-/**
- * Throws if a boolean flag has a value other than `true` or `false`, which yargs would silently read as
- * false.
- */
+/** Throws if a boolean flag has a value other than `true` or `false`. yargs would read it as false. */
 export function checkSwitches(args: readonly string[], switchNames: readonly string[]): void {
   for (const arg of args) {
     // Matches `--name=value` and `--no-name=value`. `flag` is everything before the `=`.
@@ -86,16 +70,10 @@ export function checkSwitches(args: readonly string[], switchNames: readonly str
   }
 }
 
-/**
- * For `check`, replaces the operand `-`, which yargs would drop, with `STANDARD_INPUT`. A `-` after
- * `--absent` or `--initial` is a flag value and is kept.
- */
-export function nameStandardInput(args: readonly string[]): readonly string[] {
+/** For `check`, replaces each `-` with `STANDARD_INPUT`, unless it is the value of a flag. */
+export function replaceDashWithStdin(args: readonly string[]): readonly string[] {
   if (args[0] !== 'check') return args;
   return args.map((arg, i) =>
     arg === '-' && !/^--(absent|initial)$/.test(args[i - 1] ?? '') ? STANDARD_INPUT : arg,
   );
 }
-
-/** Placeholder for the operand `-`. */
-export const STANDARD_INPUT = '/dev/stdin';

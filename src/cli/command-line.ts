@@ -1,21 +1,20 @@
 import { existsSync } from 'node:fs';
-import type { CommandModule } from 'yargs';
+import type { Argv, CommandModule } from 'yargs';
 import yargs from 'yargs';
 import { findSimilarName } from '../lib/similar-name.ts';
-import type { OptionsSource } from './arguments.ts';
+import type { FlagTable } from './arguments.ts';
 import {
   checkRepeatedFlags,
   checkSwitches,
-  listFlags,
   markOperands,
-  nameStandardInput,
-  removeMarks,
+  removeOperandMarks,
+  replaceDashWithStdin,
   restoreOperands,
 } from './arguments.ts';
 import { restoreCommand, snapshotCommand } from './commands/backup.ts';
 import { checkCommand } from './commands/check.ts';
 import {
-  createPageCommand,
+  createStatusCommand,
   deleteCommand,
   getCommand,
   putCommand,
@@ -41,7 +40,7 @@ import { serveCommand } from './commands/serve.ts';
 import { shrinkCommand } from './commands/shrink.ts';
 import { sweepCommand, sweepWorkerCommand } from './commands/sweep.ts';
 import { tortureCommand } from './commands/torture.ts';
-import { verifyCommand, witnessCommand } from './commands/verify.ts';
+import { observeRunCommand, verifyCommand } from './commands/verify.ts';
 import { workerCommand } from './commands/worker.ts';
 import type { ExitStatus } from './exit-status.ts';
 import { EXIT } from './exit-status.ts';
@@ -68,7 +67,7 @@ const COMMANDS: readonly Command[] = [
   explainCommand,
   replayCommand,
   playCommand,
-  witnessCommand,
+  observeRunCommand,
   tortureCommand,
   maelstromCommand,
   clusterCommand,
@@ -77,15 +76,22 @@ const COMMANDS: readonly Command[] = [
   putCommand,
   deleteCommand,
   watchCommand,
-  createPageCommand('status', 'show the state of a node'),
-  createPageCommand('nodes', 'list the nodes of a running cluster'),
-  createPageCommand('ring', 'show which node owns how much of the ring'),
+  createStatusCommand('status', 'show the state of a node'),
+  createStatusCommand('nodes', 'list the nodes of a running cluster'),
+  createStatusCommand('ring', 'show which node owns how much of the ring'),
   healthCommand,
   addNodeCommand,
   removeNodeCommand,
   snapshotCommand,
   restoreCommand,
   shellCommand,
+];
+
+/** The names of the commands that `--help` lists. A command without a description is hidden. */
+const VISIBLE_COMMAND_NAMES = [
+  ...COMMANDS.filter(({ describe }) => describe !== false).map(getCommandName),
+  'help',
+  'schema',
 ];
 
 /** Stop yargs from converting numbers. Each command parses its own, and checks their range. */
@@ -100,35 +106,49 @@ const EXIT_STATUS_HELP = `Exit status: 0 all claims hold, 1 one does not, 2 unde
 
 /**
  * Parses a command line with yargs, runs the selected command, and returns its exit status.
- * @param onCommand called with each command's yargs module as it is registered
+ * @param onCommand called with each command's yargs module, so that the docs can be generated from them
  * @throws UserError if the command line is invalid, and whatever the command throws
  */
 export async function runCommandLine(
   args: readonly string[],
   onCommand: (module: CommandModule<GlobalFlags, never>) => void = () => {},
 ): Promise<ExitStatus> {
+  // yargs would misread `-`, and operands after `--`, so they are disguised until it has parsed them.
+  const markedArgs = markOperands(replaceDashWithStdin(expandHelpCommand(args)));
+  rejectMisplacedCommand(markedArgs);
+  const parser = createParser(markedArgs);
   let status: ExitStatus = EXIT.holds;
-  const commandNames: string[] = [];
-  const parser = yargs([])
-    .scriptName(applicationCommand())
-    .parserConfiguration(PARSER_CONFIGURATION)
-    .detectLocale(false)
-    .option('color', { type: 'boolean', defaultDescription: 'on a terminal', describe: 'colour the output' });
-  for (const { run, ...declaration } of [...COMMANDS, createHelpCommand(commandNames), schemaCommand]) {
+  for (const { run, ...declaration } of [
+    ...COMMANDS,
+    createHelpCommand(VISIBLE_COMMAND_NAMES),
+    schemaCommand,
+  ]) {
     const module: CommandModule<GlobalFlags, never> = {
       ...declaration,
       handler: async (flags) => {
         status = await run(flags);
       },
     };
-    if (declaration.describe !== false) commandNames.push(getCommandName(declaration));
     onCommand(module);
     parser.command(module);
   }
-  parser
-    // yargs passes its option table as the second argument, although its types declare aliases there.
-    .check((flags, options: unknown) => {
-      checkSwitches(markedArgs, listFlags(options).switches);
+  // With a callback, yargs passes the help or version text instead of printing it.
+  await parser.parseAsync(markedArgs, {}, (_error, _flags, printed) => {
+    if (printed !== '') out.line(printed);
+  });
+  return status;
+}
+
+/** Creates a parser without commands, which throws its complaints about `args` as a `UserError`. */
+function createParser(args: readonly string[]): Argv<GlobalFlags> {
+  const parser: Argv<GlobalFlags> = yargs([])
+    .scriptName(applicationCommand())
+    .parserConfiguration(PARSER_CONFIGURATION)
+    .detectLocale(false)
+    .option('color', { type: 'boolean', defaultDescription: 'on a terminal', describe: 'colour the output' })
+    // The second argument is the flag table, although the types of yargs declare aliases there.
+    .check((flags, table: unknown) => {
+      checkSwitches(args, (table as FlagTable).boolean);
       return checkRepeatedFlags(flags);
     })
     .middleware(restoreOperands)
@@ -138,25 +158,17 @@ export async function runCommandLine(
     .epilogue(EXIT_STATUS_HELP)
     .wrap(HELP_COLUMNS)
     .exitProcess(false);
-  parser.fail((message: string | null, error: Error | undefined) => {
+  return parser.fail((message: string | null, error: Error | undefined) => {
     // yargs also calls this for errors thrown by commands. Its own usage errors are named YError.
     if (error !== undefined && error.name !== 'YError') throw error;
-    const flags = listFlags((parser as object as OptionsSource).getOptions()).names;
-    const [firstArg = ''] = markedArgs;
+    const flags = Object.keys((parser as object as { getOptions(): FlagTable }).getOptions().key);
+    const [firstArg = ''] = args;
     // After an unknown command, yargs complains about its flags, which the default command does not have.
-    const problem = isUnknownCommand(firstArg, commandNames)
+    const problem = isUnknownCommand(firstArg)
       ? `there is no command or testcase called ${firstArg}`
-      : formatUsageError(removeMarks(message ?? error?.message ?? ''), { args: markedArgs, flags });
-    throw badUsage(`${problem}; for help: ${formatHelpCommand(markedArgs, commandNames)}`);
+      : formatUsageError(removeOperandMarks(message ?? error?.message ?? ''), { args, flags });
+    throw badUsage(`${problem}; for help: ${formatHelpCommand(args)}`);
   });
-  // This needs the complete `commandNames`. The callbacks above only read it during parsing.
-  const markedArgs = markOperands(nameStandardInput(expandHelpCommand(args, commandNames)));
-  checkCommandName(markedArgs, commandNames);
-  // With a callback, yargs passes the help or version text instead of printing it.
-  await parser.parseAsync(markedArgs, {}, (_error, _flags, printed) => {
-    if (printed !== '') out.line(printed);
-  });
-  return status;
 }
 
 /** Returns a command's name without its parameters, such as `run` for `run [testcases..]`. */
@@ -167,40 +179,37 @@ function getCommandName({ command }: Pick<Command, 'command'>): string {
 }
 
 /** Returns the `--help` invocation for the command in `args`, or for the whole program if there is none. */
-function formatHelpCommand(args: readonly string[], commandNames: readonly string[]): string {
-  const command = args.find((arg) => commandNames.includes(arg));
+function formatHelpCommand(args: readonly string[]): string {
+  const command = args.find((arg) => VISIBLE_COMMAND_NAMES.includes(arg));
   return [applicationCommand(), ...(command === undefined ? [] : [command]), '--help'].join(' ');
 }
 
 /** Rewrites `help sweep` to `sweep --help`, and a bare `help` to `--help`. */
-function expandHelpCommand(args: readonly string[], commandNames: readonly string[]): readonly string[] {
+function expandHelpCommand(args: readonly string[]): readonly string[] {
   const [first, topic = '', ...rest] = args;
   if (first === 'help' && args.length === 1) return ['--help'];
-  return first === 'help' && commandNames.includes(topic) ? [topic, '--help', ...rest] : args;
+  return first === 'help' && VISIBLE_COMMAND_NAMES.includes(topic) ? [topic, '--help', ...rest] : args;
 }
 
-/**
- * Throws if the command is misspelled or is not the first argument. Otherwise the default command would take
- * it for a testcase path.
- */
-function checkCommandName(args: readonly string[], commandNames: readonly string[]): void {
+/** Throws if the command is misspelled or not first. The default command would take it for a testcase. */
+function rejectMisplacedCommand(args: readonly string[]): void {
   const [firstArg = ''] = args;
-  if (firstArg.startsWith('-') || commandNames.includes(firstArg)) return;
+  if (firstArg.startsWith('-') || VISIBLE_COMMAND_NAMES.includes(firstArg)) return;
   // A word is not a command if it is the value of a flag, or the name of an existing file.
   const misplacedCommand = args.find(
-    (arg, index) => commandNames.includes(arg) && !args[index - 1]?.startsWith('-') && !existsSync(arg),
+    (arg, index) =>
+      VISIBLE_COMMAND_NAMES.includes(arg) && !args[index - 1]?.startsWith('-') && !existsSync(arg),
   );
   if (misplacedCommand !== undefined)
     throw badUsage(`${misplacedCommand} is a command and must be the first argument`);
-  if (!isUnknownCommand(firstArg, commandNames)) return;
-  const suggestion = findSimilarName(firstArg, [...commandNames, '--version']);
+  if (!isUnknownCommand(firstArg)) return;
+  const suggestion = findSimilarName(firstArg, [...VISIBLE_COMMAND_NAMES, '--version']);
   if (suggestion !== undefined)
     throw badUsage(`there is no command or testcase called ${firstArg} (did you mean ${suggestion}?)`);
 }
 
 /** Whether `arg` looks like a command, but names neither a command nor a testcase. */
-function isUnknownCommand(arg: string, commandNames: readonly string[]): boolean {
-  const isHiddenCommand = COMMANDS.some((command) => getCommandName(command) === arg);
-  if (commandNames.includes(arg) || isHiddenCommand) return false;
+function isUnknownCommand(arg: string): boolean {
+  if (VISIBLE_COMMAND_NAMES.includes(arg) || COMMANDS.map(getCommandName).includes(arg)) return false;
   return /^[a-z][a-z-]*$/i.test(arg) && !existsSync(locateTestcase(arg));
 }

@@ -19,10 +19,7 @@ export function maskCredentials(args: readonly string[]): readonly string[] {
   });
 }
 
-/**
- * Whether `args` contains a secret flag. If so, a stray argument may be part of the secret, and must not be
- * echoed.
- */
+/** Whether `args` has a secret flag. A stray argument may then be part of the secret, and is not echoed. */
 export function hasCredentials(args: readonly string[]): boolean {
   return args.some((arg) => SECRET_FLAGS.includes(parseFlagName(arg.split('=')[0] ?? '') ?? ''));
 }
@@ -31,10 +28,7 @@ function isSecret(name: string, value: string): boolean {
   return SECRET_FLAGS.includes(name) || (ADDRESS_FLAGS.includes(name) && value.includes('@'));
 }
 
-/**
- * Returns a flag's name in kebab case (`read-token` for `--readToken`), or `undefined` if `arg` is not a
- * flag.
- */
+/** Returns a flag's name in kebab case (`read-token` for `--readToken`); `undefined` if `arg` is no flag. */
 function parseFlagName(arg: string): string | undefined {
   const [, name] = /^--([^=]+)$/.exec(arg) ?? [];
   return name?.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);

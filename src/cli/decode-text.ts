@@ -1,6 +1,4 @@
-/**
- * Streaming decoder for input files in UTF-8 or UTF-16, which reports the position of the first invalid byte.
- */
+/** Streaming decoder for UTF-8 and UTF-16 files, which reports the position of the first invalid byte. */
 import { isUtf8 } from 'node:buffer';
 
 type Encoding = 'utf8' | 'utf16le' | 'utf16be';

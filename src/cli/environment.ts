@@ -1,7 +1,4 @@
-/**
- * Reads an environment variable. An empty value counts as unset, because shell scripts forward unset variables as
- * ''.
- */
+/** An empty value counts as unset, because shell scripts forward unset variables as ''. */
 export function readEnvironmentVariable(
   name: string,
   environment: NodeJS.ProcessEnv = process.env,

@@ -4,25 +4,20 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type * as Esbuild from 'esbuild';
 import { must } from '../lib/assert.ts';
+import { INSTALL_ROOT } from './home.ts';
 import { badInput } from './user-error.ts';
 
-/** The start of the sentence that says what esbuild is missing for. */
-const NEEDED_BY = {
-  mutants: 'mutants need',
-  protocol: "a protocol of one's own needs",
-  services: 'services need',
-};
-
 /**
- * Lazily loads esbuild from the installation in `home`.
+ * Lazily loads esbuild from this program's installation.
+ * @param purpose what has to be bundled, for the error message
  * @throws UserError if it is not installed
  */
-export function loadEsbuild(home: string, feature: keyof typeof NEEDED_BY): typeof Esbuild {
+export function loadEsbuild(purpose: string): typeof Esbuild {
   try {
-    return createRequire(join(home, 'package.json'))('esbuild') as typeof Esbuild;
+    return createRequire(join(INSTALL_ROOT, 'package.json'))('esbuild') as typeof Esbuild;
   } catch {
     throw badInput(
-      `${home}: esbuild is not installed; ${NEEDED_BY[feature]} what npm ci installs for development`,
+      `${INSTALL_ROOT}: esbuild is not installed, but is needed to bundle ${purpose}; run npm ci in this folder`,
     );
   }
 }

@@ -1,8 +1,8 @@
 /** The exit statuses of all commands. */
 export const EXIT = {
-  /** Every expectation holds. */
+  /** Success. If the command checks something, every expectation holds. */
   holds: 0,
-  /** An expectation does not hold. */
+  /** An expectation does not hold, or a request was refused. */
   broken: 1,
   /** Nothing failed, but there was too little evidence to pass. */
   undecided: 2,
@@ -15,3 +15,11 @@ export const EXIT = {
 } as const;
 
 export type ExitStatus = (typeof EXIT)[keyof typeof EXIT];
+
+export const EXIT_BY_VERDICT = { holds: EXIT.holds, broken: EXIT.broken, undecided: EXIT.undecided } as const;
+
+/** Returns the exit status for the worst of several verdicts. */
+export function getWorstStatus(verdicts: readonly (keyof typeof EXIT_BY_VERDICT)[]): ExitStatus {
+  if (verdicts.includes('broken')) return EXIT.broken;
+  return verdicts.includes('undecided') ? EXIT.undecided : EXIT.holds;
+}

@@ -4,50 +4,38 @@ import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { quotePath } from './quote.ts';
 
-const home = findHome(dirname(fileURLToPath(import.meta.url)));
+/** The folder that holds package.json and the testcases: a checkout, or the installed package. */
+export const INSTALL_ROOT = findPackageRoot(dirname(fileURLToPath(import.meta.url)));
 
-/**
- * Returns the installation root, which holds package.json and the testcases: a checkout, or the installed
- * package.
- */
-export function homeFolder(): string {
-  return home;
-}
+/** The script to run in order to spawn another instance of this program. */
+export const APPLICATION_FILE = join(INSTALL_ROOT, 'dist', 'application.cjs');
 
-/** Returns the script to run in order to spawn another instance of this program. */
-export function programFile(): string {
-  return join(home, 'dist', 'application.cjs');
-}
-
-/**
- * Returns the command a user would type to start this program from the working directory, for help and hints.
- */
+/** Returns the command that starts this program from the working directory, for help and hints. */
 export function applicationCommand(): string {
   // A checkout is started by its `Application` script.
-  if (!home.includes(`${sep}node_modules${sep}`)) {
-    const path = relative(process.cwd(), join(home, 'Application'));
+  if (!INSTALL_ROOT.includes(`${sep}node_modules${sep}`)) {
+    const path = relative(process.cwd(), join(INSTALL_ROOT, 'Application'));
     return path.includes('/') ? quotePath(path) : `./${path}`;
   }
-  // A package in npx's cache is not installed in any project, so npx needs the package name instead of the
-  // bin name.
-  if (home.includes(`${sep}_npx${sep}`)) return 'npx orrery-sim';
-  const project = home.slice(0, home.indexOf(`${sep}node_modules${sep}`));
+  // A package in npx's cache is not installed in any project, so npx needs the name of the package.
+  if (INSTALL_ROOT.includes(`${sep}_npx${sep}`)) return 'npx orrery-sim';
+  const project = INSTALL_ROOT.slice(0, INSTALL_ROOT.indexOf(`${sep}node_modules${sep}`));
   const isInProject = relative(project, process.cwd()).split(sep)[0] !== '..';
   // Outside the project that installed it, assume a global installation.
   return isInProject ? 'npx orrery' : 'orrery';
 }
 
 /** Returns the nearest folder at or above `folder` that has a package.json. */
-function findHome(folder: string): string {
+function findPackageRoot(folder: string): string {
   if (existsSync(join(folder, 'package.json'))) return folder;
   const parent = dirname(folder);
   if (parent === folder) throw new Error('no package.json above the program');
-  return findHome(parent);
+  return findPackageRoot(parent);
 }
 
 /**
- * Node flags for worker processes. With one process per core, parallel GC threads only compete with other
- * workers. Heap size flags are avoided, because they would make V8 reject the code cache.
+ * Node flags for starting `APPLICATION_FILE` as a worker. With one process per core, parallel GC threads only
+ * compete with other workers. Heap size flags are avoided, because they would make V8 reject the code cache.
  */
 export const WORKER_FLAGS = ['--single-threaded-gc'];
 
@@ -55,6 +43,6 @@ export const WORKER_FLAGS = ['--single-threaded-gc'];
 export const version = readVersion();
 
 function readVersion(): string {
-  const text = readFileSync(join(homeFolder(), 'package.json'), 'utf8');
+  const text = readFileSync(join(INSTALL_ROOT, 'package.json'), 'utf8');
   return (JSON.parse(text) as { readonly version: string }).version;
 }

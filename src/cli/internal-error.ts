@@ -1,5 +1,6 @@
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { ScenarioError } from '../scenario/scenario-error.ts';
+import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import { UserError } from './user-error.ts';
 
 /** Wraps an unexpected error, which indicates a bug in Orrery, with the command that reproduces it. */
@@ -12,20 +13,26 @@ export class InternalError extends Error {
     this.command = command;
   }
 
-  /**
-   * Calls `work`, wrapping anything it throws in an `InternalError`, except for errors that the user can fix.
-   */
+  /** Calls `work`, wrapping anything it throws in an `InternalError`, unless the user can fix it. */
   static guard<T>(command: string, work: () => T): T {
     try {
       return work();
     } catch (error) {
-      if (isUserFault(error) || error instanceof InternalError) throw error;
+      if (isUserError(error) || error instanceof InternalError) throw error;
       throw new InternalError(error, command);
     }
   }
 }
 
+/**
+ * Runs a simulation under `InternalError.guard`, and outside any promise callback, since simulated services
+ * drain the microtask queue themselves.
+ */
+export function runGuarded<T>(command: string, simulate: () => T): Promise<T> {
+  return runInMacrotask(() => InternalError.guard(command, simulate));
+}
+
 /** Whether the user can fix the error, in which case its message is printed without a stack trace. */
-export function isUserFault(error: unknown): error is UserError | ScenarioError | CustomProtocolError {
+export function isUserError(error: unknown): error is UserError | ScenarioError | CustomProtocolError {
   return error instanceof UserError || error instanceof ScenarioError || error instanceof CustomProtocolError;
 }

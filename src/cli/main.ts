@@ -1,11 +1,9 @@
-/**
- * Entry point of the CLI bundle: runs the command line, and turns its result or error into an exit status.
- */
+/** Entry point of the CLI bundle: runs the command line, and turns its outcome into an exit status. */
 import { maskCredentials } from './credentials.ts';
 import type { ExitStatus } from './exit-status.ts';
 import { EXIT } from './exit-status.ts';
 import { applicationCommand } from './home.ts';
-import { InternalError, isUserFault } from './internal-error.ts';
+import { InternalError, isUserError } from './internal-error.ts';
 import { err } from './output.ts';
 import { quote } from './quote.ts';
 import { isSystemError } from './system-error.ts';
@@ -35,7 +33,7 @@ function exitWith(command: Promise<ExitStatus>, args: readonly string[]): void {
 
 /** Prints an error to stderr, and returns the matching exit status. */
 function printError(error: unknown, args: readonly string[]): ExitStatus {
-  if (isUserFault(error)) {
+  if (isUserError(error)) {
     err.line(error.message);
     return error instanceof UserError ? error.status : EXIT.badInput;
   }

@@ -1,6 +1,14 @@
-import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { isSystemError } from './system-error.ts';
+import { explainFailedWrite, explainFileError, isSystemError } from './system-error.ts';
+
+/** Writes a file, creating its folder if necessary. On failure, throws a `UserError` that gives `advice`. */
+export function writeFile(path: string, text: string, advice: string, flag: 'w' | 'wx' = 'w'): void {
+  explainFailedWrite(path, advice, () => {
+    makeFolder(dirname(path));
+    writeFileSync(path, text, { flag });
+  });
+}
 
 /**
  * Like `mkdir -p`. Node's recursive `mkdir` is avoided because it loops forever where creating a folder fails
@@ -14,6 +22,11 @@ export function makeFolder(path: string): void {
   // If the path exists as a file, let `mkdirSync` throw EEXIST.
   if (missingFolders.length === 0 && !statSync(path).isDirectory()) mkdirSync(path);
   for (const folder of missingFolders) makeOneFolder(folder);
+}
+
+/** Creates the data folder of a node or cluster, or throws a `UserError`. */
+export function makeDataFolder(path: string): void {
+  explainFileError(path, () => makeFolder(path));
 }
 
 /** Creates one folder, tolerating another process that creates it concurrently. */

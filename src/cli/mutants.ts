@@ -6,7 +6,7 @@ import { compileFunction } from 'node:vm';
 import { must } from '../lib/assert.ts';
 import { loadEsbuild } from './esbuild.ts';
 import type { ExitStatus } from './exit-status.ts';
-import { homeFolder } from './home.ts';
+import { INSTALL_ROOT } from './home.ts';
 import { badInput, convertUserErrors } from './user-error.ts';
 
 /** The flags of the `mutants` command. */
@@ -33,10 +33,10 @@ export interface MutationTesting {
  * @throws UserError if the sources or esbuild are missing
  */
 export async function testMutants(request: MutantsRequest): Promise<ExitStatus> {
-  const home = homeFolder();
-  const entry = join(home, 'test/mutants/command.ts');
-  if (!existsSync(entry)) throw badInput(`${home}: no sources here; mutants are made of them, in a checkout`);
-  const { buildSync } = loadEsbuild(home, 'mutants');
+  const entry = join(INSTALL_ROOT, 'test/mutants/command.ts');
+  if (!existsSync(entry))
+    throw badInput(`${INSTALL_ROOT}: has no source code; mutants only work in a checkout of the repository`);
+  const { buildSync } = loadEsbuild('the mutation tests');
   const { outputFiles } = buildSync({
     entryPoints: [entry],
     bundle: true,
@@ -53,5 +53,6 @@ export async function testMutants(request: MutantsRequest): Promise<ExitStatus> 
   // Evaluate the bundle in memory, as Node would evaluate a CommonJS file.
   const module = { exports: {} };
   compileFunction(text, ['module', 'require'], { filename: entry })(module, createRequire(entry));
+  // The bundle has its own copy of the class `UserError`.
   return convertUserErrors(() => (module.exports as MutationTesting).testMutants(request));
 }

@@ -27,6 +27,14 @@ class Output {
     this.write(`${text}\n`);
   }
 
+  lines(lines: Iterable<string>): void {
+    for (const line of lines) this.line(line);
+  }
+
+  json(value: unknown): void {
+    this.line(JSON.stringify(value, undefined, 2));
+  }
+
   write(text: string): void {
     let unwrittenBytes = Buffer.from(text, 'utf8');
     while (this.#isOpen && unwrittenBytes.length > 0)

@@ -1,6 +1,6 @@
 /**
- * Quotes an argument for a POSIX shell if necessary: `a b` becomes `'a b'`. `a=b` is also quoted, because at the
- * start of a command the shell would parse it as an assignment.
+ * Quotes an argument for a POSIX shell if necessary: `a b` becomes `'a b'`. `a=b` is also quoted, because at
+ * the start of a command the shell would parse it as an assignment.
  */
 export function quote(argument: string): string {
   return /^(--[\w-]+=)?[\w@%+:,./-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", `'\\''`)}'`;

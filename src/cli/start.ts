@@ -1,9 +1,6 @@
 #!/usr/bin/env node
-/**
- * The executable behind `./Application` and the package's `orrery` command. Checks the Node version and runs
- * the main bundle.
- */
-import './check-node.ts';
+/** The executable behind `./Application` and `orrery`: checks the Node version and runs the main bundle. */
+import './require-node-version.ts';
 import { join } from 'node:path';
 import { runBundle } from './run-bundle.ts';
 

@@ -46,6 +46,11 @@ export function explainSystemError<T>(work: () => T, formatMessage: (reason: str
   }
 }
 
+/** Calls `work`, converting a system error to a `UserError` such as `path: permission denied`. */
+export function explainFileError<T>(path: string, work: () => T): T {
+  return explainSystemError(work, (reason) => `${path}: ${reason}`);
+}
+
 /**
  * Calls `write`, converting a system error to a `UserError` saying that `path` cannot be written.
  * @param advice what the user can do, such as `choose another file with --out FILE`

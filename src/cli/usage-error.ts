@@ -54,10 +54,7 @@ export function formatUsageError(message: string, command: CommandLine): string 
   return text;
 }
 
-/**
- * Returns the message for an unknown flag or an extra operand. The operand is not echoed if it may be part of
- * a secret.
- */
+/** Explains an unknown flag or an extra operand. An operand that may be part of a secret is not echoed. */
 function explainUnknownArgument(names: readonly string[], { args, flags }: CommandLine): string | undefined {
   const [name] = names;
   if (name === undefined) return undefined;

@@ -1,9 +1,6 @@
 import { EXIT } from './exit-status.ts';
 
-/**
- * An error that the user can fix, printed without a stack trace. The message says what is wrong and what is
- * allowed.
- */
+/** An error that the user can fix, printed without a stack trace. It says what is wrong, and what to do. */
 export class UserError extends Error {
   override readonly name: string = 'UserError';
   readonly status: typeof EXIT.badInput | typeof EXIT.badUsage;
@@ -28,10 +25,7 @@ export function badInput(message: string, options?: { readonly cause: unknown })
   return new UserError(EXIT.badInput, message, options);
 }
 
-/**
- * Awaits code from another bundle. Bundles do not share classes, so its `UserError` is rethrown as this
- * bundle's.
- */
+/** Awaits code from another bundle, whose `UserError` is a different class, and rethrows that as ours. */
 export async function convertUserErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();

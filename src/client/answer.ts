@@ -1,7 +1,4 @@
-/**
- * A node's HTTP response, as returned by the methods of `Client`. Error statuses are returned too, not
- * thrown.
- */
+/** A node's HTTP response, as returned by `Client`. Error statuses are returned too, not thrown. */
 export interface Answer {
   readonly status: number;
   /** The parsed JSON, or the raw text if the response is not JSON. */
@@ -10,10 +7,7 @@ export interface Answer {
   readonly etag: string | undefined;
   /** Identifies the write that produced the value. Watch events report the same versions. */
   readonly version: string | undefined;
-  /**
-   * When the value expires, in Unix milliseconds. Undefined if it never does, or if the cache got it from a
-   * watch.
-   */
+  /** When the value expires, in Unix milliseconds. Undefined if never, or if it was cached from a watch. */
   readonly expires: number | undefined;
   /** The `host:port` of the node that responded. */
   readonly address: string;

@@ -25,19 +25,14 @@ export async function keepCacheCurrent(
   for (let attempt = 0; !options.isClosed(); attempt += 1) {
     const addresses = options.addresses();
     const stream = await options.open(addresses[(firstNodeIndex + attempt) % addresses.length] ?? '', path);
-    try {
-      // The status is not checked: the body of an error response has no events, and simply ends.
-      if (stream.kind === 'opened')
-        for await (const event of parseEvents(stream.body)) {
-          // `reached` reports a position, which shows that the watch is established.
-          if (event.get('event') === 'reached') cache.trust();
-          else if (event.get('event') === 'changed')
-            cache.applyChange(parseChange(event, /* position */ undefined));
-        }
-    } catch (error) {
-      // Connection errors have a `code`, and mean that we try the next node. Anything else is a bug.
-      if (!(error instanceof Error && 'code' in error)) throw error;
-    }
+    // The status is not checked: the body of an error response has no events, and simply ends.
+    if (stream.kind === 'opened')
+      for await (const event of parseEvents(stream.body)) {
+        // `reached` reports a position, which shows that the watch is established.
+        if (event.get('event') === 'reached') cache.trust();
+        else if (event.get('event') === 'changed')
+          cache.applyChange(parseChange(event, /* position */ undefined));
+      }
     cache.distrust();
     await backOff(attempt);
   }

@@ -5,7 +5,12 @@ import type { Answer } from './answer.ts';
 import type { Change } from './events.ts';
 
 export interface CacheOptions {
-  /** How cached values are kept up to date. See `docs/client.md` for what each mode guarantees. */
+  /**
+   * How cached values are kept up to date. See `docs/client.md` for what each mode guarantees.
+   * - `ttl`: an entry is served until it is `ttlMs` old.
+   * - `validate`: a node confirms the entry on every read.
+   * - `invalidate`, `update`: a watch evicts or replaces an entry when its key changes.
+   */
   readonly coherence: Exclude<Coherence, 'off' | 'lease'>;
   /**
    * How long an entry may be served without asking a node, measured from its request. Default: 2000.
@@ -57,10 +62,7 @@ const OVERHEAD_BYTES = 256;
 export class Cache {
   readonly #options: CacheOptions;
   readonly #entries: Lru<string, CacheEntry>;
-  /**
-   * A token per key, shared by its concurrent reads. Deleting it keeps those reads from caching their
-   * responses.
-   */
+  /** A token per key, shared by its concurrent reads. Deleting it keeps them from caching their responses. */
   readonly #inFlightReads = new Map<string, symbol>();
   /** Entries requested before this time must be revalidated before use. If undefined, all entries must be. */
   #trustedSince: number | undefined;
@@ -79,10 +81,7 @@ export class Cache {
     return { ...this.#counts, entries: this.#entries.size, bytes: this.#entries.bytes };
   }
 
-  /**
-   * Reads a key through the cache. `send` performs the request, and must answer 304 if the given ETag is
-   * current.
-   */
+  /** Reads a key through the cache. `send` performs the request, and yields 304 if the ETag is current. */
   async read(key: string, level: Level, send: (etag?: string) => Promise<Answer>): Promise<Answer> {
     // A read at level `one` may be stale, so never cache it.
     if (level === 'one' || !key.startsWith(this.#options.prefix ?? '')) return send();
@@ -116,10 +115,7 @@ export class Cache {
     }
   }
 
-  /**
-   * Runs a write. Invalidates the key both before and after, so that no overlapping read can cache the old
-   * value.
-   */
+  /** Runs a write. Invalidates the key before and after, so that no overlapping read caches the old value. */
   async write<T>(key: string, sendWrite: () => Promise<T>): Promise<T> {
     this.#invalidate(key);
     try {
@@ -129,10 +125,7 @@ export class Cache {
     }
   }
 
-  /**
-   * Called when a watch is established. Every change now reaches `applyChange`, so new entries can be served
-   * directly.
-   */
+  /** Called when a watch opens. Every change now reaches `applyChange`, so new entries can be trusted. */
   trust(): void {
     this.#trustedSince ??= performance.now();
   }
@@ -164,12 +157,12 @@ export class Cache {
   }
 
   #finishRead(key: string, readToken: symbol, newEntry: CacheEntry | undefined): void {
-    const isUncontested = this.#inFlightReads.get(key) === readToken;
+    const isOnlyNews = this.#inFlightReads.get(key) === readToken;
     this.#inFlightReads.delete(key);
     // Only a value (200) or its absence (404) is cached. A failed request leaves the entry as it is.
     if (newEntry === undefined || (newEntry.answer.status !== 200 && newEntry.answer.status !== 404)) return;
-    if (isUncontested) this.#store(key, newEntry);
-    // A contested response may be newer than the entry, so the entry survives only if the two agree.
+    if (isOnlyNews) this.#store(key, newEntry);
+    // Something else was learned about the key meanwhile. The entry survives only if this response agrees.
     else if (this.#entries.peek(key)?.answer.etag !== newEntry.answer.etag) this.#entries.delete(key);
   }
 
@@ -187,10 +180,7 @@ function restoreAnswer({ answer, bodyJson }: CacheEntry): Answer {
   return { ...answer, body: JSON.parse(bodyJson) as unknown };
 }
 
-/**
- * Compares two versions by their leading counters. Returns false if they tie or one is missing: the order is
- * unknown.
- */
+/** Compares two versions by their leading counters. False if they tie or one is missing. */
 function isNewerVersion(version: string | undefined, otherVersion: string | undefined): boolean {
   return Number.parseInt(version ?? '', 10) > Number.parseInt(otherVersion ?? '', 10);
 }

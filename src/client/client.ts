@@ -4,12 +4,12 @@ import type { Answer } from './answer.ts';
 import type { CacheOptions, CacheStats } from './cache.ts';
 import { Cache } from './cache.ts';
 import { keepCacheCurrent } from './cache-updates.ts';
-import type { ClientOptions } from './check-options.ts';
-import { checkOptions } from './check-options.ts';
 import type { Attempt, AttemptResult } from './connections.ts';
 import { Connections } from './connections.ts';
-import { createUnansweredError, createUnreachableError, pointsToTls } from './errors.ts';
+import { createUnansweredError, createUnreachableError, mayBeTlsMismatch } from './errors.ts';
 import type { Change } from './events.ts';
+import type { ClientOptions } from './options.ts';
+import { checkOptions } from './options.ts';
 import type { RequestKind } from './retry.ts';
 import { backOff, findFailure, maxBackoffMs, RETRY_RULES } from './retry.ts';
 import { RingMap } from './ring-map.ts';
@@ -17,7 +17,7 @@ import type { Watched } from './watch.ts';
 import { watchKeys } from './watch.ts';
 
 export type { Answer } from './answer.ts';
-export type { ClientOptions } from './check-options.ts';
+export type { ClientOptions } from './options.ts';
 
 /** The response to `get`. `Value` is the type that the caller expects; it is not checked at runtime. */
 export interface ReadAnswer<Value> extends Answer {
@@ -39,10 +39,7 @@ export type Asking = ReadOptions;
 export interface WriteOptions extends ReadOptions {
   /** The value expires after this many milliseconds. By default it never does. */
   readonly ttlMs?: number | undefined;
-  /**
-   * Makes the write conditional: it succeeds only if the current value has this ETag. `*` matches any
-   * existing value.
-   */
+  /** Makes the write succeed only if the current value has this ETag. `*` matches any existing value. */
   readonly etag?: string | undefined;
 }
 
@@ -60,7 +57,7 @@ interface KeyRequest {
 }
 
 /** A failed attempt, with its rank from `RETRY_RULES`. */
-interface RankedResult {
+interface RankedFailure {
   readonly result: AttemptResult;
   readonly rank: number;
 }
@@ -71,7 +68,7 @@ const DEFAULT_TIMEOUT_MS = 5_000;
  * happens at most once per node and only in the first half of the timeout, which leaves the second half for a
  * slow response.
  */
-const HEDGE_AFTER_MS = 1_000;
+const FAILOVER_AFTER_MS = 1_000;
 const DEFAULT_CONNECTIONS_PER_NODE = 64;
 
 /**
@@ -97,7 +94,11 @@ export class Client {
     this.#options = options;
     this.#connections = new Connections({ token, ca, connections });
     this.#ring = new RingMap(nodes, (address) =>
-      this.#connections.send({ ...RING_MAP_REQUEST, address, deadline: hedgeDeadline() }),
+      this.#connections.send({
+        ...RING_MAP_REQUEST,
+        address,
+        deadline: performance.now() + FAILOVER_AFTER_MS,
+      }),
     );
     if (options.cache !== undefined) this.#cache = this.#openCache(options.cache);
   }
@@ -172,11 +173,11 @@ export class Client {
    * @throws UnreachableError if no node can be reached within the timeout
    */
   watch<Value = unknown>(
-    watched: Watched,
+    target: Watched,
     { after }: { readonly after?: string | undefined } = {},
   ): AsyncGenerator<Change<Value>> {
     return watchKeys<Value>({
-      watched,
+      target,
       after,
       timeoutMs: this.#timeoutMs,
       firstNodeIndex: this.#watchCount++,
@@ -244,9 +245,7 @@ export class Client {
     return this.#sendWithRetries({ method, path, body, headers }, addresses, kind, startedAt);
   }
 
-  /**
-   * Tries the nodes in rotation until a response is final, `RETRY_RULES` forbids a retry, or time runs out.
-   */
+  /** Tries the nodes in rotation until a response is final, `RETRY_RULES` forbids a retry, or time is up. */
   async #sendWithRetries(
     request: Omit<Attempt, 'address' | 'deadline'>,
     addresses: readonly string[],
@@ -254,18 +253,20 @@ export class Client {
     startedAt = performance.now(),
   ): Promise<Answer> {
     const rules = RETRY_RULES[kind];
-    // Hedging abandons an unanswered attempt, so it is only allowed if the request may be sent twice.
-    const mayHedge = rules.unanswered.mayRepeat && addresses.length > 1;
+    // Failing over abandons an unanswered attempt, so it is only allowed if the request may be sent twice.
+    const mayFailOver = rules.unanswered.mayRepeat && addresses.length > 1;
     const deadline = startedAt + this.#timeoutMs;
     const halfway = (performance.now() + deadline) / 2;
     let headers = request.headers;
-    // The most informative failure so far, which the caller gets if no attempt succeeds.
-    let bestResult: RankedResult | undefined;
+    // The failure that the caller gets if no attempt succeeds.
+    let mostInformative: RankedFailure | undefined;
     for (let attempt = 0; ; attempt += 1) {
       const address = addresses[attempt % addresses.length] ?? '';
       const isFirstRound = attempt < addresses.length;
-      const isHedged = mayHedge && isFirstRound && performance.now() < halfway;
-      const attemptDeadline = isHedged ? Math.min(hedgeDeadline(), halfway) : deadline;
+      const isFailoverArmed = mayFailOver && isFirstRound && performance.now() < halfway;
+      const attemptDeadline = isFailoverArmed
+        ? Math.min(performance.now() + FAILOVER_AFTER_MS, halfway)
+        : deadline;
       const result = await this.#connections.send({
         ...request,
         headers,
@@ -274,24 +275,27 @@ export class Client {
       });
       const failure = findFailure(result);
       if (failure === undefined) return this.#getAnswerOrThrow(result, addresses, kind);
+
       const { mayRepeat, rank } = rules[failure];
-      if (bestResult === undefined || outranks(rank, bestResult)) bestResult = { result, rank };
+      if (mostInformative === undefined || outranks(rank, mostInformative))
+        mostInformative = { result, rank };
       // A 503 suggests that the ring has changed; no response, that the node is down.
       if (result.kind === 'answered') this.#ring.markOutdated();
       else this.#ring.markUnresponsive(address);
       // From now on, the node must check whether an earlier attempt has already taken effect.
       if (result.kind !== 'not-sent' && 'idempotency-key' in headers)
         headers = { ...headers, 'idempotency-repeated': 'true' };
+
       const isRoundOver = (attempt + 1) % addresses.length === 0;
-      const areAllUnreachable = isRoundOver && bestResult.result.kind === 'not-sent';
+      const areAllUnreachable = isRoundOver && mostInformative.result.kind === 'not-sent';
       if (!mayRepeat || areAllUnreachable || isTooLateToRetry(deadline, attempt)) break;
       // After a connection failure, the next node is tried at once, unless all have just been tried.
       if (result.kind === 'answered' || isRoundOver) await backOff(attempt);
     }
-    return this.#getAnswerOrThrow(bestResult.result, addresses, kind);
+    return this.#getAnswerOrThrow(mostInformative.result, addresses, kind);
   }
 
-  /** Returns the response of an attempt, or throws `UnreachableError` or `UnansweredError` if there was none. */
+  /** Returns the response of an attempt, or throws `UnreachableError` or `UnansweredError`. */
   #getAnswerOrThrow(result: AttemptResult, addresses: readonly string[], kind: RequestKind): Answer {
     if (result.kind === 'answered') return result.answer;
     const { mayNeedTls } = this.#connections;
@@ -302,22 +306,15 @@ export class Client {
 
 const RING_MAP_REQUEST = { method: 'GET', path: '/ring/arcs', headers: {}, body: undefined } as const;
 
-/**
- * Only conditional and `cas` writes go through consensus, where an Idempotency-Key makes them apply at most
- * once.
- */
+/** Only conditional and `cas` writes go through consensus, where an Idempotency-Key prevents repeats. */
 function getWriteKind(level: Level | undefined, etag: string | undefined): RequestKind {
   return etag !== undefined || level === 'cas' ? 'idempotent-write' : 'plain-write';
 }
 
-function hedgeDeadline(): number {
-  return performance.now() + HEDGE_AFTER_MS;
-}
-
-/** Whether a failure replaces the best one so far. On a tie it does, unless the earlier one points to TLS. */
-function outranks(rank: number, best: RankedResult): boolean {
+/** Whether a failure replaces the best one so far. On a tie it does, unless that suggests a TLS mismatch. */
+function outranks(rank: number, best: RankedFailure): boolean {
   if (rank !== best.rank) return rank > best.rank;
-  return best.result.kind === 'answered' || !pointsToTls(best.result.error);
+  return best.result.kind === 'answered' || !mayBeTlsMismatch(best.result.error);
 }
 
 function isTooLateToRetry(deadline: number, attempt: number): boolean {

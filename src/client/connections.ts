@@ -3,7 +3,7 @@ import type { Readable } from 'node:stream';
 import type { Dispatcher } from 'undici';
 import { Agent, buildConnector } from 'undici';
 import type { Answer } from './answer.ts';
-import type { ClientOptions } from './check-options.ts';
+import type { ClientOptions } from './options.ts';
 
 /** One attempt at a request, addressed to one node. */
 export interface Attempt {
@@ -17,10 +17,7 @@ export interface Attempt {
   readonly deadline: number;
 }
 
-/**
- * The outcome of an attempt. After `not-sent` the node definitely has not seen the request; after
- * `unanswered` it may have.
- */
+/** After `not-sent` the node definitely has not seen the request; after `unanswered` it may have. */
 export type AttemptResult =
   | { readonly kind: 'answered'; readonly answer: Answer }
   | { readonly kind: 'not-sent' | 'unanswered'; readonly error: unknown };
@@ -33,9 +30,7 @@ export type StreamResult =
 /** Per-request state, passed through undici's `opaque` option to `markSentRequests`. */
 interface PendingRequest {
   readonly signal: AbortSignal;
-  /**
-   * Whether any bytes may have been sent. False while the request waits for a connection or a TLS handshake.
-   */
+  /** Whether any bytes may have been sent. False while waiting for a connection or a TLS handshake. */
   isSent: boolean;
 }
 
@@ -75,10 +70,7 @@ export class Connections {
     setMaxListeners(0, this.#abortOnClose.signal);
   }
 
-  /**
-   * Sends one request. Network errors are returned, not thrown. Rejects with `TypeError` if the body is not
-   * serializable.
-   */
+  /** Sends one request. Network errors are returned. Rejects with `TypeError` for an unserializable body. */
   async send({ method, address, path, headers, body, deadline }: Attempt): Promise<AttemptResult> {
     const json = body === undefined ? null : serializeBody(body);
     const signal = AbortSignal.timeout(Math.max(1, Math.ceil(deadline - performance.now())));
@@ -149,8 +141,7 @@ export class Connections {
 }
 
 /**
- * Creates a connector that trusts the current CA. undici's connector caches TLS sessions, so it is only
- * rebuilt when the CA changes.
+ * Creates a connector that trusts the current CA. It caches TLS sessions, so it is kept until that changes.
  */
 function createConnector(caOption: ClientOptions['ca']): buildConnector.connector {
   let cached: { readonly ca: string | undefined; readonly connect: buildConnector.connector } | undefined;
@@ -162,9 +153,7 @@ function createConnector(caOption: ClientOptions['ca']): buildConnector.connecto
   };
 }
 
-/**
- * An undici interceptor that sets `PendingRequest.isSent` when a request is about to be written to a socket.
- */
+/** An undici interceptor that sets `PendingRequest.isSent` just before a request is written to a socket. */
 function markSentRequests(dispatch: Dispatcher.Dispatch): Dispatcher.Dispatch {
   return (options, handler) => {
     const { opaque } = options as { readonly opaque?: PendingRequest };

@@ -1,54 +1,44 @@
+/** What a user can do about a failed request. */
+const ADVICE_TEXTS = {
+  noNode: 'start a node there, or list other addresses in the option nodes',
+  needsTls: 'if the nodes use TLS, pass the CA that signs their certificates in the option ca',
+  noTls: 'leave out the option ca, or start the nodes with --tls-cert and --tls-key',
+  unknownCa: 'pass the CA that signs their certificates in the option ca',
+  wrongName: 'use an address that their certificates name, or reissue the certificates for this one',
+  expired: 'renew their certificates or the CA, or correct the clock of this machine',
+} as const;
+
+export type Advice = keyof typeof ADVICE_TEXTS;
+
+/** A request that got no response. The message is `problem` followed by the text of `advice`, if any. */
+class RequestError extends Error {
+  readonly problem: string;
+  /** Lets a program, such as the CLI, give the same advice in its own terms. */
+  readonly advice: Advice | undefined;
+
+  constructor(
+    problem = '',
+    options: { readonly cause?: unknown; readonly advice?: Advice | undefined } = {},
+  ) {
+    super(options.advice === undefined ? problem : `${problem}: ${ADVICE_TEXTS[options.advice]}`, options);
+    this.problem = problem;
+    this.advice = options.advice;
+  }
+}
+
 /** Thrown when no node could be reached. The request was never sent, so it had no effect. */
-export class UnreachableError extends Error {
+export class UnreachableError extends RequestError {
   override readonly name = 'UnreachableError';
 }
 
-/**
- * Thrown when a node may have received the request but did not respond. A write may have happened, or may
- * still.
- */
-export class UnansweredError extends Error {
+/** Thrown when a node may have received the request but did not respond. A write may still take effect. */
+export class UnansweredError extends RequestError {
   override readonly name = 'UnansweredError';
 }
 
 /** Thrown for invalid client options. The message lists what is allowed. */
 export class OptionsError extends Error {
   override readonly name = 'OptionsError';
-}
-
-/** The advice that ends an error message. The CLI replaces the entries that name an option of the client. */
-export const ADVICE = {
-  noNode: 'start a node there, or name others',
-  needsTls: 'if the nodes use TLS, give the CA that signs their certificates as ca',
-  noTls: 'leave out ca, or start the nodes with --tls-cert and --tls-key',
-  unknownCa: 'give the CA that signs their certificates as ca',
-  wrongName: 'use an address that their certificates name, or reissue the certificates for this one',
-  expired: 'renew their certificates or the CA, or correct the clock of this machine',
-} as const;
-
-/**
- * Creates an `UnreachableError` with advice that fits `cause`, the error of a failed attempt.
- * @param mayNeedTls see `Connections.mayNeedTls`
- */
-export function createUnreachableError(
-  addresses: readonly string[],
-  cause: unknown,
-  mayNeedTls: boolean,
-): UnreachableError {
-  return new UnreachableError(`${addresses.join(', ')} ${explainUnreachable(cause, mayNeedTls)}`, { cause });
-}
-
-/** Creates an `UnansweredError` from `cause`, the error of an attempt that may have reached a node. */
-export function createUnansweredError(
-  cause: unknown,
-  { isWrite, mayNeedTls }: { readonly isWrite: boolean; readonly mayNeedTls: boolean },
-): UnansweredError {
-  const warning = isWrite ? '; what was asked for may have happened' : '';
-  const message =
-    mayNeedTls && CLOSED_CODE.test(getCode(cause))
-      ? `the connection was closed without an answer${warning}; ${ADVICE.needsTls}`
-      : `no answer in time${warning}`;
-  return new UnansweredError(message, { cause });
 }
 
 /** Matches certificate error codes, such as `CERT_HAS_EXPIRED` and `UNABLE_TO_VERIFY_LEAF_SIGNATURE`. */
@@ -58,29 +48,50 @@ const NO_TLS_CODE = /^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG)$/;
 /** The server has closed the connection, which is how a TLS port reacts to plain HTTP. */
 const CLOSED_CODE = /^(UND_ERR_SOCKET|ECONNRESET|EPIPE)$/;
 
-/**
- * Whether mismatched TLS settings can explain this error. Such an error is reported in preference to a later
- * one, such as that of another node that is down.
- */
-export function pointsToTls(error: unknown): boolean {
+/** Whether mismatched TLS settings can explain this error, which makes it worth more than a later one. */
+export function mayBeTlsMismatch(error: unknown): boolean {
   return [CERTIFICATE_CODE, NO_TLS_CODE, CLOSED_CODE].some((pattern) => pattern.test(getCode(error)));
 }
 
-function explainUnreachable(cause: unknown, mayNeedTls: boolean): string {
+/**
+ * Creates an `UnreachableError` with advice that fits `cause`, the error of a failed attempt.
+ * @param mayNeedTls true if the client uses no TLS, and no node has ever responded to it
+ */
+export function createUnreachableError(
+  addresses: readonly string[],
+  cause: unknown,
+  mayNeedTls: boolean,
+): UnreachableError {
+  const createError = (problem: string, advice?: Advice) =>
+    new UnreachableError(`${addresses.join(', ')} ${problem}`, { cause, advice });
   const { name = '', message = '' } = cause instanceof Error ? cause : {};
   const code = getCode(cause);
   if (CERTIFICATE_CODE.test(code))
-    return `cannot be trusted (${message.trim()}): ${adviseOnCertificate(code)}`;
-  if (NO_TLS_CODE.test(code)) return `answered without TLS: ${ADVICE.noTls}`;
-  if (mayNeedTls && CLOSED_CODE.test(code)) return `closed the connection: ${ADVICE.needsTls}`;
+    return createError(`cannot be trusted (${message.trim()})`, adviseOnCertificate(code));
+  if (NO_TLS_CODE.test(code)) return createError('answered without TLS', 'noTls');
+  if (mayNeedTls && CLOSED_CODE.test(code)) return createError('closed the connection', 'needsTls');
   if (name === 'TimeoutError')
-    return 'had no connection free in time: allow more connections, or a longer time';
-  return `cannot be reached: ${ADVICE.noNode}`;
+    return createError('had no connection free in time: raise the option connections or timeoutMs');
+  return createError('cannot be reached', 'noNode');
 }
 
-function adviseOnCertificate(code: string): string {
-  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return ADVICE.wrongName;
-  return code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID' ? ADVICE.expired : ADVICE.unknownCa;
+/** Creates an `UnansweredError` from `cause`, the error of an attempt that may have reached a node. */
+export function createUnansweredError(
+  cause: unknown,
+  { isWrite, mayNeedTls }: { readonly isWrite: boolean; readonly mayNeedTls: boolean },
+): UnansweredError {
+  const warning = isWrite ? '; the write may have happened' : '';
+  return mayNeedTls && CLOSED_CODE.test(getCode(cause))
+    ? new UnansweredError(`the connection was closed without an answer${warning}`, {
+        cause,
+        advice: 'needsTls',
+      })
+    : new UnansweredError(`no answer in time${warning}`, { cause });
+}
+
+function adviseOnCertificate(code: string): Advice {
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return 'wrongName';
+  return code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID' ? 'expired' : 'unknownCa';
 }
 
 function getCode(error: unknown): string {

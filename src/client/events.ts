@@ -19,17 +19,22 @@ export interface Change<Value = unknown> {
   readonly position: string | undefined;
 }
 
-/** Parses a response body as server-sent events. The body is read only as fast as the events are consumed. */
+/**
+ * Parses a response body as server-sent events, until the stream ends or its connection fails. The body is
+ * read only as fast as the events are consumed.
+ */
 export async function* parseEvents(body: Readable): AsyncGenerator<ServerEvent> {
   const decoder = new TextDecoder();
   const parser = new ServerEventParser();
-  for await (const chunk of body) yield* parser.push(decoder.decode(chunk as Buffer, { stream: true }));
+  try {
+    for await (const chunk of body) yield* parser.push(decoder.decode(chunk as Buffer, { stream: true }));
+  } catch (error) {
+    // Connection errors have a `code`. Anything else is a bug.
+    if (!(error instanceof Error && 'code' in error)) throw error;
+  }
 }
 
-/**
- * Parses the data of a `changed` event. `position` is the last resume position that the stream sent before
- * it.
- */
+/** Parses the data of a `changed` event. `position` is the last event ID that the stream has sent. */
 export function parseChange<Value>(event: ServerEvent, position: string | undefined): Change<Value> {
   const { key, value, deleted, etag, version } = JSON.parse(event.get('data') ?? '') as {
     readonly key: string;

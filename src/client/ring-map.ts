@@ -16,22 +16,20 @@ interface RingLayout {
   readonly owners: readonly number[];
 }
 
-/** How long a fetched map is used before it is refreshed. */
-const MAP_TTL_MS = 10_000;
-/** How long to wait before trying again if no node returned a map. */
+/** How long a fetched layout is used before it is refreshed. */
+const LAYOUT_TTL_MS = 10_000;
+/** How long to wait before trying again if no node returned a layout. */
 const FETCH_RETRY_DELAY_MS = 1_000;
-/**
- * Within this time the cluster itself notices an unresponsive node, so the map's `away` list can take over.
- */
+/** Within this time the cluster itself notices an unresponsive node, and lists it in the layout. */
 const FAILURE_DETECTION_MS = 5_000;
 
 /**
- * The client's cached copy of the ring, used to send each request straight to the key's primary replica. A
- * stale map only costs latency, because any node can serve any key.
+ * The client's cached copy of the ring's layout, used to send each request straight to the key's primary
+ * replica. A stale layout only costs latency, because any node can serve any key.
  */
 export class RingMap {
   readonly #configuredAddresses: readonly string[];
-  readonly #fetch: (address: string) => Promise<AttemptResult>;
+  readonly #fetchArcs: (address: string) => Promise<AttemptResult>;
   /** The nodes to try last, each with the `performance.now()` time at which it was marked. */
   readonly #unresponsiveSince = new Map<string, number>();
   #layout: RingLayout | undefined;
@@ -39,29 +37,29 @@ export class RingMap {
   #freshUntil = 0;
   #fetchCount = 0;
 
-  constructor(configuredAddresses: readonly string[], fetch: (address: string) => Promise<AttemptResult>) {
+  constructor(
+    configuredAddresses: readonly string[],
+    fetchArcs: (address: string) => Promise<AttemptResult>,
+  ) {
     this.#configuredAddresses = configuredAddresses;
-    this.#fetch = fetch;
+    this.#fetchArcs = fetchArcs;
   }
 
   /**
    * Returns the nodes to try for a key, in order: the first responsive owner on the ring, then all others.
-   * @param timeoutMs how long to wait if no map has been fetched yet
+   * @param timeoutMs how long to wait if no layout has been fetched yet
    */
   async addressesFor(key: string, timeoutMs: number): Promise<readonly string[]> {
     const refreshed = this.refresh();
     if (this.#layout === undefined) await waitAtMost(timeoutMs, refreshed);
-    const primary = this.#findPrimary(key);
+    const owner = this.#findResponsiveOwner(key);
     const allAddresses = this.addresses();
-    return primary === undefined
+    return owner === undefined
       ? allAddresses
-      : [primary, ...allAddresses.filter((address) => address !== primary)];
+      : [owner, ...allAddresses.filter((address) => address !== owner)];
   }
 
-  /**
-   * Returns all known nodes: the configured ones, then the discovered ones, with unresponsive nodes moved to
-   * the end.
-   */
+  /** Returns all known nodes: the configured ones, then the discovered ones, with unresponsive ones last. */
   addresses(): readonly string[] {
     const { addresses = [] } = this.#layout ?? {};
     const ringAddresses = addresses.filter((address) => address !== null);
@@ -73,27 +71,27 @@ export class RingMap {
     ];
   }
 
-  /** Fetches a new map if the current one has expired. Concurrent calls share one fetch. */
+  /** Fetches a new layout if the current one has expired. Concurrent calls share one fetch. */
   async refresh(): Promise<void> {
     if (performance.now() < this.#freshUntil) return;
-    this.#pendingRefresh ??= this.#fetchMap().finally(() => {
+    this.#pendingRefresh ??= this.#fetchLayout().finally(() => {
       this.#pendingRefresh = undefined;
     });
     await this.#pendingRefresh;
   }
 
-  /** Makes the next `refresh` fetch a new map. */
+  /** Makes the next `refresh` fetch a new layout. */
   markOutdated(): void {
     this.#freshUntil = 0;
   }
 
-  /** Moves a node to the back of the line, until a later map shows that it is up. */
+  /** Moves a node to the back of the line, until a later layout shows that it is up. */
   markUnresponsive(address: string): void {
     this.#unresponsiveSince.set(address, performance.now());
     this.markOutdated();
   }
 
-  #findPrimary(key: string): string | undefined {
+  #findResponsiveOwner(key: string): string | undefined {
     if (this.#layout === undefined || this.#layout.tokens.length === 0) return undefined;
     const { hash_seed: seed, tokens, owners, addresses } = this.#layout;
     // Tokens are unsigned, so convert the signed hash.
@@ -107,31 +105,32 @@ export class RingMap {
     return undefined;
   }
 
-  async #fetchMap(): Promise<void> {
+  async #fetchLayout(): Promise<void> {
     const allAddresses = this.addresses();
     // Start at a different node each time.
     this.#fetchCount += 1;
     for (let offset = 0; offset < allAddresses.length; offset += 1) {
-      const result = await this.#fetch(allAddresses[(this.#fetchCount + offset) % allAddresses.length] ?? '');
+      const result = await this.#fetchArcs(
+        allAddresses[(this.#fetchCount + offset) % allAddresses.length] ?? '',
+      );
       if (result.kind !== 'answered' || result.answer.status !== 200) continue;
-      this.#setLayout(result.answer.body as RingLayout);
-      this.#freshUntil = performance.now() + MAP_TTL_MS;
+      this.#layout = result.answer.body as RingLayout;
+      this.#updateUnresponsive(this.#layout);
+      this.#freshUntil = performance.now() + LAYOUT_TTL_MS;
       return;
     }
     this.#freshUntil = performance.now() + FETCH_RETRY_DELAY_MS;
   }
 
-  #setLayout(layout: RingLayout): void {
-    this.#layout = layout;
-    const detectedBefore = performance.now() - FAILURE_DETECTION_MS;
+  /** Adopts the cluster's view of which nodes are down, but keeps the marks that it cannot know of yet. */
+  #updateUnresponsive({ addresses, away: downIndexes }: RingLayout): void {
+    const now = performance.now();
     for (const [address, markedAt] of this.#unresponsiveSince)
-      if (markedAt < detectedBefore) this.#unresponsiveSince.delete(address);
-    for (const addressIndex of layout.away) {
-      const address = layout.addresses[addressIndex];
-      // -Infinity makes the next map clear the mark, unless it still lists the node as away.
+      if (now - markedAt > FAILURE_DETECTION_MS) this.#unresponsiveSince.delete(address);
+    // These marks are infinitely old, so that the next layout replaces them.
+    for (const address of downIndexes.map((index) => addresses[index]))
       if (typeof address === 'string' && !this.#unresponsiveSince.has(address))
         this.#unresponsiveSince.set(address, Number.NEGATIVE_INFINITY);
-    }
   }
 }
 

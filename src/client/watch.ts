@@ -2,7 +2,7 @@ import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { tryParseJson } from '../lib/json.ts';
 import type { StreamResult } from './connections.ts';
-import { createUnreachableError, pointsToTls, UnreachableError } from './errors.ts';
+import { createUnreachableError, mayBeTlsMismatch, UnreachableError } from './errors.ts';
 import type { Change } from './events.ts';
 import { parseChange, parseEvents } from './events.ts';
 import { backOff } from './retry.ts';
@@ -16,9 +16,7 @@ export type Watched = { readonly key: string } | { readonly prefix: string };
 /** Statuses that are worth retrying: the node is not ready (503), or a proxy cannot reach it (502, 504). */
 const TEMPORARY_STATUSES = [502, 503, 504];
 
-/**
- * Thrown when a node rejects a watch. Status 410 means that the position is too old or from another cluster.
- */
+/** Thrown when a node rejects a watch. Status 410: the position is too old, or from another cluster. */
 export class WatchRefusedError extends Error {
   override readonly name = 'WatchRefusedError';
   readonly status: number;
@@ -29,20 +27,20 @@ export class WatchRefusedError extends Error {
   }
 }
 
-/**
- * Implements `Client.watch`: streams changes from one node, and resumes on the next node if the stream ends.
- */
+/** Implements `Client.watch`: streams changes from one node, and resumes on the next if the stream ends. */
 export async function* watchKeys<Value>(options: {
-  readonly watched: Watched;
-  /** The position to resume from, if any. */
+  readonly target: Watched;
+  /** The position to resume from, if any: the ID of the last server-sent event that was handled. */
   readonly after: string | undefined;
   /** The index of the address to start with. */
   readonly firstNodeIndex: number;
   /** The watch fails once all nodes have been unreachable for this long. */
   readonly timeoutMs: number;
+  /** Returns the nodes that are known now. */
   readonly addresses: () => readonly string[];
   readonly open: (address: string, path: string) => Promise<StreamResult>;
   readonly isClosed: () => boolean;
+  /** Whether the client uses no TLS, and no node has ever responded to it. */
   readonly mayNeedTls: () => boolean;
 }): AsyncGenerator<Change<Value>> {
   let position = options.after;
@@ -51,29 +49,22 @@ export async function* watchKeys<Value>(options: {
   let connectionError: unknown;
   for (let nodeIndex = options.firstNodeIndex; ; nodeIndex += 1) {
     const addresses = options.addresses();
-    const query = new URLSearchParams({
-      ...options.watched,
-      ...(position === undefined ? {} : { after: position }),
-    });
+    const query = new URLSearchParams(options.target);
+    if (position !== undefined) query.set('after', position);
     const stream = await options.open(addresses[nodeIndex % addresses.length] ?? '', `/watch?${query}`);
     let refusal: WatchRefusedError | undefined;
     if (stream.kind === 'opened' && stream.status === 200) {
       failureCount = 0;
       connectionError = undefined;
-      try {
-        for await (const event of parseEvents(stream.body)) {
-          position = event.get('id') ?? position;
-          if (event.get('event') === 'changed') yield parseChange<Value>(event, position);
-        }
-      } catch (error) {
-        // Connection errors have a `code`, and mean that we try the next node. Anything else is a bug.
-        if (!(error instanceof Error && 'code' in error)) throw error;
+      for await (const event of parseEvents(stream.body)) {
+        position = event.get('id') ?? position;
+        if (event.get('event') === 'changed') yield parseChange<Value>(event, position);
       }
     } else if (stream.kind === 'opened') {
       refusal = await readRefusal(stream.status, stream.body);
       if (!TEMPORARY_STATUSES.includes(refusal.status)) throw refusal;
-    } else if (!pointsToTls(connectionError)) {
-      // An earlier error that points to TLS is kept, because it explains the most.
+    } else if (!mayBeTlsMismatch(connectionError)) {
+      // An earlier error that suggests a TLS mismatch is kept, because it explains the most.
       connectionError = stream.error;
     }
     if (options.isClosed()) return;
@@ -92,9 +83,7 @@ export async function* watchKeys<Value>(options: {
   }
 }
 
-/**
- * Turns an error response into an error. The body may be truncated, or may not be JSON if a proxy sent it.
- */
+/** Turns an error response into an error. The body may be truncated, or not JSON if a proxy sent it. */
 async function readRefusal(status: number, body: Readable): Promise<WatchRefusedError> {
   const problem = tryParseJson(await text(body).catch(() => ''));
   const hasDetail = typeof problem === 'object' && problem !== null && 'detail' in problem;

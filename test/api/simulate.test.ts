@@ -297,7 +297,9 @@ for (const [what, act, message, options = {}] of MISTAKES)
 test('a cluster whose test is over refuses requests', async (t) => {
   const worlds: SimulatedWorld[] = [];
   await simulate({ protocol: Replica, seeds: 1 }, (world) => void worlds.push(world));
-  await t.throwsAsync(async () => worlds[0]?.client.read('k'), { message: /its test is over: await all/ });
+  await t.throwsAsync(async () => worlds[0]?.client.read('k'), {
+    message: /after its test had returned; an await/,
+  });
 });
 
 test('what never comes true until the test is over fails its run, whatever else is expected', async (t) => {

@@ -44,7 +44,7 @@ test('wrong options are refused with what is allowed', async (t) => {
       /^seeds is .*; allowed: how many, .*, or the first and the last, such as \[1, 1000\]$/,
     );
   await refused({ workers: 0 }, /^workers is 0; allowed: a whole number from 1 to 1024$/);
-  await refused({ time: 'long' }, /^time is 'long'; allowed is a time like 90s/);
+  await refused({ time: 'long' }, /^time is 'long'; allowed: a time like 90s/);
   await refused({ sedes: 5 }, /^there is no option sedes \(did you mean seeds\?\); allowed: seeds, /);
   await t.throwsAsync(run(hermits, { seed: 1.5 }), { message: /^seed is 1\.5; allowed: a whole number/ });
 });

@@ -72,7 +72,7 @@ const COMMANDS: readonly (readonly [string, readonly string[], number, RegExp])[
     64,
     /same folder, good; .* each with another --out DIR/,
   ],
-  ['a seed that is a word', ['good.conf', '--seed', 'two'], 64, /--seed is 'two'; allowed is an integer/],
+  ['a seed that is a word', ['good.conf', '--seed', 'two'], 64, /--seed is 'two'; allowed: an integer/],
   ['a negative seed', ['good.conf', '--seed=-1'], 64, /--seed is '-1'/],
   ['a broken seed', ['good.conf', '--seed', '1.5'], 64, /--seed is '1.5'/],
   ['a seed beyond the largest', ['good.conf', '--seed', '9007199254740992'], 64, /--seed/],
@@ -90,7 +90,7 @@ const COMMANDS: readonly (readonly [string, readonly string[], number, RegExp])[
     'a log of no group',
     ['grade', '--log', 'good.conf', '--as', 'read', '--nodes', '0'],
     64,
-    /--nodes is '0'; allowed is an integer from 1 to 10000/,
+    /--nodes is '0'; allowed: an integer from 1 to 10000/,
   ],
   ['a folder without logs', ['grade', '--log', 'empty', '--as', 'read'], 3, /^empty: no log in this folder/],
   ['a missing log', ['grade', '--log', 'none.log', '--as', 'read'], 3, /^none\.log: no such file/],
@@ -175,7 +175,7 @@ test('without arguments, the program prints three commands to try, which work', 
   const folder = temporaryFolder(t);
   const { status, stdout, stderr } = await follow([], folder);
   t.deepEqual([status, stdout], [64, '']);
-  t.regex(stderr, /^no testcase is named; /);
+  t.regex(stderr, /^missing argument: testcase files/);
   const commands = [...stderr.matchAll(/^ {2}(\S.*)$/gm)].map(([, command = '']) => command);
   t.is(commands.length, 3);
   t.regex(runShell(`${commands[0]} 2>&1`, folder), /\n {2}holds: /);
@@ -195,7 +195,7 @@ test('a run succeeds even if its logs cannot be copied to the working directory'
   mkdirSync(join(folder, 'dbg.log'));
   const { status, stdout, stderr } = await follow([join(testcases, 'create.conf')], folder);
   t.is(status, 0);
-  t.regex(stderr, /^no dbg\.log here: .*; see out\/create\/1\n$/);
+  t.regex(stderr, /^cannot copy dbg\.log to the working directory: .*; see out\/create\/1\n$/);
   t.regex(stdout, /\n {2}holds: 3\/3 points\n/);
   t.regex(stdout, /\n {2}files +stats\.log and msgcount\.log here; all of it in out\/create\/1\n/);
   t.true(existsSync(join(folder, 'out/create/1/result.json')));

@@ -80,11 +80,7 @@ test('explain writes its page to the folder of the run, and warns if the testcas
   writeFileSync(join(folder, 'calm.yaml'), calm.replace('50', '60'));
   for (const command of ['explain', 'replay', 'shrink']) {
     const { stderr } = await follow([command, 'kept/calm/1'], folder);
-    t.regex(
-      stderr,
-      /^this run differs from the saved one, .*calm\.yaml has changed since, or this program\n/,
-      command,
-    );
+    t.regex(stderr, /^this run differs from the saved one, .*calm\.yaml or Orrery has changed\n/, command);
   }
   t.is((await follow(['replay', 'kept/calm/1', '--seed', '2'], folder)).stderr, '', 'as it was asked for');
 });
@@ -134,16 +130,16 @@ test('replay shows kinds of events, notes and messages by name', async (t) => {
 });
 
 for (const [args, complaint] of [
-  [['explain'], /no run is named/],
+  [['explain'], /missing argument: the folder of a run/],
   [['explain', 'nowhere'], /no such file or folder/],
   [['explain', '.'], /no result\.json in this folder; allowed: a testcase file, or the folder of a run/],
   [['explain', READ, '--checker', 'luck'], /--checker is 'luck'; allowed here: one-outcome/],
-  [['replay', READ, '--node', 'n11'], /--node is n11; allowed are n1 to n10/],
+  [['replay', READ, '--node', 'n11'], /--node is n11; allowed: n1 to n10/],
   [
     ['replay', READ, '--kind', 'gosip'],
     /--kind is 'gosip' .did you mean gossip..; allowed: sent, .*host-created, /,
   ],
-  [['replay', READ, '--from', '5', '--until', '3'], /--until is 3; allowed: a tick from --from, 5, on/],
+  [['replay', READ, '--from', '5', '--until', '3'], /--until is 3; it must be at least --from \(5\)/],
   [['replay', READ, '--node', 'x'], /--node is 'x'/],
 ] as const) {
   test(`a wrong argument of explain or replay is refused: ${complaint.source}`, async (t) => {

@@ -64,16 +64,13 @@ test('more schedules than allowed are refused with their number', async (t) => {
   t.is(status, 3);
   t.regex(
     stderr,
-    /vote\.yaml: has about \d+ schedules with up to 2 deviations, and 3 runs are allowed; fewer:/,
+    /vote\.yaml: has about \d+ schedules with up to 2 deviations, and 3 runs are allowed; raise --runs/,
   );
 });
 
 for (const [args, message] of [
   [['explore'], /no testcase is named/],
-  [
-    ['explore', 'vote.yaml', '--deviations', '11'],
-    /--deviations is '11'; allowed is an integer from 0 to 10/,
-  ],
+  [['explore', 'vote.yaml', '--deviations', '11'], /--deviations is '11'; allowed: an integer from 0 to 10/],
   [['explore', 'vote.yaml', '--late', 'x'], /--late is 'x'/],
 ] as const)
   test(`explore refuses ${args.slice(1).join(' ') || 'to run nothing'}`, async (t) => {

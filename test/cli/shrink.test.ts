@@ -73,14 +73,14 @@ test('shrink refuses a run that does not fail', async (t) => {
   t.is(points.status, 3);
   t.regex(
     points.stderr,
-    /misses points, which cannot be shrunk; to see which: \S+ explain lossy\.conf --seed 3\n$/,
+    /misses points, which cannot be shrunk; to see which points: \S+ explain lossy\.conf --seed 3\n$/,
   );
 });
 
 for (const [args, message] of [
-  [['shrink'], /no run is named/],
+  [['shrink'], /missing argument: the folder of a run/],
   [['shrink', 'a.yaml', '--checker', 'luck'], /--checker is 'luck'; allowed: acknowledged-writes/],
-  [['shrink', 'a.yaml', '--runs', '0'], /--runs is '0'; allowed is an integer/],
+  [['shrink', 'a.yaml', '--runs', '0'], /--runs is '0'; allowed: an integer/],
   [['mutants', 'nobody'], /no mutant is called nobody; allowed: quorum-of-one/],
 ] as const) {
   test(`invalid usage is reported: ${args.join(' ')}`, async (t) => {

@@ -140,7 +140,7 @@ test('a log that was cut off gets a remark', async (t) => {
   t.deepEqual(await remarks('wrong.log'), []);
   t.deepEqual(await remarks('cut.log'), [
     'the last line has no line end: the log may have been cut off',
-    'the log ends at tick 102; the last act of the testcase begins at 285',
+    'the log ends at tick 102; the last step of the testcase begins at 285',
   ]);
 });
 

@@ -1,16 +1,16 @@
 import test from 'ava';
-import type { ClientOptions } from '../../src/client/check-options.ts';
 import { Client } from '../../src/client/client.ts';
 import { OptionsError } from '../../src/client/errors.ts';
+import type { ClientOptions } from '../../src/client/options.ts';
 
 const nodes = ['127.0.0.1:5001'];
 
 for (const [what, options, message] of [
-  ['no node', { nodes: [] }, /^no node is named; allowed: some, such as 127\.0\.0\.1:5001$/],
-  ['a URL', { nodes: ['http://127.0.0.1:5001'] }, /^'http:\S+' is no node; allowed: host:port/],
-  ['a host without port', { nodes: [...nodes, 'localhost'] }, /^'localhost' is no node/],
+  ['no node', { nodes: [] }, /^nodes is empty; give at least one, such as 127\.0\.0\.1:5001$/],
+  ['a URL', { nodes: ['http://127.0.0.1:5001'] }, /^'http:\S+' is not an address; allowed: host:port/],
+  ['a host without port', { nodes: [...nodes, 'localhost'] }, /^'localhost' is not an address/],
   ['nodes by another name', { node: nodes }, /^nodes is undefined; allowed: addresses, such as \['127/],
-  ['a node that is no text', { nodes: [5001] }, /^'5001' is no node; allowed: host:port/],
+  ['a node that is no text', { nodes: [5001] }, /^'5001' is not an address; allowed: host:port/],
   ['one node in place of a list', { nodes: nodes[0] }, /^nodes is 127\.0\.0\.1:5001; allowed: addresses/],
   ['nothing', undefined, /^nodes is undefined; /],
   ['an unknown level', { nodes, level: 'strong' }, /^level is 'strong'; allowed: one, quorum, /],

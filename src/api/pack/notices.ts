@@ -1,5 +1,5 @@
 /**
- * Writes the third-party notices file, with the licence text of every bundled package, as those licences require.
+ * Writes the third-party notices, with the licence text of every bundled package, as those licences require.
  * Usage: `node notices.js <esbuild metafile> <output file>`
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -5,7 +5,7 @@ import type { Client } from '../../client/client.ts';
 import { UnansweredError } from '../../client/errors.ts';
 import { compareText } from '../../lib/order.ts';
 import { count } from '../../lib/words.ts';
-import { findProblem, formatResponse, sendRequest } from '../client/request.ts';
+import { findProblemMessage, formatResponse, withRequestErrors } from '../client/request.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
@@ -14,13 +14,20 @@ import type { SavedKey } from './snapshot-file.ts';
 import { readSnapshot, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
 
 const CONCURRENT_REQUESTS = 64;
+const MAX_KEYS_PER_PAGE = 2_000;
+/** Page size for nodes that list keys without values, since each key then needs its own request. */
+const MAX_SINGLE_READS = 64;
+/** A page slower than this halves the page size, so that large values do not exhaust a node's memory. */
+const SLOW_PAGE_MS = 1_000;
+/** Attempts per request. There is no pause between them, because the client backs off within each. */
+const MAX_ATTEMPTS = 10;
 
 /**
  * Saves all keys of a running cluster to `file`. Each key is a separate quorum read, so this is not a
  * point-in-time snapshot: concurrent writes may or may not be included.
  * @throws UserError
  */
-export async function snapshotRunning(client: Client, file: string): Promise<ExitStatus> {
+export async function snapshotCluster(client: Client, file: string): Promise<ExitStatus> {
   const showProgress = (text: string): void => {
     if (err.isTerminal) err.write(`${ERASE_LINE}${text}`);
   };
@@ -36,7 +43,7 @@ export async function snapshotRunning(client: Client, file: string): Promise<Exi
  * verified before the first write. With `onlyAbsent`, existing keys are not overwritten.
  * @throws UserError
  */
-export async function restoreRunning(
+export async function restoreToCluster(
   client: Client,
   file: string,
   { onlyAbsent }: { readonly onlyAbsent: boolean },
@@ -80,15 +87,6 @@ export async function restoreRunning(
   return EXIT.holds;
 }
 
-const MAX_KEYS_PER_PAGE = 2_000;
-/**
- * The page size is halved after a page slower than this, so that large values do not exhaust a node's memory.
- */
-const SLOW_PAGE_MS = 1_000;
-
-/** Page size for nodes that list keys without values, since each key then needs its own request. */
-const MAX_SINGLE_READS = 64;
-
 /** One key of a page: its value, its absence, or a failed read. */
 type KeyResult =
   | { readonly found: true; readonly value: unknown; readonly expires?: number }
@@ -103,19 +101,15 @@ interface ListedPage {
   readonly cursor?: string;
 }
 
-/**
- * Yields all keys of the cluster page by page, prefetching the next page. Keys deleted in the meantime are
- * skipped.
- * @throws UserError
- */
+/** Yields all keys page by page, prefetching the next page. Keys deleted in the meantime are skipped. */
 async function* readPages(client: Client): AsyncGenerator<readonly SavedKey[]> {
   let pageSize = MAX_KEYS_PER_PAGE;
 
   async function readPage(
-    cursorQuery: string,
-  ): Promise<{ savedKeys: readonly SavedKey[]; nextCursorQuery: string | undefined }> {
+    cursor?: string,
+  ): Promise<{ savedKeys: readonly SavedKey[]; nextCursor: string | undefined }> {
     const startedAt = performance.now();
-    const page = await listKeys(client, pageSize, cursorQuery);
+    const page = await listKeys(client, pageSize, cursor);
     const isSlow = performance.now() - startedAt > SLOW_PAGE_MS;
     pageSize = isSlow ? Math.max(1, Math.floor(pageSize / 2)) : Math.min(MAX_KEYS_PER_PAGE, 2 * pageSize);
     const results: Readonly<Record<string, KeyResult>> = page.results ?? {};
@@ -126,32 +120,27 @@ async function* readPages(client: Client): AsyncGenerator<readonly SavedKey[]> {
         return result === undefined || 'outcome' in result ? readKey(client, key) : toSavedKey(key, result);
       }),
     );
-    return {
-      savedKeys: savedKeys.flatMap((savedKey) => savedKey ?? []),
-      nextCursorQuery: page.cursor === undefined ? undefined : `&cursor=${page.cursor}`,
-    };
+    return { savedKeys: savedKeys.flatMap((savedKey) => savedKey ?? []), nextCursor: page.cursor };
   }
 
-  let pendingPage: ReturnType<typeof readPage> | undefined = readPage('');
+  let pendingPage: ReturnType<typeof readPage> | undefined = readPage();
   while (pendingPage !== undefined) {
-    const { savedKeys, nextCursorQuery }: Awaited<typeof pendingPage> = await pendingPage;
-    pendingPage = nextCursorQuery === undefined ? undefined : readPage(nextCursorQuery);
+    const { savedKeys, nextCursor }: Awaited<typeof pendingPage> = await pendingPage;
+    pendingPage = nextCursor === undefined ? undefined : readPage(nextCursor);
     // A failed prefetch throws when it is awaited. Until then, this handler prevents an unhandled rejection.
     pendingPage?.catch(() => {});
     yield savedKeys;
   }
 }
 
-/**
- * Fetches one page of keys. If the node rejects the request for values (version 0.1), retries without them.
- * @param cursorQuery `&cursor=…`, or '' for the first page
- */
-async function listKeys(client: Client, limit: number, cursorQuery: string): Promise<ListedPage> {
-  const sendListRequest = (parameters: string) =>
-    sendWithRetries(() => client.ask('GET', `/kv?prefix=${cursorQuery}${parameters}`));
-  const response = await sendListRequest(`&limit=${limit}&values=true&expires=true`);
+/** Fetches one page of keys. If the node rejects the request for values (version 0.1), asks without them. */
+async function listKeys(client: Client, limit: number, cursor: string | undefined): Promise<ListedPage> {
+  // The empty prefix matches all keys.
+  const path = `/kv?prefix=&${cursor === undefined ? '' : `cursor=${cursor}&`}`;
+  const sendListRequest = (query: string) => sendWithRetries(() => client.ask('GET', path + query));
+  const response = await sendListRequest(`limit=${limit}&values=true&expires=true`);
   const { status, body } =
-    response.status === 400 ? await sendListRequest(`&limit=${Math.min(limit, MAX_SINGLE_READS)}`) : response;
+    response.status === 400 ? await sendListRequest(`limit=${Math.min(limit, MAX_SINGLE_READS)}`) : response;
   if (status !== 200) throw badInput(`keys cannot be listed: ${describeFailure(body)}`);
   return body as ListedPage;
 }
@@ -160,10 +149,7 @@ function toSavedKey(key: string, result: Exclude<KeyResult, { outcome: 'failed' 
   return result.found ? { key, value: result.value, expires: result.expires } : undefined;
 }
 
-/**
- * Reads a single key whose value was missing from its page.
- * @throws UserError
- */
+/** Reads a single key whose value was missing from its page. */
 async function readKey(client: Client, key: string): Promise<SavedKey | undefined> {
   const { status, body, expires } = await sendWithRetries(() => client.get(key));
   if (status === 404) return undefined;
@@ -174,17 +160,12 @@ async function readKey(client: Client, key: string): Promise<SavedKey | undefine
 /** Returns the explanation in an error response, or the whole body if it has none. */
 function describeFailure(body: unknown): string {
   const hasDetail = typeof body === 'object' && body !== null && 'detail' in body;
-  return findProblem(body) ?? formatResponse(hasDetail ? body.detail : body);
+  return findProblemMessage(body) ?? formatResponse(hasDetail ? body.detail : body);
 }
 
-const MAX_ATTEMPTS = 10;
-
-/**
- * Sends an idempotent request, retrying on 503 or no response, for at most `MAX_ATTEMPTS` attempts.
- * @throws UserError
- */
+/** Sends an idempotent request, and repeats it after a 503 or no response. */
 function sendWithRetries(send: () => Promise<Answer>): Promise<Answer> {
-  return sendRequest(async () => {
+  return withRequestErrors(async () => {
     for (let retriesLeft = MAX_ATTEMPTS - 1; ; retriesLeft -= 1) {
       try {
         const response = await send();

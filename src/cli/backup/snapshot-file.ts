@@ -8,7 +8,7 @@ import { open } from 'node:fs/promises';
 import type { Interface } from 'node:readline';
 import * as v from 'valibot';
 import { tryParseJson } from '../../lib/json.ts';
-import { describeSystemError, explainSystemError, isSystemError } from '../system-error.ts';
+import { describeSystemError, explainFileError, isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
 /** One key and its value in a snapshot. */
@@ -69,10 +69,7 @@ class SnapshotWriter {
   constructor(path: string) {
     if (existsSync(path)) throw badInput(`${path} exists already: move it away, or choose another file`);
     this.#path = path;
-    this.#fd = explainSystemError(
-      () => openSync(this.#partialPath, 'w'),
-      (reason) => `${path}: ${reason}`,
-    );
+    this.#fd = explainFileError(path, () => openSync(this.#partialPath, 'w'));
     this.#write({ orrery: 'snapshot', format: FORMAT_VERSION });
   }
 
@@ -91,13 +88,10 @@ class SnapshotWriter {
     this.#flush();
     this.#write({ end: true, keys: this.keyCount, sha256: this.#hash.copy().digest('hex') });
     this.#flush();
-    explainSystemError(
-      () => {
-        fsyncSync(this.#fd);
-        renameSync(this.#partialPath, this.#path);
-      },
-      (reason) => `${this.#path}: ${reason}`,
-    );
+    explainFileError(this.#path, () => {
+      fsyncSync(this.#fd);
+      renameSync(this.#partialPath, this.#path);
+    });
   }
 
   /** Closes the file, and deletes it unless `finish` has moved it into place. */
@@ -114,34 +108,25 @@ class SnapshotWriter {
   #flush(): void {
     this.#hash.update(this.#buffer);
     // Unlike `writeSync`, `writeFileSync` retries short writes.
-    explainSystemError(
-      () => writeFileSync(this.#fd, this.#buffer),
-      (reason) => `${this.#path}: ${reason}`,
-    );
+    explainFileError(this.#path, () => writeFileSync(this.#fd, this.#buffer));
     this.#buffer = '';
   }
 }
 
-/**
- * Reads a whole snapshot and returns its key count.
- * @throws UserError if it is truncated or corrupt
- */
+/** Reads a whole snapshot and returns its key count. Throws a `UserError` if it is truncated or corrupt. */
 export async function verifySnapshot(path: string): Promise<number> {
   let keyCount = 0;
   for await (const _ of readSnapshot(path)) keyCount += 1;
   return keyCount;
 }
 
-/**
- * Yields the keys of a snapshot in file order. The checksum is only verified at the end.
- * @throws UserError
- */
+/** Yields the keys of a snapshot in file order. A wrong checksum only throws a `UserError` at the end. */
 export async function* readSnapshot(path: string): AsyncGenerator<SavedKey> {
   const hash = createHash('sha256');
   let lineNumber = 0;
   let keyCount = 0;
   let hasFooter = false;
-  // The error for a line that is not JSON. It is thrown only if another line follows: otherwise the file is truncated.
+  // The error for a line that is not JSON. Thrown only if another line follows; else the file is truncated.
   let invalidLineError: Error | undefined;
   for await (const line of await openLines(path)) {
     if (invalidLineError !== undefined) throw invalidLineError;

@@ -5,33 +5,30 @@ import type { CheckOptions } from '../../check/judged-events.ts';
 import type { ClientOperation } from '../../check/operation.ts';
 import type { Json } from '../../lib/json.ts';
 import { formatHistoryPage } from '../../report/html/history-page.ts';
-import type { CheckedHistory, UnreadFile } from '../../report/terminal/check.ts';
+import type { CheckedHistory } from '../../report/terminal/check.ts';
 import { formatCheck, formatChecks } from '../../report/terminal/check.ts';
 import { describeHistory } from '../../report/terminal/history-report.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, EXIT_BY_VERDICT, getWorstStatus } from '../exit-status.ts';
 import { version } from '../home.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { pageParts } from '../report/page-parts.ts';
 import { explainFailedWrite } from '../system-error.ts';
 import { badInput, badUsage } from '../user-error.ts';
-import { HistoryFiles } from './history-files.ts';
+import { checkHistory, checkSeparately } from './check-histories.ts';
+import { HistoryReader } from './history-reader.ts';
 import { findInputs } from './input-files.ts';
-import { judgeHistory, judgeSeparately } from './judge-histories.ts';
 
 export interface CheckCommandOptions extends CheckOptions {
   /** Files, folders, or `-` for stdin. */
   readonly paths: readonly string[];
-  /**
-   * Whether to merge all files into one history. If `undefined`, this is detected from their clients and
-   * timestamps.
-   */
+  /** Whether to merge all files into one history. By default, their clients and timestamps decide. */
   readonly merge: boolean | undefined;
   /** Path of the HTML report to write, if any. */
-  readonly report: string | undefined;
+  readonly reportPath: string | undefined;
   readonly json: boolean;
-  readonly colour: boolean | undefined;
+  readonly color: boolean | undefined;
 }
 
 /**
@@ -42,50 +39,44 @@ export async function check(options: CheckCommandOptions): Promise<ExitStatus> {
   const inputs = findInputs(options.paths);
   const paths = inputs.map(({ path }) => path);
   if (inputs.length === 1 || options.merge === true) return checkAsOneHistory(paths, options);
-  const { checked, unread, others, isOneRun } = judgeSeparately(inputs, options);
+  const { histories, unreadableFiles, nonHistoryFiles, isOneRun } = checkSeparately(inputs, options);
   // Whether the files belong to one run is only known after reading each of them.
   if (isOneRun && options.merge === undefined) return checkAsOneHistory(paths, options);
-  if (options.report !== undefined)
+  if (options.reportPath !== undefined)
     throw badUsage(
       `--report with ${inputs.length} files; allowed: one file, or --merge if they are one history`,
     );
-  if (checked.length + unread.length === 0)
-    throw badInput(`${options.paths.join(', ')}: none of ${others.length} files is a history`);
-  if (options.json) out.line(JSON.stringify([...checked.map(checkToJson), ...unread], undefined, 2));
-  else
-    for (const line of formatChecks({ checked, unread, others }, await choosePaint(options.colour)))
-      out.line(line);
-  return chooseExitStatus(checked, unread);
+  if (histories.length + unreadableFiles.length === 0)
+    throw badInput(`${options.paths.join(', ')}: none of ${nonHistoryFiles.length} files is a history`);
+  const summary = { checked: histories, unread: unreadableFiles, others: nonHistoryFiles };
+  if (options.json) out.json([...histories.map(toHistoryJson), ...unreadableFiles]);
+  else out.lines(formatChecks(summary, await choosePaint(options.color)));
+  const status = getWorstStatus(histories.map(({ judged }) => judged.verdict.kind));
+  // Only a violation takes precedence over an unreadable file.
+  return unreadableFiles.length > 0 && status !== EXIT.broken ? EXIT.badInput : status;
 }
 
 async function checkAsOneHistory(
   paths: readonly string[],
   options: CheckCommandOptions,
 ): Promise<ExitStatus> {
-  const files = new HistoryFiles();
-  const judged = judgeHistory(files, paths, options);
-  const checked = options.merge === undefined && paths.length > 1 ? withMergeNote(judged) : judged;
-  if (options.json) out.line(JSON.stringify(checkToJson(checked), undefined, 2));
-  else for (const line of formatCheck(checked, await choosePaint(options.colour))) out.line(line);
-  if (options.report !== undefined) writeHistoryPage(options.report, checked, files.table);
-  return EXIT[checked.judged.verdict.kind];
+  const reader = new HistoryReader();
+  let history = checkHistory(reader, paths, options);
+  if (options.merge === undefined && paths.length > 1) history = addMergeNote(history);
+  if (options.json) out.json(toHistoryJson(history));
+  else out.lines(formatCheck(history, await choosePaint(options.color)));
+  if (options.reportPath !== undefined) writeHistoryPage(options.reportPath, history, reader.table);
+  return EXIT_BY_VERDICT[history.judged.verdict.kind];
 }
 
-function withMergeNote(checked: CheckedHistory): CheckedHistory {
-  const note = 'the files are merged by time, since each has other clients (--no-merge: checked one by one)';
-  return { ...checked, judged: { ...checked.judged, notes: [...checked.judged.notes, note] } };
-}
-
-/** A violation takes precedence over an unreadable file, which takes precedence over an undecided history. */
-function chooseExitStatus(checked: readonly CheckedHistory[], unread: readonly UnreadFile[]): ExitStatus {
-  const kinds = new Set(checked.map(({ judged }) => judged.verdict.kind));
-  if (kinds.has('broken')) return EXIT.broken;
-  if (unread.length > 0) return EXIT.badInput;
-  return kinds.has('undecided') ? EXIT.undecided : EXIT.holds;
+function addMergeNote({ judged, ...history }: CheckedHistory): CheckedHistory {
+  const note =
+    'the files are merged by time, since no client appears in two (--no-merge: checked one by one)';
+  return { ...history, judged: { ...judged, notes: [...judged.notes, note] } };
 }
 
 /** Converts a checked history to its `--json` output. */
-function checkToJson({ name, judged }: CheckedHistory): { readonly [name: string]: Json } {
+function toHistoryJson({ name, judged }: CheckedHistory): { readonly [name: string]: Json } {
   const { model, operations, keys, verdict, notes } = judged;
   const commonFields = {
     file: name,
@@ -97,13 +88,14 @@ function checkToJson({ name, judged }: CheckedHistory): { readonly [name: string
   };
   if (verdict.kind === 'holds') return commonFields;
   if (verdict.kind === 'undecided') return { ...commonFields, reason: verdict.why };
+  // `longest` is the longest legal order of operations that the search found.
   const { why, anomaly, operations: witness, longest, rows } = verdict;
   return {
     ...commonFields,
     why,
     anomaly,
-    witness: operationsToJson(witness, rows?.operations),
-    ...(longest === undefined ? {} : { longest: operationsToJson(longest, rows?.longest) }),
+    witness: toOperationsJson(witness, rows?.operations),
+    ...(longest === undefined ? {} : { longest: toOperationsJson(longest, rows?.longest) }),
   };
 }
 
@@ -111,7 +103,7 @@ function checkToJson({ name, judged }: CheckedHistory): { readonly [name: string
  * Register and key-value checks also report each operation as a row with `verb`, `observed` and `written`.
  * Returns that row, with the line number, where there is one, and the plain operation otherwise.
  */
-function operationsToJson(
+function toOperationsJson(
   operations: readonly ClientOperation[],
   rows: readonly Operation[] | undefined,
 ): readonly Json[] {
@@ -124,7 +116,5 @@ function operationsToJson(
 /** Writes an HTML report with the verdict and a diagram of the history's events. */
 function writeHistoryPage(path: string, checked: CheckedHistory, events: EventTable): void {
   const page = formatHistoryPage(describeHistory(checked, events), version, pageParts());
-  explainFailedWrite(path, 'choose another file with --report FILE', () => {
-    writeFileSync(path, page);
-  });
+  explainFailedWrite(path, 'choose another file with --report FILE', () => writeFileSync(path, page));
 }

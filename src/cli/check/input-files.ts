@@ -8,19 +8,14 @@ import { badInput } from '../user-error.ts';
 /** An input file of `check`. */
 export interface InputFile {
   readonly path: string;
-  /**
-   * Files found by scanning a folder are not necessarily histories, and are skipped without an error if they
-   * are not.
-   */
+  /** A file found by scanning a folder is skipped without an error if it is not a history. */
   readonly isFromFolder: boolean;
 }
 
 /** File and folder names to skip when scanning a folder. */
 const IGNORED_NAMES =
   /^\.|^(readme|license|node_modules)\b|\.(md|html?|png|svg|jpe?g|gif|pdf|gz|zip|tar|fressian|jepsen|ts|js|go|py|clj)$/i;
-/**
- * Jepsen writes the same history in several formats. If a folder has one of these, only the first is read.
- */
+/** Jepsen writes the same history in several formats. Of these, only the first that exists is read. */
 const JEPSEN_HISTORY_NAMES = ['history.edn', 'history.txt'];
 
 /** Expands the path arguments of `check` to files. Folders are scanned recursively, in name order. */

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { get } from 'node:http';
 import { get as httpsGet } from 'node:https';
+import { text } from 'node:stream/consumers';
 import { getLocalAddress, splitAddress } from '../../live/address.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
@@ -30,13 +31,11 @@ export async function checkHealth(listen: string, path: '/health' | '/ready'): P
 
 function probe(scheme: 'http' | 'https', address: string, path: string): Promise<Reply> {
   return new Promise((resolve) => {
-    const readBody = async (response: IncomingMessage): Promise<void> => {
-      const chunks: Buffer[] = [];
-      for await (const chunk of response) chunks.push(chunk as Buffer);
-      resolve({ status: response.statusCode ?? 0, body: Buffer.concat(chunks).toString() });
-    };
     const handleResponse = (response: IncomingMessage): void =>
-      void readBody(response).catch(() => resolve('closed'));
+      void text(response).then(
+        (body) => resolve({ status: response.statusCode ?? 0, body }),
+        () => resolve('closed'),
+      );
     const url = `${scheme}://${address}${path}`;
     const options = { timeout: TIMEOUT_MS, agent: false } as const;
     const clientRequest =

@@ -4,32 +4,19 @@ import { count } from '../../lib/words.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
-import { formatRing } from './format-pages.ts';
+import type { RingResponse } from './format-responses.ts';
+import { formatRing, hasField } from './format-responses.ts';
 import type { ClientFlags } from './request.ts';
-import { createClient, printAnswer, sendRequest } from './request.ts';
+import { createClient, printResponse, withRequestErrors } from './request.ts';
 
 const POLL_INTERVAL_MS = 200;
 const OWNER_STATE = 'owner';
 
-/** The fields of the `/ring` response that this module uses. */
-interface Ring {
-  readonly epoch: number | null;
-  readonly pending: object | null;
-  readonly members: readonly {
-    readonly node_id: number;
-    readonly address: string | null;
-    readonly state: string;
-  }[];
-}
-
-/**
- * Asks the cluster's controller to start another node, and waits until it owns part of the ring.
- * @throws UserError
- */
+/** Asks the cluster's controller to start another node, and waits until it owns part of the ring. */
 export async function addNode(flags: ClientFlags): Promise<ExitStatus> {
   const client = createClient(flags);
-  const answer = await sendRequest(() => client.ask('POST', '/cluster/nodes'));
-  if (answer.status !== 202) return printAnswer(answer);
+  const answer = await withRequestErrors(() => client.ask('POST', '/cluster/nodes'));
+  if (answer.status !== 202) return printResponse(answer);
   const { address } = answer.body as { readonly address: string };
   return waitForChange(client, (ring) =>
     ring.members.some((member) => member.address === address && member.state === OWNER_STATE),
@@ -45,22 +32,22 @@ export async function removeNode(flags: ClientFlags, nodeId: number, query: stri
   const client = createClient(flags);
   // Ask first: once the node has left, it may no longer answer.
   const warning = await findTooFewNodesWarning(client, nodeId);
-  const answer = await sendRequest(() => client.ask('DELETE', `/cluster/nodes/${nodeId}${query}`));
-  if (answer.status !== 202) return printAnswer(answer);
+  const answer = await withRequestErrors(() => client.ask('DELETE', `/cluster/nodes/${nodeId}${query}`));
+  if (answer.status !== 202) return printResponse(answer);
   if (warning !== undefined) err.line(warning);
   return waitForChange(client, (ring) => !ring.members.some((member) => member.node_id === nodeId));
 }
 
 /** Returns a warning if removing a node would leave fewer nodes than the replication factor. */
 async function findTooFewNodesWarning(client: Client, leavingNode: number): Promise<string | undefined> {
-  const ring = await sendRequest(() => client.ask('GET', '/ring'));
-  const status = await sendRequest(() => client.ask('GET', '/status'));
-  if (!isRing(ring.body) || !isStatus(status.body)) return undefined;
+  const ring = await withRequestErrors(() => client.ask('GET', '/ring'));
+  const status = await withRequestErrors(() => client.ask('GET', '/status'));
+  if (!isRing(ring.body) || !hasField(status.body, 'replica_count')) return undefined;
   const { members } = ring.body;
   const remainingCount = members.filter(
     ({ node_id: id, state }) => id !== leavingNode && state !== 'leaving',
   ).length;
-  const replicationFactor = status.body.replica_count;
+  const replicationFactor = Number(status.body.replica_count);
   // No warning if the node is not a member, or if enough nodes remain.
   if (remainingCount === members.length || remainingCount >= replicationFactor) return undefined;
   // Only a node reports an ID of its own. Otherwise this is the controller, which `add-node` needs.
@@ -70,25 +57,21 @@ async function findTooFewNodesWarning(client: Client, leavingNode: number): Prom
 }
 
 /** Polls `/ring` and prints its progress until no change is pending and `isDone` returns true. */
-async function waitForChange(client: Client, isDone: (ring: Ring) => boolean): Promise<ExitStatus> {
+async function waitForChange(client: Client, isDone: (ring: RingResponse) => boolean): Promise<ExitStatus> {
   let lastPrinted = '';
   for (;;) {
-    const { status, body } = await sendRequest(() => client.ask('GET', '/ring'));
+    const { status, body } = await withRequestErrors(() => client.ask('GET', '/ring'));
     const [progressLine = '', ...table] = status === 200 ? formatRing(body) : [];
     if (progressLine !== '' && progressLine !== lastPrinted) out.line(progressLine);
     lastPrinted = progressLine;
     if (status === 200 && isRing(body) && body.pending === null && isDone(body)) {
-      for (const line of table) out.line(line);
+      out.lines(table);
       return EXIT.holds;
     }
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }
 
-function isRing(body: unknown): body is Ring {
-  return typeof body === 'object' && body !== null && 'members' in body && 'pending' in body;
-}
-
-function isStatus(body: unknown): body is { readonly replica_count: number } {
-  return typeof body === 'object' && body !== null && 'replica_count' in body;
+function isRing(body: unknown): body is RingResponse {
+  return hasField(body, 'members') && hasField(body, 'pending');
 }

@@ -4,13 +4,13 @@ import type { Client } from '../../client/client.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { out } from '../output.ts';
-import { PAGE_FORMATS } from './format-pages.ts';
-import { findProblem, formatResponse, parseTypedValue, sendRequest } from './request.ts';
+import { RESPONSE_FORMATS } from './format-responses.ts';
+import { findProblemMessage, formatResponse, parseValueArgument, withRequestErrors } from './request.ts';
 
 const HELP = 'insert KEY VALUE · get KEY · delete KEY · info · ring · times · exit';
 
-/** Maps each timed command to its row label in the `times` table. */
-const TIMED_REQUESTS = new Map([
+/** Maps each timed command to its row label in the table that `times` prints. */
+const LATENCY_LABELS = new Map([
   ['insert', 'insertion'],
   ['put', 'insertion'],
   ['get', 'retrieval'],
@@ -19,30 +19,27 @@ const TIMED_REQUESTS = new Map([
 
 /** Formatters for the commands whose response is printed as a table. */
 const RESPONSE_FORMATTERS = new Map([
-  ['info', PAGE_FORMATS.status],
-  ['ring', PAGE_FORMATS.ring],
+  ['info', RESPONSE_FORMATS.status],
+  ['ring', RESPONSE_FORMATS.ring],
 ]);
 
-/**
- * Implements the `shell` command: a REPL for a running cluster that runs until `exit` or end of input, then
- * prints latencies.
- */
+/** Implements `shell`: a REPL for a running cluster. At `exit` or the end of input, it prints latencies. */
 export async function shell(client: Client): Promise<ExitStatus> {
   const isInteractive = process.stdin.isTTY === true;
   const lines = createInterface({ input: process.stdin });
   const prompt = () => (isInteractive ? out.write('orrery> ') : undefined);
   if (isInteractive) out.line(HELP);
-  const times = new RequestTimes();
+  const latencies = new RequestLatencies();
   prompt();
   for await (const line of lines) {
     const [command = '', key = '', ...rest] = line.trim().split(/\s+/);
     if (command === 'exit' || command === 'quit') break;
-    if (command === 'times') out.line(times.format().join('\n'));
-    else if (command !== '') await runLine(client, command, key, rest.join(' '), times);
+    if (command === 'times') out.line(latencies.format().join('\n'));
+    else if (command !== '') await runLine(client, command, key, rest.join(' '), latencies);
     prompt();
   }
   lines.close();
-  for (const line of times.format()) out.line(line);
+  out.lines(latencies.format());
   return EXIT.holds;
 }
 
@@ -51,17 +48,17 @@ async function runLine(
   command: string,
   key: string,
   value: string,
-  times: RequestTimes,
+  latencies: RequestLatencies,
 ): Promise<void> {
-  const send = createRequest(client, command, key, value);
+  const send = createSender(client, command, key, value);
   if (send === undefined) return out.line(HELP);
   const startedAt = performance.now();
   try {
-    const { body } = await sendRequest(send);
+    const { body } = await withRequestErrors(send);
     const durationMs = performance.now() - startedAt;
-    const timedKind = TIMED_REQUESTS.get(command);
-    if (timedKind !== undefined) times.add(timedKind, durationMs);
-    const text = findProblem(body) ?? formatResponse(body, RESPONSE_FORMATTERS.get(command));
+    const label = LATENCY_LABELS.get(command);
+    if (label !== undefined) latencies.add(label, durationMs);
+    const text = findProblemMessage(body) ?? formatResponse(body, RESPONSE_FORMATTERS.get(command));
     // The duration follows a one-line response on the same line, and a table on its own line.
     out.line(`${text}${text.includes('\n') ? '\n' : '  '}(${durationMs.toFixed(1)} ms)`);
   } catch (error) {
@@ -69,11 +66,8 @@ async function runLine(
   }
 }
 
-/**
- * Returns a function that sends the command's request, or `undefined` if the command is unknown or
- * incomplete.
- */
-function createRequest(
+/** Returns a function that sends a command's request, or `undefined` if it is unknown or incomplete. */
+function createSender(
   client: Client,
   command: string,
   key: string,
@@ -82,7 +76,7 @@ function createRequest(
   switch (command) {
     case 'insert':
     case 'put':
-      return key === '' || value === '' ? undefined : () => client.put(key, parseTypedValue(value));
+      return key === '' || value === '' ? undefined : () => client.put(key, parseValueArgument(value));
     case 'get':
       return key === '' ? undefined : () => client.get(key);
     case 'delete':
@@ -97,7 +91,7 @@ function createRequest(
 }
 
 /** Collects request latencies in milliseconds, grouped by kind. */
-class RequestTimes {
+class RequestLatencies {
   readonly #durations = new Map<string, number[]>();
 
   add(kind: string, durationMs: number): void {

@@ -6,22 +6,22 @@ import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
 import { badInput } from '../user-error.ts';
-import { formatProblem, sendRequest } from './request.ts';
+import { formatProblem, withRequestErrors } from './request.ts';
 
 /**
  * Implements the `watch` command: prints one line per change to a key or prefix, until interrupted or stdout
- * is closed.
+ * is closed. `after` resumes an earlier watch from the `position` of one of its changes.
  * @throws UserError
  */
 export async function watch(
   client: Client,
-  watched: Watched,
+  target: Watched,
   { after, json }: { readonly after: string | undefined; readonly json: boolean },
 ): Promise<ExitStatus> {
-  err.line(`watching ${formatWatched(watched)}, until Ctrl-C`);
+  err.line(`watching ${formatTarget(target)}, until Ctrl-C`);
   try {
-    await sendRequest(async () => {
-      for await (const change of client.watch(watched, after === undefined ? {} : { after })) {
+    await withRequestErrors(async () => {
+      for await (const change of client.watch(target, { after })) {
         out.line(json ? JSON.stringify(change) : formatChange(change));
         if (!out.isOpen) break;
       }
@@ -32,9 +32,9 @@ export async function watch(
   return EXIT.holds;
 }
 
-function formatWatched(watched: Watched): string {
-  if ('key' in watched) return watched.key;
-  return watched.prefix === '' ? 'all keys' : `keys that begin with ${watched.prefix}`;
+function formatTarget(target: Watched): string {
+  if ('key' in target) return target.key;
+  return target.prefix === '' ? 'all keys' : `keys that begin with ${target.prefix}`;
 }
 
 function formatChange({ key, value, isDeleted }: Change): string {

@@ -1,16 +1,11 @@
-import type { Argv } from 'yargs';
 import type { ModelName } from '../../check/models/judge.ts';
 import { ISOLATION_LEVELS } from '../../check/transactions/isolation.ts';
 import type { Json } from '../../lib/json.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
 import { badUsage } from '../user-error.ts';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, switchFlag, textFlag } from './flags.ts';
 
-/**
- * Duplicates `modelNames` from `check/models/judge.ts`, so that `--help` need not load the checkers. A test
- * keeps them in sync.
- */
+/** Repeats `modelNames`, so that `--help` need not load the checkers. A test keeps the two in sync. */
 export const MODELS = [
   'register',
   'cas-register',
@@ -34,74 +29,73 @@ export const MODELS = [
   'rw-register',
 ] as const satisfies readonly ModelName[];
 
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('history', {
-      type: 'string',
-      array: true,
-      describe: 'files, folders of them, or - for the standard input',
-    })
-    .option('model', {
-      choices: MODELS,
-      requiresArg: true,
-      describe: 'kind of object that was tested; guessed from the operations if not given',
-    })
-    .option('initial', textFlag('value before the first write; for registers, guessed from the first reads'))
-    .option('absent', { type: 'string', describe: 'value that a get returns for a missing key, such as ""' })
-    .option('sort-by-time', switchFlag('order events by their times instead of their lines'))
-    .option('independent', {
-      type: 'boolean',
-      describe: 'values are [key, value] pairs; detected from the calls if not given',
-    })
-    .option('strict-cas', {
-      type: 'boolean',
-      describe: 'treat a failed cas as a read of another value; on for Jepsen logs',
-    })
-    .option('isolation', {
-      choices: ISOLATION_LEVELS,
-      requiresArg: true,
-      describe: 'isolation level of transactions; strict-serializable if not given',
-    })
-    .option('merge', {
-      type: 'boolean',
-      describe: 'merge all files into one history by time; detected if not given',
-    })
-    .option('report', textFlag('write an HTML report with a diagram to this file'))
-    .option('json', switchFlag('print JSON'))
-    .example('$0 check history.edn', 'check a Jepsen history')
-    .example('$0 check store/etcd/latest --report check.html', 'the same, with a diagram')
-    .example('$0 check histories --json', 'check every history in a folder')
-    .epilogue(
-      [
-        'Formats: JSON (one object per line, or a list), EDN, Jepsen logs and history.txt, CSV. An event:',
-        '  {"type":"invoke","process":0,"f":"write","key":"x","value":1}',
-        'type is invoke, ok, fail or info. docs/histories.md has an example of each format and model.',
-        'Exit status: 0 correct, 1 incorrect, 2 undecided, 3 no history, 64 bad usage.',
-      ].join('\n'),
-    );
-
 /** The `check` command: checks histories of client operations recorded from another system. */
 export const checkCommand = defineCommand({
   command: 'check [history..]',
   describe: 'check recorded histories for linearizability and lost data',
-  builder: declareFlags,
-  run: async ({ history = [], initial, absent, color, ...flags }) => {
+  builder: (parser) =>
+    parser
+      .positional('history', {
+        type: 'string',
+        array: true,
+        describe: 'files, folders of them, or - for the standard input',
+      })
+      .option('model', {
+        choices: MODELS,
+        requiresArg: true,
+        describe: 'kind of object that was tested; guessed from the operations if not given',
+      })
+      .option(
+        'initial',
+        textFlag('value before the first write; for registers, guessed from the first reads'),
+      )
+      .option('absent', {
+        type: 'string',
+        describe: 'value that a get returns for a missing key, such as ""',
+      })
+      .option('sort-by-time', switchFlag('order events by their times instead of their lines'))
+      .option('independent', {
+        type: 'boolean',
+        describe: 'values are [key, value] pairs; detected from the calls if not given',
+      })
+      .option('strict-cas', {
+        type: 'boolean',
+        describe: 'treat a failed cas as a read of another value; on for Jepsen logs',
+      })
+      .option('isolation', {
+        choices: ISOLATION_LEVELS,
+        requiresArg: true,
+        describe: 'isolation level of transactions; strict-serializable if not given',
+      })
+      .option('merge', {
+        type: 'boolean',
+        describe: 'merge all files into one history by time; detected if not given',
+      })
+      .option('report', textFlag('write an HTML report with a diagram to this file'))
+      .option('json', switchFlag('print JSON'))
+      .example('$0 check history.edn', 'check a Jepsen history')
+      .example('$0 check store/etcd/latest --report check.html', 'the same, with a diagram')
+      .example('$0 check histories --json', 'check every history in a folder')
+      .epilogue(
+        [
+          'Formats: JSON (one object per line, or a list), EDN, Jepsen logs and history.txt, CSV. An event:',
+          '  {"type":"invoke","process":0,"f":"write","key":"x","value":1}',
+          'type is invoke, ok, fail or info. docs/histories.md has an example of each format and model.',
+          'Exit status: 0 correct, 1 incorrect, 2 undecided, 3 no history, 64 bad usage.',
+        ].join('\n'),
+      ),
+  run: async ({ history = [], initial, absent, report, ...flags }) => {
+    // Before parsing, each `-` was replaced with `STANDARD_INPUT`, since yargs would have dropped it.
     const paths = history.map((path) => (path === STANDARD_INPUT ? '-' : path));
     if (paths.length === 0)
-      throw badUsage('no history is named; allowed: files, folders, or - for the standard input');
+      throw badUsage('missing argument: history files, folders, or - for the standard input');
     const { check } = await import('../check/check.ts');
-    return check({
-      ...flags,
-      paths,
-      colour: color,
-      initial: parseValue(initial),
-      absent: parseValue(absent),
-    });
+    const values = { initial: parseJsonOrText(initial), absent: parseJsonOrText(absent) };
+    return check({ ...flags, ...values, paths, reportPath: report });
   },
 });
 
-/** Parses a flag value as JSON, falling back to a plain string. */
-function parseValue(text: string | undefined): Json | undefined {
+function parseJsonOrText(text: string | undefined): Json | undefined {
   if (text === undefined) return undefined;
   try {
     return JSON.parse(text) as Json;

@@ -1,24 +1,20 @@
-import type { Argv } from 'yargs';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, textFlag } from './flags.ts';
-
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('names', {
-      type: 'string',
-      array: true,
-      default: [],
-      describe: 'examples, or folders of them',
-    })
-    .option('copy', textFlag('folder to copy them to'))
-    .example('$0 examples museum', 'list the examples of a folder')
-    .example('$0 examples protocols --copy .', 'copy them for editing');
 
 /** The `examples` command: lists or copies the bundled testcases. */
 export const examplesCommand = defineCommand({
   command: 'examples [names..]',
   describe: 'list or copy the testcases that come with the program',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('names', {
+        type: 'string',
+        array: true,
+        default: [],
+        describe: 'examples, or folders of them',
+      })
+      .option('copy', textFlag('folder to copy them to'))
+      .example('$0 examples museum', 'list the examples of a folder')
+      .example('$0 examples protocols --copy .', 'copy them for editing'),
   run: async ({ names, copy: destinationFolder }) => {
     const { listOrCopyExamples } = await import('../examples/examples.ts');
     return listOrCopyExamples({ names, destinationFolder });

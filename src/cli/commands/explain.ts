@@ -1,24 +1,8 @@
-import type { Argv } from 'yargs';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, textFlag } from './flags.ts';
 
 const MAX_FUTURES = 100_000;
-
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('run', { type: 'string', describe: 'folder of a run, or a testcase file' })
-    .option('seed', textFlag('random seed', 'seed of the run or testcase'))
-    .option('checker', textFlag('checker whose verdict to explain', 'the first that fails'))
-    .option('futures', textFlag('number of alternative futures to simulate per sampled tick', 'up to 200'))
-    .option('report', textFlag('folder for report.html', 'folder of the run'))
-    .epilogue(
-      formatExamples(
-        ['explain testcases/read.conf --seed 7', 'show why this run failed'],
-        ['explain out/read/7 --futures 500', 'estimate more precisely when it became inevitable'],
-      ),
-    );
 
 /**
  * The `explain` command: shows the events that led to a failure, and estimates when it became inevitable by
@@ -27,18 +11,29 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
 export const explainCommand = defineCommand({
   command: 'explain [run]',
   describe: 'explain what led to a failure, and when it became inevitable',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('run', { type: 'string', describe: 'folder of a run, or a testcase file' })
+      .option('seed', textFlag('random seed', 'seed of the run or testcase'))
+      .option('checker', textFlag('checker whose verdict to explain', 'the first that fails'))
+      .option('futures', textFlag('number of alternative futures to simulate per sampled tick', 'up to 200'))
+      .option('report', textFlag('folder for report.html', 'folder of the run'))
+      .epilogue(
+        formatExamples(
+          ['explain testcases/read.conf --seed 7', 'show why this run failed'],
+          ['explain out/read/7 --futures 500', 'estimate more precisely when it became inevitable'],
+        ),
+      ),
   run: async ({ run, seed, checker, futures, report, color }) => {
-    if (run === undefined)
-      throw badUsage('no run is named; allowed: the folder of a run, or a testcase file');
+    if (run === undefined) throw badUsage('missing argument: the folder of a run, or a testcase file');
     const { explain } = await import('../explain/explain.ts');
     return explain({
       target: run,
       seed: seed === undefined ? undefined : parseSeed(seed),
       checker,
-      futures: futures === undefined ? undefined : parseInteger(futures, '--futures', 0, MAX_FUTURES),
-      report,
-      colour: color,
+      futureCount: futures === undefined ? undefined : parseInteger(futures, '--futures', 0, MAX_FUTURES),
+      reportFolder: report,
+      color,
     });
   },
 });

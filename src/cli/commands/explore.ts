@@ -1,54 +1,44 @@
-import type { Argv } from 'yargs';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
-import type { GlobalFlags } from './flags.ts';
 import { DEFAULT_OUT, defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_DEVIATIONS = 10;
 const MAX_TICKS = 100_000_000;
 const MAX_RUNS = 100_000_000;
 
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('testcase', { type: 'string', describe: 'scenario file' })
-    .option(
-      'deviations',
-      textFlagWithDefault('maximum number of lost, late or reordered packets per run', '2'),
-    )
-    .option('late', textFlagWithDefault('maximum additional delay of a packet, in ticks', '100'))
-    .option('from', textFlagWithDefault('first tick whose packets may deviate', '0'))
-    .option('runs', textFlagWithDefault('maximum number of runs', '100000'))
-    .option('seed', textFlag('random seed for all other choices', 'seed of the testcase'))
-    .option(
-      'out',
-      textFlagWithDefault('folder for a failing run; its testcase goes in explore/', DEFAULT_OUT),
-    )
-    .epilogue(
-      formatExamples(
-        ['explore lock.yaml', 'try all runs with at most two packets out of order'],
-        ['explore lock.yaml --deviations 3 --late 20', 'try three, each at most 20 ticks late'],
-      ),
-    );
-
-/**
- * The `explore` command: systematically tries every run with at most `--deviations` lost, delayed or
- * reordered packets.
- */
+/** The `explore` command: tries every run with at most `--deviations` lost, late or reordered packets. */
 export const exploreCommand = defineCommand({
   command: 'explore [testcase]',
   describe: 'try all runs in which a few packets are lost, late or out of order',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('testcase', { type: 'string', describe: 'scenario file' })
+      .option(
+        'deviations',
+        textFlagWithDefault('maximum number of lost, late or reordered packets per run', '2'),
+      )
+      .option('late', textFlagWithDefault('maximum additional delay of a packet, in ticks', '100'))
+      .option('from', textFlagWithDefault('first tick whose packets may deviate', '0'))
+      .option('runs', textFlagWithDefault('maximum number of runs', '100000'))
+      .option('seed', textFlag('random seed for all other choices', 'seed of the testcase'))
+      .option('out', textFlagWithDefault('folder for the testcase and files of a failing run', DEFAULT_OUT))
+      .epilogue(
+        formatExamples(
+          ['explore lock.yaml', 'try all runs with at most two packets out of order'],
+          ['explore lock.yaml --deviations 3 --late 20', 'try three, each at most 20 ticks late'],
+        ),
+      ),
   run: async ({ testcase, deviations, late, from, runs, seed, out, color }) => {
-    if (testcase === undefined) throw badUsage('no testcase is named; allowed: a scenario file');
+    if (testcase === undefined) throw badUsage('missing argument: a scenario file');
     const options = {
-      target: testcase,
-      deviations: parseInteger(deviations, '--deviations', 0, MAX_DEVIATIONS),
-      maxDelay: parseInteger(late, '--late', 0, MAX_TICKS),
-      from: parseInteger(from, '--from', 0, MAX_TICKS),
-      runs: parseInteger(runs, '--runs', 1, MAX_RUNS),
+      testcasePath: testcase,
+      maxDeviations: parseInteger(deviations, '--deviations', 0, MAX_DEVIATIONS),
+      maxDelayTicks: parseInteger(late, '--late', 0, MAX_TICKS),
+      firstTick: parseInteger(from, '--from', 0, MAX_TICKS),
+      maxRuns: parseInteger(runs, '--runs', 1, MAX_RUNS),
       seed: seed === undefined ? undefined : parseSeed(seed),
-      out,
-      colour: color,
+      outFolder: out,
+      color,
     };
     const { explore } = await import('../explore/explore.ts');
     return explore(options);

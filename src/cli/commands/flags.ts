@@ -14,7 +14,7 @@ export interface Command<Flags = never> {
   /** One line for `--help`; false hides the command. */
   readonly describe: string | false;
   readonly builder?: (parser: Argv<GlobalFlags>) => Argv<Flags>;
-  /** The handler. It should import its modules dynamically, so that other commands do not pay for loading them. */
+  /** The handler. It should import its modules dynamically, so that other commands need not load them. */
   readonly run: (flags: ArgumentsCamelCase<Flags>) => Promise<ExitStatus>;
 }
 
@@ -23,10 +23,7 @@ export function defineCommand<Flags = GlobalFlags>(command: Command<Flags>): Com
   return command as unknown as Command;
 }
 
-/**
- * Declares a string flag. The command parses the value itself.
- * @param defaultDescription the default to display in `--help`
- */
+/** Declares a string flag, which the command parses itself. `defaultDescription` is only for `--help`. */
 export const textFlag = (describe: string, defaultDescription?: string) =>
   ({
     type: 'string',

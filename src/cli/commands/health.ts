@@ -1,22 +1,20 @@
-import type { Argv } from 'yargs';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, textFlag } from './flags.ts';
 
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .option('listen', textFlag('listen address of the node; or ORRERY_LISTEN', '127.0.0.1:5001'))
-    .option('config', textFlag('YAML or JSON file with settings of the node; or ORRERY_CONFIG'))
-    .option('ready', { type: 'boolean', describe: 'check also that it can serve requests' })
-    .epilogue(formatExamples(['health --listen 0.0.0.0:5001', 'exit with 0 if the node is healthy, else 1']));
-
-/**
- * The `health` command. It reads the same settings as `serve`, so inside a container it finds the node
- * without flags.
- */
+/** The `health` command. It reads the settings of `serve`, so in a container it needs no flags. */
 export const healthCommand = defineCommand({
   command: 'health',
   describe: 'check the node on this machine, for containers and scripts',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .option(
+        'listen',
+        textFlag('listen address of the node; also read from ORRERY_LISTEN', '127.0.0.1:5001'),
+      )
+      .option('config', textFlag('YAML or JSON file with node settings; also read from ORRERY_CONFIG'))
+      .option('ready', { type: 'boolean', describe: 'check also that it can serve requests' })
+      .epilogue(
+        formatExamples(['health --listen 0.0.0.0:5001', 'exit with 0 if the node is healthy, else 1']),
+      ),
   run: async ({ listen, config, ready = false }) => {
     const { readNodeSettings } = await import('../live/configure.ts');
     const { checkHealth } = await import('../client/check-health.ts');

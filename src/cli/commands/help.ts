@@ -1,38 +1,33 @@
-import type { Argv } from 'yargs';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import { wrapLines } from '../../report/terminal/wrap.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { out } from '../output.ts';
 import { badUsage } from '../user-error.ts';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, switchFlag } from './flags.ts';
 
 /** The width of all help pages. */
 export const HELP_COLUMNS = 80;
 const TOPICS = ['scenario'];
 
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('topic', { type: 'string', describe: `command, or ${TOPICS.join(', ')}` })
-    .option('json', switchFlag('print a JSON Schema, for editors'))
-    .epilogue(
-      formatExamples(
-        ['help scenario', 'list all fields of a scenario file'],
-        ['schema > scenario.schema.json', 'let an editor check scenario files while you write'],
-      ),
-    );
-
 /**
  * Creates the `help <topic>` command, which documents the scenario file format. `help <command>` never gets
  * here: `command-line.ts` rewrites it to `<command> --help`.
- * @param commandNames for suggestions; may be filled in after this call
  */
 export const createHelpCommand = (commandNames: readonly string[]) =>
   defineCommand({
     command: 'help <topic>',
     describe: 'show help for a command, or the format of scenario files',
-    builder: declareFlags,
+    builder: (parser) =>
+      parser
+        .positional('topic', { type: 'string', describe: `command, or ${TOPICS.join(', ')}` })
+        .option('json', switchFlag('print a JSON Schema, for editors'))
+        .epilogue(
+          formatExamples(
+            ['help scenario', 'list all fields of a scenario file'],
+            ['schema > scenario.schema.json', 'let an editor check scenario files while you write'],
+          ),
+        ),
     run: async ({ topic = '', json }) => {
       if (!TOPICS.includes(topic)) {
         const suggestion = findSimilarName(topic, [...TOPICS, ...commandNames]);
@@ -56,7 +51,7 @@ export const schemaCommand = defineCommand({
 
 async function printScenarioFormat({ json }: { readonly json: boolean }): Promise<ExitStatus> {
   const { formatScenarioHelp, scenarioJsonSchema } = await import('../../scenario/file/help.ts');
-  if (json) out.line(JSON.stringify(scenarioJsonSchema(), undefined, 2));
+  if (json) out.json(scenarioJsonSchema());
   else out.write(wrapLines(formatScenarioHelp(), HELP_COLUMNS));
   return EXIT.holds;
 }

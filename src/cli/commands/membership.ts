@@ -1,35 +1,15 @@
 /** Declares the `add-node` and `remove-node` commands, which change the membership of a running cluster. */
-import type { Argv } from 'yargs';
-import { parseInteger } from '../parse-number.ts';
-import { declareCluster } from './client.ts';
-import type { GlobalFlags } from './flags.ts';
+import { parseNodeId } from '../parse-number.ts';
+import { declareConnectionFlags } from './client.ts';
 import { defineCommand } from './flags.ts';
 
-/** The largest signed 32-bit integer. */
-const MAX_NODE_ID = 0x7fff_ffff;
 const DEFAULT_CONTROLLER_ADDRESS = '127.0.0.1:5000';
-
-const declareAddFlags = (parser: Argv<GlobalFlags>) =>
-  declareCluster(parser, DEFAULT_CONTROLLER_ADDRESS, 'address of the controller, host:port');
-
-const declareRemoveFlags = (parser: Argv<GlobalFlags>) =>
-  declareCluster(parser, DEFAULT_CONTROLLER_ADDRESS, 'address of the controller or of any node, host:port')
-    .positional('node', {
-      type: 'string',
-      demandOption: true,
-      describe: 'number of the node, as ring shows it',
-    })
-    .option('dead', { type: 'boolean', describe: 'remove a node that is gone for good, without a handover' })
-    .option('force', {
-      type: 'boolean',
-      implies: 'dead',
-      describe: 'drop the vote of a lost node, and data held only by lost nodes; repeat for each lost node',
-    });
 
 export const addNodeCommand = defineCommand({
   command: 'add-node',
   describe: 'start one more node, and wait until it owns its part of the ring',
-  builder: declareAddFlags,
+  builder: (parser) =>
+    declareConnectionFlags(parser, DEFAULT_CONTROLLER_ADDRESS, 'address of the controller, host:port'),
   run: async (flags) => {
     const { addNode } = await import('../client/membership.ts');
     return addNode(flags);
@@ -39,11 +19,30 @@ export const addNodeCommand = defineCommand({
 export const removeNodeCommand = defineCommand({
   command: 'remove-node <node>',
   describe: 'hand over the data of a node, then remove and stop it',
-  builder: declareRemoveFlags,
+  builder: (parser) =>
+    declareConnectionFlags(
+      parser,
+      DEFAULT_CONTROLLER_ADDRESS,
+      'address of the controller or of any node, host:port',
+    )
+      .positional('node', {
+        type: 'string',
+        demandOption: true,
+        describe: 'number of the node, as ring shows it',
+      })
+      .option('dead', {
+        type: 'boolean',
+        describe: 'remove a node that is gone for good, without a handover',
+      })
+      .option('force', {
+        type: 'boolean',
+        implies: 'dead',
+        describe: 'drop the vote of a lost node, and data held only by lost nodes; repeat for each lost node',
+      }),
   run: async ({ node, dead = false, force = false, ...flags }) => {
     const { removeNode } = await import('../client/membership.ts');
     const query = formatRemovalQuery({ dead, force });
-    return removeNode(flags, parseInteger(node, 'the node', 1, MAX_NODE_ID), query);
+    return removeNode(flags, parseNodeId(node, 'the node'), query);
   },
 });
 

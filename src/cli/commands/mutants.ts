@@ -1,37 +1,35 @@
-import type { Argv } from 'yargs';
 import { parseInteger } from '../parse-number.ts';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, switchFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_SEEDS = 1_000_000;
 
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('names', {
-      type: 'string',
-      array: true,
-      describe: 'mutants to test; all by default',
-    })
-    .option('seeds', textFlagWithDefault('number of seeds to try before a mutant counts as escaped', '1000'))
-    .option('sound', switchFlag('test the unchanged core only, under that many seeds'))
-    .option('shrink', switchFlag('shrink each failure, and print how long it took'))
-    .option('json', switchFlag('print JSON'))
-    .option('markdown', switchFlag('print the page test/mutants/reported.md'))
-    .epilogue(
-      formatExamples(
-        ['mutants', 'test all mutants, and show which checker finds each'],
-        ['mutants quorum-of-one --shrink', 'show how one of them fails'],
-      ),
-    );
-
 /**
- * The `mutants` command: mutation testing. Injects known bugs (mutants) into the store, and lists which
- * checkers catch each.
+ * The `mutants` command: injects known bugs (mutants) into the store, and lists which checkers catch each.
  */
 export const mutantsCommand = defineCommand({
   command: 'mutants [names..]',
   describe: 'put bugs into the core, and see whether the checkers find them',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('names', {
+        type: 'string',
+        array: true,
+        describe: 'mutants to test; all by default',
+      })
+      .option(
+        'seeds',
+        textFlagWithDefault('number of seeds to try before a mutant counts as escaped', '1000'),
+      )
+      .option('sound', switchFlag('test the unchanged core only, under that many seeds'))
+      .option('shrink', switchFlag('shrink each failure, and print how long it took'))
+      .option('json', switchFlag('print JSON'))
+      .option('markdown', switchFlag('print the page test/mutants/reported.md'))
+      .epilogue(
+        formatExamples(
+          ['mutants', 'test all mutants, and show which checker finds each'],
+          ['mutants quorum-of-one --shrink', 'show how one of them fails'],
+        ),
+      ),
   run: async ({ names = [], seeds, sound, shrink, json, markdown, color }) => {
     const seedCount = parseInteger(seeds, '--seeds', 1, MAX_SEEDS);
     const { testMutants } = await import('../mutants.ts');

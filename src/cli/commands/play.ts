@@ -1,30 +1,26 @@
-import type { Argv } from 'yargs';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { parseChanges } from '../play/parse-changes.ts';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_PORT = 65_535;
-
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('run', { type: 'string', describe: 'testcase file, or folder of a run' })
-    .option('seed', textFlag('random seed', 'seed of the run or testcase'))
-    .option('change', textFlag('fault to add to the run, as JSON, or a list of them'))
-    .option('port', textFlagWithDefault('port of the page on 127.0.0.1; 0: any free port', '0'))
-    .epilogue(
-      formatExamples(
-        ['play testcases/read.conf', 'watch a run step by step, forwards and backwards'],
-        [`play testcases/read.conf --change '{"at":40,"crash":"n3"}'`, 'see what one more crash changes'],
-        ['play out/read/1', 'watch a saved run, and check that it reproduces'],
-      ),
-    );
 
 /** The `play` command: serves the simulation player, a web page for stepping through a run. */
 export const playCommand = defineCommand({
   command: 'play [run]',
   describe: 'watch a run in a browser, and change what happens in it',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('run', { type: 'string', describe: 'testcase file, or folder of a run' })
+      .option('seed', textFlag('random seed', 'seed of the run or testcase'))
+      .option('change', textFlag('fault to add to the run, as JSON, or a list of them'))
+      .option('port', textFlagWithDefault('port of the page on 127.0.0.1; 0: any free port', '0'))
+      .epilogue(
+        formatExamples(
+          ['play testcases/read.conf', 'watch a run step by step, forwards and backwards'],
+          [`play testcases/read.conf --change '{"at":40,"crash":"n3"}'`, 'see what one more crash changes'],
+          ['play out/read/1', 'watch a saved run, and check that it reproduces'],
+        ),
+      ),
   run: async ({ run, seed, change, port }) => {
     const options = {
       target: run,

@@ -1,12 +1,5 @@
-import type { Argv } from 'yargs';
 import type { Incident } from '../../live/controller/incident.ts';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand } from './flags.ts';
-
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('flight', { type: 'string', demandOption: true })
-    .positional('incident', { type: 'string', demandOption: true });
 
 /**
  * Hidden command that a cluster's controller spawns for its dashboard. It replays the nodes' flight records
@@ -15,7 +8,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
 export const printIncidentCommand = defineCommand({
   command: 'print-incident <flight> <incident>',
   describe: false,
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('flight', { type: 'string', demandOption: true })
+      .positional('incident', { type: 'string', demandOption: true }),
   run: async ({ flight, incident }) => {
     const { printIncident } = await import('../incident/print-incident.ts');
     return printIncident(flight, JSON.parse(incident) as Incident);

@@ -1,40 +1,33 @@
-import type { Argv } from 'yargs';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('run', {
-      type: 'string',
-      describe: 'folder of a run, testcase file, or flight record (.rec)',
-    })
-    .option('seed', textFlag('random seed', 'seed of the run or testcase'))
-    .option('from', textFlagWithDefault('first tick to show', '0'))
-    .option('until', textFlag('last tick to show', 'end of the run'))
-    .option('node', textFlag('show only this node or host, such as n3 or shop1, and its final state'))
-    .option('kind', textFlag('kinds of events or messages to show, such as sent,dropped,gossip'))
-    .option('key', textFlag('show only the events of this key'))
-    .epilogue(
-      formatExamples(
-        ['replay testcases/read.conf --from 150 --until 152 --key 0FsU9', 'show one operation'],
-        ['replay out/read/1 --node n3 --kind noted,host-crashed', 'show what happened to one node'],
-        ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
-      ),
-    );
-
-/**
- * The `replay` command: prints the events of a simulated run, or of a real node's flight record, one per
- * line.
- */
+/** The `replay` command: prints the events of a simulated run, or of a real node's recorded inputs. */
 export const replayCommand = defineCommand({
   command: 'replay [run]',
   describe: 'step through the events of a run, or print them',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('run', {
+        type: 'string',
+        describe: 'folder of a run, testcase file, or flight record (.rec)',
+      })
+      .option('seed', textFlag('random seed', 'seed of the run or testcase'))
+      .option('from', textFlagWithDefault('first tick to show', '0'))
+      .option('until', textFlag('last tick to show', 'end of the run'))
+      .option('node', textFlag('show only this node or host, such as n3 or shop1, and its final state'))
+      .option('kind', textFlag('kinds of events or messages to show, such as sent,dropped,gossip'))
+      .option('key', textFlag('show only the events of this key'))
+      .epilogue(
+        formatExamples(
+          ['replay testcases/read.conf --from 150 --until 152 --key 0FsU9', 'show one operation'],
+          ['replay out/read/1 --node n3 --kind noted,host-crashed', 'show what happened to one node'],
+          ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
+        ),
+      ),
   run: async ({ run, seed, from, until, node, kind, key, color }) => {
     if (run === undefined)
-      throw badUsage('no run is named; allowed: the folder of a run, a testcase file, or a flight record');
+      throw badUsage('missing argument: the folder of a run, a testcase file, or a flight record');
     const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
     const { replay } = await import('../replay/replay.ts');
     return replay({
@@ -45,7 +38,7 @@ export const replayCommand = defineCommand({
       node,
       kinds: kind?.split(','),
       key,
-      colour: color,
+      color,
     });
   },
 });

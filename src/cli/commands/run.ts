@@ -1,9 +1,7 @@
-import type { Argv } from 'yargs';
 import { DEFAULT_SEED } from '../../scenario/read.ts';
 import { applicationCommand } from '../home.ts';
 import { parseSeed } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
-import type { GlobalFlags } from './flags.ts';
 import {
   DEFAULT_OUT,
   defineCommand,
@@ -13,49 +11,42 @@ import {
   textFlagWithDefault,
 } from './flags.ts';
 
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('testcases', {
-      type: 'string',
-      array: true,
-      describe: 'testcase files, or folders of them',
-    })
-    .option('seed', textFlag('random seed, 0 to 2^53 - 1', `seed of the testcase, or ${DEFAULT_SEED}`))
-    .option(
-      'out',
-      textFlagWithDefault('folder for the files of each run, in <testcase>/<seed>/', DEFAULT_OUT),
-    )
-    .option('quiet', switchFlag('print failures only'))
-    .option('trace', switchFlag('write each event to trace.ndjson'))
-    .option('report', switchFlag('write report.html for each run'))
-    .option('live', switchFlag('run on real processes and in the simulator, and compare both'))
-    .epilogue(
-      formatExamples(
-        ['testcases/read.conf', 'run one testcase'],
-        ['testcases --seed 7', 'run all testcases of a folder under another seed'],
-      ),
-    );
-
-/**
- * The default command: simulates testcases and checks their expectations. With `--live`, it runs them on real
- * processes too.
- */
+/** The default command: simulates and checks testcases. `--live` runs them on real processes too. */
 export const runCommand = defineCommand({
   command: ['$0 [testcases..]', 'run [testcases..]'],
   describe: 'run testcases, and check what they claim',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('testcases', {
+        type: 'string',
+        array: true,
+        describe: 'testcase files, or folders of them',
+      })
+      .option('seed', textFlag('random seed, 0 to 2^53 - 1', `seed of the testcase, or ${DEFAULT_SEED}`))
+      .option(
+        'out',
+        textFlagWithDefault('folder for the files of each run, in <testcase>/<seed>/', DEFAULT_OUT),
+      )
+      .option('quiet', switchFlag('print failures only'))
+      .option('trace', switchFlag('write each event to trace.ndjson'))
+      .option('report', switchFlag('write report.html for each run'))
+      .option('live', switchFlag('run on real processes and in the simulator, and compare both'))
+      .epilogue(
+        formatExamples(
+          ['testcases/read.conf', 'run one testcase'],
+          ['testcases --seed 7', 'run all testcases of a folder under another seed'],
+        ),
+      ),
   run: async ({ testcases = [], seed, out, quiet, trace, report, live, color }) => {
     if (testcases.length === 0)
-      throw badUsage(
-        `no testcase is named; allowed: testcase files, or folders of them\n${formatFirstSteps()}`,
-      );
+      throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     if (live) {
       const { tortureAll } = await import('../torture/torture.ts');
-      return tortureAll({ paths: testcases, seed: seedNumber, out, colour: color });
+      return tortureAll(testcases, { seed: seedNumber, outFolder: out, color });
     }
     const { run } = await import('../run/run.ts');
-    return run({ paths: testcases, seed: seedNumber, out, quiet, trace, report, colour: color });
+    return run({ paths: testcases, seed: seedNumber, outFolder: out, quiet, trace, report, color });
   },
 });
 

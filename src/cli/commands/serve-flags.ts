@@ -1,6 +1,4 @@
-/**
- * Generates the flags of `serve` and `cluster` from the table of node settings in `live/node-settings.ts`.
- */
+/** Generates the flags of `serve` and `cluster` from the table of settings in `live/node-settings.ts`. */
 import type { Argv, Options } from 'yargs';
 import { either } from '../../lib/words.ts';
 import { toKebabCase } from '../../live/configuration.ts';

@@ -1,44 +1,43 @@
-import type { Argv } from 'yargs';
 import { CHECKER_NAMES } from '../../scenario/expectation.ts';
 import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
-import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_RUNS = 1_000_000;
-
-const declareFlags = (parser: Argv<GlobalFlags>) =>
-  parser
-    .positional('run', { type: 'string', describe: 'folder of a run that failed, or a testcase file' })
-    .option('seed', textFlag('random seed of the failing run', 'seed of the run or testcase'))
-    .option('out', textFlag('file to write', 'in testcases/regression/'))
-    .option('checker', textFlag('checker that must keep failing', 'the first that fails'))
-    .option('runs', textFlagWithDefault('maximum number of runs', '5000'))
-    .option('time', textFlagWithDefault('time limit, such as 90s or 1h; writes the best result so far', '5m'))
-    .epilogue(
-      formatExamples(
-        ['shrink out/storm/17', 'write a small testcase that fails as this run did'],
-        ['shrink storm.yaml --seed 17 --out small.yaml', 'do the same for a testcase and a seed'],
-      ),
-    );
 
 /** The `shrink` command: reduces a failing run to the smallest scenario that fails in the same way. */
 export const shrinkCommand = defineCommand({
   command: 'shrink [run]',
   describe: 'shrink a failing run to the smallest testcase that still fails',
-  builder: declareFlags,
+  builder: (parser) =>
+    parser
+      .positional('run', { type: 'string', describe: 'folder of a run that failed, or a testcase file' })
+      .option('seed', textFlag('random seed of the failing run', 'seed of the run or testcase'))
+      .option('out', textFlag('file to write', 'in testcases/regression/'))
+      .option('checker', textFlag('checker that must keep failing', 'the first that fails'))
+      .option('runs', textFlagWithDefault('maximum number of runs', '5000'))
+      .option(
+        'time',
+        textFlagWithDefault('time limit, such as 90s or 1h; writes the best result so far', '5m'),
+      )
+      .epilogue(
+        formatExamples(
+          ['shrink out/storm/17', 'write a small testcase that fails as this run did'],
+          ['shrink storm.yaml --seed 17 --out small.yaml', 'do the same for a testcase and a seed'],
+        ),
+      ),
   run: async ({ run, seed, out, checker, runs, time }) => {
-    if (run === undefined) throw badUsage('no run is named; allowed: the folder of a run, or a testcase');
+    if (run === undefined) throw badUsage('missing argument: the folder of a run, or a testcase file');
     if (checker !== undefined && !CHECKER_NAMES.some((checkerName) => checkerName === checker))
       throw badUsage(`--checker is '${checker}'; allowed: ${CHECKER_NAMES.join(', ')}`);
-    const { shrinkRun } = await import('../shrink/shrink.ts');
-    return shrinkRun({
+    const { runShrinkCommand } = await import('../shrink/shrink.ts');
+    return runShrinkCommand({
       target: run,
-      out,
+      outFile: out,
       checker,
       seed: seed === undefined ? undefined : parseSeed(seed),
-      runs: parseInteger(runs, '--runs', 1, MAX_RUNS),
-      timeMs: parseDuration(time, '--time'),
+      maxRuns: parseInteger(runs, '--runs', 1, MAX_RUNS),
+      timeLimitMs: parseDuration(time, '--time'),
     });
   },
 });

@@ -1,12 +1,12 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, extname, join, sep } from 'node:path';
+import { dirname, extname, join, relative } from 'node:path';
 import { count } from '../../lib/words.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { makeFolder } from '../make-folder.ts';
 import { out } from '../output.ts';
-import { examplesFolder, listExamples } from '../testcase/examples.ts';
+import { EXAMPLES_FOLDER, listExamples } from '../testcase/examples.ts';
 import { loadTestcase } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';
 
@@ -22,18 +22,15 @@ export interface ExamplesOptions {
 
 /** Implements the `examples` command: lists the bundled testcases, or copies them to a folder. */
 export async function listOrCopyExamples({ names, destinationFolder }: ExamplesOptions): Promise<ExitStatus> {
-  const selected = names.length === 0 ? listExamples() : names.flatMap(findExamples);
-  // Without names, copy the whole examples folder.
-  if (destinationFolder !== undefined) copyExamples(names.length === 0 ? ['.'] : names, destinationFolder);
-  else if (names.length === 0) await printOverview(selected);
-  else await printTitles(selected);
+  // This also rejects unknown names before anything is copied.
+  const namedExamples = names.flatMap(findExamples);
+  if (destinationFolder !== undefined) copyExamples(names.length > 0 ? names : ['.'], destinationFolder);
+  else if (names.length > 0) printTitles(namedExamples);
+  else printOverview(listExamples());
   return EXIT.holds;
 }
 
-/**
- * Returns the examples at or below the path `name`.
- * @throws UserError if there are none
- */
+/** Returns the examples at or below the path `name`, or throws a `UserError` if there are none. */
 function findExamples(name: string): readonly string[] {
   const matches = listExamples().filter(
     (path) => path === name || path.startsWith(`${name.replace(/\/$/, '')}/`),
@@ -42,8 +39,8 @@ function findExamples(name: string): readonly string[] {
   throw badInput(`${name}: no such example; 'examples' without a name lists their folders`);
 }
 
-async function printOverview(paths: readonly string[]): Promise<void> {
-  await printTitles(paths.filter((path) => !path.includes('/')));
+function printOverview(paths: readonly string[]): void {
+  printTitles(paths.filter((path) => !path.includes('/')));
   for (const [folder, scenarioCount] of countByFolder(paths))
     out.line(`${folder}/\n    ${count(scenarioCount, 'scenario')}`);
 }
@@ -57,23 +54,17 @@ function countByFolder(paths: readonly string[]): ReadonlyMap<string, number> {
   return counts;
 }
 
-async function printTitles(paths: readonly string[]): Promise<void> {
-  for (const path of paths) out.line(`${path}\n    ${await readTitle(join(examplesFolder(), path))}`);
+function printTitles(paths: readonly string[]): void {
+  for (const path of paths) out.line(`${path}\n    ${readTitle(join(EXAMPLES_FOLDER, path))}`);
 }
 
-/**
- * Reads the `title:` line of a scenario. A classic (`*.conf`) testcase has none, so its title is derived from
- * its settings.
- */
-async function readTitle(file: string): Promise<string> {
+/** Reads the `title:` line of a scenario. A `*.conf` testcase has none, and derives it from its settings. */
+function readTitle(file: string): string {
   if (extname(file) !== '.conf') return /^title: *(.*)$/m.exec(readFileSync(file, 'utf8'))?.[1] ?? '';
-  return (await loadTestcase(file)).build(DEFAULT_SEED).title;
+  return loadTestcase(file).build(DEFAULT_SEED).title;
 }
 
-/**
- * Copies examples along with their source files.
- * @throws UserError before copying anything if a target file exists
- */
+/** Copies examples along with their source files. If any target exists, throws before copying anything. */
 function copyExamples(names: readonly string[], destinationFolder: string): void {
   const files = names.flatMap(listFilesToCopy);
   const existingFile = files.map((path) => join(destinationFolder, path)).find((path) => existsSync(path));
@@ -81,7 +72,7 @@ function copyExamples(names: readonly string[], destinationFolder: string): void
     throw badInput(`${existingFile} exists already; choose another folder with --copy`);
   for (const path of files) {
     makeFolder(dirname(join(destinationFolder, path)));
-    copyFileSync(join(examplesFolder(), path), join(destinationFolder, path));
+    copyFileSync(join(EXAMPLES_FOLDER, path), join(destinationFolder, path));
     out.line(join(destinationFolder, path));
   }
 }
@@ -91,19 +82,12 @@ function copyExamples(names: readonly string[], destinationFolder: string): void
  * next to it, since it may use any of them.
  */
 function listFilesToCopy(name: string): readonly string[] {
-  const path = join(examplesFolder(), name);
-  // Called only to throw its "no such example" error.
-  if (!existsSync(path)) findExamples(name);
+  const path = join(EXAMPLES_FOLDER, name);
   const isFolder = statSync(path).isDirectory();
   const folder = isFolder ? path : dirname(path);
-  const shouldCopy = (file: string): boolean =>
-    isFolder ? isExample(file) : file === path || CODE_EXTENSIONS.includes(extname(file));
+  const extensions = isFolder ? [...FOLDER_SCAN_EXTENSIONS, ...CODE_EXTENSIONS] : CODE_EXTENSIONS;
   return readdirSync(folder, { recursive: isFolder, encoding: 'utf8' })
     .map((file) => join(folder, file))
-    .filter(shouldCopy)
-    .map((file) => file.slice(examplesFolder().length + sep.length));
-}
-
-function isExample(file: string): boolean {
-  return [...FOLDER_SCAN_EXTENSIONS, ...CODE_EXTENSIONS].includes(extname(file));
+    .filter((file) => file === path || extensions.includes(extname(file)))
+    .map((file) => relative(EXAMPLES_FOLDER, file));
 }

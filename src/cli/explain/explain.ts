@@ -19,10 +19,11 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
 import { DEFAULT_OUT } from '../commands/flags.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT_BY_VERDICT } from '../exit-status.ts';
 import { InternalError } from '../internal-error.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
+import type { OddsEstimate } from '../report/write-report.ts';
 import { writeReport } from '../report/write-report.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
@@ -38,10 +39,10 @@ export interface ExplainOptions {
   readonly seed: number | undefined;
   readonly checker: string | undefined;
   /** Number of futures to simulate from each sampled tick. If `undefined`, `planFutures` chooses. */
-  readonly futures: number | undefined;
-  /** Folder for report.html. */
-  readonly report: string | undefined;
-  readonly colour: boolean | undefined;
+  readonly futureCount: number | undefined;
+  /** Where to write report.html. By default, the run's output folder. */
+  readonly reportFolder: string | undefined;
+  readonly color: boolean | undefined;
 }
 
 /**
@@ -51,48 +52,47 @@ export interface ExplainOptions {
  */
 export async function explain(options: ExplainOptions): Promise<ExitStatus> {
   const opened = openRun(options.target, options.seed);
-  const paint = await choosePaint(options.colour);
-  return runInMacrotask(() => explainOpened(opened, options, paint));
+  const paint = await choosePaint(options.color);
+  return runInMacrotask(() => explainAndWriteReport(opened, options, paint));
 }
 
-function explainOpened(opened: OpenedRun, options: ExplainOptions, paint: Paint): ExitStatus {
+function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint: Paint): ExitStatus {
   const { scenario, file, name } = opened;
   const command = formatRunCommand(file, scenario.seed, 'explain');
   const recording = InternalError.guard(command, () => recordOrPrintError(opened, paint));
-  const row = findCheckerRow(recording, options.checker);
+  const checkerResult = findCheckerResult(recording, options.checker);
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
   warnIfRunDiffers(opened, recording.digest);
   const missedPoints = options.checker === undefined ? formatMissedPoints(recording.points, paint) : [];
-  for (const line of missedPoints) out.line(line);
-  const witness = row?.witness;
+  out.lines(missedPoints);
+  const witness = checkerResult?.witness;
   const explanation =
-    row === undefined || witness === undefined
+    checkerResult === undefined || witness === undefined
       ? undefined
-      : InternalError.guard(command, () => printExplanation(recording, row, witness, options.futures, paint));
+      : InternalError.guard(command, () =>
+          printExplanation(recording, checkerResult, witness, options.futureCount, paint),
+        );
   if (explanation === undefined && missedPoints.length === 0) {
-    const finding =
-      options.checker === undefined ? 'no checker found anything' : `${options.checker} found nothing`;
-    out.line(`  nothing to explain: ${finding} broken`);
+    const { checker } = options;
+    const reason =
+      checker === undefined ? 'no checker found anything broken' : `${checker} found nothing broken`;
+    out.line(`  nothing to explain: ${reason}`);
   }
-  const folder = options.report ?? opened.saved?.folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
+  const folder = options.reportFolder ?? opened.saved?.folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
   const reportPath = writeReport(folder, {
     testcase: opened,
     command,
-    play: formatRunCommand(file, scenario.seed, 'play'),
+    playCommand: formatRunCommand(file, scenario.seed, 'play'),
     recording,
-    story: explanation?.story,
-    odds: explanation?.odds,
+    ...explanation,
   });
   out.line();
   out.line(`  ${paint.faint('report')}  ${reportPath}`);
   out.line(`  ${paint.faint('again')}   ${command}`);
-  return EXIT[getScenarioVerdict(recording.judged, recording.points)];
+  return EXIT_BY_VERDICT[getScenarioVerdict(recording.judged, recording.points)];
 }
 
-/**
- * Records all events of a run. If a custom protocol throws, prints the events leading up to the error and
- * rethrows it.
- */
+/** Records all events of a run. If a custom protocol throws, prints the events before that and rethrows. */
 function recordOrPrintError({ scenario, file, name }: OpenedRun, paint: Paint): Recording {
   try {
     return recordRun(scenario);
@@ -100,57 +100,60 @@ function recordOrPrintError({ scenario, file, name }: OpenedRun, paint: Paint): 
     if (!(error instanceof CustomProtocolError)) throw error;
     out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
     out.line('  the protocol throws an error, which ends the run; the last events that led to it:');
-    for (const line of formatLeadUp(scenario, MAX_EVENTS_BEFORE_ERROR, paint)) out.line(line);
+    out.lines(formatLeadUp(scenario, MAX_EVENTS_BEFORE_ERROR, paint));
     out.line(`  ${paint.faint('all events')}  ${formatRunCommand(file, scenario.seed, 'replay')}`);
     throw error;
   }
 }
 
-/** What `printExplanation` found, for the HTML report. */
-interface Explanation {
-  readonly story: Story;
-  readonly odds: { readonly odds: readonly FailureOdds[]; readonly remark: string | undefined } | undefined;
-}
-
+/** Prints the story of a failure (the events that led to it) and its odds, and returns both. */
 function printExplanation(
   recording: Recording,
-  row: JudgedRow,
+  checkerResult: JudgedRow,
   witness: TraceWitness,
-  requestedFutures: number | undefined,
+  requestedFutureCount: number | undefined,
   paint: Paint,
-): Explanation {
-  const story = explainFailure(recording, row, witness);
+): { readonly story: Story; readonly estimate: OddsEstimate | undefined } {
+  const story = explainFailure(recording, checkerResult, witness);
   const renameHosts = createRenamer(recording.scenario);
-  for (const line of formatStory(story, paint)) out.line(renameHosts(line));
-  const runsPrograms = recording.scenario.protocol?.speaks !== undefined;
-  const { futures, remark } = planFutures(requestedFutures, recording.events.length, runsPrograms);
-  if (futures === 0) {
-    if (remark !== undefined) out.line(paint.faint(`  ${remark}`));
-    return { story, odds: undefined };
+  out.lines(formatStory(story, paint).map(renameHosts));
+  // Only external programs declare a wire protocol that they speak.
+  const runsExternalPrograms = recording.scenario.protocol?.speaks !== undefined;
+  const { futureCount, remark } = planFutures(
+    requestedFutureCount,
+    recording.events.length,
+    runsExternalPrograms,
+  );
+  let estimate: OddsEstimate | undefined;
+  if (futureCount > 0) {
+    out.line();
+    const odds = simulateFutures(recording.scenario, checkerResult, { futureCount, lastTick: story.to });
+    out.lines(formatOdds(odds, findSteepestRise(odds), story.lines, paint).map(renameHosts));
+    estimate = { odds, remark };
   }
-  out.line();
-  const odds = simulateFutures(recording.scenario, row, { futureCount: futures, lastTick: story.to });
-  for (const line of formatOdds(odds, findSteepestRise(odds), story.lines, paint))
-    out.line(renameHosts(line));
   if (remark !== undefined) out.line(paint.faint(`  ${remark}`));
-  return { story, odds: { odds, remark } };
+  return { story, estimate };
 }
 
 /** Estimates the failure probability from each sampled tick, showing progress on a terminal. */
-function simulateFutures(scenario: Scenario, row: JudgedRow, plan: FuturesPlan): readonly FailureOdds[] {
-  if (!err.isTerminal) return findOdds(scenario, row, plan);
+function simulateFutures(
+  scenario: Scenario,
+  checkerResult: JudgedRow,
+  plan: FuturesPlan,
+): readonly FailureOdds[] {
+  if (!err.isTerminal) return findOdds(scenario, checkerResult, plan);
   const onProgress = (done: number, total: number): void =>
     err.write(done === total ? ERASE_LINE : `\r  trying futures, ${done} of ${total} moments`);
-  const odds = findOdds(scenario, row, { ...plan, onProgress });
+  const odds = findOdds(scenario, checkerResult, { ...plan, onProgress });
   err.write(ERASE_LINE);
   return odds;
 }
 
 /** Returns the result of the named checker or, by default, the one most worth explaining. */
-function findCheckerRow({ judged }: Recording, checker: string | undefined): JudgedRow | undefined {
+function findCheckerResult({ judged }: Recording, checker: string | undefined): JudgedRow | undefined {
   if (checker === undefined) return chooseRowToExplain(judged);
-  const row = judged.rows.find((candidate) => candidate.checker === checker);
-  if (row !== undefined) return row;
+  const checkerResult = judged.rows.find((candidate) => candidate.checker === checker);
+  if (checkerResult !== undefined) return checkerResult;
   const allowed = judged.rows.map((candidate) => candidate.checker).join(', ');
   throw badUsage(`--checker is '${checker}'; allowed here: ${allowed}`);
 }
@@ -163,27 +166,22 @@ const MIN_FUTURES = 10;
  */
 const EVENT_BUDGET = 20_000_000;
 
-/**
- * Chooses how many futures to simulate from each sampled tick, with a remark for the user if that is fewer
- * than usual.
- */
+/** Chooses how many futures to simulate per sampled tick, with a remark if that is fewer than usual. */
 function planFutures(
   requested: number | undefined,
   eventCount: number,
-  runsPrograms: boolean,
-): { readonly futures: number; readonly remark: string | undefined } {
-  if (requested !== undefined) return { futures: requested, remark: undefined };
+  runsExternalPrograms: boolean,
+): { readonly futureCount: number; readonly remark?: string } {
+  if (requested !== undefined) return { futureCount: requested };
   // Each future would have to restart the external programs, which is too slow for a default.
-  if (runsPrograms)
+  if (runsExternalPrograms)
     return {
-      futures: 0,
-      remark: 'how likely it was: --futures 10 runs the programs some hundred times more',
+      futureCount: 0,
+      remark: 'to estimate how likely it was, add --futures 10 (a few hundred more runs)',
     };
-  const affordableFutures = Math.floor(EVENT_BUDGET / (MAX_SAMPLED_TICKS * Math.max(1, eventCount)));
-  if (affordableFutures >= MAX_FUTURES) return { futures: MAX_FUTURES, remark: undefined };
-  const futures = Math.max(MIN_FUTURES, affordableFutures);
-  return {
-    futures,
-    remark: `${futures} futures instead of ${MAX_FUTURES}, to finish within seconds; --futures ${MAX_FUTURES} simulates them all`,
-  };
+  const affordableCount = Math.floor(EVENT_BUDGET / (MAX_SAMPLED_TICKS * Math.max(1, eventCount)));
+  if (affordableCount >= MAX_FUTURES) return { futureCount: MAX_FUTURES };
+  const futureCount = Math.max(MIN_FUTURES, affordableCount);
+  const remark = `${futureCount} futures instead of ${MAX_FUTURES}, to finish within seconds; --futures ${MAX_FUTURES} simulates them all`;
+  return { futureCount, remark };
 }

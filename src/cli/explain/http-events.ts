@@ -1,7 +1,4 @@
-/**
- * Formats client operations that are HTTP requests to simulated services, using HTTP terms (method, path,
- * status).
- */
+/** Formats the requests of clients to simulated services in HTTP terms: method, path and status. */
 import type { OperationResult } from '../../core/operation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ExternalResponse } from '../../services/http/http-operation.ts';
@@ -11,8 +8,10 @@ import { nodeName } from '../../trace/format/name.ts';
 
 /** Formats an HTTP request or response event. Returns `undefined` for any other event. */
 export function formatHttpEvent(event: TraceEvent, { acts, hosts }: Scenario): string | undefined {
+  // Only the hosts of services have a `process`.
   const hasServices = hosts[0]?.process !== undefined;
   if (!hasServices || (event.kind !== 'requested' && event.kind !== 'replied')) return undefined;
+  // The event has only a request number. The operation is among the scenario's scheduled actions, `acts`.
   const act = acts.find((candidate) => candidate.kind === 'request' && candidate.request === event.request);
   // An HTTP operation encodes its method and path in its key.
   const [, method, path = ''] = HTTP_KEY.exec(act?.kind === 'request' ? act.operation.key : '') ?? [];
@@ -23,15 +22,13 @@ export function formatHttpEvent(event: TraceEvent, { acts, hosts }: Scenario): s
     : `a client asked ${exchange} → ${formatResult(event.outcome)}`;
 }
 
-/**
- * Whether the event is a service's note about an external request or reply, which duplicates the operation's
- * own event.
- */
-export function repeatsOperation(event: TraceEvent): boolean {
+/** Whether the event is a service's log line (`said`) about a request that has an event of its own. */
+export function isDuplicateNote(event: TraceEvent): boolean {
   return event.kind === 'noted' && event.note.kind === 'said' && EXTERNAL_NOTE.test(event.note.text);
 }
 
 function formatResult(result: OperationResult): string {
   if (result.kind === 'ok') return `${(JSON.parse(result.value ?? '') as ExternalResponse).status}`;
+  // A failed operation certainly had no effect, which for HTTP means that the connection was refused.
   return result.kind === 'failed' ? 'ECONNREFUSED' : 'no answer';
 }

@@ -1,96 +1,79 @@
-import { writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import type { Exploration } from '../../explore/schedules/explore-schedules.ts';
+import { join } from 'node:path';
 import { exploreSchedules } from '../../explore/schedules/explore-schedules.ts';
 import { formatExploration } from '../../report/terminal/exploration.ts';
 import { formatHeadline } from '../../report/terminal/run.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
-import { InternalError } from '../internal-error.ts';
-import { makeFolder } from '../make-folder.ts';
+import { runGuarded } from '../internal-error.ts';
+import { writeFile } from '../make-folder.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { relocateProtocol } from '../protocol/relocate.ts';
+import { relocateScenarioPaths } from '../protocol/relocate.ts';
 import { run } from '../run/run.ts';
-import { explainFailedWrite } from '../system-error.ts';
-import type { OpenedRun } from '../testcase/open-run.ts';
 import { formatRunCommand, openRun } from '../testcase/open-run.ts';
 import { badInput } from '../user-error.ts';
 
 export interface ExploreOptions {
   /** A testcase file, or a run's output folder. */
-  readonly target: string;
+  readonly testcasePath: string;
   /** Maximum number of lost or delayed packets in one run. */
-  readonly deviations: number;
-  /** Maximum extra delay of a packet, in ticks. */
-  readonly maxDelay: number;
+  readonly maxDeviations: number;
+  /** Maximum extra delay of a packet. */
+  readonly maxDelayTicks: number;
   /** Packets sent before this tick are left alone. */
-  readonly from: number;
-  /** Maximum number of runs. */
-  readonly runs: number;
+  readonly firstTick: number;
+  readonly maxRuns: number;
   readonly seed: number | undefined;
-  readonly out: string;
-  readonly colour: boolean | undefined;
+  readonly outFolder: string;
+  readonly color: boolean | undefined;
 }
 
 /**
- * Implements the `explore` command: tries every run in which at most `deviations` packets are lost or
+ * Implements the `explore` command: tries every run in which at most `maxDeviations` packets are lost or
  * delayed. The first failing run is saved as a testcase and then run normally, to show its failure.
  */
 export async function explore(options: ExploreOptions): Promise<ExitStatus> {
-  const opened = openRun(options.target, options.seed);
-  const { name, file, scenario } = opened;
+  const { maxDeviations, maxDelayTicks, firstTick, maxRuns, outFolder, color } = options;
+  const { name, file, scenario } = openRun(options.testcasePath, options.seed);
+  const { seed } = scenario;
   if (scenario.grading !== undefined)
-    throw badInput(`${file}: is graded by points; allowed: a scenario with claims, in a .yaml file`);
-  const paint = await choosePaint(options.colour);
-  out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
-  const progress = new ProgressLine(options.runs);
-  const command = formatRunCommand(file, scenario.seed, 'explore');
-  const result = await runInMacrotask(() =>
-    InternalError.guard(command, () =>
-      exploreSchedules(scenario, {
-        deviations: options.deviations,
-        maxDelayTicks: options.maxDelay,
-        firstTick: options.from,
-        maxSchedules: options.runs,
-        onRun: (estimatedRuns) => progress.step('schedules', estimatedRuns),
-      }),
-    ),
+    throw badInput(
+      `${file}: a testcase that is graded by points cannot be explored; allowed: a scenario with claims, in a .yaml file`,
+    );
+  const paint = await choosePaint(color);
+  out.line(formatHeadline(name, scenario.title, seed, paint));
+  const progress = new ProgressLine(maxRuns);
+  const result = await runGuarded(formatRunCommand(file, seed, 'explore'), () =>
+    exploreSchedules(scenario, {
+      deviations: maxDeviations,
+      maxDelayTicks,
+      firstTick,
+      maxSchedules: maxRuns,
+      onRun: (estimatedRuns) => progress.step('schedules', estimatedRuns),
+    }),
   );
   progress.clear();
-  if (result.kind === 'too-many') throw badInput(explainTooManyRuns(result, options));
-  for (const line of formatExploration(result, paint)) out.line(line);
+  if (result.kind === 'too-many') throw badInput(explainTooManyRuns(result.about, options));
+  out.lines(formatExploration(result, paint));
+  // No run has failed. `met` says whether the runs had enough evidence to meet the expectations.
   if (result.kind === 'explored') return result.met === 'undecided' ? EXIT.undecided : EXIT.holds;
-  const testcasePath = writeTestcase(opened, result.scenario, options.out);
+
+  const failingPath = join(outFolder, 'explore', `${name}-${result.scenario.seed}.yaml`);
+  const failingText = formatScenario(relocateScenarioPaths(result.scenario, file, failingPath));
+  writeFile(failingPath, failingText, 'choose another folder with --out DIR');
   // Print the path first, because the run below throws if the failure is a protocol error.
-  out.line(`  ${paint.faint('testcase')}  ${testcasePath}`);
+  out.line(`  ${paint.faint('testcase')}  ${failingPath}`);
   out.line();
-  const { seed } = scenario;
-  const outputOptions = { quiet: false, trace: false, report: false, colour: options.colour };
-  return run({ paths: [testcasePath], seed, out: options.out, ...outputOptions });
+  return run({ paths: [failingPath], seed, outFolder, color });
 }
 
-function explainTooManyRuns(
-  { about: estimatedRuns }: Extract<Exploration, { kind: 'too-many' }>,
-  options: ExploreOptions,
-): string {
-  const fewerDeviations = options.deviations > 1 ? `--deviations ${options.deviations - 1}, ` : '';
+function explainTooManyRuns(estimatedRuns: number, options: ExploreOptions): string {
+  const { testcasePath, maxDeviations, maxRuns } = options;
+  const fewerDeviations = maxDeviations > 1 ? `--deviations ${maxDeviations - 1}, ` : '';
   return (
-    `${options.target}: has about ${estimatedRuns} schedules with up to ${options.deviations} deviations, and ${options.runs} runs are allowed; ` +
-    `fewer: ${fewerDeviations}a shorter --late, a later --from, or an earlier end of the scenario; more: --runs`
+    `${testcasePath}: has about ${estimatedRuns} schedules with up to ${maxDeviations} deviations, and ${maxRuns} runs are allowed; ` +
+    `raise --runs, or narrow the search with ${fewerDeviations}a shorter --late, a later --from, or an earlier end of the scenario`
   );
-}
-
-/** Saves the failing scenario under `folder`, and returns the file's path. */
-function writeTestcase({ name, file }: OpenedRun, failingScenario: Scenario, folder: string): string {
-  const path = join(folder, 'explore', `${name}-${failingScenario.seed}.yaml`);
-  explainFailedWrite(path, 'choose another folder with --out DIR', () => {
-    makeFolder(dirname(path));
-    writeFileSync(path, formatScenario(relocateProtocol(failingScenario, file, path)));
-  });
-  return path;
 }

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { compareText } from '../../lib/order.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
@@ -17,23 +17,29 @@ export interface LogFolder {
   /** Paths of all candidate log files, at any depth, sorted. */
   readonly files: readonly string[];
   /** Names of the immediate subfolders, typically one per student. */
-  readonly folders: readonly string[];
+  readonly subfolders: readonly string[];
 }
 
 /** Scans a folder for logs. Returns `undefined` if `path` is a file or does not exist. */
 export function openLogFolder(path: string): LogFolder | undefined {
   try {
-    const folders = readVisibleEntries(path).filter((entry) => entry.isDirectory());
+    const subfolders = readVisibleEntries(path).filter((entry) => entry.isDirectory());
     return {
       path,
       files: listLogsBelow(path).toSorted(compareText),
-      folders: folders.map(({ name }) => name).sort(compareText),
+      subfolders: subfolders.map(({ name }) => name).sort(compareText),
     };
   } catch (error) {
     if (!isSystemError(error)) throw error;
     if (error.code === 'ENOTDIR' || error.code === 'ENOENT') return undefined;
     throw badInput(`${path}: ${describeSystemError(error)}; allowed: a dbg.log, or a folder of logs`);
   }
+}
+
+/** Returns the name of the subfolder that holds a log, or `undefined` if it is directly in `folder`. */
+export function findStudentFolder(folder: LogFolder, logPath: string): string | undefined {
+  const [name, ...rest] = relative(folder.path, logPath).split(sep);
+  return rest.length > 0 ? name : undefined;
 }
 
 function readVisibleEntries(folder: string) {

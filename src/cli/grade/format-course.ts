@@ -1,4 +1,7 @@
-/** Formats the course table of `grade --log`, for the terminal and as CSV. */
+/**
+ * Formats the grades of `grade --log FOLDER`, for the terminal and as CSV: one row per student or log, and
+ * one column of points per testcase.
+ */
 import { count } from '../../lib/words.ts';
 import { formatCsv } from '../../report/csv.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
@@ -6,7 +9,7 @@ import { formatShare } from '../../report/terminal/points.ts';
 import type { Cell } from '../../report/terminal/table.ts';
 import { formatTable } from '../../report/terminal/table.ts';
 import { printable } from '../../trace/format/name.ts';
-import type { CourseCell, CourseRow, CourseVerdict } from './course-table.ts';
+import type { CourseRow, CourseVerdict, Remark, TestcaseResult } from './course-table.ts';
 import { COURSE_VERDICTS, sumPoints, worstVerdict } from './course-table.ts';
 
 const VERDICT_NAMES: Readonly<Record<CourseVerdict, string>> = {
@@ -26,21 +29,21 @@ export function formatCourse(courseRows: readonly CourseRow[], paint: Paint): re
     broken: { text: '✗', paint: paint.bad },
     unreadable: { text: '✗', paint: paint.bad },
   };
-  const testcases = listTestcases(courseRows);
+  const testcases = listTestcaseColumns(courseRows);
   // The three untitled columns hold the indentation, the verdict mark and the name.
   const header = ['', '', '', 'points', ...testcases].map((text) => ({
     text,
     paint: paint.faint,
     right: true,
   }));
-  const rows = courseRows.map(({ student, path, cells }): readonly Cell[] => {
-    const [remark] = groupRemarks(cells, ({ text }) => [text]);
+  const rows = courseRows.map(({ student, path, results }): readonly Cell[] => {
+    const [remark] = groupRemarks(results, ({ text }) => text);
     return [
       { text: '' },
-      marks[worstVerdict(cells)],
+      marks[worstVerdict(results)],
       { text: printable(path ?? student) },
-      createShareCell(cells),
-      ...(testcases.length > 0 ? cells.map((cell) => createShareCell([cell])) : []),
+      createPointsCell(results),
+      ...(testcases.length > 0 ? results.map((result) => createPointsCell([result])) : []),
       { text: printable(remark ?? ''), paint: paint.faint },
     ];
   });
@@ -53,19 +56,29 @@ export function formatCourse(courseRows: readonly CourseRow[], paint: Paint): re
 
 /** Formats the table as CSV, including all remarks. */
 export function formatCourseCsv(courseRows: readonly CourseRow[]): string {
-  const testcases = listTestcases(courseRows);
-  const pathColumn = courseRows.some(({ path }) => path !== undefined) ? ['path'] : [];
-  const header = ['student', ...pathColumn, 'points', 'of', 'verdict', ...testcases, 'remarks'];
-  const rows = courseRows.map(({ student, path, cells }) => {
-    const sum = sumPoints(cells);
-    const remarks = groupRemarks(cells, ({ claim, text }) => (claim === undefined ? [text] : [claim, text]));
+  const testcases = listTestcaseColumns(courseRows);
+  const hasPaths = courseRows.some(({ path }) => path !== undefined);
+  const header = [
+    'student',
+    ...(hasPaths ? ['path'] : []),
+    'points',
+    'of',
+    'verdict',
+    ...testcases,
+    'remarks',
+  ];
+  const rows = courseRows.map(({ student, path, results }) => {
+    const sum = sumPoints(results);
+    const remarks = groupRemarks(results, ({ criterion, text }) =>
+      criterion ? `${criterion}: ${text}` : text,
+    );
     return [
       student,
-      ...pathColumn.map(() => path ?? ''),
+      ...(hasPaths ? [path ?? ''] : []),
       sum?.earned ?? '',
       sum?.gradable ?? '',
-      worstVerdict(cells),
-      ...(testcases.length > 0 ? cells.map(({ points }) => points?.earned ?? '') : []),
+      worstVerdict(results),
+      ...(testcases.length > 0 ? results.map(({ points }) => points?.earned ?? '') : []),
       remarks.join('; '),
     ].map((value) => (typeof value === 'string' ? printable(value) : value));
   });
@@ -73,45 +86,36 @@ export function formatCourseCsv(courseRows: readonly CourseRow[]): string {
 }
 
 /** Returns the names of the per-testcase columns. There are none if only one testcase is graded. */
-function listTestcases([firstRow]: readonly CourseRow[]): readonly string[] {
-  return firstRow === undefined || firstRow.cells.length < 2
-    ? []
-    : firstRow.cells.map(({ testcase }) => testcase);
+function listTestcaseColumns([firstRow]: readonly CourseRow[]): readonly string[] {
+  const testcases = firstRow?.results.map(({ testcase }) => testcase) ?? [];
+  return testcases.length > 1 ? testcases : [];
 }
 
-/**
- * Deduplicates the remarks of a row. Each is prefixed with its testcases, unless it applies to all of them.
- * @param getParts returns the parts of a remark to show, which are joined with colons
- */
-function groupRemarks(
-  cells: readonly CourseCell[],
-  getParts: (remark: CourseCell['remarks'][number]) => readonly string[],
-): readonly string[] {
+/** Deduplicates the remarks of a row. Each is prefixed with its testcases, unless it applies to all. */
+function groupRemarks(results: readonly TestcaseResult[], format: (remark: Remark) => string): string[] {
   const testcasesByRemark = new Map<string, string[]>();
-  for (const { testcase, remarks } of cells)
-    for (const remark of remarks) {
-      const remarkText = getParts(remark).join(': ');
-      testcasesByRemark.set(remarkText, [...(testcasesByRemark.get(remarkText) ?? []), testcase]);
-    }
-  return [...testcasesByRemark].map(([remarkText, names]) =>
-    names.length === cells.length ? remarkText : `${names.join(', ')}: ${remarkText}`,
+  for (const { testcase, remarks } of results)
+    for (const text of remarks.map(format))
+      testcasesByRemark.set(text, [...(testcasesByRemark.get(text) ?? []), testcase]);
+  return [...testcasesByRemark].map(([text, names]) =>
+    names.length === results.length ? text : `${names.join(', ')}: ${text}`,
   );
 }
 
-function createShareCell(cells: readonly CourseCell[]): Cell {
-  const sum = sumPoints(cells);
+function createPointsCell(results: readonly TestcaseResult[]): Cell {
+  const sum = sumPoints(results);
   return { text: sum === undefined ? '' : formatShare(sum), right: true };
 }
 
 /** Formats a summary such as `4 logs: 1 unreadable, 1 failed, 2 passed; 86 of 120 points`. */
 function formatTotals(courseRows: readonly CourseRow[]): string {
-  const verdicts = courseRows.map(({ cells }) => worstVerdict(cells));
+  const verdicts = courseRows.map(({ results }) => worstVerdict(results));
   const counts = COURSE_VERDICTS.flatMap((verdict) => {
     const rowCount = verdicts.filter((worst) => worst === verdict).length;
     return rowCount === 0 ? [] : [`${rowCount} ${VERDICT_NAMES[verdict]}`];
   });
-  const readableCells = courseRows.flatMap(({ cells }) => cells).filter(({ points }) => points !== undefined);
-  const { earned = 0, gradable = 0 } = sumPoints(readableCells) ?? {};
-  const unit = listTestcases(courseRows).length > 0 ? 'student' : 'log';
+  const readable = courseRows.flatMap(({ results }) => results).filter(({ points }) => points !== undefined);
+  const { earned = 0, gradable = 0 } = sumPoints(readable) ?? {};
+  const unit = listTestcaseColumns(courseRows).length > 0 ? 'student' : 'log';
   return `${count(courseRows.length, unit)}: ${counts.join(', ')}; ${earned} of ${gradable} points`;
 }

@@ -1,94 +1,109 @@
-import { parse } from 'node:path';
-import { findSubject, SUBJECTS } from '../../check/points/subject.ts';
+/**
+ * Grades one `dbg.log` for `grade --log`. That is the log which a student's program writes while it runs one
+ * of the course assignment's ("classic") testcases.
+ */
+import { CourseGrader } from '../../check/points/course/course-grader.ts';
+import { Grader } from '../../check/points/grader.ts';
+import type { PointsTable } from '../../check/points/points-table.ts';
+import { isMissed } from '../../check/points/points-table.ts';
+import { findSubject } from '../../check/points/subject.ts';
+import type { Verdict } from '../../explore/verdict.ts';
+import { getPointsVerdict } from '../../explore/verdict.ts';
+import { must } from '../../lib/assert.ts';
 import { count } from '../../lib/words.ts';
-import { formatPoints, formatTotal } from '../../report/terminal/points.ts';
-import { MAX_GROUP_SIZE } from '../../scenario/classic/testcase.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
-import { out } from '../output.ts';
-import { choosePaint } from '../paint.ts';
-import { parseInteger } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
-import type { CourseVerdict } from './course-table.ts';
-import { createCell, worstVerdict } from './course-table.ts';
-import { openLogFolder } from './find-logs.ts';
-import { formatCourse, formatCourseCsv } from './format-course.ts';
-import { gradeOneTestcase } from './grade-course.ts';
-import { gradeStudents } from './grade-students.ts';
-import type { LogGrading } from './judge-log.ts';
-import { judgeLog } from './judge-log.ts';
-import { findTestcaseInPath } from './log-path.ts';
+import type { LineNumbers } from '../../trace/classic/line-range.ts';
+import { LineRange } from '../../trace/classic/line-range.ts';
+import type { LogRecord } from '../../trace/classic/log-record.ts';
+import { LogReader } from '../../trace/classic/read-log.ts';
+import type { LoggedRun } from '../../trace/classic/run-finder.ts';
+import { UserError } from '../user-error.ts';
+import { mayBeOtherText, notALogError, readLogFile } from './read-log-file.ts';
 
-export interface GradeLogOptions {
-  /** A log file, or a folder of student logs. */
-  readonly log: string;
-  /** The classic testcase to grade against. If `undefined`, it is inferred from file and folder names. */
-  readonly as: string | undefined;
-  /** The number of nodes that the assignment requires. Default: `DEFAULT_NODE_COUNT`. */
-  readonly nodes: string | undefined;
-  readonly strict: boolean;
-  readonly format: 'text' | 'json' | 'csv';
-  readonly colour: boolean | undefined;
+/** A log, and the name of the testcase that it is graded as. */
+export interface SubmittedLog {
+  readonly path: string;
+  readonly testcase: string;
 }
 
-const DEFAULT_NODE_COUNT = '10';
-const EXIT_STATUS_BY_VERDICT: Readonly<Record<CourseVerdict, ExitStatus>> = {
-  holds: EXIT.holds,
-  broken: EXIT.broken,
-  undecided: EXIT.undecided,
-  missing: EXIT.undecided,
-  unreadable: EXIT.badInput,
-};
-const TESTCASE_NAMES = Object.keys(SUBJECTS).join(', ');
+export interface GradedLog extends SubmittedLog {
+  readonly verdict: Verdict;
+  readonly points: PointsTable;
+  readonly recordCount: number;
+  readonly unparsedLineCount: number;
+  /** Caveats about the verdict, such as a truncated log. */
+  readonly remarks: readonly string[];
+}
+
+/** The grade of a log, or the message that tells the student why it has none. */
+export type LogResult = GradedLog | (SubmittedLog & { readonly error: string });
+
+export interface GradingRules {
+  /** The number of nodes that the assignment requires. */
+  readonly requiredNodeCount: number;
+  /** Makes each criterion all-or-nothing, as for simulated runs. Otherwise there is partial credit. */
+  readonly strict: boolean;
+}
+
+/** The line range of one run in a log that contains several. */
+type RunLines = LineNumbers & Partial<Pick<LoggedRun, 'gluedLine'>>;
+
+const ALL_LINES: RunLines = { from: 1, before: Number.POSITIVE_INFINITY };
 
 /**
- * Implements `grade --log`: grades a `dbg.log` written by another program, or a whole folder of student logs.
+ * Like `gradeLog`, but returns an error instead of throwing it, so that the other logs are still graded.
+ * @returns `undefined` for a `.txt` file that is not a log
  */
-export async function gradeSubmissions(options: GradeLogOptions): Promise<ExitStatus> {
-  const { log, as: testcase, strict, format } = options;
-  if (testcase !== undefined && findSubject(testcase) === undefined)
-    throw badUsage(`--as is '${testcase}'; allowed is one of ${TESTCASE_NAMES}`);
-  const assignedNodes = parseInteger(options.nodes ?? DEFAULT_NODE_COUNT, '--nodes', 1, MAX_GROUP_SIZE);
-  const rules = { assignedNodes, strict };
-  const folder = openLogFolder(log);
-  if (folder === undefined) return gradeSingleLog(options, rules);
-  const { logs, rows } =
-    testcase === undefined ? gradeStudents(folder, rules) : gradeOneTestcase(folder, testcase, rules);
-  if (format === 'json') {
-    const rowsWithoutLog = rows.filter(({ cells }) => cells.every(({ verdict }) => verdict === 'missing'));
-    const missing = rowsWithoutLog.map(({ student, path }) => path ?? student);
-    out.line(JSON.stringify({ as: testcase, logs, missing }, undefined, 2));
-  } else if (format === 'csv') out.write(formatCourseCsv(rows));
-  else for (const line of formatCourse(rows, await choosePaint(options.colour))) out.line(line);
-  const cells = rows.flatMap((row) => row.cells);
-  // With --as, a subfolder without a log may not belong to a student, so missing logs do not affect the exit
-  // status.
-  const countedCells = testcase === undefined ? cells : cells.filter(({ verdict }) => verdict !== 'missing');
-  return EXIT_STATUS_BY_VERDICT[worstVerdict(countedCells)];
+export function tryGradeLog(log: SubmittedLog, rules: GradingRules, lines?: RunLines): LogResult | undefined {
+  try {
+    return gradeLog(log, rules, lines);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return mayBeOtherText(log.path) ? undefined : { ...log, error: error.message };
+  }
 }
 
-async function gradeSingleLog(
-  { log, as: testcase = findTestcaseInPath(log), format, colour }: GradeLogOptions,
-  rules: Omit<LogGrading, 'subject'>,
-): Promise<ExitStatus> {
-  const subject = testcase === undefined ? undefined : findSubject(testcase);
-  if (testcase === undefined || subject === undefined)
-    throw badUsage(`${log}: no testcase in its name; choose one with --as: ${TESTCASE_NAMES}`);
-  const judged = judgeLog(log, { ...rules, subject });
-  const { verdict, records: recordCount, unknown: unknownCount, remarks, points } = judged;
-  if (format === 'json') {
-    const json = { log, as: testcase, verdict, unknown: unknownCount, remarks, points };
-    out.line(JSON.stringify(json, undefined, 2));
-  } else if (format === 'csv') {
-    const cell = createCell(testcase, [{ log, as: testcase, ...judged }]);
-    out.write(formatCourseCsv([{ student: parse(log).name, path: log, cells: [cell] }]));
-  } else {
-    const paint = await choosePaint(colour);
-    const unknownLines = unknownCount === 0 ? '' : `, ${count(unknownCount, 'line')} not understood`;
-    out.line(`${paint.strong(log)}  graded as ${testcase}: ${count(recordCount, 'record')}${unknownLines}`);
-    for (const line of formatPoints(points, paint)) out.line(line);
-    out.line(`  ${verdict}: ${formatTotal(points)}`);
-    for (const remark of remarks) out.line(`  ${remark}`);
+/** @throws UserError if the file cannot be read or has no records */
+export function gradeLog(log: SubmittedLog, rules: GradingRules, lines = ALL_LINES): GradedLog {
+  const { grader, reader, lastTick } = readIntoGrader(log, rules, lines);
+  const { recordCount, unknownLineCount: unparsedLineCount, isCutOff } = reader;
+  const { loggedNodeCount: nodeCount, lastActTick: lastStepTick } = grader;
+  const points = grader.table();
+  const remarks: string[] = [];
+  let verdict = getPointsVerdict(points);
+  // A small cluster must not pass by skipping the criteria that need more nodes.
+  const hasAllPoints = points.rows.every((row) => row.gradable && !isMissed(row));
+  if (!hasAllPoints && nodeCount > 0 && nodeCount < rules.requiredNodeCount) {
+    if (verdict === 'holds') verdict = 'undecided';
+    remarks.push(
+      `${count(nodeCount, 'node')} instead of ${rules.requiredNodeCount}: too few to grade every criterion; --nodes ${nodeCount} if that was the assignment`,
+    );
   }
-  return EXIT[verdict];
+  // A truncated log could explain the missed points.
+  if (verdict === 'broken' && isCutOff)
+    remarks.push('the last line has no line end: the log may have been cut off');
+  if (verdict === 'broken' && lastTick <= lastStepTick)
+    remarks.push(`the log ends at tick ${lastTick}; the last step of the testcase begins at ${lastStepTick}`);
+  return { ...log, verdict, points, recordCount, unparsedLineCount, remarks };
+}
+
+/** Streams the given lines of a log into the grader that the rules call for. */
+function readIntoGrader({ path, testcase }: SubmittedLog, rules: GradingRules, lines: RunLines) {
+  const subject = must(findSubject(testcase), testcase);
+  return readLogFile(path, (readChunks) => {
+    // The partial-credit grader takes records as they stream by. The strict one needs them all at once.
+    const partialGrader = rules.strict ? undefined : new CourseGrader(subject, rules.requiredNodeCount);
+    const records: LogRecord[] = [];
+    let lastTick = 0;
+    const onRecord = (record: LogRecord): void => {
+      lastTick = Math.max(lastTick, record.tick);
+      if (partialGrader === undefined) records.push(record);
+      else partialGrader.add(record);
+    };
+    const reader = new LogReader(onRecord, partialGrader?.addLine.bind(partialGrader), lines.gluedLine);
+    const range = new LineRange(lines);
+    readChunks((chunk) => reader.feed(range.take(chunk)));
+    reader.end();
+    if (reader.recordCount === 0) throw notALogError(path);
+    return { grader: partialGrader ?? Grader.fromRecords(subject, records), reader, lastTick };
+  });
 }

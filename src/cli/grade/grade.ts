@@ -1,4 +1,4 @@
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { isMissed } from '../../check/points/points-table.ts';
 import { gradeRun } from '../../explore/run-grader.ts';
 import { getPointsVerdict } from '../../explore/verdict.ts';
@@ -13,7 +13,7 @@ import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { runTestcase } from '../run/run-testcase.ts';
-import { examplesFolder } from '../testcase/examples.ts';
+import { EXAMPLES_FOLDER, relativeToCwd } from '../testcase/examples.ts';
 import { findTestcases } from '../testcase/find.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
@@ -26,9 +26,9 @@ export interface GradeOptions {
   readonly firstSeed: number;
   /** Number of consecutive seeds, starting at `firstSeed`. */
   readonly seedCount: number;
-  readonly out: string;
+  readonly outFolder: string;
   readonly json: boolean;
-  readonly colour: boolean | undefined;
+  readonly color: boolean | undefined;
 }
 
 /**
@@ -36,20 +36,18 @@ export interface GradeOptions {
  * score, and saves the output files of failing runs.
  */
 export async function grade(options: GradeOptions): Promise<ExitStatus> {
-  const paths = options.paths.length > 0 ? options.paths : [relative('', examplesFolder()) || '.'];
+  const paths = options.paths.length > 0 ? options.paths : [relativeToCwd(EXAMPLES_FOLDER)];
   requireClassicTestcases(paths);
   const testcases = loadTestcases(paths, CLASSIC_EXTENSIONS);
-  const paint = await choosePaint(options.colour);
-  const progress = new ProgressLine(testcases.length * options.seedCount);
+  const paint = await choosePaint(options.color);
+  const { firstSeed, seedCount } = options;
+  const progress = new ProgressLine(testcases.length * seedCount);
   const grades = testcases.map((testcase) => gradeTestcase(testcase, options, progress));
   progress.clear();
-  if (options.json)
-    out.line(JSON.stringify({ from: options.firstSeed, seeds: options.seedCount, grades }, undefined, 2));
+  if (options.json) out.json({ from: firstSeed, seeds: seedCount, grades });
   else {
-    out.line(
-      `seeds ${options.firstSeed} to ${options.firstSeed + options.seedCount - 1}, points under the worst of them`,
-    );
-    for (const line of formatGrades(grades, paint)) out.line(line);
+    out.line(`seeds ${firstSeed} to ${firstSeed + seedCount - 1}, lowest score of each testcase`);
+    out.lines(formatGrades(grades, paint));
   }
   return chooseExitStatus(grades);
 }
@@ -60,14 +58,14 @@ function chooseExitStatus(grades: readonly Grade[]): ExitStatus {
   return grades.every(({ held: passedCount, runs }) => passedCount === runs) ? EXIT.holds : EXIT.undecided;
 }
 
-const NO_POINTS_HINT = 'scenarios have no points; run them without grade, or sweep them over many seeds';
-
 /** Throws if a path contains only scenarios, which have no points. */
 function requireClassicTestcases(paths: readonly string[]): void {
   for (const path of paths) {
     const files = findTestcases([path], FOLDER_SCAN_EXTENSIONS);
     if (files.every(isScenarioFile))
-      throw badInput(`${path}: ${NO_POINTS_HINT}; allowed: classic testcases, *.conf`);
+      throw badInput(
+        `${path}: scenarios have no points; run them without grade, or sweep them over many seeds; allowed: classic testcases, *.conf`,
+      );
   }
 }
 
@@ -82,27 +80,25 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
       must(gradeRun(testcase.build(seed)), 'points of a classic testcase'),
     );
     // Criteria that were met are counted too, as zero, so that the map keeps the order of the points table.
-    for (const row of points.rows) {
+    for (const row of points.rows)
       missCounts.set(row.claim, (missCounts.get(row.claim) ?? 0) + (isMissed(row) ? 1 : 0));
-    }
     if (worst === undefined || points.earned < worst.points.earned) worst = { seed, points, command };
     const verdict = getPointsVerdict(points);
     if (verdict === 'holds') passedCount += 1;
-    if (verdict === 'broken') InternalError.guard(command, () => writeRunFiles(testcase, seed, options.out));
+    if (verdict === 'broken') InternalError.guard(command, () => writeRunFiles(testcase, seed, options));
     progress.step(`${testcase.name} seed ${seed}`);
   }
-  if (worst === undefined) throw new RangeError('at least one seed is graded');
   return {
     testcase: testcase.name,
     runs: options.seedCount,
     held: passedCount,
-    worst,
+    worst: must(worst, 'the grade of at least one seed'),
     missed: [...missCounts].filter(([, seeds]) => seeds > 0).map(([claim, seeds]) => ({ claim, seeds })),
   };
 }
 
 /** Repeats a run, this time writing its output files. */
-function writeRunFiles(testcase: Testcase, seed: number, out: string): void {
-  const folder = join(out, testcase.name, `${seed}`);
-  runTestcase({ testcase, scenario: testcase.build(seed), judge: undefined, folder, trace: false });
+function writeRunFiles(testcase: Testcase, seed: number, { outFolder }: GradeOptions): void {
+  const folder = join(outFolder, testcase.name, `${seed}`);
+  runTestcase({ testcase, scenario: testcase.build(seed), folder });
 }

@@ -1,36 +1,46 @@
+/** Reads a `dbg.log`, the log of a student's program, in whatever encoding it was handed in. */
 import type { FileDecoder } from '../decode-text.ts';
 import { NotTextError, TextFileDecoder } from '../decode-text.ts';
 import { readInChunks } from '../read-in-chunks.ts';
-import { UserError } from '../user-error.ts';
+import { badInput, UserError } from '../user-error.ts';
 
 /** Decodes each byte as one character, and so never fails. */
 const LATIN1_DECODER: FileDecoder = { write: (chunk: Buffer) => chunk.toString('latin1'), end: () => {} };
+const EXPECTED_INPUT = 'a dbg.log that can be read';
 
-/** Streams the text of a log to `feed`, in chunks that may end in the middle of a line. */
-export type ReadChunks = (feed: (chunk: string) => void) => void;
+/** Streams the text of a log, in chunks that may end in the middle of a line. */
+type ReadChunks = (onChunk: (chunk: string) => void) => void;
 
 /**
- * Reads a `dbg.log` for grading, and returns the result of `parse`. Records are ASCII, but other lines may
- * hold arbitrary bytes, so a file that is not valid UTF-8 or UTF-16 is reread as Latin-1.
- * @param parse consumes the log; called again from scratch if the file is reread
+ * Returns the result of `parse`. The graded lines are ASCII, but debug output between them may hold arbitrary
+ * bytes. So if the file is not valid UTF-8 or UTF-16, `parse` is called again from scratch, with Latin-1.
  */
-export function readLogFile<Result>(file: string, parse: (feedLog: ReadChunks) => Result): Result {
-  const readAs = (decoder: FileDecoder): Result =>
-    parse((feed) =>
-      readInChunks(file, 'a dbg.log that can be read', (chunk) => feed(normalizeWhitespace(chunk)), decoder),
-    );
+export function readLogFile<Result>(path: string, parse: (readChunks: ReadChunks) => Result): Result {
+  const parseWith = (decoder: FileDecoder): Result =>
+    parse((onChunk) => readInChunks(path, EXPECTED_INPUT, (text) => onChunk(normalizeSpace(text)), decoder));
   try {
-    return readAs(new TextFileDecoder());
+    return parseWith(new TextFileDecoder());
   } catch (error) {
     if (!(error instanceof UserError && error.cause instanceof NotTextError)) throw error;
-    return readAs(LATIN1_DECODER);
+    return parseWith(LATIN1_DECODER);
   }
 }
 
-/**
- * Converts CR to LF, and tabs and no-break spaces to spaces. CRLF yields an extra empty line, which is
- * harmless.
- */
-function normalizeWhitespace(text: string): string {
+/** Converts CR to LF, and tabs and no-break spaces to spaces. CRLF yields a harmless empty line. */
+function normalizeSpace(text: string): string {
   return text.replaceAll('\r', '\n').replace(/[\t\u00a0]/g, ' ');
+}
+
+/** A `.txt` file may be a student's notes, so it is no error if it cannot be read as a log. */
+export function mayBeOtherText(path: string): boolean {
+  return /\.txt$/i.test(path);
+}
+
+export function notALogError(path: string): UserError {
+  return badInput(`${path}:1:1: not a dbg.log; allowed: lines like ' 1.0.0.0:0 [0] APP'`);
+}
+
+/** Strips the file position from a message: `read.log:1:1: not a dbg.log` becomes `not a dbg.log`. */
+export function withoutPosition(message: string, path: string): string {
+  return message.startsWith(path) ? message.slice(path.length).replace(/^(:\d+)*: /, '') : message;
 }

@@ -4,44 +4,36 @@ import { list } from '../../lib/words.ts';
 import type { LoggedRun } from '../../trace/classic/run-finder.ts';
 import { RunFinder } from '../../trace/classic/run-finder.ts';
 import { UserError } from '../user-error.ts';
-import type { CourseLog } from './course-table.ts';
-import type { GradingRules } from './grade-course.ts';
-import { judgeCourseLog } from './grade-course.ts';
-import { notALogError, withoutPosition } from './judge-log.ts';
-import { readLogFile } from './read-log-file.ts';
+import type { GradingRules, LogResult } from './grade-log.ts';
+import { tryGradeLog } from './grade-log.ts';
+import { mayBeOtherText, notALogError, readLogFile, withoutPosition } from './read-log-file.ts';
 
 /** One run in a log whose path names no testcase. A log may contain several runs. */
 export interface UnnamedRun {
-  /** The path of the log. */
-  readonly log: string;
+  readonly path: string;
   /** The path relative to the course folder, for remarks. */
-  readonly name: string;
-  /** Undefined if the log cannot be read. */
-  readonly run?: LoggedRun;
-  /** The testcases that the content is consistent with. Empty if it is inconclusive. */
-  readonly testcases: readonly string[];
-  /** The message for the student if `testcases` is empty. */
-  readonly errorMessage: string;
+  readonly relativePath: string;
+  /** The testcases that the content is consistent with. Empty if it is inconclusive or unreadable. */
+  readonly candidates: readonly string[];
+  /** Where the run is in the log. If the log is unreadable, `readError` is set instead. */
+  readonly lines?: LoggedRun;
+  readonly readError?: string;
 }
 
-/**
- * Splits a log into runs, and guesses the testcase of each. Returns none for a `.txt` file that is not a log.
- */
-export function findRuns(log: string, name: string): readonly UnnamedRun[] {
-  const errorMessage = `the records in ${name} show no testcase; name each log after its testcase, as read.log`;
+/** Splits a log into runs, and guesses their testcases. Returns none for a `.txt` file that is not a log. */
+export function findRuns(path: string, relativePath: string): readonly UnnamedRun[] {
   try {
-    const runs = readLogFile(log, (feedLog) => {
+    const runs = readLogFile(path, (readChunks) => {
       const finder = new RunFinder();
-      feedLog((chunk) => finder.feed(chunk));
+      readChunks((chunk) => finder.feed(chunk));
       return finder.end();
     });
-    if (runs.length === 0) throw notALogError(log);
-    return runs.map((run) => ({ log, name, run, testcases: guessTestcases(run), errorMessage }));
+    if (runs.length === 0) throw notALogError(path);
+    return runs.map((run) => ({ path, relativePath, candidates: guessTestcases(run), lines: run }));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    return /\.txt$/i.test(log)
-      ? []
-      : [{ log, name, testcases: [], errorMessage: `in ${name}: ${withoutPosition(error.message, log)}` }];
+    const readError = `in ${relativePath}: ${withoutPosition(error.message, path)}`;
+    return mayBeOtherText(path) ? [] : [{ path, relativePath, candidates: [], readError }];
   }
 }
 
@@ -58,50 +50,40 @@ function guessTestcases({ verbs, failed: failedNodes }: LoggedRun): readonly str
   return failedNodes.size === 1 ? ['singlefailure', 'msgdropsinglefailure'] : ['multifailure'];
 }
 
-/** Returns the union of the runs' possible testcases, in their standard order. */
-export function listPossibleTestcases(runs: readonly UnnamedRun[]): readonly string[] {
-  return Object.keys(SUBJECTS).filter((testcase) =>
-    runs.some(({ testcases }) => testcases.includes(testcase)),
-  );
+/** Returns the union of the runs' candidate testcases, in their standard order. */
+export function listCandidateTestcases(runs: readonly UnnamedRun[]): readonly string[] {
+  return Object.keys(SUBJECTS).filter((name) => runs.some(({ candidates }) => candidates.includes(name)));
 }
 
 /**
- * Grades one testcase for a student who has no log named after it, using the runs whose content matches. An
- * ambiguous match becomes a result with an error message.
- * @param runs all unnamed runs of the student
- * @param courseTestcases the testcases assigned in the course
- * @returns at most one result; none if every run belongs to another testcase
+ * Grades a testcase by the one of a student's runs that looks like it. An ambiguous match becomes an error.
+ * @returns `undefined` if every run belongs to another testcase
  */
-export function judgeUnnamed(
-  gradedTestcase: string,
+export function gradeUnnamedRuns(
+  testcase: string,
   runs: readonly UnnamedRun[],
-  courseTestcases: readonly string[],
+  assignedTestcases: readonly string[],
   rules: GradingRules,
-): readonly CourseLog[] {
-  const matchingRuns = runs.filter(({ testcases }) => testcases.includes(gradedTestcase));
-  const [firstRun] = matchingRuns;
-  if (firstRun === undefined) {
-    const inconclusive = runs.find(({ testcases }) => testcases.length === 0);
-    return inconclusive === undefined
-      ? []
-      : [{ log: inconclusive.log, as: gradedTestcase, mistake: inconclusive.errorMessage }];
+): LogResult | undefined {
+  const matchingRuns = runs.filter(({ candidates }) => candidates.includes(testcase));
+  const firstRun = matchingRuns[0] ?? runs.find(({ candidates }) => candidates.length === 0);
+  if (firstRun === undefined) return undefined;
+  const { path, relativePath, readError } = firstRun;
+  if (matchingRuns.length === 0) {
+    const inconclusive = `the records in ${relativePath} show no testcase; name each log after its testcase, as read.log`;
+    return { path, testcase, error: readError ?? inconclusive };
   }
-  const { log, name } = firstRun;
-  const testcases = firstRun.testcases.filter((testcase) => courseTestcases.includes(testcase));
+  const candidates = firstRun.candidates.filter((name) => assignedTestcases.includes(name));
   const results = matchingRuns.flatMap(
-    (candidate) => judgeCourseLog(candidate.log, gradedTestcase, rules, candidate.run) ?? [],
+    (run) => tryGradeLog({ path: run.path, testcase }, rules, run.lines) ?? [],
   );
+  const scores = new Set(results.map((result) => ('error' in result ? undefined : result.points.earned)));
   // With one run per candidate testcase and equal scores, it does not matter which run is which.
-  if (matchingRuns.length === testcases.length && new Set(results.map(earnedPoints)).size === 1)
-    return results.slice(0, 1);
-  const logNames = [...new Set(matchingRuns.map((candidate) => candidate.name))];
-  const errorMessage =
-    testcases.length > 1
-      ? `a run in ${name} may be of ${testcases.join(' or ')}; name each log after its testcase`
-      : `${matchingRuns.length} runs of ${gradedTestcase} in ${list(logNames)}; keep one`;
-  return [{ log, as: gradedTestcase, mistake: errorMessage }];
-}
-
-function earnedPoints(log: CourseLog): number | undefined {
-  return 'mistake' in log ? undefined : log.points.earned;
+  if (matchingRuns.length === candidates.length && scores.size === 1) return results[0];
+  const logPaths = [...new Set(matchingRuns.map((run) => run.relativePath))];
+  const error =
+    candidates.length > 1
+      ? `a run in ${relativePath} may be of ${candidates.join(' or ')}; name each log after its testcase`
+      : `${matchingRuns.length} runs of ${testcase} in ${list(logPaths)}; keep one`;
+  return { path, testcase, error };
 }

@@ -11,8 +11,8 @@ import { mergeFlights } from './merge-flights.ts';
 /** What the nodes of a real cluster recorded around a fault. */
 export interface RecordedIncident {
   readonly title: string;
-  /** Start of the time window, in Unix microseconds. */
-  readonly from: number;
+  /** Start of the time window, as a Unix time. */
+  readonly startMicros: number;
   /** The events replayed from the nodes' flight records (their recorded inputs). Never empty. */
   readonly flights: readonly FlightEvents[];
   readonly faults: readonly NodeFault[];
@@ -24,8 +24,14 @@ export interface RecordedIncident {
  * Converts an incident to the format that the browser player uses for simulated runs. A real incident has no
  * scenario or verdicts, so placeholders stand in for them.
  */
-export function describeIncident({ title, from, flights, faults, remarks }: RecordedIncident): RecordedRun {
-  const events = mergeFlights(flights, faults, from);
+export function createIncidentRun({
+  title,
+  startMicros,
+  flights,
+  faults,
+  remarks,
+}: RecordedIncident): RecordedRun {
+  const events = mergeFlights(flights, faults, startMicros);
   const hostCount = flights.reduce((max, { node }) => Math.max(max, node), 0);
   const scenario: Scenario = {
     title,

@@ -23,30 +23,25 @@ export function mergeFlights(
   faults: readonly NodeFault[],
   originMicros: number,
 ): readonly TraceEvent[] {
-  const hostEvents = createHostEvents(flights, faults, originMicros);
-  const initialEvents = flights
-    .filter(({ startedAt }) => startedAt <= originMicros)
-    .flatMap((flight) => flight.initialState);
-  const initialHostEvents = hostEvents.filter(({ at }) => at <= originMicros);
-  const laterHostEvents = hostEvents.filter(({ at }) => at > originMicros);
-  const events = mergeInCausalOrder([laterHostEvents, ...flights.map((flight) => flight.events)]);
-  const merged = [
-    ...initialHostEvents,
-    ...initialEvents.map((event) => ({ at: originMicros, event })),
-    ...events,
+  const lifecycle = createLifecycleEvents(flights, faults, originMicros);
+  // The trace opens with the state at tick 0: which nodes are running, and what they knew.
+  const opening = [
+    ...lifecycle.filter(({ at }) => at <= originMicros),
+    ...flights
+      .filter(({ startedAt }) => startedAt <= originMicros)
+      .flatMap(({ initialState }) => initialState.map((event) => ({ at: originMicros, event }))),
   ];
+  const streams = [lifecycle.filter(({ at }) => at > originMicros), ...flights.map(({ events }) => events)];
   return renumberRequests(
-    merged.map(({ at, event }) => ({
+    [...opening, ...mergeInCausalOrder(streams)].map(({ at, event }) => ({
       ...event,
       tick: tick(Math.max(0, Math.floor((at - originMicros) / MICROS_PER_MS))),
     })),
   );
 }
 
-/**
- * Creates the lifecycle events of each node's process (started, paused, resumed, crashed), sorted by time.
- */
-function createHostEvents(
+/** Creates the events of each node's process (started, paused, resumed, crashed), sorted by time. */
+function createLifecycleEvents(
   flights: readonly FlightEvents[],
   faults: readonly NodeFault[],
   originMicros: number,
@@ -96,8 +91,7 @@ function listFaultChanges(
   if (endedMicros !== undefined && endedMicros < originMicros) return [];
   const isPause = fault.kind === 'paused';
   const stop: HostChange = { kind: isPause ? 'host-paused' : 'host-crashed', at: beganMicros };
-  // Prefer the restart time in the node's own record: the controller only notices a restart once the node is
-  // ready.
+  // Prefer the node's own record: the controller only notices a restart once the node is ready.
   const recoveredMicros = isPause
     ? endedMicros
     : (startTimesMicros.find((at) => at > beganMicros) ?? endedMicros);
@@ -112,7 +106,7 @@ function listFaultChanges(
  * decrease.
  */
 function mergeInCausalOrder(streams: readonly (readonly FlightEvent[])[]): readonly FlightEvent[] {
-  const sendByReceive = matchSendsToReceives(streams.flat());
+  const sendByReceive = findSendOfEachReceive(streams.flat());
   const emittedEvents = new Set<TraceEvent>();
   const merged: FlightEvent[] = [];
   const cursors = streams.map((events) => ({ events, position: 0 }));
@@ -161,7 +155,7 @@ function findEarliest(
 }
 
 /** Maps each `received` event to the latest `sent` event that could have caused it. */
-function matchSendsToReceives(events: readonly FlightEvent[]): ReadonlyMap<TraceEvent, TraceEvent> {
+function findSendOfEachReceive(events: readonly FlightEvent[]): ReadonlyMap<TraceEvent, TraceEvent> {
   const sendsByMessage = new Map<string, FlightEvent[]>();
   for (const flightEvent of events) {
     if (flightEvent.event.kind !== 'sent') continue;
@@ -187,26 +181,30 @@ function matchSendsToReceives(events: readonly FlightEvent[]): ReadonlyMap<Trace
  * notes whose request is not in the trace.
  */
 function renumberRequests(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const requestIds = new Map<string, RequestId>();
+  // The new IDs, by the coordinator or the key of the request, and its original ID.
+  const idsByCoordinator = new Map<string, RequestId>();
+  const idsByKey = new Map<string, RequestId>();
   let requestCount = 0;
   return events.flatMap((event): readonly TraceEvent[] => {
     if (event.kind === 'requested') {
       requestCount += 1;
       const request = requestId(requestCount);
-      requestIds.set(`${event.node} ${event.request}`, request);
-      // A replica records the coordinator's request ID but not the coordinator, so also index by key.
-      requestIds.set(`${event.operation.key} ${event.request}`, request);
+      idsByCoordinator.set(`${event.node} ${event.request}`, request);
+      idsByKey.set(`${event.operation.key} ${event.request}`, request);
       return [{ ...event, request }];
     }
     if (event.kind === 'replied') {
-      const request = requestIds.get(`${event.node} ${event.request}`);
+      const request = idsByCoordinator.get(`${event.node} ${event.request}`);
       return request === undefined ? [] : [{ ...event, request }];
     }
     if (event.kind !== 'noted') return [event];
     const { note } = event;
     if (note.kind !== 'operation-judged' && note.kind !== 'operation-decided') return [event];
-    const nodeOrKey = note.kind === 'operation-decided' ? event.node : note.key;
-    const request = requestIds.get(`${nodeOrKey} ${note.request}`);
+    // The coordinator decides an operation. A replica judges (applies or refuses) it, and records its key.
+    const request =
+      note.kind === 'operation-decided'
+        ? idsByCoordinator.get(`${event.node} ${note.request}`)
+        : idsByKey.get(`${note.key} ${note.request}`);
     return request === undefined ? [] : [{ ...event, note: { ...note, request } }];
   });
 }

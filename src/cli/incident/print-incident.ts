@@ -3,10 +3,10 @@ import { list } from '../../lib/words.ts';
 import type { Incident } from '../../live/controller/incident.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
-import { useLiveBundle } from '../live/live-bundle.ts';
+import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { badInput } from '../user-error.ts';
-import { describeIncident } from './describe-incident.ts';
+import { createIncidentRun } from './describe-incident.ts';
 
 /** The most events the player can draw. A busy cluster produces this many in seconds. */
 const MAX_EVENTS = 600_000;
@@ -20,15 +20,17 @@ const MICROS_PER_MS = 1_000;
  */
 export async function printIncident(flightPath: string, incident: Incident): Promise<ExitStatus> {
   const { node, faults } = incident;
-  const from = incident.from * MICROS_PER_MS;
-  const until = incident.until * MICROS_PER_MS;
-  const allFlights = await useLiveBundle(async (live) =>
-    live.readFlights(flightPath, { from, until, maxEvents: MAX_EVENTS }),
+  const startMicros = incident.from * MICROS_PER_MS;
+  const endMicros = incident.until * MICROS_PER_MS;
+  const allFlights = await withLiveBundle(async (live) =>
+    live.readFlights(flightPath, { from: startMicros, until: endMicros, maxEvents: MAX_EVENTS }),
   );
-  const flights = allFlights.filter(({ startedAt, endedAt }) => startedAt <= until && endedAt >= from);
+  const flights = allFlights.filter(
+    ({ startedAt, endedAt }) => startedAt <= endMicros && endedAt >= startMicros,
+  );
   if (flights.length === 0)
     throw badInput(
-      `${flightPath}: no node recorded this time; a record ends at --flight-megabytes, and begins anew when its node is started twice`,
+      `${flightPath}: no node has a record of this period; recording stops at the size set by --flight-megabytes, and only a node's last two starts are kept`,
     );
   const missingNodes = [...new Set(faults.map((fault) => fault.node_id))].filter((id) =>
     flights.every(({ node: recordedNode }) => recordedNode !== id),
@@ -37,7 +39,7 @@ export async function printIncident(flightPath: string, incident: Incident): Pro
     missingNodes.length === 0
       ? []
       : [`${list(missingNodes.map((id) => `n${id}`))} left no record of this time`];
-  const run = describeIncident({ title: `Fault of n${node}`, from, flights, faults, remarks });
+  const run = createIncidentRun({ title: `Fault of n${node}`, startMicros, flights, faults, remarks });
   out.line(formatRecordedRun(run));
   return EXIT.holds;
 }

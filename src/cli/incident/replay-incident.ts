@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import type { Incident } from '../../live/controller/incident.ts';
 import { Problem } from '../../live/rest/problem.ts';
-import { programFile, WORKER_FLAGS } from '../home.ts';
+import { APPLICATION_FILE, WORKER_FLAGS } from '../home.ts';
 
 /** Limit on the JSON that the child process may print. */
 const MAX_OUTPUT_BYTES = 500_000_000;
@@ -18,7 +18,7 @@ let isReplaying = false;
 export async function replayIncident(flightPath: string, incident: Incident): Promise<string> {
   if (isReplaying) throw new Problem(503, 'Busy', 'another fault is being replayed: try again in a moment');
   isReplaying = true;
-  const args = [...WORKER_FLAGS, programFile(), 'print-incident', flightPath, JSON.stringify(incident)];
+  const args = [...WORKER_FLAGS, APPLICATION_FILE, 'print-incident', flightPath, JSON.stringify(incident)];
   return new Promise<string>((resolve, reject) => {
     execFile(process.execPath, args, { maxBuffer: MAX_OUTPUT_BYTES }, (error, stdout, stderr) => {
       isReplaying = false;

@@ -11,8 +11,9 @@ import { ServeError } from '../../live/serve-error.ts';
 import { TlsFiles } from '../../live/tls.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
-import { homeFolder } from '../home.ts';
+import { INSTALL_ROOT } from '../home.ts';
 import { replayIncident } from '../incident/replay-incident.ts';
+import { makeDataFolder } from '../make-folder.ts';
 import { err, out } from '../output.ts';
 import { badInput } from '../user-error.ts';
 import type { ClusterSettings, Flags } from './configure.ts';
@@ -21,7 +22,7 @@ import { formatFirstRequests } from './first-requests.ts';
 import { createNodeLauncher } from './launch-node.ts';
 import { formatNodeTable, printTableChanges } from './node-table.ts';
 import { waitForPorts } from './ports.ts';
-import { makeDataFolder, waitForStop } from './serve.ts';
+import { waitForStop } from './serve.ts';
 
 /**
  * Implements the `cluster` command: starts a controller, which spawns and supervises one process per node,
@@ -29,9 +30,9 @@ import { makeDataFolder, waitForStop } from './serve.ts';
  * @param flags the settings shared by all nodes; each node gets a subfolder of `data`
  * @throws UserError
  */
-export async function cluster(flags: Flags): Promise<ExitStatus> {
+export async function runCluster(flags: Flags): Promise<ExitStatus> {
   const clusterSettings = readClusterSettings(flags, process.env);
-  const { nodes: nodeCount, host, port } = clusterSettings;
+  const { nodeCount, host, port } = clusterSettings;
   const configuration = readNodeSettings({ ...flags, listen: `${host}:${port}` }, process.env);
   const { storage, replicas = Math.min(DEFAULT_REPLICAS, nodeCount) } = configuration;
   const dataFolder = storage === 'memory' ? undefined : (configuration.data ?? join('out', 'cluster'));
@@ -45,6 +46,7 @@ export async function cluster(flags: Flags): Promise<ExitStatus> {
   }
 }
 
+/** The controller's own settings. Those that it passes on to the nodes are in a `Configuration`. */
 interface ClusterPlan extends ClusterSettings {
   readonly replicas: number;
   /** `undefined` if the nodes keep their data in memory. */
@@ -52,10 +54,10 @@ interface ClusterPlan extends ClusterSettings {
 }
 
 /** The static files of the dashboard. */
-const SITE_FOLDER = join(homeFolder(), 'dist', 'site');
+const SITE_FOLDER = join(INSTALL_ROOT, 'dist', 'site');
 
 function openController(
-  { host, port, nodes, replicas, dataFolder }: ClusterPlan,
+  { host, port, nodeCount, replicas, dataFolder }: ClusterPlan,
   configuration: Configuration,
 ): Promise<Controller> {
   const { token, readToken, compat, maxValueBytes, flight: flightPath } = configuration;
@@ -65,7 +67,7 @@ function openController(
   return Controller.open({
     host,
     port,
-    nodes,
+    nodes: nodeCount,
     replicas,
     data: dataFolder,
     token,
@@ -96,13 +98,14 @@ async function runUntilStopped(
     throw error;
   });
   // An existing data folder decides the number of nodes, whatever --nodes says.
-  const hint = workers.length === plan.nodes ? '' : ' (as many as before; add-node starts another)';
+  const hint = workers.length === plan.nodeCount ? '' : ' (as many as before; add-node starts another)';
   out.line(
     `starting ${workers.length} nodes${hint}, ${replicas} copies of each key, ${dataFolder ?? 'in memory'} …`,
   );
   // A signal may arrive while the nodes are still starting.
   const hasStarted = await Promise.race([controller.start().then(() => true), stopped.then(() => false)]);
   if (hasStarted) {
+    isStartupComplete = true;
     const table = await printReady(controller, plan, configuration);
     const stopPrinting = printTableChanges(controller.pool, table);
     await stopped;
@@ -115,9 +118,7 @@ async function runUntilStopped(
 /** Set once all nodes have come up for the first time. */
 let isStartupComplete = false;
 
-/**
- * Logs a node's lifecycle event. Skips `is up` during startup, since the first table lists all nodes anyway.
- */
+/** Logs a node's lifecycle event. Skips `is up` during startup, since the first table lists all nodes. */
 function printWorkerEvent(worker: Worker, event: string): void {
   if (isStartupComplete || event !== 'is up') out.line(`${formatTimeOfDay()}  n${worker.number} ${event}`);
 }
@@ -128,7 +129,6 @@ async function printReady(
   plan: ClusterPlan,
   configuration: Configuration,
 ): Promise<readonly string[]> {
-  isStartupComplete = true;
   const origin = `${configuration.tlsCert === undefined ? 'http' : 'https'}://${plan.host}:${plan.port}`;
   const hasDashboard = existsSync(join(SITE_FOLDER, 'live.html'));
   const { workers } = controller.pool;
@@ -137,11 +137,11 @@ async function printReady(
     workers.at(-1)?.address ?? '',
   ]);
   const table = await formatNodeTable(controller.pool);
-  for (const line of table) out.line(`  ${line}`);
-  if (hasDashboard) out.line(`  see it  ${origin}/`);
+  out.lines(table);
+  if (hasDashboard) out.line(`  dashboard   ${origin}/`);
   out.line(`  controller  ${origin}/status`);
-  out.line('  try');
-  for (const request of exampleRequests) out.line(`    ${request}`);
+  out.line('  examples');
+  out.lines(exampleRequests.map((request) => `    ${request}`));
   out.line('ready; Ctrl-C stops it');
   return table;
 }

@@ -1,4 +1,4 @@
-/** Reads the settings of `serve` and `cluster` from flags, `ORRERY_*` environment variables and a config file. */
+/** Reads the settings of `serve` and `cluster` from flags, `ORRERY_*` variables and a config file. */
 import { readFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { parseDocument } from 'yaml';
@@ -9,13 +9,13 @@ import { SETTINGS } from '../../live/node-settings.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import { readEnvironmentVariable } from '../environment.ts';
 import { parseInteger } from '../parse-number.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { explainFileError } from '../system-error.ts';
 import { badInput, badUsage } from '../user-error.ts';
 
 const ENVIRONMENT_PREFIX = 'ORRERY_';
 /**
- * Matches the `NAME=value` variables that Kubernetes injects for each service. A service named orrery
- * produces `ORRERY_PORT=tcp://10.0.0.1:5000`, which must not be read as a setting.
+ * Matches the variables that Kubernetes injects for a service named orrery, which are not settings:
+ * `ORRERY_SERVICE_HOST=…`, `ORRERY_PORT=tcp://…` and `ORRERY_PORT_5000_TCP_ADDR=…`.
  */
 const KUBERNETES_VARIABLE =
   /_SERVICE_(HOST|PORT)(_\w+)?=|_PORT(_\d+_[A-Z]+)?=(tcp|udp|sctp):|_PORT_\d+_[A-Z]+_\w+=/;
@@ -35,28 +35,24 @@ const DEFAULT_PORT = 5_000;
 /** A host name, an IPv4 address, or an IPv6 address in brackets, such as `[::1]`. */
 const HOST_PATTERN = /^(\[[0-9a-f:]+\]|[^\s:/@[\]]+)$/i;
 
-/** The number of nodes, and the controller's address. The nodes listen on the following ports. */
+/** `host` and `port` are those of the controller, which supervises the nodes. They use the ports after it. */
 export interface ClusterSettings {
-  readonly nodes: number;
+  readonly nodeCount: number;
   readonly host: string;
   readonly port: number;
 }
 
-/**
- * Reads the settings specific to `cluster`.
- * @throws UserError
- */
+/** Reads the settings specific to `cluster`, or throws a `UserError`. */
 export function readClusterSettings(flags: Flags, environment: NodeJS.ProcessEnv): ClusterSettings {
   const sources = listSources(flags, environment);
-  const findSource = (name: keyof ClusterSettings) =>
-    sources.find(({ values }) => values[name] !== undefined);
-  const readInteger = (name: keyof ClusterSettings, defaultValue: number, max: number) => {
+  const findSource = (name: string) => sources.find(({ values }) => values[name] !== undefined);
+  const readInteger = (name: 'nodes' | 'port', defaultValue: number, max: number) => {
     const source = findSource(name);
     return source === undefined
       ? defaultValue
       : parseInteger(String(source.values[name]), source.formatName(name), 1, max);
   };
-  const nodes = readInteger('nodes', DEFAULT_NODE_COUNT, MAX_NODES);
+  const nodeCount = readInteger('nodes', DEFAULT_NODE_COUNT, MAX_NODES);
   const hostSource = findSource('host');
   const address = String(hostSource?.values['host'] ?? '127.0.0.1');
   const host = isIPv6(address) ? `[${address}]` : address;
@@ -65,13 +61,10 @@ export function readClusterSettings(flags: Flags, environment: NodeJS.ProcessEnv
       `${hostSource?.formatName('host')} is '${address}'; allowed: an address or a name of this machine`,
     );
   // The nodes need the ports after the controller's.
-  return { nodes, host, port: readInteger('port', DEFAULT_PORT, MAX_PORT - nodes) };
+  return { nodeCount, host, port: readInteger('port', DEFAULT_PORT, MAX_PORT - nodeCount) };
 }
 
-/**
- * Reads the settings of one node.
- * @throws UserError
- */
+/** Reads the settings of one node, or throws a `UserError`. */
 export function readNodeSettings(flags: Flags, environment: NodeJS.ProcessEnv): Configuration {
   const sources = listSources(flags, environment).map(({ formatName, values }) => {
     // Drop the `CLUSTER_SETTINGS`, which a node would reject as unknown.
@@ -138,21 +131,13 @@ function readEnvironment(environment: NodeJS.ProcessEnv): ConfigurationSource {
 
 /** Reads a YAML or JSON config file. Keys may be in kebab case, like flags, or in camel case. */
 function readConfigFile(path: string): ConfigurationSource {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch (error) {
-    throw isSystemError(error) ? badInput(`${path}: ${describeSystemError(error)}`) : error;
-  }
-  const document = parseDocument(text);
+  const document = parseDocument(explainFileError(path, () => readFileSync(path, 'utf8')));
   const [error] = document.errors;
   // Keep only the first line: the rest quotes the file, which may contain a token.
   if (error !== undefined) throw badInput(`${path}: ${error.message.split('\n')[0]}`);
   const values: unknown = document.toJS();
   if (typeof values !== 'object' || values === null || Array.isArray(values))
-    throw badInput(
-      `${path}: must hold names with values; allowed: ${SETTING_NAMES.map(toKebabCase).join(', ')}`,
-    );
+    throw badInput(`${path}: must be a mapping; allowed keys: ${SETTING_NAMES.map(toKebabCase).join(', ')}`);
   const originalNames = new Map(Object.keys(values).map((name) => [toCamelCase(name), name]));
   return {
     formatName: (name) => `${path}: ${originalNames.get(name) ?? name}`,

@@ -7,7 +7,7 @@ import type { ControllerOptions } from '../../live/controller/worker-pool.ts';
 import { getRecordPath } from '../../live/flight/record-files.ts';
 import type { NodeSetting } from '../../live/node-settings.ts';
 import { SETTINGS } from '../../live/node-settings.ts';
-import { programFile, WORKER_FLAGS } from '../home.ts';
+import { APPLICATION_FILE, WORKER_FLAGS } from '../home.ts';
 import { err } from '../output.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import { formatVariableName } from './configure.ts';
@@ -37,7 +37,7 @@ export function createNodeLauncher(
     const logFd = logFolder === undefined ? undefined : openLog(join(logFolder, `n${nodeNumber}.log`));
     const flightFlags = createFlightFlags(configuration, nodeNumber);
     const flags = [...sharedFlags, ...flightFlags, ...nodeFlags];
-    const child = spawn(process.execPath, [...WORKER_FLAGS, programFile(), 'serve', ...flags], {
+    const child = spawn(process.execPath, [...WORKER_FLAGS, APPLICATION_FILE, 'serve', ...flags], {
       env: { ...process.env, ...Object.fromEntries(secrets) },
       stdio: ['ignore', 'ignore', logFd ?? 'ignore', 'ipc'],
     });
@@ -51,9 +51,7 @@ function createFlightFlags({ flight }: Configuration, nodeNumber: number): reado
   return flight === undefined ? [] : ['--flight', getRecordPath(flight, nodeNumber)];
 }
 
-/**
- * Opens a log file for appending. On failure, warns and returns `undefined`, so that the node still starts.
- */
+/** Opens a log file for appending. A failure only causes a warning, so that the node still starts. */
 function openLog(path: string): number | undefined {
   try {
     return openSync(path, 'a');

@@ -8,7 +8,7 @@ import type * as Live from './entry.ts';
  * Loads `live.cjs` and calls `work` with its exports. The code for real clusters is a separate bundle, so
  * that simulated runs do not pay for loading servers and storage engines.
  */
-export async function useLiveBundle<T>(work: (live: typeof Live) => Promise<T>): Promise<T> {
+export async function withLiveBundle<T>(work: (live: typeof Live) => Promise<T>): Promise<T> {
   const thisFile = fileURLToPath(import.meta.url);
   const live = runBundle(join(dirname(thisFile), 'live.cjs')) as typeof Live;
   return convertUserErrors(() => work(live));

@@ -1,13 +1,9 @@
 import type { WorkerPool } from '../../live/controller/worker-pool.ts';
-import { formatTable } from '../../report/terminal/table.ts';
+import type { RingResponse } from '../client/format-responses.ts';
+import { formatIndentedTable, formatPercent } from '../client/format-responses.ts';
 import { out } from '../output.ts';
 
 const POLL_INTERVAL_MS = 1_000;
-
-/** The fields of the `/ring` response that the table shows. */
-interface Ring {
-  readonly members: readonly { readonly node_id: number; readonly state: string; readonly share: number }[];
-}
 
 /**
  * Polls the cluster's nodes, and reprints their table whenever it changes.
@@ -22,7 +18,7 @@ export function printTableChanges(pool: WorkerPool, initialTable: readonly strin
     const lines = await formatNodeTable(pool);
     if (hasStopped) return;
     if (lines.join('\n') !== lastPrinted.join('\n')) {
-      for (const line of lines) out.line(`  ${line}`);
+      out.lines(lines);
       lastPrinted = lines;
     }
     timer = setTimeout(() => void poll(), POLL_INTERVAL_MS);
@@ -37,12 +33,12 @@ export function printTableChanges(pool: WorkerPool, initialTable: readonly strin
 /** Formats the table that `cluster` prints: each node's process state and share of the ring. */
 export async function formatNodeTable(pool: WorkerPool): Promise<readonly string[]> {
   const answer = await pool.requestFromAny('/ring');
-  const { members } = answer?.status === 200 ? (JSON.parse(answer.body) as Ring) : { members: [] };
+  const { members } = answer?.status === 200 ? (JSON.parse(answer.body) as RingResponse) : { members: [] };
   const header = ['node', 'id', 'address', 'pid', 'state', 'starts', 'ring', 'share'];
   const rows = pool.workers.map(({ number, node, address, pid, state, startCount }) => {
     const member = members.find(({ node_id: id }) => id === node);
-    const share = member === undefined ? undefined : `${(member.share * 100).toFixed(1)} %`;
+    const share = member && formatPercent(member.share);
     return [`n${number}`, node, address, pid, state, startCount, member?.state, share];
   });
-  return formatTable([header, ...rows].map((row) => row.map((text) => ({ text: String(text ?? '–') }))));
+  return formatIndentedTable([header, ...rows]);
 }

@@ -3,16 +3,11 @@ import { ranges } from '../../lib/words.ts';
 import { isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
-/**
- * The nodes of a killed cluster exit on their own, but hold their ports until then. Wait this long for them.
- */
+/** How long to wait for the nodes of a killed cluster, which hold their ports until they have exited. */
 const TIMEOUT_MS = 2_000;
 const POLL_INTERVAL_MS = 100;
 
-/**
- * Waits until all of `ports` can be bound, before `cluster` starts.
- * @throws UserError if any stays unavailable
- */
+/** Waits until all `ports` can be bound, before `cluster` starts. Throws if any stays unavailable. */
 export async function waitForPorts(host: string, ports: readonly number[]): Promise<void> {
   const deadline = performance.now() + TIMEOUT_MS;
   for (;;) {

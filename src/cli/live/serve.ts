@@ -9,8 +9,8 @@ import { openServer } from '../../live/server.ts';
 import { StorageError } from '../../live/storage/storage-error.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
-import { makeFolder } from '../make-folder.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { makeDataFolder } from '../make-folder.ts';
+import { isSystemError } from '../system-error.ts';
 import { badInput, UserError } from '../user-error.ts';
 import type { Flags } from './configure.ts';
 import { readNodeSettings } from './configure.ts';
@@ -36,8 +36,7 @@ export async function serve(flags: Flags): Promise<ExitStatus> {
   const configuration = readNodeSettings(flags, process.env);
   const stopped = waitForStop();
   const crashed = new Promise<Error>((resolve) => process.on('uncaughtException', resolve));
-  // By default, exceeding the file size limit kills the process. Make the write fail instead, as on a full
-  // disk.
+  // By default, exceeding the file size limit kills the process. Make the write fail instead.
   process.on('SIGXFSZ', () => {});
   // Node's deprecation warnings are of no use to operators, and would break the JSON log.
   process.noDeprecation = true;
@@ -45,7 +44,7 @@ export async function serve(flags: Flags): Promise<ExitStatus> {
   let isUp = false;
   void stopped.then(() => (isUp ? undefined : exitWithin(ABORT_TIMEOUT_MS, SIGTERM_STATUS)));
   try {
-    const server = await Promise.race([openOrNotifyParent(configuration, log), crashed.then(rethrow)]);
+    const server = await Promise.race([openServerOrReportFailure(configuration, log), crashed.then(rethrow)]);
     isUp = true;
     await serveUntilStopped(server, log, { stopped, crashed });
     return EXIT.holds;
@@ -84,24 +83,19 @@ function rethrow(error: Error): never {
   throw error;
 }
 
-/**
- * Forces an exit after `timeoutMs` unless the process has ended by then. `status` defaults to `process.exitCode`.
- */
+/** Forces an exit after `timeoutMs` unless the process has ended by then. */
 function exitWithin(timeoutMs: number, status?: number): void {
   setTimeout(() => process.exit(status ?? process.exitCode), timeoutMs).unref();
 }
 
-/**
- * Opens the server. On failure, also sends the reason to the parent process, if any.
- * @throws ServeError, UserError
- */
-async function openOrNotifyParent(configuration: Configuration, log: Log): Promise<RunningServer> {
+/** Opens the server. On failure, also sends the reason to the parent process, if any. */
+async function openServerOrReportFailure(configuration: Configuration, log: Log): Promise<RunningServer> {
   try {
     if (configuration.data !== undefined) makeDataFolder(configuration.data);
     return await openServer(configuration, log);
   } catch (error) {
     if (error instanceof ServeError || error instanceof UserError)
-      // `mayPass` tells the parent that the problem may be temporary.
+      // `mayPass` is the parent's name for a temporary problem, after which it tries again.
       process.send?.({ kind: 'refused', why: error.message, mayPass: isInUse(error) });
     throw error;
   }
@@ -111,15 +105,6 @@ async function openOrNotifyParent(configuration: Configuration, log: Log): Promi
 function isInUse(error: Error): boolean {
   if (error instanceof StorageError) return error.kind === 'in-use';
   return isSystemError(error.cause) && error.cause.code === 'EADDRINUSE';
-}
-
-/** @throws UserError */
-export function makeDataFolder(path: string): void {
-  try {
-    makeFolder(path);
-  } catch (error) {
-    throw isSystemError(error) ? badInput(`${path}: ${describeSystemError(error)}`) : error;
-  }
 }
 
 /**

@@ -14,14 +14,12 @@ import { quote } from '../quote.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
-/**
- * Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes.
- * @throws UserError
- */
-export async function snapshotStopped(dataFolder: string, file: string): Promise<ExitStatus> {
+/** Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes. */
+export async function snapshotDataFolder(dataFolder: string, file: string): Promise<ExitStatus> {
   const { records, nodeCount, corruptCount } = await withUserErrors(dataFolder, () =>
     readStoppedNodes(dataFolder),
   );
+  // Sorted by key, like a snapshot of a running cluster, so that the same data gives the same file.
   const sortedRecords = records.toSorted((a, b) => (a.key < b.key ? -1 : 1));
   // A generator, so that only one parsed value is in memory at a time.
   function* parseRecords(): Iterable<SavedKey> {
@@ -39,11 +37,8 @@ export async function snapshotStopped(dataFolder: string, file: string): Promise
   return EXIT.holds;
 }
 
-/**
- * Implements `restore --data`: creates the data folder of a new cluster's first node from a snapshot.
- * @throws UserError
- */
-export async function restoreStopped(
+/** Implements `restore --data`: creates the data folder of a new cluster's first node from a snapshot. */
+export async function restoreToDataFolder(
   dataFolder: string,
   file: string,
   settings: Readonly<Record<string, unknown>>,

@@ -4,10 +4,7 @@ import { parseInteger } from '../parse-number.ts';
 import { quote } from '../quote.ts';
 import { badUsage } from '../user-error.ts';
 
-/**
- * The flags of `maelstrom test`, which mirror those of Jepsen's Maelstrom. Numbers are still unparsed
- * strings.
- */
+/** The flags of `maelstrom test`, which mirror those of Jepsen's Maelstrom. Numbers are still unparsed. */
 export interface MaelstromOptions {
   readonly workload: MaelstromWorkload;
   /** The program's path as the user typed it. */
@@ -39,10 +36,7 @@ const MAX_RATE = 1_000_000;
 const MAX_WRITES_PER_KEY = 100_000;
 const MAX_LATENCY_MS = 100_000;
 
-/**
- * Validates Maelstrom flags and converts them to the fields of an equivalent scenario file.
- * @throws UserError
- */
+/** Converts Maelstrom's flags to the fields of an equivalent scenario file, or throws a `UserError`. */
 export function createScenarioFile(options: MaelstromOptions): object {
   const { workload, bin, args, program, topology, nemesis, availability } = options;
   const nodes = parseInteger(options.nodeCount, '--node-count', 1, MAX_COUNT);
@@ -102,7 +96,7 @@ function parseLatency({ latency, latencyDist }: MaelstromOptions): unknown {
 function parseConsistencyModel(text: string): string {
   const model = ISOLATION_LEVELS.find((level) => level === text);
   if (model !== undefined) return model;
-  throw badUsage(`--consistency-models is '${text}'; allowed is one of ${ISOLATION_LEVELS.join(', ')}`);
+  throw badUsage(`--consistency-models is '${text}'; allowed: ${ISOLATION_LEVELS.join(', ')}`);
 }
 
 /** Converts `total` or a fraction from 0 to 1 to the scenario's `availability` syntax. */
@@ -112,19 +106,16 @@ function parseAvailability(text: string): string {
   return `${Math.round(share * 1_000_000)}/1000000`;
 }
 
-/**
- * Parses a decimal number from `min` to `max`.
- * @throws UserError naming the flag
- */
+/** Parses a decimal number from `min` to `max`, or throws a `UserError` that names the flag. */
 function parseDecimal(text: string, flag: string, min: number, max: number): number {
   const value = /^\d{1,9}(\.\d{1,9})?$/.test(text) ? Number(text) : Number.NaN;
   if (value >= min && value <= max) return value;
-  throw badUsage(`${flag} is '${text}'; allowed is a number from ${min} to ${max}`);
+  throw badUsage(`${flag} is '${text}'; allowed: a number from ${min} to ${max}`);
 }
 
 /** Parses the number of clients: `8`, or `2n` for twice the number of nodes. */
 function parseConcurrency(text: string, nodes: number): number {
   const [, digits, unit] = /^([1-9]\d{0,3})(n?)$/.exec(text) ?? [];
   if (digits !== undefined) return Number(digits) * (unit === 'n' ? nodes : 1);
-  throw badUsage(`--concurrency is '${text}'; allowed is an integer from 1, or one for each node: 2n`);
+  throw badUsage(`--concurrency is '${text}'; allowed: an integer from 1, or one for each node: 2n`);
 }

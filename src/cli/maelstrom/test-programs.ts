@@ -21,7 +21,7 @@ export interface MaelstromCommandOptions extends Omit<MaelstromOptions, 'program
   readonly out: string;
   readonly logNetSend: boolean;
   readonly logNetRecv: boolean;
-  readonly colour: boolean | undefined;
+  readonly color: boolean | undefined;
 }
 
 const MAX_TEST_COUNT = 1_000_000;
@@ -39,15 +39,8 @@ export async function runMaelstromTests(options: MaelstromCommandOptions): Promi
   makeFolder(dirname(file));
   writeFileSync(file, text);
   for (let seed = firstSeed; seed < firstSeed + testCount; seed += 1) {
-    const status = await run({
-      paths: [file],
-      seed,
-      out: options.out,
-      quiet: false,
-      trace: options.logNetSend || options.logNetRecv,
-      report: false,
-      colour: options.colour,
-    });
+    const trace = options.logNetSend || options.logNetRecv;
+    const status = await run({ paths: [file], seed, outFolder: options.out, trace, color: options.color });
     if (options.logStderr) printLogs(join(options.out, testcaseName(file), `${seed}`, 'node-logs'));
     if (status === EXIT.holds) continue;
     out.line(`  explain ${formatRunCommand(file, seed, 'explain')}`);
@@ -65,10 +58,7 @@ function printLogs(folder: string): void {
       out.line(`  ${basename(name, '.log')}  ${printable(line)}`);
 }
 
-/**
- * Returns the program's path relative to `folder`, with a leading dot so that, as in Maelstrom, it is never
- * looked up in PATH.
- */
+/** Returns the path relative to `folder`. The leading dot prevents a lookup in PATH, as in Maelstrom. */
 function formatProgramPath(folder: string, program: string): string {
   const path = relative(resolve(folder), resolve(program));
   return path.startsWith('.') ? path : `./${path}`;

@@ -4,8 +4,8 @@ import { tryParseJson } from '../../lib/json.ts';
 import { badUsage } from '../user-error.ts';
 
 /**
- * Parses the JSON of `play --change`: one entry of a scenario's `faults`, or an array of them. The scenario
- * reader validates their fields later.
+ * Parses the JSON of `play --change`: one entry of a scenario's `faults`, or an array of them. Each must have
+ * a tick, `at`, and no `number`, which is assigned later. The scenario reader validates the other fields.
  * @throws UserError
  */
 export function parseChanges(text: string): readonly Change[] {
@@ -13,6 +13,6 @@ export function parseChanges(text: string): readonly Change[] {
   const changes: readonly unknown[] = Array.isArray(parsed) ? parsed : [parsed];
   if (changes.every(isChange)) return changes;
   throw badUsage(
-    `--change is '${text}'; allowed: entries of faults as JSON without a number, such as '{"at":40,"crash":"n3"}'`,
+    `--change is '${text}'; allowed: faults as JSON, each with "at" and without "number", such as '{"at":40,"crash":"n3"}'`,
   );
 }

@@ -1,18 +1,18 @@
 import type { RequestListener } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { extname } from 'node:path';
 import type { Change } from '../../explore/recorded/change.ts';
 import { serveFile } from '../../live/static-folder.ts';
 import { SERVICES } from '../../scenario/services.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
-import { bundleProtocol } from '../protocol/bundle.ts';
+import { bundleProtocol, SOURCE_MAP_PREFIX } from '../protocol/bundle.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { openRun } from '../testcase/open-run.ts';
 import { readTestcaseText } from '../testcase/read-text.ts';
-import { testcaseName } from '../testcase/testcase-name.ts';
 import { badInput, UserError } from '../user-error.ts';
 import { formatFragment } from './link.ts';
 import { RunRoutes } from './run-routes.ts';
@@ -68,7 +68,8 @@ function createRequestHandler(
   return (request, response) => {
     if (routes?.handle(request, response)) return;
     // Rebundle on every request, so that reloading the page picks up edits to the protocol.
-    const protocol = request.url === PROTOCOL_PATH && run !== undefined ? tryBundleForPage(run) : undefined;
+    const protocol =
+      request.url === PROTOCOL_PATH && run !== undefined ? bundleProtocolModule(run) : undefined;
     if (protocol !== undefined) {
       response
         .writeHead(200, { 'content-type': 'text/javascript', 'cache-control': 'no-store' })
@@ -86,19 +87,18 @@ function choosePagePath(run: OpenedRun | undefined, changes: readonly Change[]):
   return needsNodeJs(run) ? 'recorded.html' : formatRunFragment(run, changes);
 }
 
-/**
- * Whether the run cannot be simulated in a browser. Services and external programs need files and processes.
- */
+/** Whether the run uses services or external programs (`speaks`), which a browser cannot simulate. */
 function needsNodeJs({ scenario: { protocol } }: OpenedRun): boolean {
   return protocol?.file === SERVICES || protocol?.speaks !== undefined;
 }
 
-/**
- * Bundles the run's custom protocol. Returns `undefined` if there is none, or after printing its build error.
- */
-function tryBundleForPage(run: OpenedRun): string | undefined {
+/** Bundles the run's custom protocol, if any, as an ES module. On a build error, prints it instead. */
+function bundleProtocolModule({ file, scenario: { protocol } }: OpenedRun): string | undefined {
+  if (protocol === undefined) return undefined;
   try {
-    return bundleForPage(run);
+    // Drop the source map, whose positions do not match the module that is built around the bundle.
+    const [bundle = ''] = bundleProtocol(file, protocol.file).split(SOURCE_MAP_PREFIX);
+    return `export const file = ${JSON.stringify(protocol.file)};\nexport const bundle = ${bundle.trim()};\n`;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     err.line(error.message);
@@ -106,27 +106,13 @@ function tryBundleForPage(run: OpenedRun): string | undefined {
   }
 }
 
-function formatRunFragment({ file, scenario, saved }: OpenedRun, changes: readonly object[]): string {
+function formatRunFragment({ file, name, scenario, saved }: OpenedRun, changes: readonly object[]): string {
   return formatFragment({
-    file: formatTestcasePath(file),
+    file: name + extname(file),
     text: readTestcaseText(file),
     seed: scenario.seed,
     // Changes alter the digest, so there is nothing to compare.
     digest: changes.length === 0 ? saved?.digest : undefined,
     changes,
   });
-}
-
-/**
- * Returns the name under which the player lists a testcase: its path below `testcases/`, or its file name.
- */
-function formatTestcasePath(file: string): string {
-  return testcaseName(file) + file.slice(file.lastIndexOf('.'));
-}
-
-/** Bundles the run's custom protocol as an ES module for the player. */
-function bundleForPage({ file, scenario: { protocol } }: OpenedRun): string | undefined {
-  if (protocol === undefined) return undefined;
-  const bundle = bundleProtocol(file, protocol.file).replace(/\/\/# sourceMappingURL=.*/, '');
-  return `export const file = ${JSON.stringify(protocol.file)};\nexport const bundle = ${bundle.trim()};\n`;
 }

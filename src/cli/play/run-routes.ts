@@ -8,7 +8,7 @@ import { withoutExpectedViolations } from '../../explore/recorded/played-run.ts'
 import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
 import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
-import { isUserFault } from '../internal-error.ts';
+import { isUserError } from '../internal-error.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { parseChanges } from './parse-changes.ts';
 
@@ -19,9 +19,9 @@ import { parseChanges } from './parse-changes.ts';
  */
 export class RunRoutes {
   readonly #run: OpenedRun;
+  /** The faults that the user has added on the command line. The page starts with them. */
   readonly #changes: readonly Change[];
 
-  /** @param changes the added faults that the page starts with */
   constructor(run: OpenedRun, changes: readonly Change[]) {
     this.#run = run;
     this.#changes = changes;
@@ -44,14 +44,15 @@ export class RunRoutes {
     try {
       const changes = parseChanges(await readText(request));
       const { scenario } = this.#run;
+      // With added faults, a violation that the testcase expects may no longer occur, which is not a failure.
       const changedScenario =
         changes.length === 0 ? scenario : withoutExpectedViolations(changeScenario(scenario, changes));
-      const json = await runInMacrotask(() =>
-        formatRecordedRun(describeRecording(recordRun(changedScenario), formatScenario(changedScenario))),
-      );
-      reply(response, 200, 'application/json', json);
+      // Services cannot be simulated from inside a promise callback.
+      const text = formatScenario(changedScenario);
+      const run = await runInMacrotask(() => describeRecording(recordRun(changedScenario), text));
+      reply(response, 200, 'application/json', formatRecordedRun(run));
     } catch (error) {
-      if (isUserFault(error)) reply(response, 422, 'text/plain', error.message);
+      if (isUserError(error)) reply(response, 422, 'text/plain', error.message);
       else reply(response, 500, 'text/plain', error instanceof Error ? `${error.stack}` : String(error));
     }
   }

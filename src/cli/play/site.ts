@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { homeFolder } from '../home.ts';
+import { INSTALL_ROOT } from '../home.ts';
 import { err } from '../output.ts';
 import { quote } from '../quote.ts';
 import { badInput } from '../user-error.ts';
@@ -12,20 +12,22 @@ import { badInput } from '../user-error.ts';
  * @throws UserError if they are missing and cannot be built
  */
 export function findOrBuildSite(): string {
-  const home = homeFolder();
-  const site = join(home, 'dist', 'site');
+  const site = join(INSTALL_ROOT, 'dist', 'site');
   const isBuilt = existsSync(join(site, 'index.html'));
-  if (!existsSync(join(home, 'Makefile'))) {
+  if (!existsSync(join(INSTALL_ROOT, 'Makefile'))) {
     if (isBuilt) return site;
     throw badInput(`${site}: the page was not built; only a checkout can build it`);
   }
   // `make -q` builds nothing, and exits with 0 if the target is up to date.
-  if (spawnSync('make', ['-q', 'site'], { cwd: home }).status === 0) return site;
+  if (spawnSync('make', ['-q', 'site'], { cwd: INSTALL_ROOT }).status === 0) return site;
   // Scripts expect the URL on the first line, so announce a mere rebuild only on a terminal.
   if (!isBuilt || process.stderr.isTTY) err.line('building the page …');
-  const { status, stdout, stderr } = spawnSync('make', ['-s', 'site'], { cwd: home, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync('make', ['-s', 'site'], {
+    cwd: INSTALL_ROOT,
+    encoding: 'utf8',
+  });
   if (status === 0) return site;
   throw badInput(
-    `${site}: the page cannot be built by make -C ${quote(home)} site\n${stdout ?? ''}${stderr ?? ''}`.trimEnd(),
+    `${site}: the page cannot be built by make -C ${quote(INSTALL_ROOT)} site\n${stdout ?? ''}${stderr ?? ''}`.trimEnd(),
   );
 }

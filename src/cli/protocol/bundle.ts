@@ -10,12 +10,11 @@ import { createGlobals } from '../../hosted/globals/create-globals.ts';
 import { EventLoop } from '../../hosted/globals/event-loop.ts';
 import { createScope, parseProtocolName } from '../../hosted/protocol/create-program.ts';
 import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from '../esbuild.ts';
-import { homeFolder } from '../home.ts';
 import { suggestFile } from '../testcase/find.ts';
 import { badInput } from '../user-error.ts';
+import { ALLOWED_BUILTINS, suggestAlternative } from './builtin-modules.ts';
 import type { ProtocolEntry } from './entry.ts';
-import { findEntry } from './entry.ts';
-import { SHARED_PARTS, suggestAlternative } from './node-modules.ts';
+import { createEntrySettings } from './entry.ts';
 
 /** Separates the code of a bundle from its source map. */
 export const SOURCE_MAP_PREFIX = '//# sourceMappingURL=data:application/json;base64,';
@@ -32,7 +31,7 @@ function listSimulatedNames(): { readonly globals: readonly string[]; readonly m
   const simulated = createGlobals(new EventLoop(), globalThis);
   return {
     globals: Object.keys(createScope(simulated, {})),
-    modules: Object.keys({ ...SHARED_PARTS.modules, ...simulated.modules }).flatMap((name) => [
+    modules: Object.keys({ ...ALLOWED_BUILTINS.modules, ...simulated.modules }).flatMap((name) => [
       name,
       `node:${name}`,
     ]),
@@ -53,11 +52,11 @@ export function bundleProtocol(scenarioFile: string, protocol: string): string {
   if (!existsSync(path)) {
     const relativePath = relative('', path);
     throw badInput(
-      `${relativePath}: no such file${suggestFile(relativePath)}; allowed: the file of a protocol`,
+      `${relativePath}: no such file${suggestFile(relativePath)}; allowed: a file that exports the protocol`,
     );
   }
-  const options = createBuildOptions(findEntry(path, name));
-  const { buildSync } = loadEsbuild(homeFolder(), 'protocol');
+  const options = createBuildOptions(createEntrySettings(path, name));
+  const { buildSync } = loadEsbuild('a custom protocol');
   try {
     const result = buildSync(options);
     return appendSourceMap(replaceHelpers(getOutputText(result, '.js')), getOutputText(result, '.map'));
@@ -90,7 +89,7 @@ function createBuildOptions(entry: ProtocolEntry): Esbuild.BuildOptions {
       'dynamic-import': false,
     },
     // Wrap the code in a function that shadows the real globals, and evaluates the modules afresh on each
-    // call.
+    // call. Each node passes its own `scope`: `(scope) => { ((Date, …) => { CODE })(scope.Date, …); }`
     banner: { js: `((scope) => { 'use strict'; ${entry.prelude} ((${globals.join(', ')}) => {` },
     footer: { js: `})(${simulatedGlobals.join(', ')}); })` },
     sourcemap: 'external',
@@ -104,13 +103,11 @@ function replaceHelpers(script: string): string {
   return script.replace(
     ASYNC_GENERATOR_HELPERS,
     // The original definition follows the match, and is assigned to an unused variable.
-    'var $1 = (...words) => scope.helpers.$2(__await, ...words), $1Replaced = ',
+    'var $1 = (...args) => scope.helpers.$2(__await, ...args), $1Replaced = ',
   );
 }
 
-/**
- * Appends an inline source map with absolute file URLs, which debuggers need in order to resolve breakpoints.
- */
+/** Appends an inline source map with absolute file URLs, which debuggers need to resolve breakpoints. */
 function appendSourceMap(script: string, map: string): string {
   const { sources, ...rest } = JSON.parse(map) as { readonly sources: readonly string[] };
   const absoluteMap = { ...rest, sources: sources.map((source) => pathToFileURL(source).href) };

@@ -1,6 +1,6 @@
 /**
  * Chooses the esbuild entry point for a custom protocol: a module that exports it, or a test file that only
- * declares it.
+ * declares it. In the generated code, `scope` holds the simulated globals of the node that loads the bundle.
  */
 import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
@@ -47,7 +47,7 @@ export interface ProtocolEntry {
   readonly external: readonly string[];
   /** Code to insert at the start of the bundle. */
   readonly prelude: string;
-  /** The expression that stands in for `require`. */
+  /** Stands in for `require`. `orPlaceholder` returns an inert stub for a module that nodes cannot use. */
   readonly require: 'scope.require' | 'scope.require.orPlaceholder';
 }
 
@@ -57,11 +57,12 @@ export interface ProtocolEntry {
  * no-ops.
  * @param name the protocol's export name
  */
-export function findEntry(path: string, name: string): ProtocolEntry {
+export function createEntrySettings(path: string, name: string): ProtocolEntry {
   // A default export cannot be appended, so that file is always used as is.
   const source = name === 'default' ? undefined : readFileSync(path, 'utf8');
-  if (source === undefined || mayExport(source, name))
+  if (source === undefined || seemsToExport(source, name))
     return { input: { entryPoints: [path] }, external: [], prelude: '', require: 'scope.require' };
+  const isJsx = path.endsWith('x');
   return {
     input: {
       stdin: {
@@ -70,7 +71,7 @@ export function findEntry(path: string, name: string): ProtocolEntry {
         sourcefile: path,
         // The TypeScript loader drops the export if the name is not declared, so that this is later reported
         // as a missing protocol, not as a build error.
-        loader: /x$/.test(path) ? 'tsx' : 'ts',
+        loader: isJsx ? 'tsx' : 'ts',
       },
     },
     external: [...builtinModules, 'node:*', ...TEST_RUNNERS],
@@ -81,11 +82,8 @@ export function findEntry(path: string, name: string): ProtocolEntry {
   };
 }
 
-/**
- * Heuristic: whether `source` contains something like `export class Name`, `export { Name }` or
- * `exports.Name`.
- */
-export function mayExport(source: string, name: string): boolean {
+/** Heuristic: whether `source` has something like `export class X`, `export { X }` or `exports.X`. */
+export function seemsToExport(source: string, name: string): boolean {
   return [...source.matchAll(/\bexport\s*\{[^}]*|\bexport\b[^;{=(]*|\bexports\b[^;]*/g)].some(([part]) =>
     part.includes(name),
   );

@@ -1,33 +1,33 @@
 import { SOMETIMES_PREFIX } from '../../hosted/globals/define-assertions.ts';
 
-/** The `always` and `sometimes` assertions that a protocol or service contains. */
+/**
+ * The assertions that a protocol or service contains. `always(name, condition)` must hold in every run, and
+ * `sometimes(name)` marks a line that at least one run of a sweep should reach.
+ */
 export interface FoundAssertions {
-  /**
-   * One goal per `sometimes` name: the note that a node records on reaching it. A sweep reports goals that no
-   * run reaches.
-   */
+  /** The name of each `sometimes`, with the prefix under which a node logs that it has reached it. */
   readonly goals: readonly string[];
   /** Whether the code may call `always`. */
   readonly hasAlways: boolean;
 }
 
-/**
- * Matches a call such as `sometimes("a leader is elected")` or `(0, import_orrery.sometimes)("…")`, capturing
- * the name in group 2. esbuild has stripped comments, and may use any kind of quote.
- */
-const SOMETIMES_CALL = /\bsometimes\)?\((["'`])((?:\\.|(?!\1)[^\\\n])*)\1\)/g;
+/** Matches `sometimes("a leader is elected")`, also in its compiled form `(0, module.sometimes)("…")`. */
+const SOMETIMES_CALL = /\bsometimes\)?\((?<quote>["'`])(?<name>(?:\\.|(?!\k<quote>)[^\\\n])*)\k<quote>\)/g;
 
 /** Scans an esbuild bundle for calls to `always` and `sometimes`. */
 export function findAssertions(script: string): FoundAssertions {
   // Without this import, functions with these names belong to some other module.
   if (!script.includes('require("orrery-sim")')) return { goals: [], hasAlways: false };
-  // A name containing `${…}` is only known at run time.
-  const names = [...script.matchAll(SOMETIMES_CALL)].flatMap(([, , name = '']) =>
-    name.includes('${') ? [] : [name],
-  );
-  return {
-    // The replacement removes the backslashes of escapes such as `\"`.
-    goals: [...new Set(names.map((name) => `${SOMETIMES_PREFIX}${name.replace(/\\(.)/g, '$1')}`))],
-    hasAlways: /\balways\b/.test(script),
-  };
+  return { goals: [...new Set(listGoals(script, SOMETIMES_CALL))], hasAlways: /\balways\b/.test(script) };
+}
+
+/** Lists the goals named by the matches of `pattern`, whose group `name` is the text of a string literal. */
+export function listGoals(code: string, pattern: RegExp): readonly string[] {
+  return [...code.matchAll(pattern)].flatMap(({ groups }) => {
+    const name = groups?.['name'];
+    // A name containing `${…}` is only known at run time.
+    if (name === undefined || name.includes('${')) return [];
+    const unescapedName = name.replace(/\\(.)/g, '$1');
+    return [SOMETIMES_PREFIX + unescapedName];
+  });
 }

@@ -1,35 +1,33 @@
-/**
- * Loads a bundled custom protocol into a sandbox (a `node:vm` context, or "realm") where it behaves
- * deterministically.
- */
+/** Loads a bundled custom protocol into a deterministic sandbox: a `node:vm` context, or "realm". */
 import { SourceMap } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { createContext, Script } from 'node:vm';
+import { createContext, runInContext, Script } from 'node:vm';
 import type { Realm } from '../../hosted/globals/realm.ts';
 import type { Bundle, BundledProgram } from '../../hosted/protocol/create-program.ts';
 import { createProgram, getProtocol, parseProtocolName } from '../../hosted/protocol/create-program.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import { badInput } from '../user-error.ts';
+import { ALLOWED_BUILTINS } from './builtin-modules.ts';
 import { SOURCE_MAP_PREFIX } from './bundle.ts';
 import { findAssertions } from './find-assertions.ts';
-import { SHARED_PARTS } from './node-modules.ts';
-import { endsInTime, findBusyPlace } from './watchdog.ts';
+import { endsInTime, findStuckLine } from './watchdog.ts';
 
 /**
  * Suffix of a bundle's file name, which identifies its stack frames. The name starts with the protocol's
  * path, because debuggers look for source maps there.
  */
 const BUNDLE_SUFFIX = '.protocol-bundle';
+const BUNDLE_POSITION = new RegExp(`\\${BUNDLE_SUFFIX}:(\\d+):(\\d+)`, 'g');
 
-/** Classes whose `instanceof` must also accept objects from the host realm, such as `assert` errors. */
+/** Classes whose `instanceof` must also accept objects from the outer realm, such as `assert` errors. */
 const INSTANCEOF_CLASSES = [Object, Function, Array, Error, TypeError, RangeError, SyntaxError];
 
-/** Removes machine-dependent features from the realm it runs in, and returns that realm's global object. */
-type Seal = (hostSymbol: SymbolConstructor, hostClasses: readonly unknown[]) => Realm;
+/** Removes machine-dependent features from its realm, patches `instanceof`, and returns the global object. */
+type PrepareRealm = (hostSymbol: SymbolConstructor, hostClasses: readonly unknown[]) => Realm;
 
-/** The source of a `Seal`. It is a string because the function has to be compiled inside the new realm. */
-const SEAL_SOURCE = `(hostSymbol, hostClasses) => {
+/** A string, because the function has to be compiled inside the new realm. */
+const PREPARE_REALM_SOURCE = `(hostSymbol, hostClasses) => {
   // Replaces methods whose results depend on the language settings of the machine.
   for (const { prototype } of [String, Number, Array, BigInt])
     for (const name of Object.getOwnPropertyNames(prototype).filter((name) => /locale/i.test(name)))
@@ -60,9 +58,9 @@ const SEAL_SOURCE = `(hostSymbol, hostClasses) => {
  * @param protocol the scenario's `protocol` field
  * @throws UserError if the bundle throws while loading, or does not export the protocol
  */
-export function loadProgram(bundle: string, protocol: string): ProtocolProgram {
+export function loadProgram(bundleSource: string, protocol: string): ProtocolProgram {
   const { file, name } = parseProtocolName(protocol);
-  const { readExports, ...program } = openBundle(bundle, name);
+  const { readExports, ...program } = openBundle(bundleSource, name);
   const exports = evaluateExports(readExports, file, program.locateError);
   if (typeof getProtocol(exports, name) === 'function') return program;
   throw badInput(
@@ -74,39 +72,36 @@ export function loadProgram(bundle: string, protocol: string): ProtocolProgram {
 
 /** Compiles a bundle in a new realm, without checking that it exports the protocol `name`. */
 export function openBundle(
-  bundle: string,
+  bundleSource: string,
   name: string,
 ): ProtocolProgram & Pick<BundledProgram, 'readExports'> {
   const context = createContext(
-    { ...SHARED_PARTS.globals },
+    { ...ALLOWED_BUILTINS.globals },
     // Code from `eval` or `new Function` could bypass the simulated globals, which the bundle only shadows.
     { codeGeneration: { strings: false, wasm: false } },
   );
-  const seal = new Script(SEAL_SOURCE, { filename: 'seal' }).runInContext(context) as Seal;
-  const realm = seal(Symbol, INSTANCEOF_CLASSES);
-  const [, encodedMap = ''] = bundle.split(SOURCE_MAP_PREFIX);
+  const prepareRealm = runInContext(PREPARE_REALM_SOURCE, context, { filename: 'seal' }) as PrepareRealm;
+  const realm = prepareRealm(Symbol, INSTANCEOF_CLASSES);
+  const [, encodedMap = ''] = bundleSource.split(SOURCE_MAP_PREFIX);
   const map = JSON.parse(Buffer.from(encodedMap, 'base64').toString()) as SourceMap['payload'];
   // esbuild lists the entry file last.
   const filename = `${map.sources.at(-1)}${BUNDLE_SUFFIX}`;
-  const evaluate = new Script(bundle, { filename }).runInContext(context) as Bundle;
+  const evaluate = new Script(bundleSource, { filename }).runInContext(context) as Bundle;
   const sourceMap = new SourceMap(map);
   const locateError = (error: unknown): string => findSourcePosition(error, sourceMap);
   return {
-    ...createProgram(evaluate, name, realm, SHARED_PARTS),
+    ...createProgram(evaluate, name, realm, ALLOWED_BUILTINS),
     locateError,
-    ...findAssertions(bundle),
+    ...findAssertions(bundleSource),
     runWithTimeLimit: endsInTime,
-    locateEndlessLoop: (play) => {
-      const stack = findBusyPlace(filename, play);
+    locateEndlessLoop: (work) => {
+      const stack = findStuckLine(filename, work);
       return stack === undefined ? undefined : locateError({ stack });
     },
   };
 }
 
-/**
- * Evaluates the protocol's module.
- * @throws UserError with the source position if its top-level code throws
- */
+/** Evaluates the protocol's module. An error in its top-level code becomes a `UserError` with a position. */
 function evaluateExports(
   readExports: () => unknown,
   file: string,
@@ -127,7 +122,7 @@ function evaluateExports(
  */
 function findSourcePosition(error: unknown, sourceMap: SourceMap): string {
   const { stack = '' } = (error ?? {}) as Partial<Error>;
-  for (const [, line, column] of `${stack}`.matchAll(/\.protocol-bundle:(\d+):(\d+)/g)) {
+  for (const [, line, column] of `${stack}`.matchAll(BUNDLE_POSITION)) {
     // Source maps are 0-based, stack traces 1-based.
     const entry = sourceMap.findEntry(Number(line) - 1, Number(column) - 1);
     if ('originalSource' in entry)

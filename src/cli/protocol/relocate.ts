@@ -8,30 +8,32 @@ import { SERVICES } from '../../scenario/services.ts';
  * Rewrites the relative paths in a scenario (its protocol, program or services), so that they still resolve
  * when the scenario in `fromFile` is saved as `toFile`.
  */
-export function relocateProtocol(scenario: Scenario, fromFile: string, toFile: string): Scenario {
+export function relocateScenarioPaths(scenario: Scenario, fromFile: string, toFile: string): Scenario {
   const { protocol } = scenario;
   if (protocol === undefined) return scenario;
-  const oldFolder = resolve(dirname(fromFile));
-  const newFolder = resolve(dirname(toFile));
-  // For an external program, `file` is a whole command line.
-  if (protocol.speaks !== undefined)
-    return { ...scenario, protocol: { ...protocol, file: moveCommand(protocol.file, oldFolder, newFolder) } };
-  const rebase = (file: string): string => relative(newFolder, resolve(oldFolder, file)).split(sep).join('/');
-  if (protocol.file !== SERVICES)
-    return { ...scenario, protocol: { ...protocol, file: rebase(protocol.file) } };
-  const rebaseProcess = (plan: ProcessPlan): ProcessPlan => {
-    if (plan.file !== undefined) return { ...plan, file: rebase(plan.file) };
-    // A built-in server has no paths.
-    if (plan.use !== undefined) return plan;
-    const { command, prepare } = plan;
-    return {
-      ...plan,
-      command: moveCommand(command, oldFolder, newFolder),
-      ...(prepare === undefined ? {} : { prepare: moveCommand(prepare, oldFolder, newFolder) }),
-    };
-  };
-  const hosts = scenario.hosts.map((host) =>
-    host.process === undefined ? host : { ...host, process: rebaseProcess(host.process) },
-  );
-  return { ...scenario, hosts };
+  const from = resolve(dirname(fromFile));
+  const to = resolve(dirname(toFile));
+  // Services have only a placeholder in `protocol.file`. Their paths are in the hosts.
+  if (protocol.file === SERVICES && protocol.speaks === undefined) {
+    const hosts = scenario.hosts.map((host) =>
+      host.process ? { ...host, process: moveProcess(host.process, from, to) } : host,
+    );
+    return { ...scenario, hosts };
+  }
+  // An external program declares what it `speaks`, and its `file` is a whole command line.
+  const move = protocol.speaks === undefined ? movePath : moveCommand;
+  return { ...scenario, protocol: { ...protocol, file: move(protocol.file, from, to) } };
+}
+
+function moveProcess(plan: ProcessPlan, fromFolder: string, toFolder: string): ProcessPlan {
+  if (plan.file !== undefined) return { ...plan, file: movePath(plan.file, fromFolder, toFolder) };
+  // `use` names a built-in server, which has no paths.
+  if (plan.use !== undefined) return plan;
+  const move = (command: string): string => moveCommand(command, fromFolder, toFolder);
+  const prepare = plan.prepare === undefined ? {} : { prepare: move(plan.prepare) };
+  return { ...plan, command: move(plan.command), ...prepare };
+}
+
+function movePath(path: string, fromFolder: string, toFolder: string): string {
+  return relative(toFolder, resolve(fromFolder, path)).split(sep).join('/');
 }

@@ -7,10 +7,7 @@ import { performance } from 'node:perf_hooks';
 import { createContext, Script } from 'node:vm';
 import { isSystemError } from '../system-error.ts';
 
-/**
- * Soft limit: after this long, `isLate` tells `work` to return, so that only a stuck step hits the hard
- * limit.
- */
+/** After this long, `isLate` tells `work` to return, so that only a stuck step hits the hard limit. */
 const SOFT_LIMIT_MS = 100;
 /** Cap on the factor by which time limits are stretched on a busy machine. */
 const MAX_SLOWDOWN = 10;
@@ -20,9 +17,7 @@ const ESTIMATE_TTL_MS = 500;
 const PROFILE_MS = 300;
 const SAMPLE_MICROS = 1_000;
 const MICROS_PER_MS = 1_000;
-/**
- * Profiles have no columns. This one is past the end of any line, so it maps to the line's last statement.
- */
+/** Profiles have no columns. This one is past the end of any line, so it maps to the last statement. */
 const LAST_COLUMN = 10_000;
 
 /** The context of `WORK_SCRIPT`. `vm` can only time out scripts, so a script calls the watched function. */
@@ -80,7 +75,7 @@ function loadInspector(): typeof Inspector {
 function estimateSlowdown(): number {
   const now = performance.now();
   if (now < cachedEstimate.expiresAt) return cachedEstimate.slowdown;
-  const factor = Math.max(1, measureThreadSlowdown(), measureProcessSlowdown(now));
+  const factor = Math.max(1, measureThreadSlowdown(), measureProcessSlowdown());
   cachedEstimate = { expiresAt: now + ESTIMATE_TTL_MS, slowdown: Math.min(MAX_SLOWDOWN, factor) };
   return cachedEstimate.slowdown;
 }
@@ -111,7 +106,8 @@ function measureThreadSlowdown(): number {
  * Estimates this process's slowdown as the lower of two upper bounds: wall time over CPU time, which also
  * counts waiting for I/O, and the one-minute load average per core, which is 0 on Windows.
  */
-function measureProcessSlowdown(uptimeMs: number): number {
+function measureProcessSlowdown(): number {
+  const uptimeMs = performance.now();
   const { user, system } = process.cpuUsage();
   const [load = 0] = loadavg();
   return Math.min(uptimeMs / ((user + system) / MICROS_PER_MS), load / availableParallelism());
@@ -122,7 +118,7 @@ function measureProcessSlowdown(uptimeMs: number): number {
  * @param script a file name, or a suffix shared by several
  * @returns `file:line:column`; '' if it is stuck outside the script; `undefined` if `work` finished
  */
-export function findBusyPlace(script: string, work: () => void): string | undefined {
+export function findStuckLine(script: string, work: () => void): string | undefined {
   const { Session } = loadInspector();
   const session = new Session();
   session.connect();

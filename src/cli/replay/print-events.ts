@@ -9,7 +9,7 @@ const HELP = 'enter: next event   t: next tick   s: state of the node   q: quit'
 export async function stepThrough(
   events: readonly TraceEvent[],
   format: (event: TraceEvent) => string,
-  formatNode: (tick: number) => readonly string[],
+  describeNodeAt: (tick: number) => readonly string[],
   paint: Paint,
 ): Promise<void> {
   out.line(paint.faint(HELP));
@@ -23,7 +23,7 @@ export async function stepThrough(
   for await (const key of readKeys()) {
     const lastPrinted = events[nextIndex - 1];
     if (key === 'q' || lastPrinted === undefined) return;
-    if (key === 's') for (const line of formatNode(lastPrinted.tick)) out.line(line);
+    if (key === 's') out.lines(describeNodeAt(lastPrinted.tick));
     if (key === '\r' || key === '\n' || key === ' ') printNext();
     if (key === 't') {
       // Print all events of the next event's tick.

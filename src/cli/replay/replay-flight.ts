@@ -8,7 +8,7 @@ import type { ReplayedIncarnation } from '../../torture/replayed-incarnation.ts'
 import type { TraceEvent } from '../../trace/event.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
-import { useLiveBundle } from '../live/live-bundle.ts';
+import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { suggestFile } from '../testcase/find.ts';
 import { badInput, badUsage } from '../user-error.ts';
@@ -25,7 +25,7 @@ export type FlightOptions = Omit<EventFilter, 'until'> & {
 /**
  * Implements `replay` for a flight record, the file of all inputs to one incarnation (boot) of a real node.
  * Prints the resulting events, with ticks in milliseconds since the node started.
- * @returns `EXIT.broken` if the replay diverges from the digests in the record
+ * @returns a failure status if the replay diverges from the digests in the record
  */
 export async function replayFlight(options: FlightOptions, paint: Paint): Promise<ExitStatus> {
   const { target: recordFile, node: requestedNode, until = Number.POSITIVE_INFINITY } = options;
@@ -33,11 +33,12 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
   // A record holds the events of one node only, so `--node` is checked below and not used as a filter.
   const selection = new EventSelection({ ...options, until, node: undefined });
   // The code of real nodes is in a separate bundle, which is loaded on demand.
-  const replayed = await useLiveBundle(async (live) =>
-    live.replayRecord(recordFile, (event) => {
+  const replayed = await withLiveBundle(async (live) =>
+    live.replayFlightFile(recordFile, (event) => {
       if (selection.matches(event)) events.push(event);
     }),
   );
+  // `undefined` means that the file does not exist.
   if (replayed === undefined) throw badInput(`${recordFile}: no such file${suggestFile(recordFile)}`);
   if (requestedNode !== undefined && requestedNode !== replayed.node)
     throw badUsage(`--node is n${requestedNode}; allowed: n${replayed.node}, which wrote this record`);
@@ -45,38 +46,27 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
   // `--node` also asks for the node's state.
   if (requestedNode !== undefined) {
     const lastTick = replayed.endedAt - replayed.startedAt;
-    for (const line of formatNodeState(createFinalState(replayed), lastTick, paint)) out.line(line);
+    out.lines(formatNodeState(createFinalState(replayed), lastTick, paint));
   }
-  const {
-    inputs: inputCount,
-    sent: sentCount,
-    digest,
-    checkedDigests: checkedDigestCount,
-    firstDifferenceAt,
-  } = replayed;
-  const title = `node ${replayed.node}, incarnation ${replayed.incarnation}`;
-  out.line(
-    `${paint.strong(title)}  ${count(inputCount, 'input')}, ${count(sentCount, 'message')} sent, digest ${digest}`,
-  );
-  if (firstDifferenceAt === undefined) {
-    out.line(`  the replay matches the record in ${count(checkedDigestCount, 'digest')}`);
+  return printSummary(replayed, paint);
+}
+
+function printSummary(replayed: ReplayedIncarnation, paint: Paint): ExitStatus {
+  const { node, incarnation, digest, firstDifferenceAt: differingInput } = replayed;
+  const counts = `${count(replayed.inputs, 'input')}, ${count(replayed.sent, 'message')} sent`;
+  out.line(`${paint.strong(`node ${node}, incarnation ${incarnation}`)}  ${counts}, digest ${digest}`);
+  if (differingInput === undefined) {
+    out.line(`  the replay matches the record in ${count(replayed.checkedDigests, 'digest')}`);
     return EXIT.holds;
   }
-  out.line(
-    paint.bad(
-      `  the replay differs from the record before input ${firstDifferenceAt}; another version may have written it`,
-    ),
-  );
+  const difference = `the replay differs from the record before input ${differingInput}`;
+  out.line(paint.bad(`  ${difference}; another version may have written it`));
   return EXIT.broken;
 }
 
 /** Returns the node's state after its last input, in the form of a simulated host's. It lists no timers. */
-function createFinalState({
-  node,
-  startedAt,
-  endedAt,
-  survey,
-}: ReplayedIncarnation): Parameters<typeof formatNodeState>[0] {
+function createFinalState(replayed: ReplayedIncarnation): Parameters<typeof formatNodeState>[0] {
+  const { node, startedAt, endedAt, survey } = replayed;
   // `survey` (the node's final members and records) is undefined if the node had left the ring.
   const { members = [], records = [] } = survey ?? {};
   return {

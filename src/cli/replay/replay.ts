@@ -9,20 +9,20 @@ import { EventSelection } from '../../explore/select-events.ts';
 import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import { findSimilarName } from '../../lib/similar-name.ts';
+import type { Paint } from '../../report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../report/terminal/replay.ts';
 import { formatHeadline } from '../../report/terminal/run.ts';
 import { listHostNames } from '../../scenario/host-names.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { SERVICES } from '../../scenario/services.ts';
-import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
-import { InternalError } from '../internal-error.ts';
+import { InternalError, runGuarded } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { parseInteger } from '../parse-number.ts';
+import { parseNodeId } from '../parse-number.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
 import { badUsage } from '../user-error.ts';
@@ -39,14 +39,10 @@ export interface ReplayOptions {
   readonly node: string | undefined;
   readonly kinds: readonly string[] | undefined;
   readonly key: string | undefined;
-  readonly colour: boolean | undefined;
+  readonly color: boolean | undefined;
 }
 
-/** The largest signed 32-bit integer. */
-const MAX_NODE_ID = 0x7fff_ffff;
-/**
- * Extension of flight records, the recorded inputs of a real node, written by `serve --flight` and `torture`.
- */
+/** Extension of flight records: the inputs of a real node, as written by `serve --flight` and `torture`. */
 const FLIGHT_RECORD_EXTENSION = '.rec';
 
 /**
@@ -55,45 +51,45 @@ const FLIGHT_RECORD_EXTENSION = '.rec';
  */
 export async function replay(options: ReplayOptions): Promise<ExitStatus> {
   checkFilters(options);
-  if (options.target.endsWith(FLIGHT_RECORD_EXTENSION)) {
-    const nodeId = options.node === undefined ? undefined : parseNode(options.node);
-    return replayFlight({ ...options, node: nodeId }, await choosePaint(options.colour));
-  }
-  const opened = openRun(options.target, options.seed);
-  const { scenario, file, name } = opened;
-  const paint = await choosePaint(options.colour);
-  const until = Math.min(options.until ?? scenario.endTick - 1, scenario.endTick - 1);
+  const paint = await choosePaint(options.color);
+  if (!options.target.endsWith(FLIGHT_RECORD_EXTENSION)) return replaySimulation(options, paint);
+  const node = options.node === undefined ? undefined : parseNode(options.node);
+  return replayFlight({ ...options, node }, paint);
+}
+
+async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<ExitStatus> {
+  const run = openRun(options.target, options.seed);
+  const { scenario, file, name } = run;
   const command = formatRunCommand(file, scenario.seed, 'replay');
+  const until = Math.min(options.until ?? scenario.endTick, scenario.endTick - 1);
   const node = options.node === undefined ? undefined : findNode(options.node, scenario);
-  const replayed = await runInMacrotask(() =>
-    InternalError.guard(command, () => selectEvents(opened, { ...options, node, until })),
+  // The protocol's errors are thrown at the end, so that the events before them are still printed.
+  const errors: CustomProtocolError[] = [];
+  const { events, lastTick } = await runGuarded(command, () =>
+    simulateAndCollect(run, { ...options, node, until }, errors),
   );
-  const { events, lastTick } = replayed;
-  let { error } = replayed;
-  const formatNode = (requestedTick: number): readonly string[] => {
-    // If the protocol threw, that tick never completed, so use the state before it.
-    const tick = Math.min(requestedTick, lastTick);
-    if (node === undefined || tick < 0) return [];
-    const state = InternalError.guard(command, () => findStateAt(tick, node, scenario));
-    if (!(state instanceof CustomProtocolError)) return formatNodeState(state, tick, paint);
-    // Defer the error, so that the events are still printed.
-    error ??= state;
-    return [];
+  const describeNodeAt = (tick: number): readonly string[] => {
+    if (node === undefined || lastTick < 0) return [];
+    const completeTick = Math.min(tick, lastTick);
+    const state = InternalError.guard(command, () => simulateUntil(completeTick, node, scenario, errors));
+    return state === undefined ? [] : formatNodeState(state, completeTick, paint);
   };
-  const finalState = await runInMacrotask(() => formatNode(until));
+  const finalState = await runGuarded(command, () => describeNodeAt(until));
+
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
   const renameHosts = createRenamer(scenario);
   const format = (event: TraceEvent) => renameHosts(formatEventLine(event, TIMER_NAMES, paint));
-  if (process.stdin.isTTY === true && out.isTerminal) await stepThrough(events, format, formatNode, paint);
+  if (process.stdin.isTTY === true && out.isTerminal)
+    await stepThrough(events, format, describeNodeAt, paint);
   else printAll(events, format, paint);
-  for (const line of finalState) out.line(line);
-  if (error !== undefined) throw error;
+  out.lines(finalState);
+  if (errors[0] !== undefined) throw errors[0];
   return EXIT.holds;
 }
 
 function checkFilters({ from, until, kinds = [] }: ReplayOptions): void {
   if (until !== undefined && until < from)
-    throw badUsage(`--until is ${until}; allowed: a tick from --from, ${from}, on`);
+    throw badUsage(`--until is ${until}; it must be at least --from (${from})`);
   for (const kind of kinds) {
     if (EVENT_KINDS.includes(kind)) continue;
     const suggestion = findSimilarName(kind, EVENT_KINDS);
@@ -102,17 +98,16 @@ function checkFilters({ from, until, kinds = [] }: ReplayOptions): void {
   }
 }
 
-interface SelectedEvents {
-  readonly events: readonly TraceEvent[];
-  /** Set if a custom protocol threw, which ended the run. */
-  readonly error: CustomProtocolError | undefined;
-  /** The last complete tick. */
-  readonly lastTick: number;
-}
-
-/** Simulates the run, and collects the events that match the filter. */
-function selectEvents(opened: OpenedRun, filter: EventFilter): SelectedEvents {
-  const { scenario, saved } = opened;
+/**
+ * Simulates the run, and returns the events that match the filter, and the last tick that was completed.
+ * @param errors receives the error of a custom protocol that ended the run
+ */
+function simulateAndCollect(
+  run: OpenedRun,
+  filter: EventFilter,
+  errors: CustomProtocolError[],
+): { readonly events: readonly TraceEvent[]; readonly lastTick: number } {
+  const { scenario, saved } = run;
   const events: TraceEvent[] = [];
   const selection = new EventSelection(filter);
   let currentTick = 0;
@@ -126,56 +121,48 @@ function selectEvents(opened: OpenedRun, filter: EventFilter): SelectedEvents {
     ? scenario
     : { ...scenario, endTick: filter.until + 1, expectations: [] };
   const recorder = new Recorder({ onEvent });
-  const error = catchProtocolError(() => simulate(scenarioToRun, recorder));
-  warnIfRunDiffers(opened, `${recorder.digest}`);
-  // An error after --until is outside the requested range, and is ignored.
-  return error === undefined || currentTick > filter.until
-    ? { events, error: undefined, lastTick: filter.until }
-    : { events, error, lastTick: currentTick - 1 };
-}
-
-/**
- * Reruns the simulation up to `tick`.
- * @returns the node's state, or the error thrown by its protocol's `state` function
- */
-function findStateAt(tick: number, node: number, scenario: Scenario): HostState | CustomProtocolError {
-  let state: HostState | undefined;
-  const error = catchProtocolError(() => {
-    state = findHostState(scenario, tickOf(tick), node);
-  });
-  if (error !== undefined) return error;
-  if (state === undefined) throw badUsage(`--node is n${node}; allowed are n1 to n${scenario.hosts.length}`);
-  return state;
-}
-
-function catchProtocolError(run: () => void): CustomProtocolError | undefined {
   try {
-    run();
-    return undefined;
+    simulate(scenarioToRun, recorder);
   } catch (error) {
-    if (error instanceof CustomProtocolError) return error;
-    throw error;
+    if (!(error instanceof CustomProtocolError)) throw error;
+    // An error after --until is outside the requested range, and is ignored.
+    if (currentTick <= filter.until) errors.push(error);
+  }
+  warnIfRunDiffers(run, `${recorder.digest}`);
+  return { events, lastTick: errors.length === 0 ? filter.until : currentTick - 1 };
+}
+
+/** Reruns the simulation, and returns a node's state at `tick`. If its protocol throws, adds to `errors`. */
+function simulateUntil(
+  tick: number,
+  node: number,
+  scenario: Scenario,
+  errors: CustomProtocolError[],
+): HostState | undefined {
+  try {
+    const state = findHostState(scenario, tickOf(tick), node);
+    if (state !== undefined) return state;
+    throw badUsage(`--node is n${node}; allowed: n1 to n${scenario.hosts.length}`);
+  } catch (error) {
+    if (!(error instanceof CustomProtocolError)) throw error;
+    errors.push(error);
+    return undefined;
   }
 }
 
-/**
- * Resolves `--node`, a host name or node number, to a number.
- * @throws UserError
- */
+/** Resolves `--node`, a host name or node number, to a number. */
 function findNode(name: string, scenario: Scenario): number {
   const names = listHostNames(scenario);
   // Hosts are numbered from 1.
   const host = names.indexOf(name) + 1;
   if (host > 0) return host;
+  // Services have names, so a list of them helps more than "not an integer".
   if (scenario.protocol?.file === SERVICES && !/^n?\d+$/.test(name))
     throw badUsage(`--node is '${name}'; allowed: ${names.join(', ')}`);
   return parseNode(name);
 }
 
-/**
- * Parses `3` or `n3`. The number may exceed the host count, since a host that loses its disk comes back as a
- * new node.
- */
+/** Parses `3` or `n3`. It may exceed the host count: a host that loses its disk returns as a new node. */
 function parseNode(name: string): number {
-  return parseInteger(name.replace(/^n/, ''), '--node', 1, MAX_NODE_ID);
+  return parseNodeId(name.replace(/^n/, ''), '--node');
 }

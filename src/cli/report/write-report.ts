@@ -1,8 +1,4 @@
-/**
- * Writes `report.html`: a self-contained page with a run's verdicts, the explanation of its failure, and the
- * player.
- */
-import { writeFileSync } from 'node:fs';
+/** Writes `report.html`: a self-contained page with a run's verdicts, its explanation, and the player. */
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { PointsRow } from '../../check/points/points-table.ts';
@@ -29,8 +25,7 @@ import { formatPage } from '../../report/html/page.ts';
 import { formatTotal } from '../../report/terminal/points.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
 import { version } from '../home.ts';
-import { makeFolder } from '../make-folder.ts';
-import { explainFailedWrite } from '../system-error.ts';
+import { writeFile } from '../make-folder.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import { formatPathFromRun } from '../testcase/saved-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
@@ -41,14 +36,19 @@ export interface RunReport {
   /** The command that reproduces the run. */
   readonly command: string;
   /** The command that opens the run in the player, or '' if it cannot be simulated. */
-  readonly play: string;
+  readonly playCommand: string;
   readonly recording: Recording;
   /** True if the run used real processes, so that re-simulating it would not reproduce its state. */
   readonly isReal?: boolean;
   /** The events that led to the failure, if the caller has already worked them out. */
-  readonly story: Story | undefined;
-  /** How likely the failure was from each sampled tick on, as estimated by `explain`. */
-  readonly odds: { readonly odds: readonly FailureOdds[]; readonly remark: string | undefined } | undefined;
+  readonly story?: Story | undefined;
+  readonly estimate?: OddsEstimate | undefined;
+}
+
+/** How likely a failure was from each sampled tick on, as estimated by `explain`. */
+export interface OddsEstimate {
+  readonly odds: readonly FailureOdds[];
+  readonly remark: string | undefined;
 }
 
 const REPORT_FILE = 'report.html';
@@ -65,22 +65,21 @@ const MAX_FAILED_KEYS = 10;
 export function writeReport(folder: string, report: RunReport): string {
   const path = join(folder, REPORT_FILE);
   const page = formatPage(createContent(report, folder), pageParts());
-  explainFailedWrite(path, 'choose another folder with --report DIR', () => {
-    makeFolder(folder);
-    writeFileSync(path, page);
-  });
+  writeFile(path, page, 'choose another folder with --report DIR');
   return path;
 }
 
-function createContent(
-  { testcase, command, play, recording, isReal = false, story, odds }: RunReport,
-  folder: string,
-): ReportContent {
+function createContent(report: RunReport, folder: string): ReportContent {
+  const { testcase, command, playCommand, recording, isReal = false, story, estimate } = report;
   const { scenario, events, judged, points, digest } = recording;
   const hasPlayer = events.length <= MAX_EVENTS;
-  const run = hasPlayer ? describeWithRecords(recording, isReal) : undefined;
-  const { findings, stories } = run ?? describeFindings(recording);
-  const [firstFinding] = findings.findings;
+  const playerRun = hasPlayer ? toPlayerRun(recording, isReal) : undefined;
+  const { findings: summary, stories } = playerRun ?? describeFindings(recording);
+  const [firstFailure] = summary.findings;
+  // `survival` sums up what a run without failures has withstood.
+  const headline = firstFailure
+    ? [firstFailure.what, firstFailure.why].filter(Boolean).join(': ')
+    : summary.survival;
   const renameHosts = createRenamer(scenario);
   return {
     testcase: testcase.name,
@@ -98,15 +97,12 @@ function createContent(
       ...judged.rows.map((row) => createClaimRow(row, renameHosts)),
     ],
     remarks: scenario.remarks,
-    headline:
-      firstFinding === undefined
-        ? findings.survival
-        : [firstFinding.what, firstFinding.why].filter(Boolean).join(': '),
+    headline,
     story: story === undefined ? stories[0] : renameNodesInStory(story, renameHosts),
-    odds: odds === undefined ? undefined : { ...odds, rise: findSteepestRise(odds.odds) },
+    odds: estimate && { ...estimate, rise: findSteepestRise(estimate.odds) },
     command,
-    play,
-    run: run === undefined ? '' : compress(formatRecordedRun(run)),
+    play: playCommand,
+    run: playerRun === undefined ? '' : deflateRawSync(formatRecordedRun(playerRun)).toString('base64'),
   };
 }
 
@@ -114,7 +110,7 @@ function createContent(
  * Converts a recording for the player. For the built-in store, also adds each node's records over time, which
  * takes another simulation because events do not include them.
  */
-function describeWithRecords(recording: Recording, isReal: boolean): RecordedRun {
+function toPlayerRun(recording: Recording, isReal: boolean): RecordedRun {
   const { scenario } = recording;
   const scenarioText = isReal ? '' : formatScenario(scenario);
   const run = describeRecording(recording, scenarioText);
@@ -123,10 +119,6 @@ function describeWithRecords(recording: Recording, isReal: boolean): RecordedRun
   const isAffordable = keys.length * scenario.hosts.length * scenario.endTick <= MAX_LOOKUPS;
   const failedKeys = run.findings.findings.flatMap(({ key }) => key ?? []).slice(0, MAX_FAILED_KEYS);
   return { ...run, stored: followRecords(scenario, isAffordable ? keys : [...new Set(failedKeys)]) };
-}
-
-function compress(text: string): string {
-  return deflateRawSync(text).toString('base64');
 }
 
 function createPointsRow({ claim, points, earned, gradable, seen }: PointsRow): ReportRow {
@@ -145,11 +137,10 @@ function createClaimRow(
 }
 
 /** Reruns a testcase, writes `report.html` to the run's output folder, and returns its path. */
-export function runAndWriteReport(testcase: Testcase, seed: number, out: string, command: string): string {
+export function runAndWriteReport(testcase: Testcase, seed: number, folder: string, command: string): string {
   const recording = recordRun(testcase.build(seed));
   const row = chooseRowToExplain(recording.judged);
   const story = row?.witness === undefined ? undefined : explainFailure(recording, row, row.witness);
-  const folder = join(out, testcase.name, `${seed}`);
-  const play = formatRunCommand(testcase.file, seed, 'play');
-  return writeReport(folder, { testcase, command, play, recording, story, odds: undefined });
+  const playCommand = formatRunCommand(testcase.file, seed, 'play');
+  return writeReport(folder, { testcase, command, playCommand, recording, story });
 }

@@ -13,7 +13,7 @@ const WRITE_ERROR_ADVICE = 'choose another folder with --out DIR';
  */
 export class RunFolder {
   readonly path: string;
-  readonly #fdsByName = new Map<string, number>();
+  readonly #fds: number[] = [];
 
   constructor(path: string) {
     this.path = path;
@@ -28,15 +28,12 @@ export class RunFolder {
   open(name: string): WriteChunk {
     const path = join(this.path, name);
     const fd = explainFailedWrite(path, WRITE_ERROR_ADVICE, () => openSync(path, 'w'));
-    this.#fdsByName.set(name, fd);
-    return (chunk) => {
-      explainFailedWrite(path, WRITE_ERROR_ADVICE, () => writeFileSync(fd, chunk));
-    };
+    this.#fds.push(fd);
+    return (chunk) => explainFailedWrite(path, WRITE_ERROR_ADVICE, () => writeFileSync(fd, chunk));
   }
 
   close(): void {
-    for (const fd of this.#fdsByName.values()) closeSync(fd);
-    this.#fdsByName.clear();
+    for (const fd of this.#fds.splice(0)) closeSync(fd);
   }
 
   /** Writes `result.json`. Call it after all other files are written. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import { formatHistoryEvent } from '../../check/history/event.ts';
 import { ClientHistory, chooseHistoryFamily } from '../../explore/client-history.ts';
-import type { Judge } from '../../explore/judge.ts';
+import { Judge } from '../../explore/judge.ts';
 import { LogGrader } from '../../explore/run-grader.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../../explore/verdict.ts';
 import { must } from '../../lib/assert.ts';
@@ -20,14 +20,13 @@ import type { RunListeners, SimulatedRun } from './simulate-run.ts';
 import { simulateRun } from './simulate-run.ts';
 
 export interface RunPlan {
-  readonly testcase: Pick<Testcase, 'file' | 'name'>;
+  /** A `scenario` is judged by the checkers it expects to pass. A `classic` one is graded by its log. */
+  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind'>;
   readonly scenario: Scenario;
-  /** Checks the expectations of the scenario. Undefined for a classic testcase, which is judged by points only. */
-  readonly judge: Judge | undefined;
   /** The output folder of the run; undefined to write no files. */
   readonly folder: string | undefined;
   /** Whether every event is written to `trace.ndjson`. */
-  readonly trace: boolean;
+  readonly isTraced?: boolean | undefined;
   /** Called for each low-volume event, such as a fault, request or reply, but not for packets and timers. */
   readonly onRareEvent?: (event: RareEvent) => void;
   /** Runs the scenario; by default in the simulator. */
@@ -36,10 +35,11 @@ export interface RunPlan {
 
 /** Runs a scenario once and judges it. Shared by the CLI and the library. */
 export function runTestcase(plan: RunPlan): ScenarioResult {
-  const { testcase, scenario, judge } = plan;
+  const { testcase, scenario } = plan;
+  const judge = testcase.kind === 'classic' ? undefined : new Judge(scenario);
   const folder = plan.folder === undefined ? undefined : new RunFolder(plan.folder);
   const grader = scenario.grading === undefined ? undefined : new LogGrader(scenario.grading);
-  const { simulatedRun, requestCounts, skippedActs } = executeAndRecord(plan, folder, grader);
+  const { simulatedRun, requestCounts, skippedActs } = executeAndRecord(plan, folder, judge, grader);
   const judgement = judge?.end();
   const points = grader?.end();
   const callDurations = judge?.measureCalls();
@@ -81,18 +81,20 @@ type SkippedAct = Extract<RareEvent, { kind: 'act-skipped' }>;
 function executeAndRecord(
   plan: RunPlan,
   folder: RunFolder | undefined,
+  judge: Judge | undefined,
   grader: LogGrader | undefined,
 ): ExecutedRun {
-  const { scenario, judge, execute = simulateRun } = plan;
+  const { scenario, execute = simulateRun } = plan;
   // Converts trace events to client history events. A judge already does this, so reuse it if there is one.
   const historyBuilder = judge ?? new ClientHistory(chooseHistoryFamily(scenario));
   const requestCounter = new RequestCounter();
   const skippedActs: SkippedAct[] = [];
   const files = folder === undefined ? undefined : openFiles(folder, plan);
+  // Tells external programs where to write their logs during the run.
   if (folder !== undefined) scenario.protocol?.runner?.saveLogs(join(folder.path, 'node-logs'));
-  const dbgLog = (chunk: string): void => {
+  const writeDebugLog = (chunk: string): void => {
     grader?.feed(chunk);
-    files?.logs.dbgLog?.(chunk);
+    files?.listeners.dbgLog?.(chunk);
   };
   const onRareEvent = (event: RareEvent): void => {
     const clientEvent = historyBuilder.add(event);
@@ -105,8 +107,8 @@ function executeAndRecord(
   };
   try {
     const simulatedRun = execute(scenario, {
-      ...files?.logs,
-      ...(grader === undefined ? {} : { dbgLog }),
+      ...files?.listeners,
+      ...(grader === undefined ? {} : { dbgLog: writeDebugLog }),
       onRareEvent,
     });
     return { simulatedRun, requestCounts: requestCounter.counts(), skippedActs };
@@ -127,25 +129,22 @@ function serializeScenarioResult(result: ScenarioResult): string {
 }
 
 interface RunFiles {
-  readonly logs: RunListeners;
+  readonly listeners: RunListeners;
   readonly history: LineBuffer | undefined;
   readonly trace: LineBuffer | undefined;
 }
 
 /** Opens the output files that apply to this kind of run. */
-function openFiles(folder: RunFolder, { scenario, judge, trace: isTraced }: RunPlan): RunFiles {
+function openFiles(folder: RunFolder, { testcase, scenario, isTraced }: RunPlan): RunFiles {
+  const isClassic = testcase.kind === 'classic';
   const hasRequests = scenario.acts.some(({ kind }) => kind === 'request');
-  const dbgLog = scenario.grading === undefined ? undefined : folder.open('dbg.log');
-  const history =
-    judge !== undefined || hasRequests ? new LineBuffer(folder.open('history.ndjson')) : undefined;
+  const history = !isClassic || hasRequests ? new LineBuffer(folder.open('history.ndjson')) : undefined;
   const trace = isTraced ? new LineBuffer(folder.open('trace.ndjson')) : undefined;
   return {
-    logs: {
-      ...(dbgLog === undefined ? {} : { dbgLog }),
-      ...(judge === undefined
-        ? { statsLog: folder.open('stats.log'), messageCountLog: folder.open('msgcount.log') }
-        : {}),
-      ...(trace === undefined ? {} : { onEvent: (event) => trace.add(formatTraceLine(event)) }),
+    listeners: {
+      ...(scenario.grading && { dbgLog: folder.open('dbg.log') }),
+      ...(isClassic && { statsLog: folder.open('stats.log'), messageCountLog: folder.open('msgcount.log') }),
+      ...(trace && { onEvent: (event) => trace.add(formatTraceLine(event)) }),
     },
     history,
     trace,

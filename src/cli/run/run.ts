@@ -1,22 +1,24 @@
+import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createRenamer, isServiceHostEvent } from '../../explore/program-names.ts';
+import { list } from '../../lib/words.ts';
 import { ActFormatter } from '../../report/terminal/act-formatter.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import type { RunSummary } from '../../report/terminal/run.ts';
 import { formatSummary } from '../../report/terminal/run.ts';
-import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
+import type { RareEvent } from '../../trace/event.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
-import { InternalError } from '../internal-error.ts';
+import { getWorstStatus } from '../exit-status.ts';
+import { runGuarded } from '../internal-error.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { runAndWriteReport } from '../report/write-report.ts';
+import { describeSystemError, isSystemError } from '../system-error.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { loadTestcases } from '../testcase/testcase.ts';
 import { createActDetails } from './act-details.ts';
-import type { RunPrinter } from './run-printer.ts';
-import { PRINTERS } from './run-printer.ts';
+import { RUN_FORMATTERS } from './run-formatter.ts';
 import { runTestcase } from './run-testcase.ts';
 
 export interface RunOptions {
@@ -24,89 +26,89 @@ export interface RunOptions {
   readonly paths: readonly string[];
   /** If `undefined`, each testcase uses its own seed. */
   readonly seed: number | undefined;
-  readonly out: string;
+  /** Each run writes its files to `<testcase>/<seed>/` below this folder. */
+  readonly outFolder: string;
   /** Whether to print failures only. */
-  readonly quiet: boolean;
+  readonly quiet?: boolean;
   /** Whether to write every event to trace.ndjson. */
-  readonly trace: boolean;
+  readonly trace?: boolean;
   /** Whether to write report.html for each run. */
-  readonly report: boolean;
+  readonly report?: boolean;
   /** If `undefined`, decided by the terminal and environment. */
-  readonly colour: boolean | undefined;
+  readonly color: boolean | undefined;
 }
 
-/**
- * Implements the default command: runs each testcase once, printing its faults and verdicts and writing its
- * output files.
- */
+const CLASSIC_LOG_NAMES = ['dbg.log', 'stats.log', 'msgcount.log'];
+
+/** Implements the default command: runs each testcase once, prints its verdicts and writes its files. */
 export async function run(options: RunOptions): Promise<ExitStatus> {
   const testcases = loadTestcases(options.paths);
-  const paint = await choosePaint(options.colour);
-  return runInMacrotask(() => runAll(testcases, options, paint));
-}
-
-function runAll(testcases: readonly Testcase[], options: RunOptions, paint: Paint): ExitStatus {
-  const print = options.quiet ? () => {} : (line: string) => out.line(line);
+  const paint = await choosePaint(options.color);
+  const print = (lines: readonly string[]): void => out.lines(options.quiet ? [] : lines);
   const results: RunSummary[] = [];
   for (const testcase of testcases) {
-    const printer = PRINTERS[testcase.kind];
     const { seed = testcase.seed } = options;
     const command = formatRunCommand(testcase.file, seed);
-    const result = InternalError.guard(command, () =>
-      runAndPrint(testcase, { seed, command, options, printer }, print, paint),
-    );
+    const folder = join(options.outFolder, testcase.name, `${seed}`);
+    const context = { seed, command, folder, isTraced: options.trace, print, paint };
+    const result = await runGuarded(command, () => runAndPrint(testcase, context));
     if (options.quiet && result.verdict !== 'holds') err.line(`${result.verdict}: ${command}`);
     if (options.report) {
-      const reportPath = InternalError.guard(command, () =>
-        runAndWriteReport(testcase, seed, options.out, command),
-      );
-      print(`  report  ${reportPath}`);
+      // A report needs all events, which a normal run does not keep, so this simulates the run again.
+      const reportPath = await runGuarded(command, () => runAndWriteReport(testcase, seed, folder, command));
+      print([`  report  ${reportPath}`]);
     }
-    if (testcases.length > 1) print('');
+    if (testcases.length > 1) print(['']);
     results.push(result);
   }
-  if (results.length > 1) for (const line of formatSummary(results, paint)) print(line);
-  return chooseExitStatus(results);
+  if (results.length > 1) print(formatSummary(results, paint));
+  return getWorstStatus(results.map(({ verdict }) => verdict));
 }
 
 interface RunContext {
   readonly seed: number;
   readonly command: string;
-  readonly options: RunOptions;
-  readonly printer: RunPrinter;
+  readonly folder: string;
+  readonly isTraced: boolean | undefined;
+  readonly print: (lines: readonly string[]) => void;
+  readonly paint: Paint;
 }
 
 /** Runs one testcase, printing its acts (faults and requests) as they happen, and then its result. */
-function runAndPrint(
-  testcase: Testcase,
-  { seed, command, options, printer }: RunContext,
-  print: (line: string) => void,
-  paint: Paint,
-): RunSummary {
+function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
+  const { seed, command, folder, isTraced, print, paint } = context;
   const scenario = testcase.build(seed);
-  for (const line of printer.formatHead(testcase.name, scenario, paint)) print(line);
-  const folder = join(options.out, testcase.name, `${seed}`);
+  const formatter = RUN_FORMATTERS[testcase.kind];
+  print(formatter.formatHead(testcase.name, scenario, paint));
   const renameHosts = createRenamer(scenario);
   const actFormatter = new ActFormatter(createActDetails(scenario), paint);
-  const printRenamed = (line: string): void => print(renameHosts(line));
-  const result = runTestcase({
-    testcase,
-    scenario,
-    judge: printer.createJudge(scenario),
-    folder,
-    trace: options.trace,
-    onRareEvent: (event) => {
-      if (!isServiceHostEvent(event, scenario))
-        for (const line of actFormatter.add(event)) printRenamed(line);
-    },
-  });
-  for (const line of actFormatter.end()) printRenamed(line);
-  for (const line of printer.formatResult({ scenario, result, folder, command }, paint)) printRenamed(line);
-  return { ...result, score: printer.formatScore(result) };
+  const onRareEvent = (event: RareEvent): void => {
+    // Maelstrom's built-in services run from the first tick to the last, so there is nothing to tell.
+    if (!isServiceHostEvent(event, scenario)) print(actFormatter.add(event).map(renameHosts));
+  };
+  const result = runTestcase({ testcase, scenario, folder, isTraced, onRareEvent });
+  print(actFormatter.end().map(renameHosts));
+  const copiedLogs = testcase.kind === 'classic' ? copyLogs(folder) : [];
+  print(formatter.formatResult({ scenario, result, folder, copiedLogs, command }, paint).map(renameHosts));
+  return { ...result, score: formatter.formatScore(result) };
 }
 
-/** Returns the exit status for the worst verdict. */
-function chooseExitStatus(results: readonly RunSummary[]): ExitStatus {
-  if (results.some(({ verdict }) => verdict === 'broken')) return EXIT.broken;
-  return results.some(({ verdict }) => verdict === 'undecided') ? EXIT.undecided : EXIT.holds;
+/**
+ * Copies the logs of a classic testcase to the working directory, where the course's grading scripts expect
+ * them. Returns the names of those copied, and warns about the rest.
+ */
+function copyLogs(folder: string): readonly string[] {
+  const failures = new Map<string, string>();
+  for (const name of CLASSIC_LOG_NAMES) {
+    try {
+      copyFileSync(join(folder, name), name);
+    } catch (error) {
+      if (!isSystemError(error)) throw error;
+      failures.set(name, describeSystemError(error));
+    }
+  }
+  const reasons = [...new Set(failures.values())].join(', ');
+  if (failures.size > 0)
+    err.line(`cannot copy ${list([...failures.keys()])} to the working directory: ${reasons}; see ${folder}`);
+  return CLASSIC_LOG_NAMES.filter((name) => !failures.has(name));
 }

@@ -14,6 +14,7 @@ export type WriteChunk = (chunk: string) => void;
 
 /** Callbacks that receive a run's logs and events as they are produced. */
 export interface RunListeners {
+  /** These three receive `dbg.log`, `stats.log` and `msgcount.log`, the logs of the course assignment. */
   readonly dbgLog?: WriteChunk;
   readonly statsLog?: WriteChunk;
   readonly messageCountLog?: WriteChunk;
@@ -28,15 +29,12 @@ export interface SimulatedRun {
   readonly messages: MessageCounts;
 }
 
-/**
- * Simulates a scenario to the end, producing only the logs that have a listener. Listeners cannot affect the
- * run.
- */
+/** Simulates a scenario, producing only the logs that have a listener. Listeners cannot affect the run. */
 export function simulateRun(scenario: Scenario, listeners: RunListeners): SimulatedRun {
   const { statsLog, messageCountLog, onEvent } = listeners;
   const dbgLog = listeners.dbgLog === undefined ? undefined : new DbgLog(listeners.dbgLog);
   const stats = statsLog === undefined ? undefined : new LineBuffer(statsLog);
-  const messageCounts = messageCountLog === undefined ? undefined : new MessageCount(scenario.hosts.length);
+  const messageCounter = messageCountLog === undefined ? undefined : new MessageCount(scenario.hosts.length);
   const recorder = new Recorder({
     onRareEvent: (event) => {
       dbgLog?.add(event);
@@ -45,7 +43,8 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
       listeners.onRareEvent?.(event);
     },
     ...(onEvent === undefined ? {} : { onEvent }),
-    ...(messageCounts === undefined ? {} : { reader: messageCounts }),
+    // A `reader` gets all events in batches, which is much faster than `onEvent`.
+    ...(messageCounter === undefined ? {} : { reader: messageCounter }),
   });
   try {
     simulate(scenario, recorder);
@@ -53,12 +52,12 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
     dbgLog?.end();
     stats?.flush();
   }
-  if (messageCountLog !== undefined && messageCounts !== undefined) {
-    // Events reach `messageCounts` in batches. This delivers the last one.
+  if (messageCountLog !== undefined && messageCounter !== undefined) {
+    // The digest owns the buffer of those batches, so flushing it delivers the last one.
     recorder.digest.flush();
     const lines = new LineBuffer(messageCountLog);
     // Strip each chunk's trailing newline, since `LineBuffer` adds its own.
-    for (const chunk of messageCounts.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
+    for (const chunk of messageCounter.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
     lines.flush();
   }
   const { sentCount: sent, receivedCount: received } = recorder;

@@ -1,6 +1,4 @@
-/**
- * Matches an import such as `import http, { Agent } from "node:http";`. esbuild starts each on its own line.
- */
+/** Matches an import such as `import http, { Agent } from "node:http";`. esbuild gives each its own line. */
 const IMPORT_STATEMENT = /^import (?:([^;"]+) from )?"([^"]+)";$/gm;
 const NOT_A_LINE_BREAK = /[^\n]/g;
 /** Matches the bundle's exports, such as `export { start };`, which a script cannot have. */

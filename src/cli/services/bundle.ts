@@ -4,7 +4,6 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
 import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from '../esbuild.ts';
-import { homeFolder } from '../home.ts';
 import { badInput } from '../user-error.ts';
 import { wrapInAsyncFunction } from './async-script.ts';
 import { refuseDecoratorMetadata } from './decorator-metadata.ts';
@@ -14,12 +13,12 @@ export interface BundledService {
   readonly script: string;
   /** A source map as JSON. */
   readonly map: string;
-  /** Path of the entry file. `undefined` for a built-in server. */
-  readonly path?: string;
-  /** The project root, where a user would start the service. */
-  readonly folder?: string;
+  /** `undefined` for a built-in server, like the two fields below. */
+  readonly entryPath?: string;
+  /** The folder where a user would start the service. */
+  readonly projectRoot?: string;
   /** `node_modules` folders outside the project that supply some of its packages. */
-  readonly packages?: readonly string[];
+  readonly packageFolders?: readonly string[];
 }
 
 /** The `#!` line of an executable script, which would be a syntax error inside a function. */
@@ -46,19 +45,20 @@ const COMMONJS_MODULE_HEAD = /^( {2}"([^"\n]+)"\((?:exports\d*|\.\.\.args)?(?:, 
  */
 export function bundleService(scenarioFile: string, file: string): BundledService {
   const path = resolve(dirname(scenarioFile), file);
-  const folder = findProjectFolder(dirname(path));
+  const projectRoot = findProjectFolder(dirname(path));
   const { code, map, format } = buildWithFallbacks(path, { format: 'cjs', missingPackages: [] });
   const sources = listSourceFiles(map);
   // esbuild's helpers come before the comment that names the first module.
   const [helpers = ''] = code.split(/^\/\/ /m, 1);
+  // Decorators may need type metadata, which esbuild cannot emit.
   if (helpers.includes(DECORATOR_HELPER)) refuseDecoratorMetadata(path);
-  const body = insertModulePaths(code.replace(HASHBANG, ''), new Set(sources));
+  const body = fillImportMeta(code.replace(HASHBANG, ''), new Set(sources));
   return {
-    script: insertFileNames(format === 'esm' ? wrapInAsyncFunction(body) : body, path),
-    map: createSourceMap(dirname(resolve(scenarioFile)), map),
-    path,
-    folder,
-    packages: findPackageFolders(folder, sources),
+    script: defineDirnameAndFilename(format === 'esm' ? wrapInAsyncFunction(body) : body, path),
+    map: relativizeSourceMap(dirname(resolve(scenarioFile)), map),
+    entryPath: path,
+    projectRoot,
+    packageFolders: findPackageFolders(projectRoot, sources),
   };
 }
 
@@ -76,7 +76,7 @@ function buildWithFallbacks(
   attempt: BuildAttempt,
 ): { readonly code: string; readonly map: string; readonly format: BuildAttempt['format'] } {
   const { format, missingPackages } = attempt;
-  const { buildSync } = loadEsbuild(homeFolder(), 'services');
+  const { buildSync } = loadEsbuild('services');
   try {
     const result = buildSync(createBuildOptions(path, attempt));
     return { code: getOutputText(result, '.js'), map: getOutputText(result, '.map'), format };
@@ -107,7 +107,7 @@ function createBuildOptions(path: string, { format, missingPackages }: BuildAtte
     external: ['orrery-sim', ...missingPackages],
     // Compile `import()` to `require`, so that it gets the simulated modules.
     supported: { 'dynamic-import': false },
-    // A script has no `import.meta`. `insertModulePaths` fills in these placeholders.
+    // A script has no `import.meta`. `fillImportMeta` fills in these placeholders.
     define: {
       'import.meta.url': 'importMetaUrl',
       'import.meta.dirname': 'importMetaDirname',
@@ -127,7 +127,7 @@ function createBuildOptions(path: string, { format, missingPackages }: BuildAtte
  * Makes a source map's paths relative to the scenario's folder. They appear in the trace, which must not
  * depend on where that folder is.
  */
-function createSourceMap(folder: string, text: string): string {
+function relativizeSourceMap(folder: string, text: string): string {
   const map = JSON.parse(text) as { readonly sources: readonly string[] };
   const sources = map.sources.map((source) => relative(folder, resolve(source)).split(sep).join('/'));
   return JSON.stringify({ ...map, sources });
@@ -152,10 +152,7 @@ function listSourceFiles(map: string): readonly string[] {
   return sources.map((source) => resolve(source));
 }
 
-/**
- * Returns the outermost `node_modules` folders that contain any of `sources`, except those inside the
- * project.
- */
+/** Returns the outermost `node_modules` folders outside the project that contain any of `sources`. */
 function findPackageFolders(projectFolder: string, sources: readonly string[]): readonly string[] {
   const packageFolders = sources.flatMap((path) => {
     const index = path.indexOf(NODE_MODULES_SEGMENT);
@@ -165,10 +162,7 @@ function findPackageFolders(projectFolder: string, sources: readonly string[]): 
   return [...new Set(packageFolders)].filter((folder) => !folder.startsWith(`${projectFolder}${sep}`));
 }
 
-/**
- * If a build error is about a package that is not installed, returns its name. Returns `undefined` for other
- * errors, including a missing local file.
- */
+/** If a build error is about a package that is not installed (not a local file), returns its name. */
 function findMissingPackage(text: string): string | undefined {
   const [, name] = /^Could not resolve "([^"]+)"/.exec(text) ?? [];
   const isPackage = name !== undefined && !/^[./]/.test(name) && !builtinModules.includes(name);
@@ -179,7 +173,7 @@ function findMissingPackage(text: string): string | undefined {
  * Replaces each `import.meta` placeholder with the path of its module, taken from the comment that esbuild
  * writes at the start of each module.
  */
-function insertModulePaths(script: string, sources: ReadonlySet<string>): string {
+function fillImportMeta(script: string, sources: ReadonlySet<string>): string {
   let currentModule = '';
   const pathsByProperty: Readonly<Record<string, () => string>> = {
     Url: () => pathToFileURL(currentModule).href,
@@ -196,10 +190,8 @@ function insertModulePaths(script: string, sources: ReadonlySet<string>): string
   return lines.join('\n');
 }
 
-/**
- * Defines `__filename` and `__dirname` in each module, since packages use them to find their own data files.
- */
-function insertFileNames(script: string, mainFile: string): string {
+/** Defines `__filename` and `__dirname` in each module, since packages use them to find their data files. */
+function defineDirnameAndFilename(script: string, mainFile: string): string {
   const withFileNames = script.replace(COMMONJS_MODULE_HEAD, (line, head: string, name: string) => {
     const file = resolve(name);
     // A path containing a backslash is escaped in the bundle, and would not resolve correctly.

@@ -2,10 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { badInput } from '../user-error.ts';
 
-/**
- * `tsconfig.json` may contain comments, so it is searched instead of parsed. Lines that start with a comment
- * are skipped.
- */
+/** `tsconfig.json` may contain comments, so it is searched instead of parsed, skipping comment lines. */
 const EMIT_METADATA_PATTERN = /^(?!\s*\/[/*]).*"emitDecoratorMetadata"\s*:\s*(true|false)/m;
 const EXTENDS_PATTERN = /^(?!\s*\/[/*]).*"extends"\s*:\s*"(\.[^"]*?)(?:\.json)?"/m;
 

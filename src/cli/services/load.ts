@@ -1,4 +1,7 @@
-/** Bundles and loads a scenario's services: ordinary programs that run on the simulated network and clock. */
+/**
+ * Bundles and loads a scenario's services: ordinary server code that runs on the simulated network and clock.
+ * A service is either JavaScript, which is bundled, or an external command, which runs as a real process.
+ */
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { Script } from 'node:vm';
@@ -14,40 +17,61 @@ import { ServiceFolder } from '../../services/fs/service-folder.ts';
 import { findGlobals } from '../../services/process/globals.ts';
 import { ServiceProcess } from '../../services/process/service-process.ts';
 import { BUNDLE_SUFFIX } from '../../services/process/stack.ts';
-import { homeFolder } from '../home.ts';
+import { INSTALL_ROOT } from '../home.ts';
 import { findAssertions } from '../protocol/find-assertions.ts';
-import { endsInTime, findBusyPlace } from '../protocol/watchdog.ts';
+import { endsInTime, findStuckLine } from '../protocol/watchdog.ts';
 import { badInput } from '../user-error.ts';
 import type { BundledService } from './bundle.ts';
 import { bundleService } from './bundle.ts';
-import { SourcePlaces } from './source-places.ts';
+import { SourceLocator } from './source-locator.ts';
 
-/** Extra time for runs with external programs, which compute in real time and have their own timeouts. */
+/** Extra time for runs with external commands, which compute in real time and have their own timeouts. */
 const COMMAND_TIMEOUT_MS = 60_000;
 
-/**
- * Bundles all services into one JSON string, which is stored with the testcase and sent to sweep workers.
- * @throws UserError
- */
+/** Bundles all services into one JSON string, which is stored with the testcase and sent to sweep workers. */
 export function bundleServices(scenarioFile: string, plans: readonly ProcessPlan[]): string {
-  const entries = plans.map((plan) => [getProgramKey(plan), bundleProgram(scenarioFile, plan)]);
+  const entries = plans.map((plan) => [getProgramKey(plan), bundlePlan(scenarioFile, plan)]);
   return JSON.stringify(Object.fromEntries(entries));
 }
 
-function bundleProgram(
-  scenarioFile: string,
-  { file, use, command, prepare }: ProcessPlan,
-): BundledService | BundledCommand {
-  if (command !== undefined)
-    return { command, folder: resolve(dirname(scenarioFile)), ...(prepare === undefined ? {} : { prepare }) };
-  return file === undefined ? readServer(use) : bundleService(scenarioFile, file);
+interface ExternalCommand {
+  readonly command: string;
+  /** Paths in the command are relative to this folder. */
+  readonly folder: string;
+  /** A setup command that populates the host's folder. Each run gets a copy of that folder. */
+  readonly prepare: string | undefined;
 }
 
-/**
- * Returns a function that starts an external program.
- * @throws UserError if the program does not exist
- */
-function prepareCommand({ command, folder, prepare }: BundledCommand): StartServer {
+function bundlePlan(scenarioFile: string, plan: ProcessPlan): BundledService | ExternalCommand {
+  const { file, use, command, prepare } = plan;
+  if (command !== undefined) return { command, folder: resolve(dirname(scenarioFile)), prepare };
+  return file === undefined ? readBuiltInServer(use) : bundleService(scenarioFile, file);
+}
+
+/** Compiles the output of `bundleServices` into the plug-in through which the simulator runs the hosts. */
+export function loadServices(bundlesJson: string): ProtocolProgram {
+  const servicesByKey = JSON.parse(bundlesJson) as Record<string, BundledService | ExternalCommand>;
+  const starters = new Map<string, ServiceBundle | StartServer>();
+  const bundles = new Map<string, BundledService>();
+  for (const [key, service] of Object.entries(servicesByKey)) {
+    starters.set(key, 'command' in service ? createCommandStarter(service) : loadBundle(key, service));
+    if (!('command' in service)) bundles.set(key, service);
+  }
+  const locator = new SourceLocator(bundles);
+  const assertions = [...bundles.values()].map(({ script }) => findAssertions(script));
+  const hasCommands = starters.size > bundles.size;
+  return {
+    ...createServicesProgram(starters, (error) => locator.locateCaller(error)),
+    ...createWatchdog(locator, hasCommands ? COMMAND_TIMEOUT_MS : 0),
+    locateError: (error) => locator.locateError(error),
+    // What the `sometimes` and `always` assertions in the services' code ask for.
+    goals: [...new Set(assertions.flatMap(({ goals }) => goals))],
+    hasAlways: assertions.some(({ hasAlways }) => hasAlways),
+  };
+}
+
+/** @throws UserError if the executable does not exist */
+function createCommandStarter({ command, folder, prepare }: ExternalCommand): StartServer {
   try {
     const runner = new ServerRunner(command, folder, prepare);
     return (options) => runner.start(options);
@@ -56,59 +80,27 @@ function prepareCommand({ command, folder, prepare }: BundledCommand): StartServ
   }
 }
 
-/** A service that is an external program, in any language. */
-interface BundledCommand {
-  readonly command: string;
-  /** Paths in the command are relative to this folder. */
-  readonly folder: string;
-  /** A setup command that populates the host's folder. Each run gets a copy of that folder. */
-  readonly prepare?: string;
+function loadBundle(key: string, service: BundledService): ServiceBundle {
+  const { script, entryPath: program, projectRoot, packageFolders: packages } = service;
+  const serviceFolder =
+    projectRoot === undefined ? undefined : new ServiceFolder(projectRoot, { program, packages });
+  return { evaluate: compile(key, script), serviceFolder };
 }
 
-/** Compiles the output of `bundleServices` into a program for the simulator. */
-export function loadServices(bundlesJson: string): ProtocolProgram {
-  const programs = Object.entries(
-    JSON.parse(bundlesJson) as Readonly<Record<string, BundledService | BundledCommand>>,
-  );
-  const nodeServices = programs.flatMap(([programKey, program]) =>
-    'command' in program ? [] : [[programKey, program] as const],
-  );
-  const commands = programs.flatMap(([programKey, program]) =>
-    'command' in program ? [[programKey, prepareCommand(program)] as const] : [],
-  );
-  const places = new SourcePlaces(new Map(nodeServices.map(([programKey, { map }]) => [programKey, map])));
-  const servicesProgram = createServicesProgram(
-    new Map<string, ServiceBundle | StartServer>([
-      ...commands,
-      ...nodeServices.map(([programKey, { script, path, folder, packages }]) => {
-        const serviceFolder =
-          folder === undefined ? undefined : new ServiceFolder(folder, { program: path, packages });
-        return [programKey, { evaluate: compile(programKey, script), serviceFolder }] as const;
-      }),
-    ]),
-    (error) => places.locateCaller(error),
-  );
-  const assertions = nodeServices.map(([, { script }]) => findAssertions(script));
-  const locateError = (error: unknown): string => places.locateError(error);
-  const translate = (stack: string): string => places.translate(stack);
+/** Creates the hooks that interrupt a service in an endless loop, and find the loop in its source. */
+function createWatchdog(
+  locator: SourceLocator,
+  extraTimeMs: number,
+): Pick<ProtocolProgram, 'runWithTimeLimit' | 'locateEndlessLoop'> {
+  const runAsService = <T>(work: () => T): T =>
+    ServiceProcess.runWithServiceSettings(work, (stack) => locator.translateStack(stack));
   return {
-    ...servicesProgram,
-    locateError,
-    goals: [...new Set(assertions.flatMap(({ goals }) => goals))],
-    hasAlways: assertions.some(({ hasAlways }) => hasAlways),
+    runWithTimeLimit: (work, limitMs) => runAsService(() => endsInTime(work, limitMs + extraTimeMs)),
     locateEndlessLoop: (work) => {
-      const position = ServiceProcess.runWithServiceSettings(
-        () => findBusyPlace(BUNDLE_SUFFIX, work),
-        translate,
-      );
+      const position = runAsService(() => findStuckLine(BUNDLE_SUFFIX, work));
       // `locateError` expects a stack trace, so format the position as a frame.
-      return position === undefined ? undefined : locateError({ stack: ` at ${position}` });
+      return position === undefined ? undefined : locator.locateError({ stack: ` at ${position}` });
     },
-    runWithTimeLimit: (work, limitMs) =>
-      ServiceProcess.runWithServiceSettings(
-        () => endsInTime(work, limitMs + (commands.length > 0 ? COMMAND_TIMEOUT_MS : 0)),
-        translate,
-      ),
   };
 }
 
@@ -121,17 +113,17 @@ const GLOBAL_ASSIGNMENT = /\bglobal(?:This)?\.[\w$]+ = /;
 const INDIRECT_EVAL = '(0, eval)(';
 
 /** Wraps a bundle in a function that takes the simulated globals and `require`, and compiles it. */
-function compile(file: string, code: string): ServiceBundle['evaluate'] {
-  const script = code.replaceAll(INDIRECT_EVAL, '(0, globalThis.eval)(');
-  const globalsBinding = GLOBAL_ASSIGNMENT.test(script)
+function compile(key: string, script: string): ServiceBundle['evaluate'] {
+  const body = script.replaceAll(INDIRECT_EVAL, '(0, globalThis.eval)(');
+  const globalsBinding = GLOBAL_ASSIGNMENT.test(body)
     ? 'with (globals)'
-    : `const { ${findGlobals(script).join(', ')} } = globals;`;
+    : `const { ${findGlobals(body).join(', ')} } = globals;`;
   // The wrapper mimics Node's CommonJS loader, with the service as the main module.
-  const text = `((globals, require) => { const module = { exports: {} }; require.main = module; ${globalsBinding}
-(function (module, exports) { ${script}
+  const wrapped = `((globals, require) => { const module = { exports: {} }; require.main = module; ${globalsBinding}
+(function (module, exports) { ${body}
 }).call(module.exports, module, module.exports); })`;
-  return new Script(text, {
-    filename: `${file}${BUNDLE_SUFFIX}`,
+  return new Script(wrapped, {
+    filename: `${key}${BUNDLE_SUFFIX}`,
     // Do not count the wrapper's first line.
     lineOffset: -1,
   }).runInThisContext() as ServiceBundle['evaluate'];
@@ -141,7 +133,7 @@ function compile(file: string, code: string): ServiceBundle['evaluate'] {
 const EMPTY_SOURCE_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 
 /** Reads the prebuilt bundle of a built-in server. */
-export function readServer(name: ServerName): BundledService {
-  const script = readFileSync(join(homeFolder(), 'dist', `${name}.cjs`), 'utf8');
+function readBuiltInServer(name: ServerName): BundledService {
+  const script = readFileSync(join(INSTALL_ROOT, 'dist', `${name}.cjs`), 'utf8');
   return { script: `const __filename = '/srv/${name}.cjs'; ${script}`, map: EMPTY_SOURCE_MAP };
 }

@@ -1,10 +1,10 @@
 /** Fingerprints this build of the program, so that a sweep never mixes results from different builds. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { Build } from '../../sweep/queue/sweep-registry.ts';
 import { runSeed } from '../../sweep/run-seed.ts';
-import { programFile, version } from '../home.ts';
+import { INSTALL_ROOT, version } from '../home.ts';
 import { prepareTestcase } from '../testcase/testcase.ts';
 
 /**
@@ -33,6 +33,6 @@ export function identifyBuild(): Build {
 
 /** Returns a short SHA-256 hash of the main bundle. */
 export function hashProgram(): string {
-  const bundle = join(dirname(programFile()), 'orrery.cjs');
+  const bundle = join(INSTALL_ROOT, 'dist', 'orrery.cjs');
   return createHash('sha256').update(readFileSync(bundle)).digest('hex').slice(0, 16);
 }

@@ -1,7 +1,4 @@
-/**
- * The flags of the `sweep` command, and what is derived from them: the sweep's name, and the commands to join
- * or resume it.
- */
+/** The flags of `sweep`, and what follows from them: its name, and the commands to join or resume it. */
 import type { SeedRange } from '../../sweep/seed-range.ts';
 import { DEFAULT_OUT, DEFAULT_RUN_TIMEOUT } from '../commands/flags.ts';
 import { applicationCommand } from '../home.ts';
@@ -16,20 +13,20 @@ export interface SweepFlags {
   /** If `undefined`, taken from the resumed journal or from `defaultSeeds`. */
   readonly seeds: SeedRange | undefined;
   /** Redis URL for distributing the runs to other machines. If `undefined`, they run locally. */
-  readonly queue: string | undefined;
+  readonly queueUrl: string | undefined;
   /** Number of worker processes on this machine. */
   readonly workers: number;
   /** Time limit for the whole sweep. */
-  readonly timeMs: number | undefined;
+  readonly timeLimitMs: number | undefined;
   /** Time limit for a single run. */
   readonly runTimeoutMs: number;
-  readonly out: string;
+  readonly outFolder: string;
   readonly resume: boolean;
   readonly shrink: boolean;
   readonly json: boolean;
   /** Path of the JUnit XML report to write, if any. */
   readonly junit: string | undefined;
-  readonly colour: boolean | undefined;
+  readonly color: boolean | undefined;
 }
 
 /** How many testcase names go into a sweep's name, and how long each may be. */
@@ -46,32 +43,44 @@ export function formatSweepName(paths: readonly string[]): string {
 }
 
 /** Formats the command that joins another machine to the sweep. */
-export function formatWorkerCommand({ queue = '' }: SweepFlags): string {
-  return `${applicationCommand()} worker --queue ${quote(maskPassword(queue))}${formatPasswordNote(queue)}`;
+export function formatWorkerCommand({ queueUrl = '' }: SweepFlags): string {
+  return `${applicationCommand()} worker --queue ${quote(maskPassword(queueUrl))}${formatPasswordNote(queueUrl)}`;
 }
 
 /** Formats the command that resumes the sweep with the same settings. */
 export function formatResumeCommand(flags: SweepFlags): string {
-  const { paths, queue, workers, timeMs, runTimeoutMs, shrink, out, junit, json, seeds, colour } = flags;
+  const {
+    paths,
+    queueUrl,
+    workers,
+    timeLimitMs,
+    runTimeoutMs,
+    shrink,
+    outFolder,
+    junit,
+    json,
+    seeds,
+    color,
+  } = flags;
   const hasDefaultTimeout = runTimeoutMs === parseDuration(DEFAULT_RUN_TIMEOUT, '--patience');
   // Must match the default of `--shrink` in `commands/sweep.ts`: on only with `--queue`.
-  const shrinksByDefault = queue !== undefined;
+  const shrinksByDefault = queueUrl !== undefined;
   const command = [
     applicationCommand(),
     'sweep',
     ...paths.map(quotePath),
     ...(seeds === undefined ? [] : ['--seeds', `${seeds.from}..${seeds.to}`]),
-    ...(timeMs === undefined ? [] : ['--time', formatExactDuration(timeMs)]),
-    ...(queue === undefined ? ['--workers', `${workers}`] : ['--queue', quote(maskPassword(queue))]),
+    ...(timeLimitMs === undefined ? [] : ['--time', formatExactDuration(timeLimitMs)]),
+    ...(queueUrl === undefined ? ['--workers', `${workers}`] : ['--queue', quote(maskPassword(queueUrl))]),
     ...(hasDefaultTimeout ? [] : ['--patience', formatExactDuration(runTimeoutMs)]),
     ...(shrink === shrinksByDefault ? [] : [shrink ? '--shrink' : '--no-shrink']),
-    ...(out === DEFAULT_OUT ? [] : ['--out', quote(out)]),
+    ...(outFolder === DEFAULT_OUT ? [] : ['--out', quote(outFolder)]),
     ...(json ? ['--json'] : []),
     ...(junit === undefined ? [] : ['--junit', quote(junit)]),
-    ...(colour === undefined ? [] : [colour ? '--color' : '--no-color']),
+    ...(color === undefined ? [] : [color ? '--color' : '--no-color']),
     '--resume',
   ].join(' ');
-  return queue === undefined ? command : command + formatPasswordNote(queue);
+  return queueUrl === undefined ? command : command + formatPasswordNote(queueUrl);
 }
 
 /** The inverse of `parseDuration`. */

@@ -5,22 +5,18 @@ import { ERASE_LINE, err } from '../output.ts';
 const TERMINAL_INTERVAL_MS = 200;
 const LOG_INTERVAL_MS = 10_000;
 
-/**
- * Prints the progress of a sweep to stderr: a self-updating line on a terminal, or else a new line every ten
- * seconds.
- */
+/** Prints the progress of a sweep to stderr: one self-updating line on a terminal, or else periodic lines. */
 export class ProgressPrinter {
   readonly #isTerminal = err.isTerminal;
   readonly #timer: NodeJS.Timeout;
   readonly #startedAt = performance.now();
-  readonly #timeMs: number | undefined;
+  readonly #timeLimitMs: number | undefined;
   #firstProgress: SweepProgress | undefined;
   #lastProgress: SweepProgress | undefined;
   #workerCount: number | undefined;
 
-  /** @param timeMs the time limit of the sweep, if it has one */
-  constructor(timeMs: number | undefined) {
-    this.#timeMs = timeMs;
+  constructor(timeLimitMs: number | undefined) {
+    this.#timeLimitMs = timeLimitMs;
     this.#timer = setInterval(() => this.#print(), this.#isTerminal ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS);
     this.#timer.unref();
   }
@@ -49,7 +45,7 @@ export class ProgressPrinter {
   #print(): void {
     if (this.#lastProgress === undefined) return;
     const text = formatProgress(this.#lastProgress, this.throughput, {
-      timeMs: this.#timeMs,
+      timeMs: this.#timeLimitMs,
       workers: this.#workerCount,
     });
     if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);

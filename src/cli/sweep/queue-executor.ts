@@ -1,7 +1,6 @@
-/**
- * The coordinating side of `sweep --queue`: submits batches of seeds to Redis, and collects their results.
- */
+/** The coordinating side of `sweep --queue`: submits batches of seeds to Redis, and collects results. */
 import { randomBytes } from 'node:crypto';
+import { must } from '../../lib/assert.ts';
 import type { Executor } from '../../sweep/backlog.ts';
 import type { Journal, JournalHeader, StoredJournal } from '../../sweep/journal.ts';
 import type { Broker } from '../../sweep/queue/broker.ts';
@@ -24,33 +23,31 @@ export function readQueueName(folder: string): string | undefined {
 /**
  * Cleans up after an interrupted sweep: copies the results that workers finished in the meantime from its
  * queue to the journal, then deletes the queue. Unfinished batches are requeued later, under the new name.
- * @returns `previous` plus the recovered results
+ * @param resumedJournal undefined if the sweep starts over, which discards the old results
+ * @returns `resumedJournal` plus the recovered results
  */
 export async function drainAndDeleteQueue(
   broker: Broker,
   queueName: string,
   journal: Journal,
-  previous: StoredJournal | undefined,
+  resumedJournal: StoredJournal | undefined,
 ): Promise<StoredJournal | undefined> {
-  const recoveredResults = previous === undefined ? [] : await fetchStoredResults(broker, queueName);
-  for (const result of recoveredResults) journal.add(result);
+  const recovered = resumedJournal === undefined ? [] : await fetchStoredResults(broker, queueName);
+  for (const result of recovered) journal.add(result);
   await deleteSweep(broker, queueName);
-  return previous === undefined
-    ? undefined
-    : { ...previous, results: [...previous.results, ...recoveredResults] };
+  return resumedJournal && { ...resumedJournal, results: [...resumedJournal.results, ...recovered] };
 }
 
-/** Creates an executor that distributes batches to other machines through the Redis queue. */
+/** Creates an executor, which hands out a sweep's backlog (its pending batches) through the Redis queue. */
 export function createQueueExecutor(
   broker: Broker,
-  { queue = '', testcases }: JournalHeader,
+  { queue, testcases }: JournalHeader,
   { name, runTimeoutMs }: { readonly name: string; readonly runTimeoutMs: number },
   progress: ProgressPrinter,
 ): Executor {
-  // `queue` is optional only because local sweeps have none. It is always set here, so '' is never used.
-  const sweep = { id: queue, name, build: identifyBuild(), testcases, runTimeoutMs, since: Date.now() };
+  // Workers identify a sweep by the name of its queue. `name` is only for display.
+  const id = must(queue, 'the name of the queue');
+  const sweep = { id, name, build: identifyBuild(), testcases, runTimeoutMs, since: Date.now() };
   return (backlog, onResult) =>
-    new QueueDispatcher(broker, sweep, backlog, onResult, (processCount) =>
-      progress.updateWorkers(processCount),
-    );
+    new QueueDispatcher(broker, sweep, backlog, onResult, (count) => progress.updateWorkers(count));
 }

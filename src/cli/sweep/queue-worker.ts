@@ -8,8 +8,7 @@ import { connectToRedis } from './redis.ts';
 import { spawnWorker } from './spawn-worker.ts';
 
 export interface WorkerFlags {
-  /** The Redis URL. */
-  readonly queue: string;
+  readonly queueUrl: string;
   readonly workers: number;
   /** How long this machine may stay silent before its batches are reassigned. */
   readonly leaseMs: number;
@@ -19,8 +18,8 @@ export interface WorkerFlags {
  * Implements the `worker` command: runs batches from the Redis queue until interrupted. The first Ctrl-C lets
  * the current batches finish; a second exits immediately.
  */
-export async function runWorkerCommand({ queue, workers, leaseMs }: WorkerFlags): Promise<ExitStatus> {
-  const broker = await connectToRedis(queue);
+export async function runWorkerCommand({ queueUrl, workers, leaseMs }: WorkerFlags): Promise<ExitStatus> {
+  const broker = await connectToRedis(queueUrl);
   const build = identifyBuild();
   err.line(`${workers} workers of build ${build.program} wait for sweeps at ${broker.address}`);
   const abortController = new AbortController();

@@ -35,10 +35,7 @@ export function formatPasswordNote(queueUrl: string): string {
   return maskPassword(queueUrl) === queueUrl ? '' : '  # *** is the password of Redis';
 }
 
-/**
- * Connects to Redis, and logs later disconnects and reconnects.
- * @throws UserError if the first attempt fails
- */
+/** Connects to Redis, and logs later disconnects. Throws a `UserError` if the first attempt fails. */
 export async function connectToRedis(url: string): Promise<Broker> {
   try {
     return await Broker.connect(url, (isLost) =>

@@ -7,10 +7,7 @@ import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { isUnlimited } from './resume.ts';
 
-/**
- * Builds the final report of a sweep by adding testcase names, reproduction commands and an overall verdict
- * to its counts.
- */
+/** Adds testcase names, reproduction commands and an overall verdict to the counts of a sweep. */
 export function createSweepReport(summary: SweepSummary, loadedTestcases: readonly Testcase[]): SweepReport {
   const { seeds, ended, left: remainingRuns } = summary;
   const testcases = summary.testcases.map((counts, index) => {
@@ -32,11 +29,12 @@ export function createSweepReport(summary: SweepSummary, loadedTestcases: readon
  * Returns the worst verdict of any run. A sweep is at best undecided if it was interrupted, if a testcase
  * never ran, or if a check had nothing to judge under any seed.
  */
-function summarizeVerdict({ testcases, ended }: SweepSummary): SweepReport['verdict'] {
-  if (testcases.some(({ crashed }) => crashed > 0)) return 'crashed';
-  if (testcases.some(({ broken }) => broken > 0)) return 'broken';
+function summarizeVerdict({ testcases, ended: endReason }: SweepSummary): SweepReport['verdict'] {
+  if (testcases.some(({ crashed: crashCount }) => crashCount > 0)) return 'crashed';
+  if (testcases.some(({ broken: failureCount }) => failureCount > 0)) return 'broken';
   const isInconclusive = testcases.some(
-    ({ undecided, runs, unjudged }) => undecided > 0 || runs === 0 || unjudged.length > 0,
+    ({ undecided: undecidedCount, runs, unjudged: idleChecks }) =>
+      undecidedCount > 0 || runs === 0 || idleChecks.length > 0,
   );
-  return isInconclusive || ended === 'stopped' ? 'undecided' : 'holds';
+  return isInconclusive || endReason === 'stopped' ? 'undecided' : 'holds';
 }

@@ -1,6 +1,6 @@
 /**
- * Decides whether a sweep resumes the journal (append-only results file) in its folder or starts over, and
- * with which seeds.
+ * Decides whether a sweep resumes or starts over, and with which seeds, from the files in its folder: the
+ * journal, to which results are appended, and the summary, which marks a sweep that has ended.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,14 +12,16 @@ import { describeSystemError, isSystemError } from '../system-error.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { badInput, badUsage } from '../user-error.ts';
 import { hashProgram } from './build.ts';
+import type { SweepFlags } from './flags.ts';
 
+const JOURNAL_FORMAT_VERSION = 1;
 /** The seeds used when neither --seeds nor --time is given. */
 const DEFAULT_SEEDS: SeedRange = { from: 1, to: 1_000 };
 const UNLIMITED_SEEDS: SeedRange = { from: 1, to: MAX_SEED };
 
 /** Returns the seeds to use without --seeds. With a time limit, as many are run as fit. */
-export function defaultSeeds(timeMs: number | undefined): SeedRange {
-  return timeMs === undefined ? DEFAULT_SEEDS : UNLIMITED_SEEDS;
+export function defaultSeeds(timeLimitMs: number | undefined): SeedRange {
+  return timeLimitMs === undefined ? DEFAULT_SEEDS : UNLIMITED_SEEDS;
 }
 
 /** Returns the path of the summary, which is written next to the journal when a sweep ends. */
@@ -32,10 +34,7 @@ export function isUnlimited({ to }: SeedRange): boolean {
   return to === MAX_SEED;
 }
 
-/**
- * Reads the journal for --resume, if there is one.
- * @throws UserError if it is unreadable or invalid
- */
+/** Reads the journal for --resume, if there is one. Throws a `UserError` if it is unreadable or invalid. */
 export function readJournalToResume(folder: string): StoredJournal | undefined {
   try {
     return readJournal(folder);
@@ -47,19 +46,16 @@ export function readJournalToResume(folder: string): StoredJournal | undefined {
   }
 }
 
-/**
- * Creates the journal header for this sweep.
- * @throws UserError if `previous`, the journal being resumed, is from a different sweep
- */
+/** Creates the journal's header, and throws a `UserError` if `previous` is from a different sweep. */
 export function createHeader(
-  { seeds, timeMs }: { readonly seeds: SeedRange | undefined; readonly timeMs: number | undefined },
+  { seeds, timeLimitMs }: Pick<SweepFlags, 'seeds' | 'timeLimitMs'>,
   loadedTestcases: readonly Testcase[],
   previous: StoredJournal | undefined,
 ): JournalHeader {
-  const defaultRange = previous?.header.seeds ?? defaultSeeds(timeMs);
+  const defaultRange = previous?.header.seeds ?? defaultSeeds(timeLimitMs);
   const testcases = loadedTestcases.map(({ source: { file, text } }) => ({ file, text }));
   const header: JournalHeader = {
-    journal: 1,
+    journal: JOURNAL_FORMAT_VERSION,
     program: hashProgram(),
     testcases,
     seeds: seeds ?? defaultRange,
@@ -78,10 +74,7 @@ export function readJournalIfValid(folder: string): StoredJournal | undefined {
   }
 }
 
-/**
- * Guards against overwriting an interrupted sweep that could be resumed.
- * @throws UserError if the folder holds one
- */
+/** Throws a `UserError` if the folder holds an interrupted sweep, which could still be resumed. */
 export function requireNoInterruptedSweep(folder: string, header: JournalHeader): void {
   // Check the summary first, since a finished sweep's journal may be large.
   const previous = isFinished(folder) ? undefined : readJournalIfValid(folder);
@@ -99,6 +92,7 @@ export function requireNoInterruptedSweep(folder: string, header: JournalHeader)
 /** Whether the sweep in the folder completed all its runs or reached its time limit. */
 function isFinished(folder: string): boolean {
   const path = summaryPath(folder);
+  // Searched instead of parsed, so that a truncated file is no error.
   return existsSync(path) && /"ended": "(finished|time)"/.test(readFileSync(path, 'utf8'));
 }
 

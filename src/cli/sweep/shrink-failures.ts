@@ -1,6 +1,4 @@
-/**
- * Implements `sweep --shrink`: after a sweep, writes a minimal testcase for each group of similar failures.
- */
+/** Implements `sweep --shrink`: writes a minimal testcase for each group of similar failures. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
@@ -16,11 +14,9 @@ import type { ShrinkRequest } from './shrink-in-worker.ts';
 import { shrinkInWorker } from './shrink-in-worker.ts';
 
 /** Limit on the number of failure groups to shrink, since each is slow. */
-const MAX_FAILURES = 20;
+const MAX_GROUPS = 20;
 /** Limit on candidate runs while shrinking one failure. */
 const MAX_RUNS = 1_000;
-
-type ShrinkJob = Omit<ShrinkRequest, 'runs' | 'timeMs'>;
 
 /**
  * Shrinks the first seed of each failure group, in parallel worker processes. Skips groups whose file already
@@ -34,11 +30,12 @@ export async function shrinkFailures(
   { workers, runTimeoutMs }: { readonly workers: number; readonly runTimeoutMs: number },
 ): Promise<readonly string[]> {
   printMissedPoints(report);
-  const jobs = planShrinking(report, testcases, folder);
+  const jobs = planShrinking(report, testcases, folder, runTimeoutMs);
   const pendingJobs = jobs.filter(({ path }) => !existsSync(path));
   const drainPendingJobs = async (): Promise<void> => {
     for (let job = pendingJobs.shift(); job !== undefined; job = pendingJobs.shift()) {
-      const shrunk = await shrinkInWorker({ ...job, runs: MAX_RUNS, timeMs: runTimeoutMs }, runTimeoutMs);
+      // The worker stops by itself at the time limit, unless a single run hangs. Then it is killed.
+      const shrunk = await shrinkInWorker(job, runTimeoutMs);
       if (shrunk === undefined) continue;
       makeFolder(dirname(job.path));
       writeFileSync(job.path, shrunk.text);
@@ -49,10 +46,7 @@ export async function shrinkFailures(
   return jobs.map(({ path }) => path).filter((path) => existsSync(path));
 }
 
-/**
- * Classic testcases fail by missing points, which cannot be shrunk. Prints the `explain` command for them
- * instead.
- */
+/** Classic testcases fail by missing points, which cannot be shrunk. Points to `explain` instead. */
 function printMissedPoints({ testcases }: SweepReport): void {
   for (const { file, testcase, groups } of testcases) {
     const brokenGroup = groups.find(({ kind }) => kind === 'broken');
@@ -66,32 +60,32 @@ function planShrinking(
   report: SweepReport,
   testcases: readonly Testcase[],
   folder: string,
-): readonly ShrinkJob[] {
+  timeLimitMs: number,
+): readonly ShrinkRequest[] {
   return report.testcases
-    .flatMap(({ testcase, groups }, index) => {
-      const { source, kind } = must(testcases[index], 'testcase', index);
+    .flatMap(({ groups }, index) => {
+      const { source, name, kind } = must(testcases[index], 'testcase', index);
       if (kind === 'classic') return [];
-      return groups.filter(canShrink).map(({ failure, seeds: [seed = 0] }): ShrinkJob => {
-        const { checker } = parseFingerprint(failure);
-        const file = `${testcase.replaceAll('/', '-')}-${seed}-${checker}.yaml`;
+      return groups.filter(canShrink).map(({ failure: fingerprint, seeds: [seed = 0] }): ShrinkRequest => {
+        const { checker } = parseFingerprint(fingerprint);
+        const path = join(folder, 'shrunk', `${name.replaceAll('/', '-')}-${seed}-${checker}.yaml`);
         return {
           kind: 'shrink',
           testcase: source,
-          name: testcase,
+          name,
           seed,
           checker,
-          path: join(folder, 'shrunk', file),
+          path,
+          runs: MAX_RUNS,
+          timeMs: timeLimitMs,
         };
       });
     })
-    .slice(0, MAX_FAILURES);
+    .slice(0, MAX_GROUPS);
 }
 
-/**
- * Whether a failure group can be shrunk. A run that failed because an expected violation did not occur
- * cannot.
- */
+/** A group cannot be shrunk if its runs only failed because an expected violation did not occur. */
 export function canShrink({ kind, failure }: Pick<FailureGroup, 'kind' | 'failure'>): boolean {
-  // Without a violation, the fingerprint's reason is the verdict that the checker reached.
+  // Then the reason is a passing verdict: `linearizable` for the register checker, `holds` for all others.
   return kind === 'broken' && !['holds', 'linearizable'].includes(parseFingerprint(failure).reason);
 }

@@ -3,7 +3,7 @@ import { fork } from 'node:child_process';
 import type { Executor } from '../../sweep/backlog.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
 import { WorkerPool } from '../../sweep/worker-pool.ts';
-import { programFile, WORKER_FLAGS } from '../home.ts';
+import { APPLICATION_FILE, WORKER_FLAGS } from '../home.ts';
 
 export interface SpawnOptions {
   readonly stderr?: 'inherit' | 'ignore' | undefined;
@@ -16,7 +16,7 @@ export interface SpawnOptions {
  * cannot outlive this process. It does not inherit Node flags, such as a debugger's or test runner's.
  */
 export function spawnWorker({ stderr = 'inherit', signal }: SpawnOptions = {}): ChildProcess {
-  return fork(programFile(), ['sweep-worker'], {
+  return fork(APPLICATION_FILE, ['sweep-worker'], {
     stdio: ['pipe', 'ignore', stderr, 'ipc'],
     execArgv: WORKER_FLAGS,
     signal,

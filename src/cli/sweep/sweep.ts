@@ -1,7 +1,6 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatJUnit } from '../../report/junit.ts';
-import type { SweepReport } from '../../report/sweep-result.ts';
 import { formatSweepJson } from '../../report/sweep-result.ts';
 import { formatSweep } from '../../report/terminal/sweep.ts';
 import { FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
@@ -12,7 +11,7 @@ import type { Broker } from '../../sweep/queue/broker.ts';
 import type { SweepSummary } from '../../sweep/sweep.ts';
 import { sweep } from '../../sweep/sweep.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, EXIT_BY_VERDICT } from '../exit-status.ts';
 import { makeFolder } from '../make-folder.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
@@ -36,66 +35,35 @@ import { createHeader, readJournalToResume, requireNoInterruptedSweep, summaryPa
 import { shrinkFailures } from './shrink-failures.ts';
 import { createLocalExecutor } from './spawn-worker.ts';
 
-/** Custom protocols cannot be swept on a queue, because their code is not sent to the other machines. */
-function rejectCustomProtocolsOnQueue(testcases: readonly Testcase[], queue: string | undefined): void {
-  const customTestcase = testcases.find(({ source }) => source.program !== undefined);
-  if (queue !== undefined && customTestcase !== undefined)
-    throw badUsage(
-      `${customTestcase.file} has a custom protocol, which cannot run on other machines; sweep it without --queue`,
-    );
-}
-
 /**
  * Implements the `sweep` command: runs testcases under many seeds, in local worker processes or on other
  * machines through a Redis queue. Results are appended to a journal as they arrive, so that `--resume` can
  * continue later.
  */
 export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
-  const testcases = findTestcases(flags.paths, FOLDER_SCAN_EXTENSIONS).map(loadTestcase);
-  const paint = await choosePaint(flags.colour);
-  const folder = join(flags.out, 'sweep', formatSweepName(flags.paths));
-  const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;
-  const { junit, queue } = flags;
-  rejectCustomProtocolsOnQueue(testcases, queue);
-  const headerWithoutQueue = createHeader(flags, testcases, resumedJournal);
-  if (resumedJournal === undefined)
-    await withIoErrorMessage(folder, () => requireNoInterruptedSweep(folder, headerWithoutQueue));
-  const header =
-    queue === undefined ? headerWithoutQueue : { ...headerWithoutQueue, queue: createQueueName() };
-  const broker = queue === undefined ? undefined : await connectToRedis(queue);
-  // Fail now, and not after a long sweep, if the JUnit file is not writable. Mode 'a' keeps its content.
-  if (junit !== undefined) await withIoErrorMessage(junit, () => closeSync(openSync(junit, 'a')));
-  const progress = new ProgressPrinter(flags.timeMs);
-  const summary = await withIoErrorMessage(folder, () =>
-    runSweep(flags, { testcases, header, resumedJournal, folder, broker }, progress),
-  ).finally(() => {
+  const paint = await choosePaint(flags.color);
+  const prepared = await prepareSweep(flags);
+  const { testcases, folder, broker } = prepared;
+  const progress = new ProgressPrinter(flags.timeLimitMs);
+  const summary = await withIoErrorMessage(folder, () => runSweep(flags, prepared, progress)).finally(() => {
     progress.end();
     broker?.close();
   });
+
   const report = createSweepReport(summary, testcases);
-  await withIoErrorMessage(folder, () => writeFileSync(summaryPath(folder), formatSweepJson(report)));
-  if (junit !== undefined)
-    await withIoErrorMessage(junit, () =>
-      writeFileSync(junit, formatJUnit(report, progress.throughput.elapsedMs)),
-    );
+  const write = (path: string, text: string) => withIoErrorMessage(path, () => writeFileSync(path, text));
+  await write(summaryPath(folder), formatSweepJson(report));
+  if (flags.junit !== undefined) await write(flags.junit, formatJUnit(report, progress.throughput.elapsedMs));
   const shouldShrink = flags.shrink && summary.ended !== 'stopped';
   const shrunk = shouldShrink
     ? await withIoErrorMessage(folder, () => shrinkFailures(report, testcases, folder, flags))
     : [];
-  if (flags.json) out.write(formatSweepJson(report));
-  else {
-    const locations = { folder, resume: formatResumeCommand(flags), shrunk };
-    for (const line of formatSweep(report, progress.throughput, locations, paint)) out.line(line);
-  }
-  return EXIT_STATUSES[report.verdict];
-}
 
-const EXIT_STATUSES: Readonly<Record<SweepReport['verdict'], ExitStatus>> = {
-  holds: EXIT.holds,
-  broken: EXIT.broken,
-  undecided: EXIT.undecided,
-  crashed: EXIT.internalError,
-};
+  const hints = { folder, resume: formatResumeCommand(flags), shrunk };
+  if (flags.json) out.write(formatSweepJson(report));
+  else out.lines(formatSweep(report, progress.throughput, hints, paint));
+  return report.verdict === 'crashed' ? EXIT.internalError : EXIT_BY_VERDICT[report.verdict];
+}
 
 interface PreparedSweep {
   readonly testcases: readonly Testcase[];
@@ -105,10 +73,29 @@ interface PreparedSweep {
   readonly broker: Broker | undefined;
 }
 
-/**
- * Runs until all seeds are done, the time limit is reached, or the user presses Ctrl-C. A second Ctrl-C kills the
- * process.
- */
+/** Loads the testcases and connects to Redis, so that anything unusable fails before the first run. */
+async function prepareSweep(flags: SweepFlags): Promise<PreparedSweep> {
+  const { paths, junit, queueUrl } = flags;
+  const testcases = findTestcases(paths, FOLDER_SCAN_EXTENSIONS).map(loadTestcase);
+  const folder = join(flags.outFolder, 'sweep', formatSweepName(paths));
+  const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;
+  // The code of a custom protocol is not sent to other machines.
+  const customTestcase = testcases.find(({ source }) => source.program !== undefined);
+  if (queueUrl !== undefined && customTestcase !== undefined)
+    throw badUsage(
+      `${customTestcase.file} has a custom protocol, which cannot run on other machines; sweep it without --queue`,
+    );
+  const localHeader = createHeader(flags, testcases, resumedJournal);
+  if (resumedJournal === undefined)
+    await withIoErrorMessage(folder, () => requireNoInterruptedSweep(folder, localHeader));
+  const header = queueUrl === undefined ? localHeader : { ...localHeader, queue: createQueueName() };
+  const broker = queueUrl === undefined ? undefined : await connectToRedis(queueUrl);
+  // Check that the JUnit file is writable. Mode 'a' keeps its content.
+  if (junit !== undefined) await withIoErrorMessage(junit, () => closeSync(openSync(junit, 'a')));
+  return { testcases, header, resumedJournal, folder, broker };
+}
+
+/** Runs until all seeds are done, time is up, or Ctrl-C is pressed. A second Ctrl-C kills the process. */
 async function runSweep(
   flags: SweepFlags,
   prepared: PreparedSweep,
@@ -129,15 +116,16 @@ async function runSweep(
   process.once('SIGINT', abort);
   process.once('SIGTERM', abort);
   try {
-    const hasNoQueuedResults = broker === undefined || previousQueue === undefined;
+    const previous =
+      broker !== undefined && previousQueue !== undefined
+        ? await drainAndDeleteQueue(broker, previousQueue, journal, resumedJournal)
+        : resumedJournal;
     return await sweep({
       testcaseCount: testcases.length,
       seeds: header.seeds,
       journal,
-      timeMs: flags.timeMs,
-      previous: hasNoQueuedResults
-        ? resumedJournal
-        : await drainAndDeleteQueue(broker, previousQueue, journal, resumedJournal),
+      timeMs: flags.timeLimitMs,
+      previous,
       // With a queue, the real count is only known once workers connect.
       workers: broker === undefined ? flags.workers : 1,
       executor:

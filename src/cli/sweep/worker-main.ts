@@ -10,18 +10,15 @@ import { badUsage } from '../user-error.ts';
 import type { ShrinkRequest, ShrinkResult } from './shrink-in-worker.ts';
 import { handleShrinkRequest } from './shrink-in-worker.ts';
 
-/**
- * Main function of a worker process spawned by `sweep` or `worker`: serves requests until the parent
- * disconnects.
- */
-export async function sweepWorker(): Promise<never> {
+/** Main function of a process spawned by `sweep` or `worker`: serves requests until its parent is gone. */
+export async function runSweepWorker(): Promise<never> {
   const send = process.send?.bind(process);
-  if (send === undefined) throw badUsage('sweep-worker is started by sweep only');
+  if (send === undefined) throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
   exitWithParent();
   // Ctrl-C signals the whole process group, but the parent decides when workers stop.
   process.on('SIGINT', () => {});
   const channel = {
-    // Ignore send errors: a dead parent is detected through `disconnect`.
+    // `null` says that shrinking found nothing. Send errors are ignored: a dead parent causes `disconnect`.
     send: (report: WorkerReport | ShrinkResult | null) => void send(report, undefined, undefined, () => {}),
     onRequest: (handle: (request: WorkerRequest) => void) =>
       process.on('message', (request: WorkerRequest | ShrinkRequest) => {

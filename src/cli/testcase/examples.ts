@@ -1,20 +1,20 @@
-/**
- * The example testcases bundled with the program, which can be referred to by name from any working
- * directory.
- */
+/** The example testcases that come with the program, and can be named from any working directory. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, relative, resolve, sep } from 'node:path';
 import { FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
-import { homeFolder } from '../home.ts';
+import { INSTALL_ROOT } from '../home.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
-export function examplesFolder(): string {
-  return join(homeFolder(), TESTCASES_FOLDER);
+export const EXAMPLES_FOLDER = join(INSTALL_ROOT, TESTCASES_FOLDER);
+
+/** Returns a path relative to the working directory, which itself becomes `.` and not ''. */
+export function relativeToCwd(path: string): string {
+  return relative(process.cwd(), path) || '.';
 }
 
-/** Lists the example testcases, as sorted paths relative to `examplesFolder`. */
+/** Lists the example testcases, as sorted paths relative to `EXAMPLES_FOLDER`. */
 export function listExamples(): readonly string[] {
-  return readdirSync(examplesFolder(), { recursive: true, encoding: 'utf8' })
+  return readdirSync(EXAMPLES_FOLDER, { recursive: true, encoding: 'utf8' })
     .filter((path) => FOLDER_SCAN_EXTENSIONS.includes(extname(path)))
     .map((path) => path.split(sep).join('/'))
     .sort();
@@ -27,26 +27,26 @@ export function listExamples(): readonly string[] {
  */
 export function locateTestcase(argument: string): string {
   if (argument === '' || existsSync(argument)) return argument;
-  const name = argument.replace(/^testcases(\/|$)/, '');
-  const examplePath = join(examplesFolder(), name);
-  const isInside = !relative(examplesFolder(), examplePath).startsWith('..');
-  if (isInside && existsSync(examplePath)) return relative('', examplePath) || '.';
+  const name = argument.replace(new RegExp(`^${TESTCASES_FOLDER}(/|$)`), '');
+  const examplePath = join(EXAMPLES_FOLDER, name);
+  const isAmongExamples = !relative(EXAMPLES_FOLDER, examplePath).startsWith('..');
+  if (isAmongExamples && existsSync(examplePath)) return relativeToCwd(examplePath);
   const matches = listExamples().filter((path) =>
     [basename(path), withoutExtension(path), withoutExtension(basename(path))].includes(name),
   );
   const [match, ...otherMatches] = matches;
   const isUnique = match !== undefined && otherMatches.length === 0;
-  return isUnique ? relative('', join(examplesFolder(), match)) : argument;
+  return isUnique ? relativeToCwd(join(EXAMPLES_FOLDER, match)) : argument;
 }
 
 /**
  * The inverse of `locateTestcase`, for printed commands: returns an example's short name if that resolves to
  * `file`. A path starting with `testcases/`, or any other file, is returned unchanged.
  */
-export function shortenPath(file: string): string {
-  const name = relative(examplesFolder(), file);
-  const isExample = !name.startsWith('..') && join(TESTCASES_FOLDER, name) !== file;
-  return isExample && resolve(locateTestcase(name)) === resolve(file) ? name : file;
+export function toExampleName(file: string): string {
+  const name = relative(EXAMPLES_FOLDER, file);
+  const canBeShortened = !name.startsWith('..') && join(TESTCASES_FOLDER, name) !== file;
+  return canBeShortened && resolve(locateTestcase(name)) === resolve(file) ? name : file;
 }
 
 function withoutExtension(path: string): string {

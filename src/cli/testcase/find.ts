@@ -56,9 +56,7 @@ function formatWildcards(extensions: readonly string[]): string {
   return extensions.map((extension) => `*${extension}`).join(', ');
 }
 
-/**
- * Returns ` (did you mean …?)` if a file with a similar name is next to the missing `path`, and '' otherwise.
- */
+/** Returns ` (did you mean …?)` if a similar name is next to the missing `path`, and '' otherwise. */
 export function suggestFile(path: string): string {
   const similarName = findSimilarName(basename(path), listNames(dirname(path)));
   return similarName === undefined

@@ -1,14 +1,11 @@
-/**
- * Resolves the run argument of `explain`, `replay`, `shrink` and `play`, and formats the commands that
- * reproduce a run.
- */
+/** Opens the run that a command such as `explain` is given, and formats the commands that reproduce it. */
 import { existsSync, statSync } from 'node:fs';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { applicationCommand, version } from '../home.ts';
 import { err } from '../output.ts';
 import { quotePath } from '../quote.ts';
 import { badInput } from '../user-error.ts';
-import { locateTestcase, shortenPath } from './examples.ts';
+import { locateTestcase, toExampleName } from './examples.ts';
 import { suggestFile } from './find.ts';
 import { findTestcaseOfRun, readSavedRun } from './saved-run.ts';
 import { loadTestcase } from './testcase.ts';
@@ -43,9 +40,8 @@ export function openRun(target: string, seed: number | undefined): OpenedRun {
     throw badInput(
       `${path}: its testcase, ${saved.file ?? saved.testcase}, no longer exists; pass its new path with --seed ${saved.seed}`,
     );
-  const { digest, version } = saved;
   const isOtherSeed = seed !== undefined && seed !== saved.seed;
-  return buildRun(file, seed ?? saved.seed, isOtherSeed ? undefined : { folder: path, digest, version });
+  return buildRun(file, seed ?? saved.seed, isOtherSeed ? undefined : { ...saved, folder: path });
 }
 
 function buildRun(file: string, seed: number | undefined, saved: OpenedRun['saved']): OpenedRun {
@@ -56,23 +52,18 @@ function buildRun(file: string, seed: number | undefined, saved: OpenedRun['save
 /** Prints a warning if `digest`, from rerunning, differs from the digest of the saved run. */
 export function warnIfRunDiffers({ file, saved }: OpenedRun, digest: string): void {
   if (saved === undefined || saved.digest === digest) return;
-  const programChange =
-    saved.version === version
-      ? 'or this program'
-      : `or the program, from version ${saved.version} to ${version}`;
+  const versions = saved.version === version ? '' : ` (from version ${saved.version} to ${version})`;
   err.line(
-    `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: ${file} has changed since, ${programChange}`,
+    `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: either ${file} or Orrery${versions} has changed`,
   );
 }
 
-/**
- * Formats a command line for a run. Without a `subcommand` such as `explain`, it simply reruns the testcase.
- */
+/** Formats the command line for a run. Without a `subcommand` such as `explain`, it reruns the testcase. */
 export function formatRunCommand(file: string, seed: number, ...subcommand: readonly string[]): string {
-  return [applicationCommand(), ...subcommand, quotePath(shortenPath(file)), '--seed', seed].join(' ');
+  return [applicationCommand(), ...subcommand, quotePath(toExampleName(file)), '--seed', seed].join(' ');
 }
 
-/** Formats a hint to use `explain`, for a run that missed points and so cannot be shrunk. */
+/** Formats the hint for a graded run that lost points, which `shrink` cannot handle. */
 export function formatExplainHint(file: string, seed: number): string {
-  return `to see which: ${formatRunCommand(file, seed, 'explain')}`;
+  return `to see which points: ${formatRunCommand(file, seed, 'explain')}`;
 }

@@ -1,16 +1,10 @@
 import { readInChunks } from '../read-in-chunks.ts';
 import { badInput } from '../user-error.ts';
 
-/**
- * Size limit for a testcase, far above any real one. Guards against a wrong file or an endless device like
- * /dev/stdin.
- */
+/** Far above any real testcase. Guards against a wrong file, or an endless device like /dev/stdin. */
 export const MAX_CHARACTERS = 1 << 20;
 
-/**
- * Reads a testcase file.
- * @throws UserError if it is unreadable, too long or not text
- */
+/** Reads a testcase file. Throws a `UserError` if it is unreadable, too long or not text. */
 export function readTestcaseText(file: string): string {
   let text = '';
   readInChunks(file, 'a testcase file that can be read', (chunk) => {

@@ -5,7 +5,7 @@ import { tryParseJson } from '../../lib/json.ts';
 import { TESTCASE_EXTENSIONS } from '../../scenario/read.ts';
 import { explainSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
-import { examplesFolder } from './examples.ts';
+import { EXAMPLES_FOLDER } from './examples.ts';
 import { readTestcaseText } from './read-text.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
@@ -24,10 +24,7 @@ const EXPECTED_INPUT = 'the unchanged folder of a run';
 /** `explain` writes only report.html, where `formatPage` records the run in this element. */
 const RUN_META_TAG = /<meta name="orrery-run" content="([^"]*)">/;
 
-/**
- * Returns `undefined` if the folder is not a run's output folder.
- * @throws UserError if its files are corrupt
- */
+/** Returns `undefined` if this is not the output folder of a run. Throws a `UserError` if it is corrupt. */
 export function readSavedRun(folder: string): SavedRun | undefined {
   const resultPath = join(folder, 'result.json');
   if (existsSync(resultPath)) return parseSavedRun(readTestcaseText(resultPath), resultPath);
@@ -65,7 +62,7 @@ function isSavedRun(content: unknown): content is SavedRun {
  */
 export function formatPathFromRun(file: string, folder: string): string | undefined {
   const path = resolve(file);
-  if (path.startsWith(examplesFolder() + sep)) return undefined;
+  if (path.startsWith(EXAMPLES_FOLDER + sep)) return undefined;
   return relative(resolve(folder), path).split(sep).join('/');
 }
 
@@ -76,7 +73,7 @@ export function findTestcaseOfRun(
 ): string | undefined {
   if (file !== undefined) return [join(folder, file)].find(existsSync);
   // Without a path, look the name up among the examples, and then in ./testcases.
-  return [examplesFolder(), TESTCASES_FOLDER]
+  return [EXAMPLES_FOLDER, TESTCASES_FOLDER]
     .flatMap((parent) => TESTCASE_EXTENSIONS.map((ending) => join(parent, testcase + ending)))
     .find(existsSync);
 }

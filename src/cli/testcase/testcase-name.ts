@@ -3,10 +3,7 @@ import { basename, extname, relative, resolve, sep } from 'node:path';
 /** The conventional folder name for testcases, in a user's project and in this package. */
 export const TESTCASES_FOLDER = 'testcases';
 
-/**
- * Returns a testcase's name, as used in `out/`: its path below `testcases/` or else its file name, without
- * extension.
- */
+/** Returns the name used in `out/`: the path below `testcases/` or else the file name, without extension. */
 export function testcaseName(file: string): string {
   const path = resolve(file);
   const parts = path.split(sep);

@@ -9,7 +9,7 @@ import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } fr
 import type { Scenario } from '../../scenario/scenario.ts';
 import { SERVICES } from '../../scenario/services.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
-import { isUserFault } from '../internal-error.ts';
+import { isUserError } from '../internal-error.ts';
 import { bundleProtocol } from '../protocol/bundle.ts';
 import { loadProgram } from '../protocol/load.ts';
 import { bundleServices, loadServices } from '../services/load.ts';
@@ -24,15 +24,13 @@ export interface Testcase {
   readonly file: string;
   /** The name, which is also its subfolder in the output folder. */
   readonly name: string;
-  /**
-   * `classic`: a `*.conf` file, graded by points from its logs. `scenario`: judged by the checkers it names.
-   */
+  /** `classic`: a `*.conf` file, graded in points by its logs. `scenario`: judged by its checkers. */
   readonly kind: 'classic' | 'scenario';
   /** The default seed. */
   readonly seed: number;
   /** Builds the scenario for one seed. */
   readonly build: (seed: number) => Scenario;
-  /** Everything a worker process needs to load it: the file's text, and any bundled code. */
+  /** What a worker process needs to load it: the file's text, and any bundled code (as `program`). */
   readonly source: TestcaseText;
 }
 
@@ -66,16 +64,13 @@ function loadOrCollectError(file: string, errors: string[]): Testcase | undefine
   try {
     return loadTestcase(file);
   } catch (error) {
-    if (!isUserFault(error)) throw error;
+    if (!isUserError(error)) throw error;
     errors.push(error.message);
     return undefined;
   }
 }
 
-/**
- * Reads and parses one testcase file.
- * @throws UserError, ScenarioError
- */
+/** Reads and parses one testcase file, or throws a `UserError` or `ScenarioError`. */
 export function loadTestcase(file: string): Testcase {
   return prepareTestcase({ file, text: readTestcaseText(file) });
 }
@@ -89,37 +84,35 @@ export function loadTestcase(file: string): Testcase {
 export function prepareTestcase(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
   const { file, text } = source;
   const kind = isScenarioFile(file) ? 'scenario' : 'classic';
-  const {
-    seed = DEFAULT_SEED,
-    build,
-    protocol,
-    services,
-    command,
-  } = readTestcase(text, file, readScenarioFile);
+  const { seed = DEFAULT_SEED, build, ...code } = readTestcase(text, file, readScenarioFile);
+  const { protocol, services, command } = code;
   const testcase = { file, name: testcaseName(file), kind, seed, build, source } as const;
-  // The nodes are external programs, services, the built-in store or a custom protocol, checked in that
-  // order.
   if (command !== undefined) return { ...testcase, build: addProgramRunner(build, command, file) };
-  const buildWithProgram = (program: ProtocolProgram) => (runSeed: number) => {
-    const scenario = build(runSeed);
-    return { ...scenario, protocol: { file: protocol ?? SERVICES, ...scenario.protocol, program } };
-  };
   if (services !== undefined) {
     const bundle = source.program ?? bundleServices(file, services);
-    return {
-      ...testcase,
-      build: buildWithProgram(loadServices(bundle)),
-      source: { file, text, program: bundle },
-    };
+    // Services have no protocol file, so the placeholder `SERVICES` stands in for its name.
+    return addHostedCode(testcase, protocol ?? SERVICES, loadServices(bundle), bundle);
   }
+  // Without a protocol of their own, the nodes run the built-in store.
   if (protocol === undefined) return testcase;
-  if (inProcessProtocol !== undefined) return { ...testcase, build: buildWithProgram(inProcessProtocol) };
+  if (inProcessProtocol !== undefined) return addHostedCode(testcase, protocol, inProcessProtocol);
   const bundle = source.program ?? bundleProtocol(file, protocol);
-  return {
-    ...testcase,
-    build: buildWithProgram(loadProgram(bundle, protocol)),
-    source: { file, text, program: bundle },
+  return addHostedCode(testcase, protocol, loadProgram(bundle, protocol), bundle);
+}
+
+/** Makes the hosts run `program`, and adds the bundle that it was loaded from to the testcase's source. */
+function addHostedCode(
+  testcase: Testcase,
+  file: string,
+  program: ProtocolProgram,
+  bundle?: string,
+): Testcase {
+  const source = bundle === undefined ? testcase.source : { ...testcase.source, program: bundle };
+  const build = (seed: number): Scenario => {
+    const scenario = testcase.build(seed);
+    return { ...scenario, protocol: { file, ...scenario.protocol, program } };
   };
+  return { ...testcase, source, build };
 }
 
 /**

@@ -46,7 +46,7 @@ export class TortureProgress {
 
   #printLines(lines: readonly string[]): void {
     if (lines.length > 0 && this.#isTerminal) err.write(ERASE_LINE);
-    for (const line of lines) out.line(line);
+    out.lines(lines);
   }
 
   #printProgress(): void {

@@ -9,41 +9,38 @@ import { out } from '../output.ts';
 import { loadTestcase } from '../testcase/testcase.ts';
 import { formatTraceLine } from '../trace-line.ts';
 
-/**
- * Implements the hidden `witness` command, the second process of `verify`: prints an `ObservedRun` as one
- * line of JSON.
- */
+/** Implements the second process of `verify`: prints an `ObservedRun` as one line of JSON. */
 export async function printObservedRun(
   file: string,
   seed: number,
-  window: EventRange | undefined,
+  range: EventRange | undefined,
 ): Promise<ExitStatus> {
   const testcase = loadTestcase(file);
-  const observed = await runInMacrotask(() => observeRun(testcase.build(seed), window));
+  // Services cannot be simulated from inside a promise callback.
+  const observed = await runInMacrotask(() => observeRun(testcase.build(seed), range));
   out.line(JSON.stringify(observed));
   return EXIT.holds;
 }
 
-/** A run's final digest and periodic checkpoint digests, plus the events in a requested window. */
+/** A run's final digest and periodic checkpoint digests, plus the events in a requested range. */
 export interface ObservedRun extends RunDigests {
+  /** The events in that range, each with its number, digest and line of `trace.ndjson`. */
   readonly lines: readonly DigestedEvent[];
 }
 
-/**
- * Simulates a scenario for comparison with another process. `window` is a range of event numbers, excluding
- * `from`.
- */
-export function observeRun(scenario: Scenario, window: EventRange | undefined): ObservedRun {
+/** Simulates a scenario for comparison. `range` holds event numbers, and excludes its `from`. */
+export function observeRun(scenario: Scenario, range?: EventRange): ObservedRun {
   const lines: DigestedEvent[] = [];
   const recorder: Recorder =
-    window === undefined
+    range === undefined
       ? new Recorder()
       : new Recorder({
           onEvent: (event) => {
             const { digest } = recorder;
             // `digest.events` counts the events so far, and so is the 1-based number of this one.
-            if (digest.events <= window.from || digest.events > window.to) return;
-            lines.push({ event: digest.events, digest: `${digest}`, text: formatTraceLine(event) });
+            const eventNumber = digest.events;
+            if (eventNumber <= range.from || eventNumber > range.to) return;
+            lines.push({ event: eventNumber, digest: `${digest}`, text: formatTraceLine(event) });
           },
         });
   simulate(scenario, recorder);

@@ -3,11 +3,10 @@ import type { EventRange } from '../../explore/find-divergence.ts';
 import { findDivergence, findDivergingRange, findVisibleDivergence } from '../../explore/find-divergence.ts';
 import type { Verification } from '../../report/terminal/verify.ts';
 import { formatVerification } from '../../report/terminal/verify.ts';
-import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
-import { programFile } from '../home.ts';
-import { InternalError } from '../internal-error.ts';
+import { APPLICATION_FILE } from '../home.ts';
+import { runGuarded } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
@@ -31,59 +30,40 @@ const MAX_OUTPUT_BYTES = 1 << 28;
 export async function verify(
   file: string,
   requestedSeed: number | undefined,
-  colour: boolean | undefined,
+  color: boolean | undefined,
 ): Promise<ExitStatus> {
   const testcase = loadTestcase(file);
   const seed = requestedSeed ?? testcase.seed;
-  const paint = await choosePaint(colour);
+  const paint = await choosePaint(color);
   const command = formatRunCommand(file, seed, 'verify');
-  const verification = await runInMacrotask(() =>
-    InternalError.guard(command, () => compareProcesses(testcase, seed)),
-  );
+  const verification = await runGuarded(command, () => compareProcesses(testcase, seed));
   const environment = `TZ=${OTHER_ENVIRONMENT.TZ} LC_ALL=${OTHER_ENVIRONMENT.LC_ALL}`;
-  const lines = formatVerification(
-    verification,
-    { testcase: testcase.name, seed, environment, command },
-    paint,
-  );
-  for (const line of lines) out.line(line);
+  out.lines(formatVerification(verification, { testcase: testcase.name, seed, environment, command }, paint));
   return verification.window === undefined ? EXIT.holds : EXIT.broken;
 }
 
-/**
- * Compares checkpoint digests to find a window where the runs diverge, then reruns both to collect that
- * window's events.
- */
+/** Finds a range of events in which the digests diverge, then reruns both processes to collect its events. */
 function compareProcesses(testcase: Testcase, seed: number): Verification {
-  const localRun = observeRun(testcase.build(seed), undefined);
-  const remoteRun = runInOtherProcess(testcase.file, seed, undefined);
-  const window = findDivergingRange(localRun, remoteRun);
-  if (window === undefined)
-    return { here: localRun, there: remoteRun, window, first: undefined, visible: undefined };
-  const localEvents = observeRun(testcase.build(seed), window).lines;
-  const remoteEvents = runInOtherProcess(testcase.file, seed, window).lines;
-  const first = findDivergence(localEvents, remoteEvents);
-  return {
-    here: localRun,
-    there: remoteRun,
-    window,
-    first,
-    visible: findVisibleDivergence(localEvents, remoteEvents),
-  };
+  const runs = { here: observeRun(testcase.build(seed)), there: observeInOtherProcess(testcase.file, seed) };
+  const range = findDivergingRange(runs.here, runs.there);
+  if (range === undefined) return { ...runs, window: undefined, first: undefined, visible: undefined };
+  const eventsHere = observeRun(testcase.build(seed), range).lines;
+  const eventsThere = observeInOtherProcess(testcase.file, seed, range).lines;
+  // The first digest that differs may come before the first event that looks different when printed.
+  const first = findDivergence(eventsHere, eventsThere);
+  return { ...runs, window: range, first, visible: findVisibleDivergence(eventsHere, eventsThere) };
 }
 
-function runInOtherProcess(file: string, seed: number, window: EventRange | undefined): ObservedRun {
-  const bounds = window === undefined ? [] : ['--from', `${window.from}`, '--to', `${window.to}`];
-  const child = spawnSync(
-    process.execPath,
-    [programFile(), 'witness', file, '--seed', `${seed}`, ...bounds],
-    {
-      env: { ...process.env, ...OTHER_ENVIRONMENT },
-      maxBuffer: MAX_OUTPUT_BYTES,
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'pipe'],
-    },
-  );
+/** Calls `observeRun` in a child process, through the hidden command `witness`. */
+function observeInOtherProcess(file: string, seed: number, range?: EventRange): ObservedRun {
+  const bounds = range === undefined ? [] : ['--from', `${range.from}`, '--to', `${range.to}`];
+  const args = [APPLICATION_FILE, 'witness', file, '--seed', `${seed}`, ...bounds];
+  const child = spawnSync(process.execPath, args, {
+    env: { ...process.env, ...OTHER_ENVIRONMENT },
+    maxBuffer: MAX_OUTPUT_BYTES,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   if (child.error !== undefined) throw child.error;
   if (child.status !== 0) throw new Error(`the second process ended with ${child.status}: ${child.stderr}`);
   return JSON.parse(child.stdout) as ObservedRun;

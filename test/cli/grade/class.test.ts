@@ -62,7 +62,10 @@ test('if names contain the testcases, each student gets one line with all of the
   t.regex(stdout, /^ +points +read +singlefailure\n/);
   t.regex(stdout, /\n {2}✓ {2}ann +70\/70 +40\/40 +30\/30\n/);
   t.regex(stdout, /\n {2}✗ {2}bob +\d+\/70 +\d+\/40 +0\/30 {2}read: 1 line says success instead of 3 or 4\n/);
-  t.regex(stdout, /\n {2}✗ {2}cleo +30\/30 {2}read: cleo\/old-read\.log and cleo\/read\.log: keep one\n/);
+  t.regex(
+    stdout,
+    /\n {2}✗ {2}cleo +30\/30 {2}read: cleo\/old-read\.log and cleo\/read\.log: keep only one of these logs\n/,
+  );
   t.regex(stdout, /\n {2}3 students: 1 unreadable, 1 failed, 1 passed; /);
   const json = JSON.parse((await follow([...args, '--json'], folder)).stdout) as object;
   t.like(json, { missing: [], logs: { 0: { log: 'ann/read.log', as: 'read', verdict: 'holds' } } });
@@ -82,7 +85,7 @@ test('students are found in the names of folders or files, however a class is so
     t.regex(stdout, /\n {2}✓ {2}ann +70\/70 +40\/40 +30\/30\n/);
     t.regex(
       stdout,
-      /\n {2}– {2}bob +40\/70 +40\/40 +0\/30 {2}singlefailure: no log; bob\/dbg\.log is of read\n/,
+      /\n {2}– {2}bob +40\/70 +40\/40 +0\/30 {2}singlefailure: no log; bob\/dbg\.log is a log of read\n/,
     );
     t.regex(stdout, /\n {2}2 students: 1 missing, 1 passed; 110 of 140 points\n$/);
   }
@@ -230,7 +233,7 @@ test('a remark on several testcases is printed once, without folders above that 
   t.regex(ann ?? '', /^ann,,,unreadable,,\d+,,"read, singlefailure: not a dbg\.log; [^;]*; update: /);
   t.deepEqual(others, [
     `bob,,,unreadable,,,,in bob/dbg.log: ${none}`,
-    'cleo,,,unreadable,,0,0,"read: cleo/old/read.log and cleo/read.log: keep one; update, singlefailure: no log"',
+    'cleo,,,unreadable,,0,0,"read: cleo/old/read.log and cleo/read.log: keep only one of these logs; update, singlefailure: no log"',
     'dora,0,110,missing,0,0,0,no log',
     '',
   ]);

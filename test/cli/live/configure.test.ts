@@ -7,11 +7,11 @@ import { temporaryFolder } from '../application.ts';
 test('the size of a cluster comes from flags, the environment or a file, in this order', (t) => {
   const file = join(temporaryFolder(t), 'cluster.yaml');
   writeFileSync(file, 'nodes: 3\nhost: localhost\nport: 7000\nmax-value-bytes: 9\nlogLevel: warn\n');
-  t.deepEqual(readClusterSettings({}, {}), { nodes: 5, host: '127.0.0.1', port: 5_000 });
+  t.deepEqual(readClusterSettings({}, {}), { nodeCount: 5, host: '127.0.0.1', port: 5_000 });
   t.deepEqual(
     readClusterSettings({ port: '9000', config: file }, { ORRERY_NODES: '1', ORRERY_PORT: '8000' }),
     {
-      nodes: 1,
+      nodeCount: 1,
       host: 'localhost',
       port: 9_000,
     },

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { mayExport } from '../../../src/cli/protocol/entry.ts';
+import { seemsToExport } from '../../../src/cli/protocol/entry.ts';
 import { runFiles } from '../../hosted/globals/run-files.ts';
 
 /** A typical test file of a user, which is evaluated whenever a node starts. */
@@ -59,5 +59,5 @@ for (const [text, is] of [
   ['class Replica {}', false],
 ] as const)
   test(`${text.replace('\n', ' ')} ${is ? 'exports' : 'does not export'} Replica`, (t) => {
-    t.is(mayExport(text, 'Replica'), is);
+    t.is(seemsToExport(text, 'Replica'), is);
   });

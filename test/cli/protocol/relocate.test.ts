@@ -1,11 +1,11 @@
 import test from 'ava';
-import { relocateProtocol } from '../../../src/cli/protocol/relocate.ts';
+import { relocateScenarioPaths } from '../../../src/cli/protocol/relocate.ts';
 import { buildScenario } from '../../../src/scenario/build.ts';
 import { parseScenario } from '../../../src/scenario/file/parse.ts';
 
 test('a scenario in another folder finds the files of its services, and keeps its servers', (t) => {
   const text = 'title: a\nservices:\n  shop: { file: shop.js }\n  redis: { use: redis }\nend: 9\n';
-  const { hosts } = relocateProtocol(
+  const { hosts } = relocateScenarioPaths(
     buildScenario(parseScenario(text, 'a.yaml'), 1),
     'here/a.yaml',
     'b.yaml',

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { endsInTime, findBusyPlace } from '../../../src/cli/protocol/watchdog.ts';
+import { endsInTime, findStuckLine } from '../../../src/cli/protocol/watchdog.ts';
 
 /** Keeps the processor busy for this long. */
 const compute = (ms: number): void => {
@@ -24,9 +24,9 @@ test('endless work is stopped, and its position is reported only if it is endles
     for (;;);
   };
   t.false(endsInTime(spin, 1));
-  t.is(findBusyPlace('nowhere', spin), '');
+  t.is(findStuckLine('nowhere', spin), '');
   t.is(
-    findBusyPlace('nowhere', () => {}),
+    findStuckLine('nowhere', () => {}),
     undefined,
   );
 });

@@ -4,61 +4,61 @@ import { judgeEvents } from '../../check/judge-events.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
 import type { CheckedHistory, UnreadFile } from '../../report/terminal/check.ts';
 import { UserError } from '../user-error.ts';
-import { HistoryFiles } from './history-files.ts';
+import { HistoryReader } from './history-reader.ts';
 import type { InputFile } from './input-files.ts';
 
 /**
  * Checks the files in `paths` as one history. Several files, such as one per client, are merged by time.
- * @param files an empty reader, which the caller can inspect afterwards
+ * @param reader still empty; the caller can inspect it afterwards
  * @throws UserError with file and line
  */
-export function judgeHistory(
-  files: HistoryFiles,
+export function checkHistory(
+  reader: HistoryReader,
   paths: readonly string[],
   options: CheckOptions,
 ): CheckedHistory {
   try {
-    for (const path of paths) files.read(path);
+    for (const path of paths) reader.read(path);
     const sortByTime = paths.length > 1 || options.sortByTime;
-    const judged = judgeEvents(files.table, { ...options, sortByTime });
-    return { name: paths.join(', '), judged, placeOf: (line) => files.placeOf(line) };
+    const judged = judgeEvents(reader.table, { ...options, sortByTime });
+    return { name: paths.join(', '), judged, placeOf: (line) => reader.formatLocation(line) };
   } catch (error) {
-    throw files.addPosition(error);
+    throw reader.toUserError(error);
   }
 }
 
-export interface JudgedFiles {
-  readonly checked: readonly CheckedHistory[];
-  /** Files that could not be read or parsed. */
-  readonly unread: readonly UnreadFile[];
-  /** Files found in a folder that turned out not to be histories. */
-  readonly others: readonly string[];
+export interface CheckedFiles {
+  readonly histories: readonly CheckedHistory[];
+  readonly unreadableFiles: readonly UnreadFile[];
+  readonly nonHistoryFiles: readonly string[];
   /** Whether the files appear to hold different clients of the same run, and should be merged. */
   readonly isOneRun: boolean;
 }
 
 /** Checks each file as a separate history. An unreadable file does not stop the others from being checked. */
-export function judgeSeparately(inputs: readonly InputFile[], options: CheckOptions): JudgedFiles {
-  const checked: CheckedHistory[] = [];
-  const unread: UnreadFile[] = [];
-  const otherFiles: string[] = [];
+export function checkSeparately(inputs: readonly InputFile[], options: CheckOptions): CheckedFiles {
+  const histories: CheckedHistory[] = [];
+  const unreadableFiles: UnreadFile[] = [];
+  const nonHistoryFiles: string[] = [];
   const activities: ClientActivity[] = [];
   for (const { path, isFromFolder } of inputs) {
-    const files = new HistoryFiles();
+    const reader = new HistoryReader();
     try {
-      checked.push(judgeHistory(files, [path], options));
-      activities.push(measureActivity(files.table));
+      histories.push(checkHistory(reader, [path], options));
+      activities.push(measureActivity(reader.table));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      if (isFromFolder && !files.hasHistory) otherFiles.push(path);
-      else unread.push({ file: path, problem: error.message.replace(`${path}:`, '').trim() });
+      if (isFromFolder && !reader.hasHistory) nonHistoryFiles.push(path);
+      // The summary prints the path in its own column, so drop it from the message.
+      else unreadableFiles.push({ file: path, problem: error.message.replace(`${path}:`, '').trim() });
     }
   }
-  return { checked, unread, others: otherFiles, isOneRun: unread.length === 0 && areOneRun(activities) };
+  const isOneRun = unreadableFiles.length === 0 && areOneRun(activities);
+  return { histories, unreadableFiles, nonHistoryFiles, isOneRun };
 }
 
 /** The clients that appear in a history, and the times of its first and last events. */
-export interface ClientActivity {
+interface ClientActivity {
   readonly clients: ReadonlySet<number | string>;
   /** NaN if events have no timestamps. */
   readonly firstTime: number;
@@ -69,10 +69,7 @@ function measureActivity({ timeSpan: [firstTime, lastTime], processes }: EventTa
   return { clients: new Set(processes), firstTime, lastTime };
 }
 
-/**
- * Heuristic: files belong to one run if they overlap in time and share no client. Separate runs would reuse
- * client names.
- */
+/** Heuristic: files are one run if they overlap in time and share no client. Separate runs reuse names. */
 function areOneRun(activities: readonly ClientActivity[]): boolean {
   const distinctClients = new Set(activities.flatMap(({ clients }) => [...clients]));
   const clientCount = activities.reduce((sum, { clients }) => sum + clients.size, 0);

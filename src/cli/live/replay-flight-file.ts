@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Key, NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../core/ids.ts';
 import type { Node } from '../../core/node.ts';
 import type { Note } from '../../core/note.ts';
 import { tick } from '../../core/time.ts';
@@ -14,23 +14,24 @@ import { badInput } from '../user-error.ts';
 /**
  * Replays a flight record, the file of all inputs to one incarnation (boot) of a real node, and collects what
  * the checkers need. Used by `replay` and `torture`.
- * @param onEvent receives every event, with ticks counted from the node's first input
+ * @param onEvent receives every event, with ticks (milliseconds) counted from the node's first input
  * @returns `undefined` if the file does not exist
  * @throws UserError if the record is unreadable or corrupt
  */
-export function replayRecord(
+export function replayFlightFile(
   path: string,
   onEvent?: (event: TraceEvent) => void,
 ): ReplayedIncarnation | undefined {
   if (!existsSync(path)) return undefined;
   const notes: { readonly at: number; readonly note: Note }[] = [];
   const requests: ReplayedIncarnation['requests'][number][] = [];
-  let lastInputTime = 0;
+  // Each input has two times: `at` is the wall clock, and `input.now` the node's own clock in ticks.
+  let lastInputAt = 0;
   let firstTick = Number.POSITIVE_INFINITY;
   try {
     const replayed = replayFlight(path, {
       onInput: (input, at) => {
-        lastInputTime = at;
+        lastInputAt = at;
         firstTick = Math.min(firstTick, input.now);
         if (input.kind === 'requested')
           requests.push({ at, request: input.request, operation: input.operation });
@@ -43,7 +44,7 @@ export function replayRecord(
         // These notes come from custom protocols, which never run on real nodes.
         if (note.kind === 'said' || note.kind === 'decided') return;
         if (note.kind === 'claim-held' || note.kind === 'claim-failed') return;
-        notes.push({ at: lastInputTime, note });
+        notes.push({ at: lastInputAt, note });
       },
       ...(onEvent === undefined
         ? {}
@@ -73,12 +74,11 @@ export function replayRecord(
   }
 }
 
-/**
- * Lists the node's final records and members, like the survey that the simulator takes at the end of a run.
- */
+/** Lists the node's final keys and members, as the simulator does at the end of a run. */
 function surveyNode(node: Node | undefined): ReplayedIncarnation['survey'] {
+  // A node that has left and handed over all its keys is no longer part of the cluster's state.
   if (node === undefined || (node.hasLeft && node.heldKeys().length === 0)) return undefined;
-  const records = node.heldKeys().flatMap((key: Key) => {
+  const records = node.heldKeys().flatMap((key) => {
     const record = node.getRecord(key);
     const replicas: readonly NodeId[] = node.getReplicas(key);
     return record === undefined ? [] : [{ ...record, replicas }];

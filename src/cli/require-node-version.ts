@@ -7,9 +7,7 @@
 const EXIT_UNAVAILABLE = 69;
 
 if (!isSupported(process.versions.node)) {
-  process.stderr.write(
-    `Orrery needs Node 20.19 or newer, 22.2 or newer of the 22s, and no 21; this is ${process.versions.node}\n`,
-  );
+  process.stderr.write(`Orrery needs Node 20.19+, 22.2+ or 23+; this is ${process.versions.node}\n`);
   process.exit(EXIT_UNAVAILABLE);
 }
 

@@ -1,7 +1,4 @@
-/**
- * The Node globals and built-in modules that a custom protocol may use, and hints on what to use instead of
- * the rest.
- */
+/** The Node.js built-ins that a custom protocol may use, and hints on what to use instead of the rest. */
 import assert from 'node:assert';
 import buffer from 'node:buffer';
 import crypto from 'node:crypto';
@@ -18,7 +15,7 @@ import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error
 const ASYNC_ASSERTIONS = ['rejects', 'doesNotReject'];
 
 /** The parts of Node that do not depend on time, randomness or the machine, and are shared with protocols. */
-export const SHARED_PARTS: RealEnvironment = {
+export const ALLOWED_BUILTINS: RealEnvironment = {
   globals: {
     atob,
     btoa,
@@ -46,6 +43,7 @@ export const SHARED_PARTS: RealEnvironment = {
     assert: withoutPromises(assert),
     'assert/strict': withoutPromises(assert.strict),
     buffer,
+    // Only functions that are synchronous and draw no randomness.
     crypto: {
       createHash: crypto.createHash,
       createHmac: crypto.createHmac,
@@ -99,11 +97,9 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   tls: NETWORK_HINT,
 };
 
-/**
- * Suggests what to use instead of a built-in Node module. Returns `undefined` if `name` is not a built-in.
- */
+/** Suggests what to use instead of a built-in module. Returns `undefined` if `name` is not a built-in. */
 export function suggestAlternative(name: string): string | undefined {
   if (!isBuiltin(name)) return undefined;
   const [root = ''] = name.replace(/^node:/, '').split('/');
-  return ALTERNATIVES[root] ?? 'allowed are files of your own, and packages that need nothing of Node';
+  return ALTERNATIVES[root] ?? 'use your own files, or packages that do not depend on Node.js';
 }

@@ -4,32 +4,35 @@ import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { bundleProtocol } from '../cli/protocol/bundle.ts';
-import { mayExport } from '../cli/protocol/entry.ts';
+import { seemsToExport } from '../cli/protocol/entry.ts';
 import { loadProgram, openBundle } from '../cli/protocol/load.ts';
 import type { ProtocolClass, ProtocolFunction } from './scenario.ts';
 
 /** A custom protocol that was traced back to its source file, so that it can be loaded in another process. */
-export interface ExportedProtocol {
+export interface BundledProtocol {
   readonly file: string;
-  /** Name of the export. */
+  /** The name under which the bundle exports it. */
   readonly name: string;
   /** The file bundled with all of its imports, as JavaScript source. */
   readonly bundle: string;
 }
 
-const exportsByDefinition = new WeakMap<object, ExportedProtocol | undefined>();
+const bundlesByDefinition = new WeakMap<object, BundledProtocol | undefined>();
 
 /**
- * Finds the file that exports a protocol function or class, so that each simulated node can load its own copy
- * of the module. Returns `undefined` if it is not exported, or if the file cannot be loaded in a simulated
- * node; the caller then runs the function in the test's process.
+ * Finds the file that defines a protocol function or class, and bundles it, so that each simulated node can
+ * load its own copy. Returns `undefined` if the protocol is synchronous and not exported, or if the file
+ * cannot be loaded in a simulated node. The caller then runs the function in the test's process.
  */
-export function findExport(definition: ProtocolFunction | ProtocolClass): ExportedProtocol | undefined {
-  if (!exportsByDefinition.has(definition)) exportsByDefinition.set(definition, findInFile(definition));
-  return exportsByDefinition.get(definition);
+export function findAndBundleProtocol(
+  definition: ProtocolFunction | ProtocolClass,
+): BundledProtocol | undefined {
+  if (!bundlesByDefinition.has(definition))
+    bundlesByDefinition.set(definition, bundleDefiningFile(definition));
+  return bundlesByDefinition.get(definition);
 }
 
-function findInFile(definition: ProtocolFunction | ProtocolClass): ExportedProtocol | undefined {
+function bundleDefiningFile(definition: ProtocolFunction | ProtocolClass): BundledProtocol | undefined {
   // Exports are matched by the function's name, so an anonymous function cannot be found.
   const file = definition.name === '' ? undefined : findDefiningFile(definition);
   if (file === undefined) return undefined;
@@ -37,8 +40,8 @@ function findInFile(definition: ProtocolFunction | ProtocolClass): ExportedProto
     const sourceCode = readFileSync(file, 'utf8');
     // A synchronous protocol that is not exported can run in the test's process. An async protocol needs
     // simulated promises, so it has to be bundled even if it is not exported.
-    if (!mayExport(sourceCode, definition.name))
-      return looksAsync(definition) ? findDeclaration(file, sourceCode, definition.name) : undefined;
+    if (!seemsToExport(sourceCode, definition.name))
+      return looksAsync(definition) ? bundleDeclaration(file, sourceCode, definition.name) : undefined;
     const bundle = bundleProtocol(file, basename(file));
     // Evaluates the module to list its exports. No protocol is started, so the name `default` is unused.
     const exports = Object.entries(openBundle(bundle, 'default').readExports() as object);
@@ -53,16 +56,13 @@ function findInFile(definition: ProtocolFunction | ProtocolClass): ExportedProto
   }
 }
 
-/**
- * Finds a protocol that is declared, but not exported, at the top level of a test file. The bundle leaves out
- * the file's tests.
- */
-function findDeclaration(file: string, sourceCode: string, name: string): ExportedProtocol | undefined {
+/** Bundles a protocol that a test file declares at its top level but does not export, without the tests. */
+function bundleDeclaration(file: string, sourceCode: string, name: string): BundledProtocol | undefined {
+  // With several declarations of that name, the one at the top level may not be the function that was passed.
   if (countDeclarations(sourceCode, name) !== 1) return undefined;
   const protocol = `${basename(file)}#${name}`;
   const bundle = bundleProtocol(file, protocol);
-  // Trial load. Throws if the file uses something unavailable to nodes, or if the declaration is not at the
-  // top level.
+  // Trial load. Throws if the file uses something unavailable to nodes, or the declaration is not top-level.
   loadProgram(bundle, protocol);
   return { file, name, bundle };
 }
@@ -83,7 +83,9 @@ function countDeclarations(sourceCode: string, name: string): number {
  * property through the inspector. An in-process session answers synchronously.
  */
 function findDefiningFile(definition: object): string | undefined {
-  const { console, Session } = createRequire(import.meta.url)('node:inspector') as typeof Inspector;
+  const { console: inspectorConsole, Session } = createRequire(import.meta.url)(
+    'node:inspector',
+  ) as typeof Inspector;
   const session = new Session();
   const urlsByScriptId = new Map<string, string>();
   let objectId = '';
@@ -94,8 +96,8 @@ function findDefiningFile(definition: object): string | undefined {
   });
   session.on('Debugger.scriptParsed', ({ params }) => urlsByScriptId.set(params.scriptId, params.url));
   session.post('Runtime.enable');
-  // Logging to the inspector's console yields a remote object ID for the function. Only debuggers see it.
-  console.debug(definition);
+  // Logging yields a remote object ID for the function. Only debuggers see the message.
+  inspectorConsole.debug(definition);
   session.post('Runtime.getProperties', { objectId, ownProperties: true }, (_, description) => {
     const location = description?.internalProperties?.find(({ name }) => name === '[[FunctionLocation]]');
     scriptId = (location?.value?.value as { readonly scriptId?: string } | undefined)?.scriptId ?? '';

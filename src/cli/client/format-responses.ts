@@ -1,13 +1,13 @@
-/** Formats the JSON responses of `/status`, `/nodes` and `/ring` ("pages") as tables for the terminal. */
+/** Formats the JSON responses of `/status`, `/nodes` and `/ring` as tables for the terminal. */
 
 import { count } from '../../lib/words.ts';
 import { formatTable } from '../../report/terminal/table.ts';
 
 /** The formatter for each route. Each returns no lines if the body has an unexpected shape. */
-export const PAGE_FORMATS = { status: formatStatus, nodes: formatNodes, ring: formatRing };
+export const RESPONSE_FORMATS = { status: formatStatus, nodes: formatNodes, ring: formatRing };
 
 /** The body of `/nodes`. An epoch is one numbered version of the ring's set of owners. */
-export interface NodesPage {
+interface NodesResponse {
   readonly epoch: { readonly number: number; readonly pending: boolean } | null;
   readonly nodes: readonly {
     readonly node_id: number;
@@ -18,37 +18,32 @@ export interface NodesPage {
 }
 
 function formatNodes(body: unknown): readonly string[] {
-  if (typeof body !== 'object' || body === null || !('nodes' in body)) return [];
-  const { epoch, nodes } = body as NodesPage;
+  if (!hasField(body, 'nodes')) return [];
+  const { epoch, nodes } = body as NodesResponse;
   const header = ['node', 'address', 'health', 'owner'];
-  const rows = nodes.map(({ node_id, address, status, owner }) => [
-    String(node_id),
-    address ?? '–',
-    status,
-    owner ? 'yes' : 'no',
-  ]);
-  const table = [header, ...rows].map((cells) => cells.map((text) => ({ text })));
+  const rows = nodes.map((node) => [node.node_id, node.address, node.status, node.owner ? 'yes' : 'no']);
   return [
     `epoch ${epoch?.number ?? '–'}${epoch?.pending === true ? ', a change is pending' : ''}`,
-    ...formatTable(table).map((line) => `  ${line}`),
+    ...formatIndentedTable([header, ...rows]),
   ];
 }
 
 /** The body of `/status` on a node. */
-interface NodeStatus {
+interface NodeStatusResponse {
   readonly node_id: number;
   readonly cluster: string;
   readonly status: string;
   readonly keys: number;
+  /** The number of values in the node's read cache. */
   readonly copies: number;
   readonly hints: number;
   readonly storage: string;
-  readonly epoch: NodesPage['epoch'];
-  readonly members: NodesPage['nodes'];
+  readonly epoch: NodesResponse['epoch'];
+  readonly members: NodesResponse['nodes'];
 }
 
 /** The body of `/status` on the controller, the process that supervises the nodes of `cluster`. */
-interface ClusterStatus {
+interface ControllerStatusResponse {
   readonly status: string;
   readonly replica_count: number;
   readonly nodes: readonly {
@@ -61,12 +56,11 @@ interface ClusterStatus {
 }
 
 function formatStatus(body: unknown): readonly string[] {
-  if (typeof body !== 'object' || body === null) return [];
-  if ('members' in body) return formatNodeStatus(body as NodeStatus);
-  return 'nodes' in body ? formatClusterStatus(body as ClusterStatus) : [];
+  if (hasField(body, 'members')) return formatNodeStatus(body as NodeStatusResponse);
+  return hasField(body, 'nodes') ? formatControllerStatus(body as ControllerStatusResponse) : [];
 }
 
-function formatNodeStatus(node: NodeStatus): readonly string[] {
+function formatNodeStatus(node: NodeStatusResponse): readonly string[] {
   const { keys: keyCount, copies: cachedCount, hints: hintCount, storage, epoch, members } = node;
   return [
     `node ${node.node_id} of ${node.cluster}: ${withSpaces(node.status)}, storage ${storage}`,
@@ -75,17 +69,16 @@ function formatNodeStatus(node: NodeStatus): readonly string[] {
   ];
 }
 
-function formatClusterStatus({
+function formatControllerStatus({
   status,
-  replica_count: replicationFactor,
+  replica_count,
   nodes,
-}: ClusterStatus): readonly string[] {
+}: ControllerStatusResponse): readonly string[] {
   const header = ['node', 'address', 'process', 'starts', 'pid'];
   const rows = nodes.map((node) => [node.node_id, node.address, node.status, node.starts, node.pid]);
-  const table = [header, ...rows].map((cells) => cells.map((cell) => ({ text: String(cell ?? '–') })));
   return [
-    `${withSpaces(status)}, ${formatReplicas(nodes.length, replicationFactor)}`,
-    ...formatTable(table).map((line) => `  ${line}`),
+    `${withSpaces(status)}, ${formatReplicas(nodes.length, replica_count)}`,
+    ...formatIndentedTable([header, ...rows]),
   ];
 }
 
@@ -101,12 +94,14 @@ function withSpaces(status: string): string {
 }
 
 /** The body of `/ring`. `pending` is the ring change in progress, if any. */
-interface RingPage {
+export interface RingResponse {
   readonly epoch: number | null;
   readonly pending: {
     readonly joining: readonly number[];
     readonly leaving: readonly number[];
+    /** Whether the change is paused. */
     readonly halted: boolean;
+    /** The owners that have not handed over their keys yet. Null unless the ring leader is answering. */
     readonly waiting_for: readonly number[] | null;
   } | null;
   readonly members: readonly {
@@ -119,31 +114,43 @@ interface RingPage {
 
 /** Formats the body of `/ring`: a line with the epoch, then a table. Returns no lines for any other body. */
 export function formatRing(body: unknown): readonly string[] {
-  if (typeof body !== 'object' || body === null || !('members' in body)) return [];
-  const { epoch, pending, members } = body as RingPage;
-  const header = ['node', 'address', 'state', 'share'].map((text) => ({ text, right: text === 'share' }));
+  if (!hasField(body, 'members')) return [];
+  const { epoch, pending, members } = body as RingResponse;
+  const header = ['node', 'address', 'state', 'share'];
   const rows = members.map(({ node_id, address, state, share }) => [
-    { text: String(node_id) },
-    { text: address ?? '–' },
-    { text: state },
-    { text: `${(share * 100).toFixed(1)} %`, right: true },
+    node_id,
+    address,
+    state,
+    formatPercent(share),
   ]);
   return [
     `epoch ${epoch ?? '–'}${pending === null ? '' : `, ${formatPendingChange(pending)}`}`,
-    ...formatTable([header, ...rows]).map((line) => `  ${line}`),
+    ...formatIndentedTable([header, ...rows], header.indexOf('share')),
   ];
 }
 
-function formatPendingChange({
-  joining,
-  leaving,
-  halted,
-  waiting_for: handingOver,
-}: NonNullable<RingPage['pending']>): string {
+function formatPendingChange(change: NonNullable<RingResponse['pending']>): string {
+  const { joining, leaving, halted, waiting_for: awaitedOwners } = change;
   const parts: string[] = [];
   if (joining.length > 0) parts.push(`joining: ${joining.join(' ')}`);
   if (leaving.length > 0) parts.push(`leaving: ${leaving.join(' ')}`);
   if (halted) parts.push('halted');
-  if (handingOver !== null) parts.push(`to hand over: ${handingOver.join(' ') || 'nobody'}`);
+  if (awaitedOwners !== null) parts.push(`waiting for keys from: ${awaitedOwners.join(' ') || 'nobody'}`);
   return parts.join(', ');
+}
+
+export function formatPercent(share: number): string {
+  return `${(share * 100).toFixed(1)} %`;
+}
+
+/** Formats a table with two leading spaces, and a dash for each missing value. */
+export function formatIndentedTable(rows: readonly (readonly unknown[])[], rightColumn = -1): string[] {
+  const cells = rows.map((row) =>
+    row.map((value, column) => ({ text: String(value ?? '–'), right: column === rightColumn })),
+  );
+  return formatTable(cells).map((line) => `  ${line}`);
+}
+
+export function hasField<Name extends string>(body: unknown, name: Name): body is Record<Name, unknown> {
+  return typeof body === 'object' && body !== null && name in body;
 }

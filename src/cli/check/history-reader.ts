@@ -11,9 +11,10 @@ const HEAD_LENGTH = 8192;
 
 /** Over-allocate the event table by this factor. Pages that are never touched cost no memory. */
 const RESERVE_FACTOR = 1.2;
+const EXPECTED_INPUT = 'a history that can be read';
 
 /** One file of a history. `linesBefore` is the offset added to its line numbers. */
-interface FilePart {
+interface HistoryFile {
   readonly path: string;
   readonly linesBefore: number;
 }
@@ -22,9 +23,9 @@ interface FilePart {
  * Reads one or more files into a single event table. Lines are numbered consecutively across files; this
  * class maps those numbers back to a file and line for messages.
  */
-export class HistoryFiles {
+export class HistoryReader {
   readonly table = new EventTable();
-  readonly #parts: FilePart[] = [];
+  readonly #files: HistoryFile[] = [];
   /** The start of the most recently read file. */
   #head = '';
 
@@ -33,19 +34,19 @@ export class HistoryFiles {
    * @throws UserError if it cannot be read, HistoryError if it is not a history
    */
   read(path: string): void {
-    const previousPart = this.#parts.at(-1);
+    const previousFile = this.#files.at(-1);
     // Continue after the line of the last event. The maximum covers a previous file without events.
     const linesBefore =
-      previousPart === undefined
+      previousFile === undefined
         ? 0
-        : Math.max(previousPart.linesBefore, this.table.line[this.table.size - 1] ?? 0);
-    this.#parts.push({ path, linesBefore });
-    // Clients in different files are distinct, even if they have the same name.
+        : Math.max(previousFile.linesBefore, this.table.line[this.table.size - 1] ?? 0);
+    this.#files.push({ path, linesBefore });
+    // Clients in different files are distinct, even if they have the same name, so forget the names so far.
     this.table.renewProcesses();
     const reader = new EventReader(this.table, linesBefore + 1);
     const sizeBefore = this.table.size;
     let isFirstChunk = true;
-    readInChunks(path, 'a history that can be read', (chunk) => {
+    readInChunks(path, EXPECTED_INPUT, (chunk) => {
       if (isFirstChunk) this.#head = chunk.slice(0, HEAD_LENGTH);
       reader.push(chunk);
       // Size the table once, from the first chunk, so that it need not grow repeatedly.
@@ -64,20 +65,21 @@ export class HistoryFiles {
   }
 
   /** Formats a line number of the table as `line N`, or as `path:N` if there are several files. */
-  placeOf(line: number): string {
-    const { path = '', linesBefore = 0 } = this.#findPart(line) ?? {};
-    return this.#parts.length === 1 ? `line ${line - linesBefore}` : `${path}:${line - linesBefore}`;
+  formatLocation(tableLine: number): string {
+    const { path, line } = this.#locate(tableLine);
+    return this.#files.length === 1 ? `line ${line}` : `${path}:${line}`;
   }
 
   /** Converts a `HistoryError` to a `UserError` with file and line. Rethrows any other error. */
-  addPosition(error: unknown): UserError {
+  toUserError(error: unknown): UserError {
     if (!(error instanceof HistoryError)) throw error;
-    const { path = '', linesBefore = 0 } = this.#findPart(error.line) ?? {};
-    return badInput(`${path}:${error.line - linesBefore}:1: ${error.problem}`);
+    const { path, line } = this.#locate(error.line);
+    return badInput(`${path}:${line}:1: ${error.problem}`);
   }
 
-  #findPart(line: number): FilePart | undefined {
-    return this.#parts.findLast(({ linesBefore }) => linesBefore < line);
+  #locate(tableLine: number): { readonly path: string; readonly line: number } {
+    const { path = '', linesBefore = 0 } = this.#files.findLast((file) => file.linesBefore < tableLine) ?? {};
+    return { path, line: tableLine - linesBefore };
   }
 }
 

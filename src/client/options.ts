@@ -28,27 +28,23 @@ export interface ClientOptions {
 }
 
 const HOST_AND_PORT = /^(\[[\da-f:.]+\]|[^\s/:@?#[\]]+):\d{1,5}$/i;
-const COHERENCES: readonly CacheOptions['coherence'][] = ['ttl', 'validate', 'invalidate', 'update'];
+const COHERENCE_MODES: readonly CacheOptions['coherence'][] = ['ttl', 'validate', 'invalidate', 'update'];
 const LEVELS: readonly Level[] = ['one', 'quorum', 'linearizable', 'cas'];
 
-/**
- * Validates the options of a `Client` up front. Otherwise a typo would look like unreachable nodes or an idle
- * cache.
- * @throws OptionsError
- */
+/** Throws `OptionsError` up front. Otherwise a typo would look like unreachable nodes or an idle cache. */
 export function checkOptions(options: ClientOptions): void {
   // JavaScript callers can pass anything.
   const { nodes, cache, level } = (options ?? {}) as Partial<ClientOptions>;
   if (!Array.isArray(nodes))
     throw new OptionsError(`nodes is ${String(nodes)}; allowed: addresses, such as ['127.0.0.1:5001']`);
-  if (nodes.length === 0) throw new OptionsError('no node is named; allowed: some, such as 127.0.0.1:5001');
+  if (nodes.length === 0) throw new OptionsError('nodes is empty; give at least one, such as 127.0.0.1:5001');
   const invalidNode = nodes.find((node) => !isAddress(node));
   if (invalidNode !== undefined)
-    throw new OptionsError(`'${invalidNode}' is no node; allowed: host:port, such as 127.0.0.1:5001`);
+    throw new OptionsError(`'${invalidNode}' is not an address; allowed: host:port, such as 127.0.0.1:5001`);
   if (level !== undefined && !LEVELS.includes(level))
     throw new OptionsError(`level is '${level}'; allowed: ${LEVELS.join(', ')}`);
-  if (cache !== undefined && !COHERENCES.includes(cache.coherence))
-    throw new OptionsError(`coherence is '${cache.coherence}'; allowed: ${COHERENCES.join(', ')}`);
+  if (cache !== undefined && !COHERENCE_MODES.includes(cache.coherence))
+    throw new OptionsError(`coherence is '${cache.coherence}'; allowed: ${COHERENCE_MODES.join(', ')}`);
 }
 
 function isAddress(node: unknown): boolean {

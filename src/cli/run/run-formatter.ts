@@ -3,20 +3,14 @@
  * and scenarios, which are judged by checkers.
  */
 
-import { copyFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { Judge } from '../../explore/judge.ts';
 import { getLastOperationTick } from '../../hosted/clients/clients.ts';
 import { must } from '../../lib/assert.ts';
-import { list } from '../../lib/words.ts';
 import type { ScenarioResult } from '../../report/result.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatShare } from '../../report/terminal/points.ts';
 import { formatClassicHead, formatClassicResult } from '../../report/terminal/run.ts';
 import { formatScenarioHead, formatScenarioResult, formatScore } from '../../report/terminal/scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { err } from '../output.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 
 /** A finished run and its output folder. */
@@ -24,14 +18,13 @@ export interface FinishedRun {
   readonly scenario: Scenario;
   readonly result: ScenarioResult;
   readonly folder: string;
+  /** The names of the logs that were copied to the working directory. */
+  readonly copiedLogs: readonly string[];
   /** The command that reproduces the run. */
   readonly command: string;
 }
 
-/** The parts of running a testcase that depend on its kind. */
-export interface RunPrinter {
-  /** Creates the judge that checks the scenario's expectations. `undefined` for classic testcases. */
-  createJudge(scenario: Scenario): Judge | undefined;
+export interface RunFormatter {
   /** Formats the lines printed before the run starts. */
   formatHead(testcase: string, scenario: Scenario, paint: Paint): readonly string[];
   /** Formats the lines printed after the run ends. */
@@ -40,46 +33,19 @@ export interface RunPrinter {
   formatScore(result: ScenarioResult): string;
 }
 
-const CLASSIC_LOG_NAMES = ['dbg.log', 'stats.log', 'msgcount.log'];
-
-/** Prints a classic testcase with its points, and copies its logs to the working directory. */
-const classicPrinter: RunPrinter = {
-  createJudge: () => undefined,
-
+const classicFormatter: RunFormatter = {
   formatHead: (testcase, { title, seed, remarks }, paint) =>
     formatClassicHead({ testcase, title, seed, remarks }, paint),
 
-  formatResult({ result, folder, command }, paint) {
+  formatResult({ result, folder, copiedLogs, command }, paint) {
     const points = must(result.points, 'points');
-    return formatClassicResult({ ...result, points }, { logs: copyLogs(folder), folder, command }, paint);
+    return formatClassicResult({ ...result, points }, { logs: copiedLogs, folder, command }, paint);
   },
 
   formatScore: ({ points }) => formatShare(must(points, 'points')),
 };
 
-/**
- * Copies the run's logs to the working directory, and returns the names of those copied. Warns about the
- * rest.
- */
-function copyLogs(folder: string): readonly string[] {
-  const failures = new Map<string, string>();
-  for (const name of CLASSIC_LOG_NAMES) {
-    try {
-      copyFileSync(join(folder, name), name);
-    } catch (error) {
-      if (!isSystemError(error)) throw error;
-      failures.set(name, describeSystemError(error));
-    }
-  }
-  const reasons = [...new Set(failures.values())].join(', ');
-  if (failures.size > 0) err.line(`no ${list([...failures.keys()])} here: ${reasons}; see ${folder}`);
-  return CLASSIC_LOG_NAMES.filter((name) => !failures.has(name));
-}
-
-/** Prints a scenario with the verdicts of its checkers. */
-const scenarioPrinter: RunPrinter = {
-  createJudge: (scenario) => new Judge(scenario),
-
+const scenarioFormatter: RunFormatter = {
   formatHead: (testcase, { title, why, source, seed, remarks }, paint) =>
     formatScenarioHead({ testcase, title, why, source, seed, remarks }, paint),
 
@@ -96,7 +62,7 @@ const scenarioPrinter: RunPrinter = {
   formatScore,
 };
 
-export const PRINTERS: Readonly<Record<Testcase['kind'], RunPrinter>> = {
-  classic: classicPrinter,
-  scenario: scenarioPrinter,
+export const RUN_FORMATTERS: Readonly<Record<Testcase['kind'], RunFormatter>> = {
+  classic: classicFormatter,
+  scenario: scenarioFormatter,
 };

@@ -1,0 +1,96 @@
+/** Implements `grade --log`: grades the log of a student's program (`dbg.log`), or a folder of such logs. */
+import { parse } from 'node:path';
+import { findSubject, SUBJECTS } from '../../check/points/subject.ts';
+import { count } from '../../lib/words.ts';
+import type { Paint } from '../../report/terminal/paint.ts';
+import { formatPoints, formatTotal } from '../../report/terminal/points.ts';
+import { MAX_GROUP_SIZE } from '../../scenario/classic/testcase.ts';
+import type { ExitStatus } from '../exit-status.ts';
+import { EXIT, EXIT_BY_VERDICT } from '../exit-status.ts';
+import { out } from '../output.ts';
+import { choosePaint } from '../paint.ts';
+import { parseInteger } from '../parse-number.ts';
+import { badUsage } from '../user-error.ts';
+import type { GradedCourse } from './course-table.ts';
+import { createResult, worstVerdict } from './course-table.ts';
+import { openLogFolder } from './find-logs.ts';
+import { formatCourse, formatCourseCsv } from './format-course.ts';
+import { gradeAllTestcases } from './grade-all-testcases.ts';
+import type { GradedLog, GradingRules, LogResult } from './grade-log.ts';
+import { gradeLog } from './grade-log.ts';
+import { gradeOneTestcase } from './grade-one-testcase.ts';
+import { findTestcaseInPath } from './log-path.ts';
+
+export interface SubmissionOptions extends Pick<GradingRules, 'strict'> {
+  /** A log file, or a folder of student logs. */
+  readonly path: string;
+  /** The value of `--as`. If `undefined`, the testcase is inferred from file and folder names. */
+  readonly testcase: string | undefined;
+  /** The value of `--nodes`: how many nodes the assignment requires. */
+  readonly nodes: string | undefined;
+  readonly format: 'text' | 'json' | 'csv';
+  readonly color: boolean | undefined;
+}
+
+const DEFAULT_NODE_COUNT = '10';
+const EXIT_BY_COURSE_VERDICT = { ...EXIT_BY_VERDICT, missing: EXIT.undecided, unreadable: EXIT.badInput };
+const TESTCASE_NAMES = Object.keys(SUBJECTS).join(', ');
+
+export async function gradeSubmissions(options: SubmissionOptions): Promise<ExitStatus> {
+  const { path, testcase, nodes = DEFAULT_NODE_COUNT, strict, format } = options;
+  if (testcase !== undefined && findSubject(testcase) === undefined)
+    throw badUsage(`--as is '${testcase}'; allowed: ${TESTCASE_NAMES}`);
+  const rules = { requiredNodeCount: parseInteger(nodes, '--nodes', 1, MAX_GROUP_SIZE), strict };
+  const folder = openLogFolder(path);
+  if (folder === undefined) return gradeSingleLog(options, rules);
+
+  const course =
+    testcase === undefined ? gradeAllTestcases(folder, rules) : gradeOneTestcase(folder, testcase, rules);
+  if (format === 'json') out.json(toCourseJson(course, testcase));
+  else if (format === 'csv') out.write(formatCourseCsv(course.rows));
+  else out.lines(formatCourse(course.rows, await choosePaint(options.color)));
+  // With --as, a subfolder without a log may not be a student's, so it does not affect the exit status.
+  const countedResults = course.rows
+    .flatMap(({ results }) => results)
+    .filter(({ verdict }) => testcase === undefined || verdict !== 'missing');
+  return EXIT_BY_COURSE_VERDICT[worstVerdict(countedResults)];
+}
+
+async function gradeSingleLog(options: SubmissionOptions, rules: GradingRules): Promise<ExitStatus> {
+  const { path, testcase = findTestcaseInPath(path), format } = options;
+  if (testcase === undefined)
+    throw badUsage(`${path}: no testcase in its name; choose one with --as: ${TESTCASE_NAMES}`);
+  const log = gradeLog({ path, testcase }, rules);
+  const { verdict, unparsedLineCount, remarks, points } = log;
+  if (format === 'json')
+    out.json({ log: path, as: testcase, verdict, unknown: unparsedLineCount, remarks, points });
+  else if (format === 'csv')
+    out.write(formatCourseCsv([{ student: parse(path).name, path, results: [createResult(log)] }]));
+  else out.lines(formatLog(log, await choosePaint(options.color)));
+  return EXIT_BY_VERDICT[verdict];
+}
+
+function formatLog(log: GradedLog, paint: Paint): readonly string[] {
+  const { path, testcase, verdict, recordCount, unparsedLineCount, remarks, points } = log;
+  const unparsed = unparsedLineCount === 0 ? '' : `, ${count(unparsedLineCount, 'line')} not understood`;
+  return [
+    `${paint.strong(path)}  graded as ${testcase}: ${count(recordCount, 'record')}${unparsed}`,
+    ...formatPoints(points, paint),
+    `  ${verdict}: ${formatTotal(points)}`,
+    ...remarks.map((remark) => `  ${remark}`),
+  ];
+}
+
+function toCourseJson({ logs, rows }: GradedCourse, testcase: string | undefined): object {
+  const rowsWithoutLog = rows.filter(({ results }) => results.every(({ verdict }) => verdict === 'missing'));
+  const missing = rowsWithoutLog.map(({ student, path }) => path ?? student);
+  return { as: testcase, logs: logs.map(toLogJson), missing };
+}
+
+/** Renames the fields to those of the released `--json` format. */
+function toLogJson(log: LogResult): object {
+  const identity = { log: log.path, as: log.testcase };
+  if ('error' in log) return { ...identity, mistake: log.error };
+  const { verdict, points, recordCount, unparsedLineCount, remarks } = log;
+  return { ...identity, verdict, points, records: recordCount, unknown: unparsedLineCount, remarks };
+}
