@@ -4,7 +4,7 @@
 set -e
 here=$(dirname "$0")
 out=$1
-flags='-std=gnu17 -O2 -Wall -Wextra -Werror'
+flags='-std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Werror'
 system=/usr/include
 compiler="cc $flags"
 if command -v musl-gcc >/dev/null; then compiler="musl-gcc $flags -idirafter $system -idirafter $system/x86_64-linux-gnu"; fi

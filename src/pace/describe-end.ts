@@ -1,10 +1,9 @@
+import { constants } from 'node:os';
 import type { ProgramPlan } from './program-plan.ts';
 import type { TracerReply } from './tracer-pipes.ts';
 
 const MIB = 1024 * 1024;
-/** Source: errno(3). */
-const ENOENT = 2;
-const EACCES = 13;
+const { ENOENT, EACCES } = constants.errno;
 
 /**
  * Turns the tracer's final reply into a message about how the program ended, such as `exit status 1`.
@@ -16,30 +15,30 @@ export function describeEnd({ kind, detail }: TracerReply, { command, limits }: 
       return `exit status ${detail}`;
     case 'signal':
       return `signal ${detail}`;
-    case 'memory':
+    case 'memory-limit':
       return `more than ${Math.round(limits.memoryBytes / MIB)} MiB of memory`;
-    case 'output':
+    case 'output-limit':
       return `more than ${Math.round(limits.outputBytes / MIB)} MiB of output`;
-    case 'time':
+    case 'time-limit':
       return `it went on for ${limits.stepMs / 1000} seconds without waiting for input`;
-    case 'network':
-      return `it could not be given a simulated network (error ${detail}): allow pidfd_getfd for this user or container, which needs Linux 5.6`;
-    case 'sockets':
+    case 'socket-limit':
       return `more than ${detail} sockets`;
-    case 'threads':
+    case 'thread-limit':
       return `more than ${detail} threads`;
-    case 'timers':
+    case 'timer-limit':
       return `more than ${detail} timers`;
-    case 'trace':
+    case 'network-failed':
+      return `it could not be given a simulated network (error ${detail}): allow pidfd_getfd for this user or container, which needs Linux 5.6`;
+    case 'ptrace-failed':
       return `it could not be traced (error ${detail}): allow ptrace for this user or container`;
-    // The working directory or the error file could not be opened.
-    case 'place':
+    case 'open-failed':
       return `its folder or the file of its standard error cannot be opened (error ${detail})`;
-    case 'start':
+    case 'start-failed':
       if (detail === ENOENT)
         return `there is no program ${command}: give its path, or a name that PATH leads to`;
       if (detail === EACCES) return `${command} is no executable file: try chmod +x ${command}`;
       return `${command} does not start (error ${detail})`;
+    // `tracer-failed`: the tracer was killed, or one of its own system calls failed.
     default:
       return 'its tracer has ended';
   }

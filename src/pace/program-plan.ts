@@ -1,6 +1,4 @@
-/**
- * Everything needed to start an external program as a simulated node: command, files, environment and limits.
- */
+/** Everything needed to start a program as a simulated node: command, files, environment and limits. */
 export interface ProgramPlan {
   /** A path, or a name that is searched in PATH. */
   readonly command: string;

@@ -5,13 +5,10 @@ import { TracerPipes } from './tracer-pipes.ts';
 /** The wall-clock time that programs see at the start of a run: 2020-01-01, in nanoseconds since 1970. */
 const START_TIME_NS = '1577836800000000000';
 const EMPTY = Buffer.alloc(0);
-/** Every order carries a virtual time, which the fork server ignores. */
+/** Every request to a tracer process carries a virtual time, which the fork server ignores. */
 const NO_TIME = 0;
 
-/**
- * Client of the fork server (`tracer/main.c`) that starts one tracer per program. The server dies with this
- * thread.
- */
+/** Client of the fork server (`tracer/main.c`), which starts the tracers and dies with this thread. */
 class TracerSpawner {
   readonly #pid: number;
   readonly #pipes: TracerPipes;
@@ -33,7 +30,9 @@ class TracerSpawner {
     const { command, args, folder, environment, errorFile, seed, limits } = plan;
     const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
     // The order of the fields must match `enum field` in `tracer/program.c`.
-    const values = [
+    const fields = [
+      folder,
+      errorFile,
       seed,
       START_TIME_NS,
       limits.memoryBytes,
@@ -42,14 +41,16 @@ class TracerSpawner {
       address,
       hostsFile,
       variables.length,
+      ...variables,
+      command,
+      ...args,
     ];
-    const fields = [folder, errorFile, ...values.map(String), ...variables, command, ...args];
-    this.#pipes.sendOrder(NO_TIME, Buffer.from(fields.map((field) => `${field}\0`).join('')));
+    this.#pipes.sendRequest(NO_TIME, Buffer.from(fields.map((field) => `${field}\0`).join('')));
     if (this.#pipes.read().kind !== 'ready') throw new Error('the process that starts tracers has ended');
-    // The server has now published the pipes of the new tracer in place of its own.
+    // The descriptors that `TracerPipes` opens in the server's /proc folder now lead to the new tracer.
     const pipes = new TracerPipes(this.#pid);
-    // An empty order tells the server that the new pipes are open, so it can close its copies.
-    this.#pipes.sendOrder(NO_TIME, EMPTY);
+    // An empty request tells the server that the new pipes are open, so it can close its copies.
+    this.#pipes.sendRequest(NO_TIME, EMPTY);
     return pipes;
   }
 }
@@ -58,7 +59,7 @@ let spawner: TracerSpawner | undefined;
 
 /**
  * Starts a program under its own tracer, which runs it in virtual time.
- * @param tracerPath from `findTracer`
+ * @param tracerPath from `findTracer`; only used when the fork server has to be started
  * @throws Error if the tracer does not start
  */
 export function startTracer(tracerPath: string, plan: ProgramPlan | NetworkedPlan): TracerPipes {

@@ -7,9 +7,7 @@ import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
 export interface ProgramStep {
   /** The complete lines written to standard output in this step, without line breaks. */
   readonly lines: readonly string[];
-  /**
-   * The virtual time at which the program must run next; undefined if it waits only for input or has ended.
-   */
+  /** The virtual time at which the program must run next; undefined if it waits for input or has ended. */
   readonly wakeAt: number | undefined;
   /** Set once the program has ended: a message such as `exit status 1` or `more than 1024 MiB of memory`. */
   readonly ended?: string;
@@ -24,7 +22,7 @@ export class TracedProgram {
   readonly #plan: ProgramPlan;
   #tracer: TracerPipes | undefined;
   #hasStarted = false;
-  /** Whether a step is in flight: its order was sent to the tracer, and the reply has not been read. */
+  /** Whether a step is in flight: it was requested from the tracer, and the reply has not been read. */
   #isRunning = false;
   #input: string[] = [];
   /** Output after the last line break. */
@@ -46,12 +44,9 @@ export class TracedProgram {
     this.#input.push(line, '\n');
   }
 
-  /**
-   * Starts a step without waiting for it, so programs can run in parallel. Call `run` with the same `now`
-   * next.
-   */
+  /** Starts a step without waiting for it, so programs can run in parallel. Call `run` with `now` next. */
   begin(now: number): void {
-    if (!this.#isRunning) this.#sendOrder(now);
+    if (!this.#isRunning) this.#sendRequest(now);
   }
 
   /**
@@ -61,7 +56,7 @@ export class TracedProgram {
   run(now: number): ProgramStep {
     if (this.#tracer === undefined)
       return { lines: [], wakeAt: undefined, ended: this.#endReason ?? 'killed' };
-    if (!this.#isRunning) this.#sendOrder(now);
+    if (!this.#isRunning) this.#sendRequest(now);
     const reply = this.#readReply(this.#tracer);
     this.#isRunning = false;
     // Any kind but `wait` says how the program ended. With `wait`, `detail` is the wake time, or -1.
@@ -73,7 +68,7 @@ export class TracedProgram {
     return { ...next, lines: [...lines, ...next.lines] };
   }
 
-  /** Reads the reply to the latest order. The first call also consumes the tracer's startup reply. */
+  /** Reads the reply to the latest request. The first call also consumes the tracer's startup reply. */
   #readReply(tracer: TracerPipes): TracerReply {
     if (this.#hasStarted) return tracer.read();
     this.#hasStarted = true;
@@ -82,8 +77,8 @@ export class TracedProgram {
     return startupReply.kind === 'wait' ? tracer.read() : startupReply;
   }
 
-  #sendOrder(now: number): void {
-    this.#tracer?.sendOrder(now, this.#input.join(''));
+  #sendRequest(now: number): void {
+    this.#tracer?.sendRequest(now, this.#input.join(''));
     this.#input = [];
     this.#isRunning = true;
   }

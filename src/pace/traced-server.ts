@@ -1,11 +1,9 @@
 import { describeEnd } from './describe-end.ts';
 import type { NetworkedPlan } from './program-plan.ts';
 import { startTracer } from './start-tracer.ts';
-import type { TracerPipes } from './tracer-pipes.ts';
+import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
 
-/**
- * An event on one of a program's sockets. `tracer/connections.c` defines `number` and `bytes` for each kind.
- */
+/** An event on a server's socket. `tracer/connections.c` defines `number` and `bytes` for each kind. */
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
   readonly connection: number;
@@ -14,18 +12,17 @@ export interface NetworkRecord<Kind extends string> {
   readonly bytes: Uint8Array;
 }
 
-export type ToProgram = NetworkRecord<'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent'>;
-export type FromProgram = NetworkRecord<
+/** `open` completes a connect, and `sent` reports how many bytes the network has taken. */
+export type ToProgramRecord = NetworkRecord<'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent'>;
+/** `full` reports whether received data is backing up, and `output` carries standard output. */
+export type FromProgramRecord = NetworkRecord<
   'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
 >;
 
 /** The result of one step, in which a server runs until it blocks. */
 export interface ServerStep {
-  readonly records: readonly FromProgram[];
-  /**
-   * The virtual time at which the server must run next; undefined if it waits only for the network or has
-   * ended.
-   */
+  readonly records: readonly FromProgramRecord[];
+  /** The virtual time at which it must run next; undefined if it waits for the network or has ended. */
   readonly wakeAt: number | undefined;
   /** Set once the server has ended: a message such as `exit status 1`. */
   readonly ended?: string;
@@ -53,21 +50,23 @@ export class TracedServer {
    * Delivers network events, then runs the program until it blocks on the network or sleeps.
    * @param now virtual nanoseconds since the start of the run; must not decrease between calls
    */
-  run(now: number, records: readonly ToProgram[]): ServerStep {
+  run(now: number, records: readonly ToProgramRecord[]): ServerStep {
     const tracer = this.#tracer;
     if (tracer === undefined) return { records: [], wakeAt: undefined, ended: 'killed' };
-    // Before the first order, the tracer sends a reply that says whether the program has started.
-    let reply = this.#hasStarted ? undefined : tracer.read();
+    // The tracer's first reply comes unasked, and says whether the program has started.
+    const startupReply = this.#hasStarted ? undefined : tracer.read();
     this.#hasStarted = true;
-    if (reply === undefined || reply.kind === 'wait') {
-      tracer.sendOrder(now, Buffer.concat(records.map(formatRecord)));
-      reply = tracer.read();
-    }
-    const step = { records: parseRecords(reply.output) };
+    if (startupReply !== undefined && startupReply.kind !== 'wait') return this.#finish(startupReply);
+    tracer.sendRequest(now, Buffer.concat(records.map(formatRecord)));
+    const reply = tracer.read();
     // With `wait`, `detail` is the wake time, or -1. Any other kind says how the program ended.
-    if (reply.kind === 'wait') return { ...step, wakeAt: reply.detail < 0 ? undefined : reply.detail };
+    if (reply.kind !== 'wait') return this.#finish(reply);
+    return { records: parseRecords(reply.output), wakeAt: reply.detail < 0 ? undefined : reply.detail };
+  }
+
+  #finish(reply: TracerReply): ServerStep {
     this.kill();
-    return { ...step, wakeAt: undefined, ended: describeEnd(reply, this.#plan) };
+    return { records: parseRecords(reply.output), wakeAt: undefined, ended: describeEnd(reply, this.#plan) };
   }
 
   /** Kills the program and its child processes. Idempotent. */
@@ -78,18 +77,18 @@ export class TracedServer {
 }
 
 /** Serializes a record as the line `KIND CONNECTION NUMBER SIZE`, followed by `SIZE` bytes. */
-function formatRecord({ kind, connection, number, bytes }: ToProgram): Buffer {
+function formatRecord({ kind, connection, number, bytes }: ToProgramRecord): Buffer {
   return Buffer.concat([Buffer.from(`${kind} ${connection} ${number} ${bytes.length}\n`), bytes]);
 }
 
-function parseRecords(output: Buffer): readonly FromProgram[] {
-  const records: FromProgram[] = [];
+function parseRecords(output: Buffer): readonly FromProgramRecord[] {
+  const records: FromProgramRecord[] = [];
   for (let offset = 0; offset < output.length; ) {
     const headerEnd = output.indexOf('\n', offset);
     const [kind, connection, number, size] = output.toString('latin1', offset, headerEnd).split(' ');
     offset = headerEnd + 1 + Number(size);
     records.push({
-      kind: kind as FromProgram['kind'],
+      kind: kind as FromProgramRecord['kind'],
       connection: Number(connection),
       number: Number(number),
       bytes: output.subarray(headerEnd + 1, offset),

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 
-/** The tracer publishes the pipes under these file descriptors; see `tracer/orders.c`. */
-const ORDERS_FD = 100;
+/** The tracer publishes the pipes under these file descriptors; see `tracer/protocol.c`. */
+const REQUESTS_FD = 100;
 const REPLIES_FD = 101;
 /** How long to wait for the tracer to create its pipes. */
 const START_TIMEOUT_MS = 10_000;
@@ -27,13 +27,13 @@ export interface TracerReply {
 }
 
 /**
- * A synchronous connection to a tracer process. An "order" tells the tracer to run its program for one step.
- * Node cannot read synchronously from the pipes it creates for a child, so the tracer creates the pipes, and
- * this class opens them through `/proc`.
+ * A synchronous connection to a tracer process, which runs its program for one step per request. Node cannot
+ * read synchronously from the pipes it creates for a child, so the tracer creates the pipes, and this class
+ * opens them through `/proc`.
  */
 export class TracerPipes {
   readonly #repliesFd: number;
-  readonly #ordersFd: number;
+  readonly #requestsFd: number;
   /** Bytes that were read past the end of the previous reply. */
   #unparsed: Buffer = EMPTY;
   #isClosed = false;
@@ -41,23 +41,24 @@ export class TracerPipes {
   /** Blocks until the tracer with this process id has created its pipes. */
   constructor(pid: number) {
     this.#repliesFd = openWhenReady(`/proc/${pid}/fd/${REPLIES_FD}`, 'r');
-    this.#ordersFd = openWhenReady(`/proc/${pid}/fd/${ORDERS_FD}`, 'w');
+    this.#requestsFd = openWhenReady(`/proc/${pid}/fd/${REQUESTS_FD}`, 'w');
   }
 
-  /** Sends an order with the current virtual time, in nanoseconds, and the input for the program. */
-  sendOrder(now: number, input: string | Buffer): void {
+  /** Sends the current virtual time, in nanoseconds, and the input for the program. */
+  sendRequest(now: number, input: string | Buffer): void {
     const header = `${now} ${Buffer.byteLength(input)}\n`;
-    const order =
+    const request =
       typeof input === 'string' ? Buffer.from(header + input) : Buffer.concat([Buffer.from(header), input]);
     try {
-      for (let written = 0; written < order.length; ) written += writeSync(this.#ordersFd, order, written);
+      for (let written = 0; written < request.length; )
+        written += writeSync(this.#requestsFd, request, written);
     } catch (error) {
       // The tracer was killed. The next `read` reports that.
       if ((error as NodeJS.ErrnoException).code !== 'EPIPE') throw error;
     }
   }
 
-  /** Blocks until the next reply is complete. Returns a reply of kind `lost` if the tracer has died. */
+  /** Blocks until the next reply is complete. Its kind is `tracer-failed` if the tracer has died. */
   read(): TracerReply {
     // A reply is the line `KIND DETAIL SIZE`, followed by SIZE bytes of output.
     let bytes = this.#unparsed.length === 0 ? this.#readChunk() : this.#unparsed;
@@ -80,14 +81,14 @@ export class TracerPipes {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    closeSync(this.#ordersFd);
+    closeSync(this.#requestsFd);
     closeSync(this.#repliesFd);
   }
 
   #readChunk(): Buffer {
     const size = readSync(this.#repliesFd, readBuffer);
     // End of file: the tracer has died.
-    return size === 0 ? Buffer.from('lost 0 0\n') : Buffer.from(readBuffer.subarray(0, size));
+    return size === 0 ? Buffer.from('tracer-failed 0 0\n') : Buffer.from(readBuffer.subarray(0, size));
   }
 }
 

@@ -51,10 +51,7 @@ export class Launcher {
     closeSync(input);
   }
 
-  /**
-   * Returns the path of a fresh named pipe. Pipes are never reused, since a killed program may briefly keep
-   * reading.
-   */
+  /** Returns the path of a new named pipe. None is reused, as a killed program may briefly keep reading. */
   takePipe(): string {
     if (this.#unusedPipes.length === 0) {
       const paths = Array.from({ length: PIPE_BATCH }, (_, index) =>

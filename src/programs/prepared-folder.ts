@@ -1,11 +1,8 @@
-/**
- * Implements the `prepare` field of a service: a command such as `initdb` fills a folder once, and each host gets
- * a copy.
- */
+/** The `prepare` field of a service: a command such as `initdb` fills a folder that each host copies. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import type { ToProgram } from '../pace/traced-server.ts';
+import type { ToProgramRecord } from '../pace/traced-server.ts';
 import { TracedServer } from '../pace/traced-server.ts';
 import { findProgram, serverEnvironment } from './environment.ts';
 import { ProgramError } from './program-error.ts';
@@ -96,7 +93,7 @@ export class PreparedFolder {
  * @returns a description of how it ended
  */
 function runToEnd(program: TracedServer): string {
-  let refusals: readonly ToProgram[] = [];
+  let refusals: readonly ToProgramRecord[] = [];
   for (let now = 0; ; ) {
     const { records, wakeAt, ended } = program.run(now, refusals);
     if (ended !== undefined) return ended;

@@ -30,14 +30,12 @@ export class ProcessWatch {
 
   /** Whether the program can continue only after new input. */
   isWaiting(): boolean {
-    // Take the first sample of the run times.
-    this.#hasAnyThreadRun();
-    return !this.#refresh() && this.#areAllAsleep() && !this.#hasAnyThreadRun();
+    this.#sampleRunTimes();
+    const hasNewThreads = this.#refresh();
+    return !hasNewThreads && this.#areAllAsleep() && !this.#sampleRunTimes().hasAnyRun;
   }
 
-  /**
-   * Whether the main process has exited (it is gone, a zombie or dead). Its children may still be running.
-   */
+  /** Whether the main process is gone, a zombie or dead. Its children may still be running. */
   hasEnded(): boolean {
     const state = this.#processes.get(this.#mainPid)?.threads.get(this.#mainPid)?.state() ?? '';
     return state === '' || state === 'Z' || state === 'X';
@@ -52,13 +50,12 @@ export class ProcessWatch {
     for (const pid of this.processIds()) this.#remove(pid);
   }
 
-  /** Whether any thread has run since the previous call. */
-  #hasAnyThreadRun(): boolean {
-    // No early return: each thread must update its sample.
-    let hasRun = false;
+  /** Samples the run time of every thread, and reports whether any has changed since the previous sample. */
+  #sampleRunTimes(): { readonly hasAnyRun: boolean } {
+    let hasAnyRun = false;
     for (const { threads } of this.#processes.values())
-      for (const thread of threads.values()) if (thread.hasRunSinceLastCheck()) hasRun = true;
-    return hasRun;
+      for (const thread of threads.values()) if (thread.hasRunSinceLastCheck()) hasAnyRun = true;
+    return { hasAnyRun };
   }
 
   #areAllAsleep(): boolean {
@@ -148,30 +145,25 @@ function countLinks(fd: number): number {
 }
 
 /**
- * Maps the number of a blocking system call to the index of its timeout argument. Source: syscall_64.tbl in
- * Linux.
+ * The timeout argument of each blocking system call, by its number in Linux's syscall_64.tbl. A timeout is
+ * either in milliseconds, with -1 for none, or a pointer, with NULL for none.
  */
-const TIMEOUT_ARGUMENTS: ReadonlyMap<number, number> = new Map([
-  [7, 2], // poll
-  [23, 4], // select
-  [35, 0], // nanosleep
-  [202, 3], // futex
-  [230, 2], // clock_nanosleep
-  [232, 3], // epoll_wait
-  [270, 4], // pselect6
-  [271, 2], // ppoll
-  [281, 3], // epoll_pwait
-  [441, 3], // epoll_pwait2
+const TIMEOUT_ARGUMENTS = new Map<number, readonly [index: number, type: 'milliseconds' | 'pointer']>([
+  [7, [2, 'milliseconds']], // poll
+  [23, [4, 'pointer']], // select
+  [35, [0, 'pointer']], // nanosleep
+  [202, [3, 'pointer']], // futex
+  [230, [2, 'pointer']], // clock_nanosleep
+  [232, [3, 'milliseconds']], // epoll_wait
+  [270, [4, 'pointer']], // pselect6
+  [271, [2, 'pointer']], // ppoll
+  [281, [3, 'milliseconds']], // epoll_pwait
+  [441, [3, 'pointer']], // epoll_pwait2
 ]);
-/**
- * Calls whose timeout is in milliseconds, with -1 for none. The others take a pointer, with NULL for none.
- */
-const MILLISECOND_TIMEOUTS: ReadonlySet<number> = new Set([7, 232, 281]);
 
 /**
- * Whether a program's main thread is blocked in a system call with a timeout. Other threads are ignored,
- * since language runtimes run their own timers there. Returns false if `/proc` does not provide the
- * information.
+ * Whether a program's main thread is blocked with a timeout, which `WatchedProgram` cannot simulate. Other
+ * threads are ignored, since language runtimes run their own timers there. False if `/proc` does not tell.
  */
 export function waitsForTime(pid: number): boolean {
   if (process.arch !== 'x64') return false;
@@ -182,9 +174,10 @@ export function waitsForTime(pid: number): boolean {
     return false;
   }
   // The line holds the number of the call in decimal, and then its arguments in hexadecimal.
-  const [callNumber = '', ...args] = call.split(' ');
-  const timeoutIndex = TIMEOUT_ARGUMENTS.get(Number(callNumber));
-  if (timeoutIndex === undefined || callNumber === '') return false;
-  const timeout = BigInt(args[timeoutIndex] ?? '0x0');
-  return MILLISECOND_TIMEOUTS.has(Number(callNumber)) ? BigInt.asIntN(32, timeout) >= 0n : timeout !== 0n;
+  const [callNumber, ...args] = call.split(' ');
+  const timeoutArgument = TIMEOUT_ARGUMENTS.get(Number(callNumber));
+  if (timeoutArgument === undefined) return false;
+  const [index, type] = timeoutArgument;
+  const timeout = BigInt(args[index] ?? '0x0');
+  return type === 'milliseconds' ? BigInt.asIntN(32, timeout) >= 0n : timeout !== 0n;
 }

@@ -24,20 +24,13 @@ export const LIMITS: ProgramLimits = { memoryBytes: 1024 * MIB, outputBytes: 256
 const MAX_ERROR_LINES = 12;
 const LOG_EXTENSION = '.log';
 
-/**
- * Starts a program, which may begin running before the first `run` call. Throws `ProgramError` on failure.
- */
-type StartProgram = (plan: ProgramPlan) => SteppedProgram;
-
 /** Used to give each runner a unique folder name. */
 let runnerCount = 0;
 
-/**
- * Runs an external command as the nodes of a simulation, with one process, working folder and log per node.
- */
+/** Runs an external command as the nodes of a simulation, with a process, folder and log for each. */
 export class CommandRunner implements ProgramRunner {
   readonly #argv: readonly string[];
-  readonly #start: StartProgram;
+  readonly #spawn: typeof spawnProgram;
   readonly #runFolderName: string;
   readonly #programs: SteppedProgram[] = [];
   #logFolder: string | undefined;
@@ -46,9 +39,10 @@ export class CommandRunner implements ProgramRunner {
    * @param baseFolder the base for relative paths in the command
    * @throws ProgramError if there is no such program
    */
-  constructor(command: string, baseFolder: string, start: StartProgram = startProgram) {
+  constructor(command: string, baseFolder: string, spawn = spawnProgram) {
+    this.#spawn = spawn;
     this.#argv = resolveWords(splitCommand(command), baseFolder);
-    this.#start = start;
+    // Called only to throw now, and not in the middle of a run.
     findProgram(this.#argv[0] ?? '', command);
     runnerCount += 1;
     this.#runFolderName = `runner${runnerCount}`;
@@ -64,15 +58,15 @@ export class CommandRunner implements ProgramRunner {
     if (!keepsFolder) rmSync(nodeFolder, { recursive: true, force: true });
     mkdirSync(nodeFolder, { recursive: true });
     const [command = '', ...args] = this.#argv;
-    const errorFile = this.#errorFile(node);
+    const logFile = this.#logFile(node);
     // Creates the file, also for a node that writes nothing.
-    appendFileSync(errorFile, '');
-    const program = this.#start({
+    appendFileSync(logFile, '');
+    const program = this.#spawn({
       command,
       args,
       folder: nodeFolder,
       environment: createEnvironment(seed, env),
-      errorFile,
+      errorFile: logFile,
       seed,
       limits: LIMITS,
     });
@@ -81,9 +75,7 @@ export class CommandRunner implements ProgramRunner {
   }
 
   lastErrorOutput(node: string): string {
-    const file = this.#errorFile(node);
-    if (!existsSync(file)) return '';
-    return lastLines(readFileSync(file, 'utf8'));
+    return readLastLines(this.#logFile(node));
   }
 
   end(): void {
@@ -92,12 +84,12 @@ export class CommandRunner implements ProgramRunner {
     rmSync(this.#runFolder, { recursive: true, force: true });
   }
 
-  /** Holds the working folder and the log of each node, until the run ends. */
+  /** A temporary folder with the working folder and the log of each node, until the run ends. */
   get #runFolder(): string {
     return join(getLauncher().folder, this.#runFolderName);
   }
 
-  #errorFile(node: string): string {
+  #logFile(node: string): string {
     return join(this.#runFolder, `${node}${LOG_EXTENSION}`);
   }
 
@@ -114,11 +106,16 @@ export function lastLines(text: string): string {
   return text.trimEnd().split('\n').slice(-MAX_ERROR_LINES).join('\n');
 }
 
+/** Like `lastLines`, for a file that may not exist. */
+export function readLastLines(file: string): string {
+  return existsSync(file) ? lastLines(readFileSync(file, 'utf8')) : '';
+}
+
 /**
  * Starts a program under the tracer, which gives it virtual time and seeded randomness. On machines without a
  * tracer, falls back to running it on the real clock.
  */
-const startProgram: StartProgram = (plan) => {
+function spawnProgram(plan: ProgramPlan): SteppedProgram {
   const tracer = findTracer();
   return tracer === undefined ? new WatchedProgram(plan) : new TracedProgram(tracer, plan);
-};
+}

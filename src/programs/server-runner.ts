@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { findTracer } from '../pace/find-tracer.ts';
-import type { ServerStep, ToProgram } from '../pace/traced-server.ts';
+import type { ServerStep, ToProgramRecord } from '../pace/traced-server.ts';
 import { TracedServer } from '../pace/traced-server.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
 import { findProgram, serverEnvironment } from './environment.ts';
@@ -9,10 +9,9 @@ import { getLauncher } from './launcher.ts';
 import type { PreparedFolder } from './prepared-folder.ts';
 import { getPreparedFolder } from './prepared-folder.ts';
 import { ProgramError } from './program-error.ts';
-import { LIMITS, lastLines } from './program-runner.ts';
+import { LIMITS, readLastLines } from './program-runner.ts';
 
-/** The options for starting a server on a simulated host. */
-export interface ServerStart {
+export interface ServerStartOptions {
   /** Identifies the host. Pass the same object on every restart to get the same folder. */
   readonly hostKey: object;
   /** Whether to keep the files from the host's previous start. */
@@ -47,29 +46,30 @@ export class ServerRunner {
   readonly #folders = new WeakMap<object, string>();
 
   /**
-   * @param folder the base for relative paths in the commands
-   * @param prepare a command that fills the folder of a host before its first start
+   * @param baseFolder the base for relative paths in the commands
+   * @param prepareCommand fills the folder of a host before its first start
    * @throws ProgramError if there is no such program, or no tracer for this machine
    */
-  constructor(command: string, folder: string, prepare?: string) {
-    const [program = '', ...args] = resolveWords(splitCommand(command), folder);
+  constructor(command: string, baseFolder: string, prepareCommand?: string) {
+    const [program = '', ...args] = resolveWords(splitCommand(command), baseFolder);
     // Use an absolute path. Some programs print their own path, which must not depend on the host's folder.
     this.#argv = [findProgram(program, command), ...args];
     const tracerPath = findTracer();
     if (tracerPath === undefined)
       throw new ProgramError(
-        `${command}: there is no tracer for this machine, which a service with a command needs: use Linux on x86-64`,
+        `${command}: a service with a command needs the tracer, which runs only on Linux on x86-64`,
       );
     this.#tracerPath = tracerPath;
-    if (prepare !== undefined)
+    if (prepareCommand !== undefined)
       this.#preparedFolder = getPreparedFolder(
-        resolveWords(splitCommand(prepare), folder),
+        resolveWords(splitCommand(prepareCommand), baseFolder),
         tracerPath,
         nextFolderPath,
       );
   }
 
-  start({ hostKey, keepsFiles, address, hostsFile, environment, seed }: ServerStart): StartedServer {
+  /** Starts the server in its host's folder, which is reset first unless the host keeps its files. */
+  start({ hostKey, keepsFiles, address, hostsFile, environment, seed }: ServerStartOptions): StartedServer {
     const folder = this.#folders.get(hostKey) ?? nextFolderPath();
     this.#folders.set(hostKey, folder);
     if (!keepsFiles) {
@@ -103,13 +103,13 @@ class StartedServer {
     this.#folder = folder;
   }
 
-  run(now: number, records: readonly ToProgram[]): ServerStep {
+  /** See `TracedServer.run`: `now` is in virtual nanoseconds, and `records` are the network events since. */
+  run(now: number, records: readonly ToProgramRecord[]): ServerStep {
     return this.#program.run(now, records);
   }
 
   lastErrorOutput(): string {
-    const file = getErrorFile(this.#folder);
-    return existsSync(file) ? lastLines(readFileSync(file, 'utf8')) : '';
+    return readLastLines(getErrorFile(this.#folder));
   }
 
   kill(): void {

@@ -37,6 +37,7 @@ const TRUNCATE_AFTER_BYTES = 4 * 1024 * 1024;
  * as a short step, and most programs set their timers at startup.
  */
 const STEPS_PER_TIMED_WAIT_CHECK = 50;
+/** Only the tracer can put timers on virtual time. This text can enter a trace, so digests depend on it. */
 const TIMED_WAIT_MESSAGE =
   'it waits for a time (a timer, a sleep or a timeout), and there is no tracer here that gives it that of the simulation';
 
@@ -64,8 +65,8 @@ export class WatchedProgram implements SteppedProgram {
   /** Holds back a character that is split between two reads. */
   readonly #outputDecoder = new StringDecoder();
   #readOffset = 0;
-  /** Output after the last line break. */
-  #partialLine = '';
+  /** Output that has been read but not returned. Between steps, only what follows the last line break. */
+  #unsplitOutput = '';
   #endReason: string | undefined;
   #isClosed = false;
   #stepCount = 0;
@@ -82,17 +83,20 @@ export class WatchedProgram implements SteppedProgram {
     // Opening a named pipe only for writing would fail until the program has opened its end.
     this.#inputFd = openSync(this.#inputPath, constants.O_RDWR | constants.O_NONBLOCK);
     this.#outputFd = openSync(this.#outputPath, 'w+');
-    this.#launcher.run(this.#startScript());
+    this.#launcher.run(this.#buildStartScript());
   }
 
+  /** Queues a line for standard input. */
   write(line: string): void {
     this.#pendingInput.push(Buffer.from(`${line}\n`));
   }
 
+  /** Sends the queued input without waiting, so that programs can work in parallel. */
   begin(): void {
     this.#hasWrittenInBegin = this.#writeInput();
   }
 
+  /** Sends the queued input, waits until the program blocks, and returns its output. */
   run(): ProgramStep {
     if (this.#endReason === undefined) this.#endReason = this.#runStep();
     const lines = this.#readLines();
@@ -117,11 +121,8 @@ export class WatchedProgram implements SteppedProgram {
     for (const path of [this.#inputPath, this.#outputPath]) rmSync(path, { force: true });
   }
 
-  /**
-   * Builds the shell command that starts the program. It prints its pid as the first line, and `exec` keeps
-   * that pid.
-   */
-  #startScript(): string {
+  /** Builds the shell command that starts the program. It first prints its pid, which `exec` keeps. */
+  #buildStartScript(): string {
     const { command, args, folder, environment, errorFile } = this.#plan;
     const variables = Object.entries(environment).map(([name, value]) => quoteWord(`${name}=${value}`));
     const commandLine = [command, ...args].map(quoteWord).join(' ');
@@ -131,10 +132,7 @@ export class WatchedProgram implements SteppedProgram {
     return `setsid /bin/sh -c ${quoteWord(start)} ${redirections} & programs="$programs$! "`;
   }
 
-  /**
-   * Feeds the pending input and waits until the program blocks. Returns how it ended, or undefined if it is
-   * alive.
-   */
+  /** Feeds the pending input and waits until the program blocks. Returns how it ended, if it has. */
   #runStep(): string | undefined {
     const isFirst = this.#pid === undefined;
     const timeoutMs = this.#plan.limits.stepMs * (isFirst ? FIRST_STEP_TIMEOUT_FACTOR : 1);
@@ -152,10 +150,7 @@ export class WatchedProgram implements SteppedProgram {
     }
   }
 
-  /**
-   * Kills a program that is in a timed wait, since it would follow the real clock instead of the simulated
-   * one.
-   */
+  /** Kills a program that is in a timed wait, since it would follow the real clock. */
   #checkForTimedWait(pid: number): string | undefined {
     this.#stepCount += 1;
     if (this.#stepCount > STEPS_PER_TIMED_WAIT_CHECK && this.#stepCount % STEPS_PER_TIMED_WAIT_CHECK !== 0)
@@ -173,7 +168,7 @@ export class WatchedProgram implements SteppedProgram {
         this.#pid = Number(text.slice(0, lineEnd));
         this.#readOffset = lineEnd + 1;
       } else if (Date.now() > deadline) return undefined;
-      else pause(pauseMs);
+      else sleepSync(pauseMs);
     }
     return this.#pid;
   }
@@ -209,7 +204,7 @@ export class WatchedProgram implements SteppedProgram {
           pid,
           `it went on for ${this.#plan.limits.stepMs / 1000} seconds without waiting for input`,
         );
-      pause(pauseMs);
+      sleepSync(pauseMs);
       pauseMs = Math.min(PAUSE_GROWTH_FACTOR * pauseMs, MAX_PAUSE_MS);
     }
   }
@@ -239,7 +234,7 @@ export class WatchedProgram implements SteppedProgram {
       const byteCount = readSync(this.#outputFd, readBuffer, 0, readBuffer.length, this.#readOffset);
       if (byteCount === 0) break;
       this.#readOffset += byteCount;
-      this.#partialLine += this.#outputDecoder.write(readBuffer.subarray(0, byteCount));
+      this.#unsplitOutput += this.#outputDecoder.write(readBuffer.subarray(0, byteCount));
       if (byteCount < readBuffer.length) break;
     }
     if (this.#readOffset > TRUNCATE_AFTER_BYTES) {
@@ -247,9 +242,10 @@ export class WatchedProgram implements SteppedProgram {
       ftruncateSync(this.#outputFd);
       this.#readOffset = 0;
     }
-    if (!this.#partialLine.includes('\n')) return [];
-    const lines = this.#partialLine.split('\n');
-    this.#partialLine = lines.pop() ?? '';
+    if (!this.#unsplitOutput.includes('\n')) return [];
+    const lines = this.#unsplitOutput.split('\n');
+    this.#unsplitOutput = lines.pop() ?? '';
+    // A blank line carries no message.
     return lines.filter((line) => line.trim() !== '');
   }
 }
@@ -292,7 +288,6 @@ function describeExit(pid: number): string {
 /** Never notified, so `Atomics.wait` on it is a synchronous sleep. */
 const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 
-/** Blocks this thread for `ms` milliseconds. */
-export function pause(ms: number): void {
+function sleepSync(ms: number): void {
   Atomics.wait(sleepCell, 0, 0, ms);
 }

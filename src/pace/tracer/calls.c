@@ -9,108 +9,110 @@
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
-/** By call number: the entry handler, the exit handler, and whether the call needs a simulated network. */
-const struct call calls[CALL_TABLE_SIZE] = {
+/** Servers get a machine of their own: network, shared memory and user. Other programs make these calls freely. */
+#define SERVERS_ONLY .is_for_servers = true
+
+/** By call number: the handler that runs before the kernel's call or in its place, and the one after it. */
+const struct call_handlers calls[CALL_TABLE_SIZE] = {
   // Clocks
-  [SYS_clock_gettime] = { get_clock },
-  [SYS_gettimeofday] = { get_time_of_day },
-  [SYS_time] = { get_seconds },
-  [SYS_getrusage] = { get_resource_usage },
-  [SYS_times] = { get_times },
-  [SYS_sysinfo] = { get_sysinfo },
+  [SYS_clock_gettime] = { emulate_clock_gettime },
+  [SYS_gettimeofday] = { emulate_gettimeofday },
+  [SYS_time] = { emulate_time },
+  [SYS_getrusage] = { emulate_getrusage },
+  [SYS_times] = { emulate_times },
+  [SYS_sysinfo] = { emulate_sysinfo },
   // Sleeps and timers
-  [SYS_nanosleep] = { sleep_relative },
-  [SYS_clock_nanosleep] = { sleep_on_clock },
-  [SYS_sched_yield] = { yield },
-  [SYS_timerfd_create] = { create_timer_file, leave_with_id },
-  [SYS_timerfd_settime] = { set_timer_file },
-  [SYS_timerfd_gettime] = { get_timer_file },
-  [SYS_timer_create] = { create_timer },
-  [SYS_timer_settime] = { start_timer },
-  [SYS_timer_gettime] = { get_timer },
-  [SYS_timer_delete] = { delete_timer },
-  [SYS_signalfd4] = { create_signal_file, leave_as_is },
-  [SYS_alarm] = { set_alarm },
-  [SYS_setitimer] = { set_interval },
-  [SYS_getitimer] = { get_interval },
+  [SYS_nanosleep] = { emulate_nanosleep },
+  [SYS_clock_nanosleep] = { emulate_clock_nanosleep },
+  [SYS_sched_yield] = { emulate_sched_yield },
+  [SYS_timerfd_create] = { emulate_timerfd_create, return_virtual_id },
+  [SYS_timerfd_settime] = { emulate_timerfd_settime },
+  [SYS_timerfd_gettime] = { emulate_timerfd_gettime },
+  [SYS_timer_create] = { emulate_timer_create },
+  [SYS_timer_settime] = { emulate_timer_settime },
+  [SYS_timer_gettime] = { emulate_timer_gettime },
+  [SYS_timer_delete] = { emulate_timer_delete },
+  [SYS_signalfd4] = { emulate_signalfd, restore_arguments },
+  [SYS_alarm] = { emulate_alarm },
+  [SYS_setitimer] = { emulate_setitimer },
+  [SYS_getitimer] = { emulate_getitimer },
   // Waiting for files
-  [SYS_poll] = { enter_poll, leave_poll },
-  [SYS_ppoll] = { enter_poll, leave_poll },
-  [SYS_select] = { enter_poll, leave_poll },
-  [SYS_pselect6] = { enter_poll, leave_poll },
-  [SYS_epoll_wait] = { enter_epoll, leave_poll },
-  [SYS_epoll_pwait] = { enter_epoll, leave_poll },
-  [SYS_epoll_pwait2] = { enter_epoll, leave_poll },
+  [SYS_poll] = { before_poll, after_poll },
+  [SYS_ppoll] = { before_poll, after_poll },
+  [SYS_select] = { before_poll, after_poll },
+  [SYS_pselect6] = { before_poll, after_poll },
+  [SYS_epoll_wait] = { before_epoll, after_poll },
+  [SYS_epoll_pwait] = { before_epoll, after_poll },
+  [SYS_epoll_pwait2] = { before_epoll, after_poll },
   // Threads
-  [SYS_futex] = { enter_futex },
-  [SYS_exit] = { enter_exit },
-  [SYS_exit_group] = { enter_exit_group },
-  [SYS_sched_getaffinity] = { get_affinity },
+  [SYS_futex] = { emulate_futex },
+  [SYS_exit] = { before_exit },
+  [SYS_exit_group] = { before_exit_group },
+  [SYS_sched_getaffinity] = { emulate_sched_getaffinity },
   // Randomness
-  [SYS_getrandom] = { get_random },
+  [SYS_getrandom] = { emulate_getrandom },
   // Process and thread ids
-  [SYS_getpid] = { get_process_id },
-  [SYS_gettid] = { get_thread_id },
-  [SYS_getppid] = { get_parent_id },
-  [SYS_set_tid_address] = { stop_at_exit, leave_with_id },
-  // These need no entry handler: ptrace reports a new child by itself.
-  [SYS_clone] = { NULL, leave_with_id },
-  [SYS_fork] = { NULL, leave_with_id },
-  [SYS_vfork] = { NULL, leave_with_id },
-  [SYS_wait4] = { translate_ids, leave_wait },
-  [SYS_waitid] = { translate_ids, leave_wait },
-  [SYS_kill] = { enter_kill, leave_signal },
-  [SYS_tkill] = { enter_kill, leave_signal },
-  [SYS_tgkill] = { enter_kill, leave_signal },
-  [SYS_prlimit64] = { translate_ids, leave_with_id },
-  [SYS_setpgid] = { translate_ids, leave_with_id },
-  [SYS_getpgid] = { translate_ids, leave_with_id },
-  [SYS_getsid] = { translate_ids, leave_with_id },
+  [SYS_getpid] = { emulate_getpid },
+  [SYS_gettid] = { emulate_gettid },
+  [SYS_getppid] = { emulate_getppid },
+  [SYS_set_tid_address] = { stop_after_call, return_virtual_id },
+  // These need no `before` handler: ptrace reports a new child by itself.
+  [SYS_clone] = { .after = return_virtual_id },
+  [SYS_fork] = { .after = return_virtual_id },
+  [SYS_vfork] = { .after = return_virtual_id },
+  [SYS_wait4] = { translate_ids, after_wait },
+  [SYS_waitid] = { translate_ids, after_wait },
+  [SYS_kill] = { before_kill, after_kill },
+  [SYS_tkill] = { before_kill, after_kill },
+  [SYS_tgkill] = { before_kill, after_kill },
+  [SYS_prlimit64] = { translate_ids, return_virtual_id },
+  [SYS_setpgid] = { translate_ids, return_virtual_id },
+  [SYS_getpgid] = { translate_ids, return_virtual_id },
+  [SYS_getsid] = { translate_ids, return_virtual_id },
   // Calls that may block in the kernel
-  [SYS_read] = { enter_read },
-  [SYS_write] = { enter_write },
-  [SYS_writev] = { enter_writev },
-  [SYS_readv] = { enter_receive },
-  [SYS_recvfrom] = { enter_receive },
-  [SYS_recvmsg] = { enter_receive },
-  [SYS_sendto] = { enter_send },
-  [SYS_sendmsg] = { enter_send },
-  [SYS_accept] = { enter_accept, leave_accept },
-  [SYS_accept4] = { enter_accept, leave_accept },
-  [SYS_flock] = { enter_blocking },
-  [SYS_pause] = { enter_blocking },
-  [SYS_rt_sigsuspend] = { enter_blocking },
-  // Sockets, for programs with a simulated network
-  [SYS_socket] = { enter_socket, leave_socket, true },
-  [SYS_bind] = { enter_bind, leave_bind, true },
-  [SYS_listen] = { enter_listen, NULL, true },
-  [SYS_connect] = { enter_connect, leave_as_is, true },
-  [SYS_getsockname] = { get_own_address, NULL, true },
-  [SYS_getpeername] = { get_peer_address, NULL, true },
-  [SYS_getsockopt] = { get_option, NULL, true },
-  [SYS_setsockopt] = { set_option, NULL, true },
-  // Files, shared memory and users that a server sees
-  [SYS_open] = { enter_open, leave_as_is, true },
-  [SYS_openat] = { enter_open, leave_as_is, true },
-  [SYS_unlink] = { enter_unlink, NULL, true },
-  [SYS_chmod] = { enter_chmod, NULL, true },
-  [SYS_shmget] = { create_segment, leave_as_is, true },
-  [SYS_shmat] = { stop_at_exit, leave_attach, true },
-  [SYS_getuid] = { get_user, NULL, true },
-  [SYS_geteuid] = { get_user, NULL, true },
-  [SYS_getgid] = { get_user, NULL, true },
-  [SYS_getegid] = { get_user, NULL, true },
-  [SYS_stat] = { stop_at_exit, leave_stat, true },
-  [SYS_lstat] = { stop_at_exit, leave_stat, true },
-  [SYS_fstat] = { stop_at_exit, leave_stat, true },
-  [SYS_newfstatat] = { stop_at_exit, leave_stat, true },
-  [SYS_statx] = { stop_at_exit, leave_stat, true },
+  [SYS_read] = { before_read },
+  [SYS_write] = { before_write },
+  [SYS_writev] = { before_writev },
+  [SYS_readv] = { before_receive },
+  [SYS_recvfrom] = { before_receive },
+  [SYS_recvmsg] = { before_receive },
+  [SYS_sendto] = { before_send },
+  [SYS_sendmsg] = { before_send },
+  [SYS_accept] = { before_accept, after_accept },
+  [SYS_accept4] = { before_accept, after_accept },
+  [SYS_flock] = { before_blocking_call },
+  [SYS_pause] = { before_blocking_call },
+  [SYS_rt_sigsuspend] = { before_blocking_call },
+  // Sockets
+  [SYS_socket] = { before_socket, after_socket, SERVERS_ONLY },
+  [SYS_bind] = { before_bind, after_bind, SERVERS_ONLY },
+  [SYS_listen] = { before_listen, SERVERS_ONLY },
+  [SYS_connect] = { before_connect, restore_arguments, SERVERS_ONLY },
+  [SYS_getsockname] = { before_getsockname, SERVERS_ONLY },
+  [SYS_getpeername] = { before_getpeername, SERVERS_ONLY },
+  [SYS_getsockopt] = { before_getsockopt, SERVERS_ONLY },
+  [SYS_setsockopt] = { before_setsockopt, SERVERS_ONLY },
+  // Files, shared memory and users
+  [SYS_open] = { before_open, restore_arguments, SERVERS_ONLY },
+  [SYS_openat] = { before_open, restore_arguments, SERVERS_ONLY },
+  [SYS_unlink] = { before_unlink, SERVERS_ONLY },
+  [SYS_chmod] = { before_chmod, SERVERS_ONLY },
+  [SYS_shmget] = { before_shmget, restore_arguments, SERVERS_ONLY },
+  [SYS_shmat] = { stop_after_call, after_shmat, SERVERS_ONLY },
+  [SYS_getuid] = { emulate_getuid, SERVERS_ONLY },
+  [SYS_geteuid] = { emulate_getuid, SERVERS_ONLY },
+  [SYS_getgid] = { emulate_getuid, SERVERS_ONLY },
+  [SYS_getegid] = { emulate_getuid, SERVERS_ONLY },
+  [SYS_stat] = { stop_after_call, after_stat, SERVERS_ONLY },
+  [SYS_lstat] = { stop_after_call, after_stat, SERVERS_ONLY },
+  [SYS_fstat] = { stop_after_call, after_stat, SERVERS_ONLY },
+  [SYS_newfstatat] = { stop_after_call, after_stat, SERVERS_ONLY },
+  [SYS_statx] = { stop_after_call, after_stat, SERVERS_ONLY },
 };
 
 /** A system call that the filter skips. It fails with `error`, or succeeds if `error` is 0. */
@@ -118,7 +120,7 @@ struct stub {
   int call, error;
 };
 
-/** Programs either fall back to an older call or are prepared for the result. */
+/** Calls that would escape the tracer or waste time. Programs cope with their failure, or with a no-op. */
 static const struct stub stubs[] = {
   // Takes its arguments in memory, which a filter cannot read. C libraries fall back to `clone`.
   { SYS_clone3, ENOSYS },
@@ -139,6 +141,7 @@ static const struct stub stubs[] = {
   { SYS_bind, EADDRNOTAVAIL },
 };
 
+/** Two instructions for each call, and room for the special rules. */
 static struct sock_filter instructions[2 * CALL_TABLE_SIZE + 64];
 static unsigned short instruction_count;
 
@@ -147,35 +150,33 @@ static void emit(uint16_t code, uint32_t value, uint8_t jump_if_true, uint8_t ju
   instructions[instruction_count++] = (struct sock_filter){ code, jump_if_true, jump_if_false, value };
 }
 
-/** Emits two instructions: if the loaded value equals `call`, the filter returns `action`. */
-static void add_rule(uint32_t call, uint32_t action) {
-  emit(BPF_JMP | BPF_JEQ | BPF_K, call, 0, 1);
+/** Emits two instructions: if the loaded value equals `value`, the filter returns `action`. */
+static void return_if_equal(uint32_t value, uint32_t action) {
+  emit(BPF_JMP | BPF_JEQ | BPF_K, value, 0, 1);
   emit(BPF_RET | BPF_K, action, 0, 0);
 }
 
-/**
- * socket(family, …): allows AF_UNIX, intercepts AF_INET if there is a simulated network, and refuses the
- * rest.
- */
+/** socket(family, …): allows AF_UNIX, intercepts AF_INET for servers, and refuses the rest. */
 static void add_socket_rule(void) {
   uint32_t inet_action = !has_network() ? SECCOMP_RET_ERRNO | EAFNOSUPPORT : SECCOMP_RET_TRACE;
-  const uint8_t rest_of_rule = 6;
-  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, rest_of_rule);
+  const uint8_t instructions_below = 6;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, instructions_below);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
-  add_rule(AF_UNIX, SECCOMP_RET_ALLOW);
-  add_rule(AF_INET, inet_action);
+  return_if_equal(AF_UNIX, SECCOMP_RET_ALLOW);
+  return_if_equal(AF_INET, inet_action);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EAFNOSUPPORT, 0, 0);
 }
 
 /** Intercepts write(2), except to standard output: that is a pipe, which the tracer drains itself. */
 static void add_output_rule(void) {
-  const uint8_t rest_of_rule = 4;
-  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_write, 0, rest_of_rule);
+  const uint8_t instructions_below = 4;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_write, 0, instructions_below);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
-  add_rule(STDOUT_FILENO, SECCOMP_RET_ALLOW);
+  return_if_equal(STDOUT_FILENO, SECCOMP_RET_ALLOW);
   emit(BPF_RET | BPF_K, SECCOMP_RET_TRACE, 0, 0);
 }
 
+/** Installs the seccomp(2) filter that reports calls to the tracer. Child processes inherit it. */
 void install_filter(void) {
   const uint32_t x32_syscall_bit = 0x40000000;
   // The 32-bit and x32 ABIs number their calls differently, and would slip past the rules below.
@@ -188,13 +189,14 @@ void install_filter(void) {
   add_output_rule();
   add_socket_rule();
   for (uint32_t call = 0; call < CALL_TABLE_SIZE; call++)
-    if (calls[call].enter != NULL && (has_network() || !calls[call].needs_network)) add_rule(call, SECCOMP_RET_TRACE);
+    if (calls[call].before != NULL && (has_network() || !calls[call].is_for_servers))
+      return_if_equal(call, SECCOMP_RET_TRACE);
   for (size_t i = 0; i < sizeof stubs / sizeof *stubs; i++)
-    add_rule(stubs[i].call, SECCOMP_RET_ERRNO | stubs[i].error);
+    return_if_equal(stubs[i].call, SECCOMP_RET_ERRNO | stubs[i].error);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
   struct sock_fprog filter = { instruction_count, instructions };
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 || syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, 0, &filter) != 0) {
     perror("seccomp");
-    _exit(126);
+    _exit(126); // What a shell returns for a command that cannot be run.
   }
 }

@@ -12,10 +12,11 @@
 struct clock *virtual_clock;
 
 /** The initial value of the monotonic clocks. Not 0, which some programs take to mean "never". */
-static const nanoseconds UPTIME = 1000000000000;
+static const nanoseconds UPTIME = 1000 * SECOND;
 /** Process times are reported in hundredths of a second. */
 static const nanoseconds CLOCK_TICK = 10000000;
 
+/** Returns the virtual time of a CLOCK_… clock. */
 nanoseconds read_clock(int clock) {
   bool is_wall_clock = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
   return virtual_clock->now + (is_wall_clock ? virtual_clock->epoch : UPTIME);
@@ -25,6 +26,7 @@ static struct timespec as_timespec(nanoseconds time) {
   return (struct timespec){ time / SECOND, time % SECOND };
 }
 
+/** Reads a `struct timespec` from the program's memory. */
 nanoseconds read_timespec(struct thread *thread, uint64_t address) {
   struct timespec time = { 0 };
   read_memory(thread->tid, address, &time, sizeof time);
@@ -40,41 +42,42 @@ static enum action finish_with_value(struct thread *thread, uint64_t address, co
 }
 
 /** clock_gettime(clock, time) */
-enum action get_clock(struct thread *thread) {
+enum action emulate_clock_gettime(struct thread *thread) {
   struct timespec time = as_timespec(read_clock((int)thread->call.arg1));
   return finish_with_value(thread, thread->call.arg2, &time, sizeof time, 0);
 }
 
 /** gettimeofday(time, zone) */
-enum action get_time_of_day(struct thread *thread) {
+enum action emulate_gettimeofday(struct thread *thread) {
   nanoseconds now = read_clock(CLOCK_REALTIME);
   struct timeval time = { now / SECOND, now % SECOND / MICROSECOND };
   return finish_with_value(thread, thread->call.arg1, &time, sizeof time, 0);
 }
 
 /** time(seconds) */
-enum action get_seconds(struct thread *thread) {
+enum action emulate_time(struct thread *thread) {
   int64_t seconds = read_clock(CLOCK_REALTIME) / SECOND;
   return finish_with_value(thread, thread->call.arg1, &seconds, sizeof seconds, seconds);
 }
 
 /** getrusage(who, usage): reports the virtual time as user CPU time. */
-enum action get_resource_usage(struct thread *thread) {
+enum action emulate_getrusage(struct thread *thread) {
   nanoseconds now = virtual_clock->now;
   // The kernel's `struct rusage`: user time, system time, peak resident kilobytes, and 13 counters.
-  int64_t usage[18] = { now / SECOND, now % SECOND / MICROSECOND, 0, 0, 65536 };
+  const int64_t peak_kilobytes = 65536;
+  int64_t usage[18] = { now / SECOND, now % SECOND / MICROSECOND, 0, 0, peak_kilobytes };
   return finish_with_value(thread, thread->call.arg2, usage, sizeof usage, 0);
 }
 
 /** times(buffer) */
-enum action get_times(struct thread *thread) {
+enum action emulate_times(struct thread *thread) {
   int64_t ticks = virtual_clock->now / CLOCK_TICK;
   struct tms times = { .tms_utime = ticks };
   return finish_with_value(thread, thread->call.arg1, &times, sizeof times, read_clock(CLOCK_MONOTONIC) / CLOCK_TICK);
 }
 
 /** sysinfo(info): replaces load and memory usage with constants. */
-enum action get_sysinfo(struct thread *thread) {
+enum action emulate_sysinfo(struct thread *thread) {
   // The size of the kernel's struct. C libraries may add padding to theirs.
   const size_t size = 112;
   struct sysinfo info;
@@ -89,16 +92,17 @@ enum action get_sysinfo(struct thread *thread) {
 }
 
 static enum action sleep_until(struct thread *thread, nanoseconds deadline) {
-  return deadline <= virtual_clock->now ? finish_call(thread, 0) : park(thread, deadline, 0);
+  const int64_t success = 0;
+  return deadline <= virtual_clock->now ? finish_call(thread, success) : park_until(thread, deadline, success);
 }
 
 /** nanosleep(duration, remaining) */
-enum action sleep_relative(struct thread *thread) {
+enum action emulate_nanosleep(struct thread *thread) {
   return sleep_until(thread, virtual_clock->now + read_timespec(thread, thread->call.arg1));
 }
 
 /** clock_nanosleep(clock, flags, time, remaining) */
-enum action sleep_on_clock(struct thread *thread) {
+enum action emulate_clock_nanosleep(struct thread *thread) {
   const int clock = (int)thread->call.arg1;
   const bool is_absolute = thread->call.arg2 & TIMER_ABSTIME;
   nanoseconds time = read_timespec(thread, thread->call.arg3);
@@ -106,6 +110,7 @@ enum action sleep_on_clock(struct thread *thread) {
   return sleep_until(thread, virtual_clock->now + duration);
 }
 
+/** Called when a signal interrupts a sleep: writes the time left to the `remaining` argument of the call. */
 void write_remaining_time(struct thread *thread) {
   struct registers *call = &thread->call;
   bool is_relative = call->number == SYS_clock_nanosleep && !(call->arg2 & TIMER_ABSTIME);
@@ -117,13 +122,14 @@ void write_remaining_time(struct thread *thread) {
   if (address != 0) write_memory(thread->tid, address, &remaining, sizeof remaining);
 }
 
+/** Briefly parks a busy-waiting thread, so that virtual time can advance. */
 enum action park_briefly(struct thread *thread, int64_t timeout_result) {
   // Back off once the thread has polled in vain for a while.
   nanoseconds delay = thread->idle_poll_count++ < MAX_IDLE_POLLS ? MICROSECOND : MILLISECOND;
-  return park(thread, virtual_clock->now + delay, timeout_result);
+  return park_until(thread, virtual_clock->now + delay, timeout_result);
 }
 
 /** sched_yield() */
-enum action yield(struct thread *thread) {
+enum action emulate_sched_yield(struct thread *thread) {
   return park_briefly(thread, 0);
 }

@@ -1,15 +1,16 @@
 /**
- * Moves data between the program's socket pairs and the simulator. Orders and replies carry a list of records.
- * Each record is a line `KIND CONNECTION NUMBER SIZE`, followed by SIZE bytes.
+ * Moves data between the simulator and the program's sockets. Each is one end of a Unix socket pair, and the
+ * tracer holds the other (`tracer_end`). The simulator's requests and the tracer's replies carry a list of
+ * records. Each record is a line `KIND CONNECTION NUMBER SIZE`, followed by SIZE bytes.
  *
- * | in an order | NUMBER                        | bytes                   |
- * | ----------- | ----------------------------- | ----------------------- |
- * | accept      | local port                    | remote address and port |
- * | open        | local port                    |                         |
- * | data        |                               | received data           |
- * | end         |                               |                         |
- * | reset       | errno                         |                         |
- * | sent        | bytes accepted by the network |                         |
+ * | in a request | NUMBER                        | bytes                   |
+ * | ------------ | ----------------------------- | ----------------------- |
+ * | accept       | local port                    | remote address and port |
+ * | open         | local port                    |                         |
+ * | data         |                               | received data           |
+ * | end          |                               |                         |
+ * | reset        | errno                         |                         |
+ * | sent         | bytes accepted by the network |                         |
  *
  * | in a reply       | NUMBER                                     | bytes           |
  * | ---------------- | ------------------------------------------ | --------------- |
@@ -23,13 +24,11 @@
  *
  * The simulator assigns odd connection ids, and the tracer even ones.
  */
-#define _GNU_SOURCE
 #include "tracer.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
 #include <poll.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -55,7 +54,7 @@ static struct socket *find_reusable_slot(void) {
     struct socket *candidate = &sockets[i];
     if (candidate->stage != UNUSED && candidate->stage != FAILED) continue;
     bool is_older = slot != NULL && candidate->stage == slot->stage && candidate->id < slot->id;
-    // UNUSED comes before FAILED in `enum stage`.
+    // UNUSED comes before FAILED in `enum socket_stage`.
     if (slot == NULL || candidate->stage < slot->stage || is_older) slot = candidate;
   }
   return slot;
@@ -66,7 +65,7 @@ struct socket *add_socket(void) {
   struct socket *slot = find_reusable_slot();
   // A failed connection is kept as long as possible, since the program may ask for its error.
   if ((slot == NULL || slot->stage == FAILED) && socket_slot_count < MAX_SOCKETS) slot = &sockets[socket_slot_count++];
-  if (slot == NULL) end_program("sockets", MAX_SOCKETS);
+  if (slot == NULL) end_program("socket-limit", MAX_SOCKETS);
   last_even_id += 2;
   // The input buffer of the previous socket is reused.
   *slot = (struct socket){ .stage = NEW, .id = last_even_id, .send_window = SEND_WINDOW_BYTES, .input = slot->input };
@@ -75,8 +74,8 @@ struct socket *add_socket(void) {
 }
 
 static void release_socket(struct socket *socket) {
-  if (socket->tracer_end > 0) close(socket->tracer_end);
-  socket->tracer_end = 0;
+  if (socket->tracer_end != NO_FD) close(socket->tracer_end);
+  socket->tracer_end = NO_FD;
   socket->stage = UNUSED;
 }
 
@@ -86,23 +85,26 @@ struct socket *find_socket_by_inode(uint64_t inode) {
   return NULL;
 }
 
-struct socket *find_server(int port) {
+/** Returns the socket that listens on a port, or NULL. */
+struct socket *find_listener(int port) {
   for (int i = 0; i < socket_slot_count; i++)
     if (sockets[i].stage == LISTENING && ntohs(sockets[i].local.sin_port) == port) return &sockets[i];
   return NULL;
 }
 
+/** Returns the next ephemeral port that no socket listens on. */
 int allocate_port(void) {
   static int next_port = FIRST_EPHEMERAL_PORT;
-  while (find_server(next_port) != NULL) next_port++;
+  while (find_listener(next_port) != NULL) next_port++;
   return next_port++;
 }
 
-struct socket *find_arrived(const struct socket *server) {
+/** Returns the oldest connection that `server` has not accepted yet, or NULL. */
+struct socket *find_pending_connection(const struct socket *server) {
   struct socket *oldest = NULL;
   for (int i = 0; i < socket_slot_count; i++) {
     struct socket *candidate = &sockets[i];
-    if (candidate->stage != ARRIVED || candidate->local.sin_port != server->local.sin_port) continue;
+    if (candidate->stage != PENDING || candidate->local.sin_port != server->local.sin_port) continue;
     if (oldest == NULL || candidate->id < oldest->id) oldest = candidate;
   }
   return oldest;
@@ -114,6 +116,7 @@ int take_error(struct socket *socket) {
   return error;
 }
 
+/** Asks the simulator to connect the socket. It answers with an `open` or a `reset` record. */
 void request_connection(struct socket *socket, struct sockaddr_in peer) {
   char text[INET_ADDRSTRLEN];
   inet_ntop(AF_INET, &peer.sin_addr, text, sizeof text);
@@ -130,19 +133,19 @@ void request_connection(struct socket *socket, struct sockaddr_in peer) {
 static void accept_peer(int id, int port, char *address) {
   char byte = 0, *peer_port = strchr(address, ' ');
   *peer_port++ = 0;
-  struct socket *server = find_server(port);
+  struct socket *server = find_listener(port);
   if (server == NULL || write(server->tracer_end, &byte, 1) != 1) {
     add_record("reset", id, 0, 0);
     return;
   }
   struct socket *socket = add_socket();
-  socket->stage = ARRIVED;
+  socket->stage = PENDING;
   socket->id = id;
   socket->local = (struct sockaddr_in){ .sin_port = htons(port), .sin_addr.s_addr = own_address };
   socket->remote = (struct sockaddr_in){ .sin_port = htons(atoi(peer_port)), .sin_addr.s_addr = inet_addr(address) };
 }
 
-/** Completes a connect: drains the filler with which `enter_connect` made the socket unwritable. */
+/** Completes a connect: drains the filler with which `before_connect` made the socket unwritable. */
 static void open_connection(struct socket *socket, int port) {
   char filler[65536];
   while (read(socket->tracer_end, filler, sizeof filler) > 0) continue;
@@ -155,19 +158,19 @@ static void open_connection(struct socket *socket, int port) {
  * closes the tracer's end without reading it.
  */
 static void reset_connection(struct socket *socket, int error) {
-  struct thread *owner = find_thread(socket->process);
-  int file = owner == NULL || socket->stage != OPEN ? 0 : duplicate_descriptor(owner, socket->descriptor);
+  struct thread *owner = find_thread(socket->pid);
+  int fd = owner == NULL || socket->stage != OPEN ? NO_FD : duplicate_descriptor(owner, socket->descriptor);
   char byte = 0;
-  if (file != 0) {
-    struct stat found;
+  if (fd != NO_FD) {
+    struct stat status;
     // The program may have closed the descriptor and reused its number for another file.
-    if (fstat(file, &found) == 0 && found.st_ino == socket->inode) send(file, &byte, 1, MSG_DONTWAIT | MSG_NOSIGNAL);
-    close(file);
+    if (fstat(fd, &status) == 0 && status.st_ino == socket->inode) send(fd, &byte, 1, MSG_DONTWAIT | MSG_NOSIGNAL);
+    close(fd);
   }
   close(socket->tracer_end);
-  socket->tracer_end = 0;
+  socket->tracer_end = NO_FD;
   socket->error = error;
-  socket->stage = socket->stage == ARRIVED ? UNUSED : FAILED;
+  socket->stage = socket->stage == PENDING ? UNUSED : FAILED;
 }
 
 static void apply_record(const char *kind, int id, int64_t number, char *bytes, size_t size) {
@@ -185,16 +188,17 @@ static void apply_record(const char *kind, int id, int64_t number, char *bytes, 
   else if (strcmp(kind, "sent") == 0) socket->send_window += number;
 }
 
-void apply_records(char *bytes, size_t size) {
+/** Applies the network records in the payload of a request. */
+void apply_network_records(char *bytes, size_t size) {
   for (char *end = bytes + size; bytes < end;) {
     char *kind = bytes, *rest = strchr(bytes, ' ');
     *rest = 0;
     int id = (int)strtol(rest + 1, &rest, 10);
     int64_t number = strtoll(rest, &rest, 10);
-    size_t count = strtoull(rest, &rest, 10);
-    apply_record(kind, id, number, rest + 1, count);
-    bytes = rest + 1 + count;
-    progress_count++;
+    size_t record_size = strtoull(rest, &rest, 10);
+    apply_record(kind, id, number, rest + 1, record_size);
+    bytes = rest + 1 + record_size;
+    recheck_parked_threads();
   }
 }
 
@@ -222,8 +226,8 @@ static bool deliver_input(struct socket *socket) {
 
 /** Whether the program has closed the socket, and not only shut down its writing side. */
 static bool is_closed(struct socket *socket) {
-  struct pollfd end = { socket->tracer_end, 0, 0 };
-  return poll(&end, 1, 0) > 0 && end.revents & (POLLHUP | POLLERR);
+  struct pollfd request = { socket->tracer_end, 0, 0 };
+  return poll(&request, 1, 0) > 0 && request.revents & (POLLHUP | POLLERR);
 }
 
 /** Tells the simulator that the program has stopped writing to a socket, or has closed it. */
@@ -240,7 +244,7 @@ static void end_output(struct socket *socket, bool was_reset) {
 static bool collect_output(struct socket *socket) {
   char bytes[65536];
   bool has_read = false;
-  // Nothing to forward: the pair holds only the filler of `enter_connect`, or the output has ended.
+  // Nothing to forward: the pair holds only the filler of `before_connect`, or the output has ended.
   if (socket->stage == CONNECTING || socket->has_output_ended) {
     if (is_closed(socket)) end_output(socket, false);
     return false;
@@ -260,13 +264,14 @@ static bool collect_output(struct socket *socket) {
   return has_read;
 }
 
+/** Moves pending data between the socket pairs and the simulator. Returns whether any was moved. */
 bool transfer_socket_data(void) {
   bool has_moved = false;
   for (int i = 0; i < socket_slot_count; i++) {
-    if (sockets[i].tracer_end <= 0) continue;
+    if (sockets[i].tracer_end == NO_FD) continue;
     if (sockets[i].stage == OPEN && deliver_input(&sockets[i])) has_moved = true;
     if (collect_output(&sockets[i])) has_moved = true;
   }
-  if (has_moved) progress_count++;
+  if (has_moved) recheck_parked_threads();
   return has_moved;
 }

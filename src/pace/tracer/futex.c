@@ -9,6 +9,9 @@
 #include <linux/futex.h>
 #include <time.h>
 
+/** What a wait returns when it is woken. */
+enum { WOKEN = 0 };
+
 /** The decoded arguments of a call. */
 struct futex_call {
   uint64_t address, second_address;
@@ -16,21 +19,21 @@ struct futex_call {
   int operation, command;
   /** For a wait: the expected word. For a wake: how many threads to wake at most. */
   uint32_t value;
-  /** For a wait: the address of the timeout, or 0. For a wake: how many threads to wake or requeue next. */
+  /** A wait's timeout (an address, or 0), or how many threads to wake at, or move to, `second_address`. */
   uint64_t timeout_or_count;
   /** Depending on the command: a bitset, the expected word, or the code of FUTEX_WAKE_OP. */
   uint32_t value3;
 };
 
-static struct futex_call decode_call(const struct registers *call) {
+static struct futex_call decode_call(const struct registers *registers) {
   return (struct futex_call){
-    .address = call->arg1,
-    .operation = (int)call->arg2,
-    .command = (int)call->arg2 & FUTEX_CMD_MASK,
-    .value = (uint32_t)call->arg3,
-    .timeout_or_count = call->arg4,
-    .second_address = call->arg5,
-    .value3 = (uint32_t)call->arg6,
+    .address = registers->arg1,
+    .operation = (int)registers->arg2,
+    .command = (int)registers->arg2 & FUTEX_CMD_MASK,
+    .value = (uint32_t)registers->arg3,
+    .timeout_or_count = registers->arg4,
+    .second_address = registers->arg5,
+    .value3 = (uint32_t)registers->arg6,
   };
 }
 
@@ -52,41 +55,39 @@ static enum action wait_on_futex(struct thread *thread, struct futex_call call) 
       deadline -= read_clock(call.operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
     if (deadline <= now) return finish_call(thread, -ETIMEDOUT);
   }
-  park(thread, deadline, -ETIMEDOUT);
+  park_until(thread, deadline, -ETIMEDOUT);
   thread->wait.futex = call.address;
   thread->wait.mask = call.command == FUTEX_WAIT_BITSET ? call.value3 : FUTEX_BITSET_MATCH_ANY;
   thread->wait.is_shared = !(call.operation & FUTEX_PRIVATE_FLAG);
   return STAY_STOPPED;
 }
 
-static struct thread *find_longest_waiter(pid_t process, uint64_t address, uint32_t mask) {
-  struct thread *first = NULL;
-  for (int i = 0; i < thread_slot_count; i++) {
-    struct thread *thread = &threads[i];
-    if (thread->tid == 0 || thread->state != WAITING || thread->process != process) continue;
+static struct thread *find_longest_waiter(pid_t pid, uint64_t address, uint32_t mask) {
+  struct thread *longest_waiter = NULL;
+  for_each_thread(thread) {
+    if (thread->state != PARKED || thread->pid != pid) continue;
     if (thread->wait.futex != address || !(thread->wait.mask & mask)) continue;
-    if (first == NULL || thread->wait.sequence < first->wait.sequence) first = thread;
+    if (longest_waiter == NULL || thread->wait.sequence < longest_waiter->wait.sequence) longest_waiter = thread;
   }
-  return first;
+  return longest_waiter;
 }
 
 /**
  * Shared futexes are matched by virtual address, which a fork preserves. A shared wake wakes every waiter on
  * that address in other processes. Spurious wakeups are harmless, since waiters recheck the word.
  */
-static void wake_other_processes(pid_t process, uint64_t address) {
-  for (int i = 0; i < thread_slot_count; i++) {
-    struct thread *thread = &threads[i];
-    if (thread->tid == 0 || thread->state != WAITING || thread->process == process) continue;
-    if (thread->wait.futex == address && thread->wait.is_shared) wake_thread(thread, 0);
+static void wake_other_processes(pid_t pid, uint64_t address) {
+  for_each_thread(thread) {
+    if (thread->state != PARKED || thread->pid == pid) continue;
+    if (thread->wait.futex == address && thread->wait.is_shared) wake_thread(thread, WOKEN);
   }
 }
 
 static int wake_futex(struct thread *caller, uint64_t address, uint32_t mask, int max_count) {
   int woken_count = 0;
   struct thread *waiter;
-  while (woken_count < max_count && (waiter = find_longest_waiter(caller->process, address, mask)) != NULL) {
-    wake_thread(waiter, 0);
+  while (woken_count < max_count && (waiter = find_longest_waiter(caller->pid, address, mask)) != NULL) {
+    wake_thread(waiter, WOKEN);
     woken_count++;
   }
   return woken_count;
@@ -96,7 +97,7 @@ static int requeue_futex(struct thread *caller, uint64_t from, uint64_t to, int 
   int moved_count = 0;
   struct thread *waiter;
   while (from != to && moved_count < max_count &&
-         (waiter = find_longest_waiter(caller->process, from, FUTEX_BITSET_MATCH_ANY)) != NULL) {
+         (waiter = find_longest_waiter(caller->pid, from, FUTEX_BITSET_MATCH_ANY)) != NULL) {
     waiter->wait.futex = to;
     moved_count++;
   }
@@ -128,12 +129,13 @@ static bool apply_wake_op(struct thread *thread, uint64_t address, uint32_t code
 /** Returns from a wake, and yields half of the time. Some races need the woken thread to run first. */
 static enum action finish_wake(struct thread *thread, int woken_count) {
   finish_call(thread, woken_count);
-  if (woken_count == 0 || next_random(SCHEDULE) & 1) return CONTINUE;
+  if (woken_count == 0 || next_random(SCHEDULE_STREAM) & 1) return CONTINUE;
   thread->state = READY;
   return STAY_STOPPED;
 }
 
-enum action enter_futex(struct thread *thread) {
+/** Parks the thread for a wait. Any other command first updates memory and other processes, then wakes. */
+enum action emulate_futex(struct thread *thread) {
   const struct futex_call call = decode_call(&thread->call);
   if (call.command == FUTEX_WAIT || call.command == FUTEX_WAIT_BITSET) return wait_on_futex(thread, call);
   if (call.command == FUTEX_CMP_REQUEUE && read_word(thread, call.address) != call.value3)
@@ -141,7 +143,7 @@ enum action enter_futex(struct thread *thread) {
   const int max_count = (int)call.value, second_max_count = (int)call.timeout_or_count;
   uint32_t mask = call.command == FUTEX_WAKE_BITSET ? call.value3 : FUTEX_BITSET_MATCH_ANY;
   bool wakes_second = call.command == FUTEX_WAKE_OP && apply_wake_op(thread, call.second_address, call.value3);
-  if (!(call.operation & FUTEX_PRIVATE_FLAG)) wake_other_processes(thread->process, call.address);
+  if (!(call.operation & FUTEX_PRIVATE_FLAG)) wake_other_processes(thread->pid, call.address);
   switch (call.command) {
   case FUTEX_WAKE:
   case FUTEX_WAKE_BITSET:
@@ -161,11 +163,13 @@ enum action enter_futex(struct thread *thread) {
   }
 }
 
-/** The kernel clears a word when a thread exits (CLONE_CHILD_CLEARTID), but cannot wake emulated waiters. */
-void wake_changed_futexes(pid_t process) {
-  for (int i = 0; i < thread_slot_count; i++) {
-    struct thread *thread = &threads[i];
-    if (thread->tid == 0 || thread->state != WAITING || thread->process != process || !thread->wait.futex) continue;
-    if (read_word(thread, thread->wait.futex) != decode_call(&thread->call).value) wake_thread(thread, 0);
+/**
+ * Called when a thread exits: wakes the waiters whose word has changed. The kernel clears a word then
+ * (CLONE_CHILD_CLEARTID), but cannot wake emulated waiters.
+ */
+void wake_changed_futexes(pid_t pid) {
+  for_each_thread(thread) {
+    if (thread->state != PARKED || thread->pid != pid || !thread->wait.futex) continue;
+    if (read_word(thread, thread->wait.futex) != decode_call(&thread->call).value) wake_thread(thread, WOKEN);
   }
 }

@@ -1,16 +1,13 @@
 /**
  * Patches a program after execve. The kernel passes the vDSO (vdso(7)) and 16 random bytes through the
- * auxiliary vector (getauxval(3)). This file replaces both: with a vDSO that reads virtual time, and with
- * seeded bytes.
+ * auxiliary vector (getauxval(3)). They are replaced by a vDSO that reads virtual time, and by seeded bytes.
  */
-#define _GNU_SOURCE
 #include "tracer.h"
 
 #include <elf.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
-#include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
@@ -18,21 +15,22 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "../vdso/place.h"
+#include "../vdso/addresses.h"
 
-/** Embeds the shared object built from ../vdso, which is linked to run at CODE_ADDRESS. */
-__asm__(".section .rodata\n.balign 4096\nimage_start: .incbin \"" VDSO "\"\nimage_end: .byte 0\n.text");
-extern const char image_start[], image_end[];
+/** Embeds the shared object built from ../vdso, which is linked to run at VDSO_ADDRESS. */
+__asm__(".section .rodata\n.balign 4096\nvdso_start: .incbin \"" VDSO "\"\nvdso_end: .byte 0\n.text");
+extern const char vdso_start[], vdso_end[];
 
 /** A memory file with the shared clock in its first page, followed by the vDSO. */
-static int image_fd;
+static int clock_fd;
 
+/** Creates the virtual clock, in memory that every process of the program will map. */
 void create_clock(nanoseconds epoch) {
-  size_t size = image_end - image_start;
-  image_fd = memfd_create("clock", MFD_CLOEXEC);
-  if (ftruncate(image_fd, CLOCK_SIZE) == 0 && pwrite(image_fd, image_start, size, CLOCK_SIZE) == (ssize_t)size)
-    virtual_clock = mmap(NULL, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED, image_fd, 0);
-  if (virtual_clock == NULL || virtual_clock == MAP_FAILED) end_program("memory", 0);
+  size_t size = vdso_end - vdso_start;
+  clock_fd = memfd_create("clock", MFD_CLOEXEC);
+  if (ftruncate(clock_fd, CLOCK_SIZE) == 0 && pwrite(clock_fd, vdso_start, size, CLOCK_SIZE) == (ssize_t)size)
+    virtual_clock = mmap(NULL, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED, clock_fd, 0);
+  if (virtual_clock == NULL || virtual_clock == MAP_FAILED) end_program("memory-limit", 0);
   virtual_clock->epoch = epoch;
 }
 
@@ -43,14 +41,16 @@ static void run_to_next_stop(struct thread *thread, int request) {
   while (waitpid(thread->tid, &status, __WALL) < 0 && errno == EINTR) continue;
 }
 
+/** Makes a stopped thread execute a system call. The call must be one that the filter lets through. */
 int64_t inject_call(struct thread *thread, int number, uint64_t arg1, uint64_t arg2, uint64_t arg3, uint64_t arg4,
                     uint64_t arg5, uint64_t arg6) {
   struct registers before, call;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &before);
-  long code = ptrace(PTRACE_PEEKTEXT, thread->tid, before.rip, 0);
+  long saved_instruction = ptrace(PTRACE_PEEKTEXT, thread->tid, before.rip, 0);
   // Temporarily overwrite the next instruction with `syscall` (0f 05), and single-step it.
-  ptrace(PTRACE_POKETEXT, thread->tid, before.rip, (code & ~0xffffl) | 0x050f);
+  ptrace(PTRACE_POKETEXT, thread->tid, before.rip, (saved_instruction & ~0xffffl) | 0x050f);
   call = before;
+  // Keeps the kernel from restarting the call that the thread is stopped in.
   call.number = NO_CALL;
   // `syscall` reads the number from the register that later holds the result.
   call.result = number;
@@ -58,7 +58,7 @@ int64_t inject_call(struct thread *thread, int number, uint64_t arg1, uint64_t a
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
   run_to_next_stop(thread, PTRACE_SINGLESTEP);
   ptrace(PTRACE_GETREGS, thread->tid, 0, &call);
-  ptrace(PTRACE_POKETEXT, thread->tid, before.rip, code);
+  ptrace(PTRACE_POKETEXT, thread->tid, before.rip, saved_instruction);
   ptrace(PTRACE_SETREGS, thread->tid, 0, &before);
   return call.result;
 }
@@ -68,32 +68,36 @@ static bool map_clock(struct thread *thread) {
   struct registers registers;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
   char path[64] = { 0 };
-  snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), image_fd);
+  snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), clock_fd);
   // Scratch space below the stack and its red zone.
   uint64_t path_address = registers.rsp - 512;
   write_memory(thread->tid, path_address, path, sizeof path);
-  int64_t file = inject_call(thread, SYS_open, path_address, O_RDWR, 0, 0, 0, 0);
-  if (file < 0) return false;
-  uint64_t size = image_end - image_start;
-  const int fixed = MAP_FIXED_NOREPLACE;
-  int64_t clock = inject_call(thread, SYS_mmap, CLOCK_ADDRESS, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED | fixed, file, 0);
-  int64_t code = inject_call(thread, SYS_mmap, CODE_ADDRESS, size, PROT_READ | PROT_EXEC, MAP_PRIVATE | fixed, file, CLOCK_SIZE);
-  inject_call(thread, SYS_close, file, 0, 0, 0, 0, 0);
-  return clock == CLOCK_ADDRESS && code == CODE_ADDRESS;
+  int64_t fd = inject_call(thread, SYS_open, path_address, O_RDWR, 0, 0, 0, 0);
+  if (fd < 0) return false;
+  uint64_t size = vdso_end - vdso_start;
+  const int shared = MAP_SHARED | MAP_FIXED_NOREPLACE, private = MAP_PRIVATE | MAP_FIXED_NOREPLACE;
+  int64_t clock_address = inject_call(thread, SYS_mmap, CLOCK_ADDRESS, CLOCK_SIZE, PROT_READ | PROT_WRITE, shared, fd, 0);
+  int64_t vdso_address = inject_call(thread, SYS_mmap, VDSO_ADDRESS, size, PROT_READ | PROT_EXEC, private, fd, CLOCK_SIZE);
+  inject_call(thread, SYS_close, fd, 0, 0, 0, 0, 0);
+  return clock_address == CLOCK_ADDRESS && vdso_address == VDSO_ADDRESS;
 }
 
 /** Finds the auxiliary vector. The initial stack holds argc, argv, NULL, envp, NULL, and then the vector. */
 static uint64_t find_auxv(struct thread *thread) {
   struct registers registers;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
-  uint64_t argc = 0, pointer = 1, address = registers.rsp;
+  uint64_t argc = 0, pointer, address = registers.rsp;
   read_memory(thread->tid, address, &argc, sizeof argc);
   // Skip argc, argv and its NULL, then scan past the NULL that ends envp.
-  for (address += (argc + 2) * sizeof pointer; pointer != 0; address += sizeof pointer)
+  address += (argc + 2) * sizeof pointer;
+  do {
     if (!read_memory(thread->tid, address, &pointer, sizeof pointer)) return 0;
+    address += sizeof pointer;
+  } while (pointer != 0);
   return address;
 }
 
+/** Called after execve. Maps the virtual clock into the program, and seeds its AT_RANDOM bytes. */
 void prepare_program(struct thread *thread) {
   // Advance from the exec event to the return of execve.
   run_to_next_stop(thread, PTRACE_SYSCALL);
@@ -106,7 +110,7 @@ void prepare_program(struct thread *thread) {
     if (entry.a_type == AT_RANDOM) fill_randomly(thread, entry.a_un.a_val, 16);
     if (entry.a_type != AT_SYSINFO_EHDR) continue;
     // Without a vDSO the program falls back to system calls, which are slower but return the same time.
-    entry = is_mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { CODE_ADDRESS } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };
+    entry = is_mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { VDSO_ADDRESS } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };
     write_memory(thread->tid, address, &entry, sizeof entry);
   }
 }

@@ -11,9 +11,8 @@ struct limits limits;
 static nanoseconds step_start_time;
 /** The CPU time of all processes at the first check of this step; -1 until then. */
 static nanoseconds initial_cpu_time;
-/**
- * A step may overrun its time limit by this factor if the program got little CPU time, as on a busy machine.
- */
+static bool is_timer_armed;
+/** A step may overrun its time by this factor if the program got little CPU time, as on a busy machine. */
 enum { BUSY_FACTOR = 3 };
 enum { CHECK_INTERVAL_MICROSECONDS = 50000 };
 
@@ -23,27 +22,24 @@ static nanoseconds real_time(void) {
   return now.tv_sec * SECOND + now.tv_nsec;
 }
 
-static bool is_checking;
-
 /** Does nothing. The signal only has to interrupt the tracer's blocking call. */
-static void on_alarm(int signal) {
-  (void)signal;
-}
+static void on_alarm(int) {}
 
 static void set_limit_checks(bool is_enabled) {
   const struct timeval period = { 0, is_enabled ? CHECK_INTERVAL_MICROSECONDS : 0 };
   const struct itimerval interval = { period, period };
-  is_checking = is_enabled;
+  is_timer_armed = is_enabled;
   setitimer(ITIMER_REAL, &interval, NULL);
 }
 
+/** Starts timing a step. From then on, SIGALRM periodically interrupts the tracer to check the limits. */
 void begin_step(void) {
   const struct sigaction action = { .sa_handler = on_alarm };
   // Install the handler in the first step. Without SA_RESTART, the signal interrupts blocking calls.
   if (step_start_time == 0) sigaction(SIGALRM, &action, NULL);
   step_start_time = real_time();
   initial_cpu_time = -1;
-  if (!is_checking) set_limit_checks(true);
+  if (!is_timer_armed) set_limit_checks(true);
 }
 
 void stop_limit_checks(void) {
@@ -54,10 +50,10 @@ void stop_limit_checks(void) {
  * Returns the private resident bytes of a process, and raises `*max_shared` to its shared bytes, so that
  * shared memory is counted only once. See /proc/pid/statm in proc(5).
  */
-static uint64_t private_memory_of(pid_t process, uint64_t *max_shared) {
+static uint64_t private_memory_of(pid_t pid, uint64_t *max_shared) {
   char path[64];
   unsigned long pages = 0, shared = 0;
-  snprintf(path, sizeof path, "/proc/%d/statm", process);
+  snprintf(path, sizeof path, "/proc/%d/statm", pid);
   FILE *file = fopen(path, "re");
   if (file == NULL) return 0;
   if (fscanf(file, "%*u %lu %lu", &pages, &shared) != 2) pages = shared = 0;
@@ -68,27 +64,29 @@ static uint64_t private_memory_of(pid_t process, uint64_t *max_shared) {
 }
 
 /** See clock_getcpuclockid(3). */
-static nanoseconds processor_time_of(pid_t process) {
+static nanoseconds cpu_time_of(pid_t pid) {
   clockid_t clock;
   struct timespec cpu_time;
-  if (clock_getcpuclockid(process, &clock) != 0 || clock_gettime(clock, &cpu_time) != 0) return 0;
+  if (clock_getcpuclockid(pid, &clock) != 0 || clock_gettime(clock, &cpu_time) != 0) return 0;
   return cpu_time.tv_sec * SECOND + cpu_time.tv_nsec;
 }
 
+/** Called on each SIGALRM during a step. Kills the program if it exceeds a limit or the simulator is gone. */
 void check_limits(void) {
   if (is_simulator_gone()) _exit(0);
-  unblock_output();
+  // A thread that is blocked on a full pipe would otherwise run into the time limit.
+  unblock_stdout_writer();
   uint64_t memory = 0, shared = 0;
   nanoseconds cpu_time = 0;
   // Measure each process once, at its main thread.
-  for (int i = 0; i < thread_slot_count; i++)
-    if (threads[i].tid != 0 && threads[i].tid == threads[i].process) {
-      memory += private_memory_of(threads[i].process, &shared);
-      cpu_time += processor_time_of(threads[i].process);
+  for_each_thread(thread)
+    if (thread->tid == thread->pid) {
+      memory += private_memory_of(thread->pid, &shared);
+      cpu_time += cpu_time_of(thread->pid);
     }
-  if (memory + shared > limits.memory) end_program("memory", limits.memory);
+  if (memory + shared > limits.memory) end_program("memory-limit", limits.memory);
   if (initial_cpu_time < 0) initial_cpu_time = cpu_time;
   const nanoseconds elapsed = real_time() - step_start_time;
-  const bool is_cpu_bound = cpu_time - initial_cpu_time > limits.step / 2;
-  if (elapsed > limits.step * (is_cpu_bound ? 1 : BUSY_FACTOR)) end_program("time", limits.step);
+  const bool is_cpu_bound = cpu_time - initial_cpu_time > limits.step_time / 2;
+  if (elapsed > limits.step_time * (is_cpu_bound ? 1 : BUSY_FACTOR)) end_program("time-limit", limits.step_time);
 }

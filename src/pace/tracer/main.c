@@ -4,10 +4,10 @@
  * A fork server that starts one tracer per program on behalf of the simulator, whose process id is PARENT.
  * Forking this small process is much faster than forking the simulator.
  *
- * Each order describes a program (see `read_request` in program.c). After the reply, the simulator opens the
- * new tracer's pipes through /proc, and then sends an empty order so that this process closes its copies.
+ * Each request from the simulator describes a program (see `enum field` in program.c). This server answers by
+ * publishing the new tracer's pipes: it moves them to fixed descriptors, which the simulator opens through
+ * /proc. The simulator then sends an empty request, so that this process closes its copies.
  */
-#define _GNU_SOURCE
 #include "tracer.h"
 
 #include <fcntl.h>
@@ -26,22 +26,22 @@ static void die_with_parent(pid_t parent) {
 
 /** Forks a tracer for the request, and publishes the simulator's ends of its pipes. */
 static void start_tracer(char *request, size_t size) {
-  int orders[2], replies[2];
+  int requests[2], replies[2];
   pid_t parent = getpid();
-  if (pipe2(orders, O_CLOEXEC) != 0 || pipe2(replies, O_CLOEXEC) != 0) _exit(1);
+  if (pipe2(requests, O_CLOEXEC) != 0 || pipe2(replies, O_CLOEXEC) != 0) _exit(1);
   pid_t child = fork();
   if (child == 0) {
     die_with_parent(parent);
     // Unlike this server, the tracer waits for its children.
     signal(SIGCHLD, SIG_DFL);
-    close(orders[1]);
+    close(requests[1]);
     close(replies[0]);
-    use_pipes(orders[0], replies[1]);
-    trace_program(request, size);
+    use_pipes(requests[0], replies[1]);
+    trace_program(request, size); // Never returns.
   }
-  close(orders[0]);
+  close(requests[0]);
   close(replies[1]);
-  publish_pipes(orders[1], replies[0]);
+  publish_pipes(requests[1], replies[0]);
 }
 
 /** Replies with the kind `ready`, and no detail or output. */
@@ -60,14 +60,14 @@ int main(int argc, char **argv) {
   signal(SIGPIPE, SIG_IGN);
   // Have the kernel reap the tracers.
   signal(SIGCHLD, SIG_IGN);
-  int orders[2], replies[2];
-  if (pipe2(orders, O_CLOEXEC) != 0 || pipe2(replies, O_CLOEXEC) != 0) return 1;
-  use_pipes(orders[0], replies[1]);
-  publish_pipes(orders[1], replies[0]);
-  nanoseconds now;
-  while (read_order(&now)) {
+  int requests[2], replies[2];
+  if (pipe2(requests, O_CLOEXEC) != 0 || pipe2(replies, O_CLOEXEC) != 0) return 1;
+  use_pipes(requests[0], replies[1]);
+  publish_pipes(requests[1], replies[0]);
+  nanoseconds ignored_time;
+  while (read_request(&ignored_time)) {
     size_t size;
-    char *request = take_input(&size);
+    char *request = take_pending_input(&size);
     if (size == 0) {
       close_published_pipes();
       continue;

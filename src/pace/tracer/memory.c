@@ -1,5 +1,4 @@
 /** Reads and writes the memory of the traced program. */
-#define _GNU_SOURCE
 #include "tracer.h"
 
 #include <string.h>
@@ -15,6 +14,7 @@ bool write_memory(pid_t tid, uint64_t address, const void *from, size_t size) {
   return process_vm_writev(tid, &local, 1, &remote, 1, 0) == (ssize_t)size;
 }
 
+/** Reads a NUL-terminated string and returns its length, or `capacity` if it is too long or unreadable. */
 size_t read_string(pid_t tid, uint64_t address, char *to, size_t capacity) {
   const size_t PAGE = 4096;
   for (size_t size = 0; size < capacity;) {
@@ -29,7 +29,8 @@ size_t read_string(pid_t tid, uint64_t address, char *to, size_t capacity) {
   return capacity;
 }
 
-uint64_t below_stack(const struct thread *thread) {
+/** Returns an address for scratch data in the program: below the thread's stack and its red zone. */
+uint64_t scratch_address(const struct thread *thread) {
   // The x86-64 ABI lets a function use the 128 bytes below its stack pointer, so stay well clear of them.
   const uint64_t distance = 512, alignment = 16;
   return (thread->call.rsp - distance) & ~(alignment - 1);

@@ -1,5 +1,7 @@
-/** The tracer's main loop: starts the program, then runs one step for each order from the simulator. */
-#define _GNU_SOURCE
+/**
+ * The tracer's main loop: starts the program, then runs one step for each request from the simulator. A step
+ * delivers input, runs the program until all of its threads wait, and replies with the output.
+ */
 #include "tracer.h"
 
 #include <arpa/inet.h>
@@ -21,11 +23,12 @@ static const nanoseconds MAX_CLOCK_LEAD = 100000;
 /** Carries errno from the child to the tracer if execvp fails. */
 static int exec_error_pipe[2];
 
+/** Replies with the reason for the end (see ../describe-end.ts), then exits, which kills the program. */
 _Noreturn void end_program(const char *reason, int64_t detail) {
   int error;
   // The pipe has data only if execvp failed.
   if (read(exec_error_pipe[0], &error, sizeof error) == sizeof error) {
-    reason = "start";
+    reason = "start-failed";
     detail = error;
   }
   send_reply(reason, detail);
@@ -35,12 +38,12 @@ _Noreturn void end_program(const char *reason, int64_t detail) {
 
 static void raise_oom_score(void) {
   // If the machine runs out of memory, the kernel should kill this program first; see proc_pid_oom_score_adj(5).
-  int file = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
-  if (file >= 0 && write(file, "1000", 4) == 4) close(file);
+  int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
+  if (fd >= 0 && write(fd, "1000", 4) == 4) close(fd);
 }
 
 /** Runs in the forked child: waits until it is traced, sets up the process, and executes the program. */
-static _Noreturn void become_program(char **command, int gate) {
+static _Noreturn void exec_program(char **command, int gate) {
   char byte;
   // `gate` carries no data. The read returns when the tracer has attached or died.
   while (read(gate, &byte, 1) < 0 && errno == EINTR) continue;
@@ -53,7 +56,7 @@ static _Noreturn void become_program(char **command, int gate) {
   setrlimit(RLIMIT_STACK, &stack);
   // Disable address randomization, since behavior may depend on the order of pointers.
   personality(ADDR_NO_RANDOMIZE);
-  // The fork server ignores SIGPIPE, which the program would inherit.
+  // main.c ignores SIGPIPE, which the program would inherit.
   signal(SIGPIPE, SIG_DFL);
   raise_oom_score();
   install_filter();
@@ -68,21 +71,22 @@ static void start_program(char **command) {
   int gate[2];
   create_streams();
   pid_t parent = getpid();
-  if (pipe2(gate, O_CLOEXEC) != 0 || pipe2(exec_error_pipe, O_CLOEXEC | O_NONBLOCK) != 0) end_program("start", errno);
+  if (pipe2(gate, O_CLOEXEC) != 0 || pipe2(exec_error_pipe, O_CLOEXEC | O_NONBLOCK) != 0) end_program("start-failed", errno);
   pid_t child = fork();
-  if (child < 0) end_program("start", errno);
+  if (child < 0) end_program("start-failed", errno);
   if (child == 0) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
+    // The tracer may have died before the line above took effect.
     if (getppid() != parent) _exit(0);
     close(gate[1]);
-    become_program(command, gate[0]);
+    exec_program(command, gate[0]);
   }
   const long options = PTRACE_O_EXITKILL | PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEEXEC |
                        PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK;
   if (ptrace(PTRACE_SEIZE, child, 0, options) != 0) {
     int error = errno;
     kill(child, SIGKILL);
-    end_program("trace", error);
+    end_program("ptrace-failed", error);
   }
   struct thread *first = add_thread(child);
   first->virtual_id = assign_virtual_id(child);
@@ -109,15 +113,18 @@ enum field {
   FIRST_VARIABLE,
 };
 
-/** Configures the tracer from a start request, and returns the program's argv. */
-static char **read_request(char *request, size_t size) {
+/**
+ * Applies a start request to this process (network, environment, seed, clock, limits, standard error and
+ * working directory), which the program inherits or is traced with. Returns the program's argv.
+ */
+static char **apply_start_request(char *request, size_t size) {
   size_t field_count = 0;
   for (size_t i = 0; i < size; i++) field_count += request[i] == 0;
   // One allocation holds both NULL-terminated lists: all fields, and then argv.
   char **fields = calloc(2 * field_count + 2, sizeof *fields), **command = fields + field_count + 1;
   for (size_t i = 0; i < field_count; i++, request += strlen(request) + 1) fields[i] = request;
   own_address = *fields[IP_ADDRESS] == 0 ? 0 : inet_addr(fields[IP_ADDRESS]);
-  if (has_network()) create_names(fields[HOSTS_FILE]);
+  if (has_network()) create_virtual_files(fields[HOSTS_FILE]);
   size_t variable_count = strtoull(fields[VARIABLE_COUNT], NULL, 10);
   environ = calloc(variable_count + 1, sizeof *environ);
   memcpy(environ, fields + FIRST_VARIABLE, variable_count * sizeof *environ);
@@ -127,27 +134,29 @@ static char **read_request(char *request, size_t size) {
   create_clock(strtoll(fields[EPOCH], NULL, 10));
   limits.memory = strtoull(fields[MEMORY_LIMIT], NULL, 10);
   limits.output = strtoull(fields[OUTPUT_LIMIT], NULL, 10);
-  limits.step = strtoll(fields[STEP_LIMIT], NULL, 10);
-  int errors = open(fields[STDERR_PATH], O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
-  if (errors < 0 || dup2(errors, STDERR_FILENO) < 0 || chdir(fields[WORKING_DIRECTORY]) != 0) end_program("place", errno);
+  limits.step_time = strtoll(fields[STEP_LIMIT], NULL, 10);
+  int stderr_fd = open(fields[STDERR_PATH], O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
+  if (stderr_fd < 0 || dup2(stderr_fd, STDERR_FILENO) < 0 || chdir(fields[WORKING_DIRECTORY]) != 0)
+    end_program("open-failed", errno);
   return command;
 }
 
 /** Delivers pending input and collects output. Returns true if that may have unblocked a thread. */
 static bool transfer_io(void) {
-  bool was_output_full = empty_output_pipe();
-  return (!has_network() ? feed_input() : transfer_socket_data()) || was_output_full;
+  bool was_output_full = collect_stdout();
+  return (!has_network() ? feed_stdin() : transfer_socket_data()) || was_output_full;
 }
 
+/** Starts the program that the request describes, and serves the simulator until either of them ends. */
 _Noreturn void trace_program(char *request, size_t size) {
-  char **command = read_request(request, size);
+  char **command = apply_start_request(request, size);
   virtual_clock->limit = MAX_CLOCK_LEAD;
   begin_step();
   start_program(command);
   // The initial reply tells the simulator that the program has started.
   send_reply("wait", 0);
   nanoseconds now;
-  while (read_order(&now)) {
+  while (read_request(&now)) {
     // The clock of the program may be ahead already, and must not go back.
     if (now > virtual_clock->now) virtual_clock->now = now;
     virtual_clock->limit = now + MAX_CLOCK_LEAD;
@@ -156,8 +165,8 @@ _Noreturn void trace_program(char *request, size_t size) {
     nanoseconds deadline;
     if (has_network()) {
       size_t payload_size;
-      char *bytes = take_input(&payload_size);
-      apply_records(bytes, payload_size);
+      char *bytes = take_pending_input(&payload_size);
+      apply_network_records(bytes, payload_size);
     }
     // Moving data may unblock threads, so repeat until nothing moves.
     do {

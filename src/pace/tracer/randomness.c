@@ -3,8 +3,8 @@
 
 #include <errno.h>
 
-enum { STREAM_COUNT = IDS + 1 };
-/** One state per `enum stream`, so that an extra thread does not change what `getrandom` returns. */
+enum { STREAM_COUNT = ID_STREAM + 1 };
+/** One state per stream, so that an extra thread does not change what `getrandom` returns. */
 static uint64_t states[STREAM_COUNT];
 
 void seed_randomness(uint64_t seed) {
@@ -14,7 +14,7 @@ void seed_randomness(uint64_t seed) {
 }
 
 /** SplitMix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014). */
-uint64_t next_random(enum stream stream) {
+uint64_t next_random(enum random_stream stream) {
   uint64_t bits = states[stream] += 0x9e3779b97f4a7c15;
   bits = (bits ^ bits >> 30) * 0xbf58476d1ce4e5b9;
   bits = (bits ^ bits >> 27) * 0x94d049bb133111eb;
@@ -25,7 +25,7 @@ void fill_randomly(struct thread *thread, uint64_t address, uint64_t size) {
   uint64_t bits[512];
   while (size > 0) {
     uint64_t chunk_size = size < sizeof bits ? size : sizeof bits;
-    for (uint64_t i = 0; i * 8 < chunk_size; i++) bits[i] = next_random(BYTES);
+    for (uint64_t i = 0; i * 8 < chunk_size; i++) bits[i] = next_random(BYTE_STREAM);
     if (!write_memory(thread->tid, address, bits, chunk_size)) return;
     address += chunk_size;
     size -= chunk_size;
@@ -33,7 +33,7 @@ void fill_randomly(struct thread *thread, uint64_t address, uint64_t size) {
 }
 
 /** getrandom(buffer, size, flags) */
-enum action get_random(struct thread *thread) {
+enum action emulate_getrandom(struct thread *thread) {
   const uint64_t buffer = thread->call.arg1, size = thread->call.arg2 < INT32_MAX ? thread->call.arg2 : INT32_MAX;
   // Probe the buffer, since `fill_randomly` does not report a bad address.
   char first_byte;

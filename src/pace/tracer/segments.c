@@ -2,31 +2,29 @@
  * System V shared memory (sysvipc(7)). Keys are global to the machine and segments outlive their creator, so
  * these handlers make each segment private and temporary.
  */
-#define _GNU_SOURCE
 #include "tracer.h"
 
-#include <sys/ptrace.h>
 #include <sys/shm.h>
 #include <sys/syscall.h>
 
-/**
- * shmget(key, size, flags): replaces the key with IPC_PRIVATE, so the segment is reachable only by its id.
- */
-enum action create_segment(struct thread *thread) {
+/** A system call fails with a result from -MAX_ERRNO to -1. */
+enum { MAX_ERRNO = 4095 };
+
+/** shmget(key, size, flags): replaces the key with IPC_PRIVATE, so only the segment's id leads to it. */
+enum action before_shmget(struct thread *thread) {
   struct registers call = thread->call;
   call.arg1 = IPC_PRIVATE;
-  ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
-  return STOP_AT_EXIT;
+  return run_modified_call(thread, &call);
 }
 
 /**
- * Exit of shmat(id, …): marks the segment for removal after its last detach. Linux still lets other processes
+ * After shmat(id, …): marks the segment for removal after its last detach. Linux still lets other processes
  * attach it by id; see shmctl(2).
  */
-enum action leave_attach(struct thread *thread, int64_t result) {
+enum action after_shmat(struct thread *thread, int64_t result) {
+  // Sets the registers for the return to the program, which `inject_call` preserves.
   finish_call(thread, result);
-  // Results from -4095 to -1 are errors. Anything else is an address.
-  if (result < 0 && result > -4096) return CONTINUE;
-  inject_call(thread, SYS_shmctl, thread->call.arg1, IPC_RMID, 0, 0, 0, 0);
+  const bool has_failed = result < 0 && result >= -MAX_ERRNO;
+  if (!has_failed) inject_call(thread, SYS_shmctl, thread->call.arg1, IPC_RMID, 0, 0, 0, 0);
   return CONTINUE;
 }

@@ -1,4 +1,8 @@
-/** The threads of the program, and the scheduler that chooses the next one. */
+/**
+ * The threads of the program, and the scheduler that chooses the next one. A thread whose system call cannot
+ * return yet is parked: it stays stopped until it is woken, its file is ready, or its virtual deadline
+ * passes.
+ */
 #include "tracer.h"
 
 #include <sys/ptrace.h>
@@ -7,9 +11,21 @@
 struct thread threads[MAX_THREADS];
 int thread_slot_count;
 struct thread *current_thread;
-// Starts at 1, so that a `seen_progress` of 0 always counts as outdated.
-uint64_t progress_count = 1;
+/**
+ * Counts the events that may have unblocked a thread: system calls, exits, timers and input. A parked thread
+ * is checked again only once this differs from its `seen_progress`.
+ */
+static uint64_t progress_count = 1;
+/** As a `seen_progress`, never equals `progress_count`, so the thread is checked at once. */
+enum { NEVER_CHECKED = 0 };
+enum { FREE_SLOT_TID = 0 };
 
+/** Has the scheduler check the parked threads again, after an event that may have unblocked one. */
+void recheck_parked_threads(void) {
+  progress_count++;
+}
+
+/** Returns NULL for an unknown thread. */
 struct thread *find_thread(pid_t tid) {
   for (int i = 0; i < thread_slot_count; i++)
     if (threads[i].tid == tid) return &threads[i];
@@ -17,25 +33,26 @@ struct thread *find_thread(pid_t tid) {
 }
 
 struct thread *add_thread(pid_t tid) {
-  struct thread *thread = find_thread(0);
-  if (thread == NULL && thread_slot_count == MAX_THREADS) end_program("threads", MAX_THREADS);
+  struct thread *thread = find_thread(FREE_SLOT_TID);
+  if (thread == NULL && thread_slot_count == MAX_THREADS) end_program("thread-limit", MAX_THREADS);
   if (thread == NULL) thread = &threads[thread_slot_count++];
-  *thread = (struct thread){ .tid = tid, .process = tid, .state = RUNNING };
+  *thread = (struct thread){ .tid = tid, .pid = tid, .state = RUNNING };
   return thread;
 }
 
 static void close_awaited_file(struct thread *thread) {
-  if (thread->wait.file > 0) close(thread->wait.file);
-  thread->wait.file = 0;
+  if (thread->wait.fd != NO_FD) close(thread->wait.fd);
+  thread->wait.fd = NO_FD;
 }
 
 void remove_thread(struct thread *thread) {
   if (thread->stat_fd > 0) close(thread->stat_fd);
   if (thread->pidfd > 0) close(thread->pidfd);
   close_awaited_file(thread);
-  thread->tid = 0;
+  thread->tid = FREE_SLOT_TID;
 }
 
+/** Makes the thread's current system call return `result`. At entry, this also skips the call. */
 enum action finish_call(struct thread *thread, int64_t result) {
   struct registers registers = thread->call;
   registers.number = NO_CALL;
@@ -45,17 +62,28 @@ enum action finish_call(struct thread *thread, int64_t result) {
   return CONTINUE;
 }
 
-/** The `syscall` instruction is two bytes long, so moving `rip` back by 2 executes it again. */
+/** Has the kernel run `call` in place of the thread's. The `after` handler must restore the registers. */
+enum action run_modified_call(struct thread *thread, const struct registers *call) {
+  ptrace(PTRACE_SETREGS, thread->tid, 0, call);
+  return STOP_AFTER_CALL;
+}
+
+/** Rewinds the thread so that it makes its current system call again when resumed. */
 void repeat_call(struct thread *thread) {
   struct registers registers = thread->call;
   // `syscall` reads the number from the register that later holds the result.
   registers.result = registers.number;
   registers.number = NO_CALL;
+  // The `syscall` instruction is two bytes long.
   registers.rip -= 2;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &registers);
 }
 
-enum action park(struct thread *thread, nanoseconds deadline, int64_t timeout_result) {
+/**
+ * Parks the thread. Unless it is woken, its call returns `timeout_result` at `deadline`. The caller may then
+ * set what else it waits for. stops.c marks it PARKED when it sees the returned STAY_STOPPED.
+ */
+enum action park_until(struct thread *thread, nanoseconds deadline, int64_t timeout_result) {
   static uint64_t next_sequence;
   thread->wait.deadline = deadline;
   thread->wait.timeout_result = timeout_result;
@@ -66,21 +94,44 @@ enum action park(struct thread *thread, nanoseconds deadline, int64_t timeout_re
   return STAY_STOPPED;
 }
 
+/** Parks the thread without a deadline. */
+enum action park_indefinitely(struct thread *thread) {
+  return park_until(thread, NEVER, 0);
+}
+
+/** Parks the thread, which retries its call after each event that may have unblocked it. */
+enum action park_and_retry(struct thread *thread) {
+  park_indefinitely(thread);
+  thread->wait.should_retry = true;
+  return STAY_STOPPED;
+}
+
+/** Parks a thread that blocked in the kernel and was interrupted there; see blocking.c. */
+enum action park_blocked_thread(struct thread *thread) {
+  park_and_retry(thread);
+  // Retry once right away, since the kernel may only have been waiting for something else, such as the disk.
+  const bool is_first_block = thread->blocked_progress != progress_count;
+  if (is_first_block) thread->wait.seen_progress = NEVER_CHECKED;
+  thread->blocked_progress = progress_count;
+  return STAY_STOPPED;
+}
+
+/** Makes a parked thread runnable, with `result` as the return value of its call. */
 void wake_thread(struct thread *thread, int64_t result) {
   close_awaited_file(thread);
   finish_call(thread, result);
   thread->state = READY;
 }
 
-static bool can_run(struct thread *thread) {
-  if (thread->tid == 0) return false;
+/** Whether the thread can run. Remembers a file that is not ready, so as not to poll it again in vain. */
+static bool poll_runnable(struct thread *thread) {
   if (thread->state == READY) return true;
-  if (thread->state != WAITING) return false;
+  if (thread->state != PARKED) return false;
   // Nothing has happened since the thread was last checked.
   if (thread->wait.seen_progress == progress_count) return false;
-  if (thread->wait.is_for_stdin) return has_input();
-  if (thread->wait.file == 0) return thread->wait.should_retry;
-  if (is_ready(thread->wait.file, thread->wait.events)) return true;
+  if (thread->wait.is_for_stdin) return is_stdin_readable();
+  if (thread->wait.fd == NO_FD) return thread->wait.should_retry;
+  if (is_ready(thread->wait.fd, thread->wait.events)) return true;
   thread->wait.seen_progress = progress_count;
   return false;
 }
@@ -89,32 +140,29 @@ static bool can_run(struct thread *thread) {
 static struct thread *choose_thread(void) {
   struct thread *chosen = NULL;
   uint64_t candidate_count = 0;
-  for (int i = 0; i < thread_slot_count; i++)
-    if (can_run(&threads[i]) && (candidate_count++ == 0 || next_random(SCHEDULE) % candidate_count == 0))
-      chosen = &threads[i];
+  for_each_thread(thread)
+    if (poll_runnable(thread) && (candidate_count++ == 0 || next_random(SCHEDULE_STREAM) % candidate_count == 0))
+      chosen = thread;
   return chosen;
 }
 
 static nanoseconds next_deadline(void) {
-  nanoseconds next = next_timer();
-  for (int i = 0; i < thread_slot_count; i++)
-    if (threads[i].tid != 0 && threads[i].state == WAITING && threads[i].wait.deadline < next)
-      next = threads[i].wait.deadline;
+  nanoseconds next = next_timer_deadline();
+  for_each_thread(thread)
+    if (thread->state == PARKED && thread->wait.deadline < next) next = thread->wait.deadline;
   return next;
 }
 
 static void expire_deadlines(void) {
   fire_timers();
-  for (int i = 0; i < thread_slot_count; i++) {
-    struct thread *thread = &threads[i];
-    if (thread->tid != 0 && thread->state == WAITING && thread->wait.deadline <= virtual_clock->now)
+  for_each_thread(thread)
+    if (thread->state == PARKED && thread->wait.deadline <= virtual_clock->now)
       wake_thread(thread, thread->wait.timeout_result);
-  }
 }
 
 /** Prepares a parked thread to retry its call, because the awaited event may have happened. */
 static void prepare_to_resume(struct thread *thread) {
-  if (thread->wait.is_for_stdin || thread->wait.file > 0) {
+  if (thread->wait.is_for_stdin || thread->wait.fd != NO_FD) {
     // The thread is still stopped at the entry of its call, which can now complete without blocking.
     close_awaited_file(thread);
     thread->idle_poll_count = 0;
@@ -126,15 +174,19 @@ static void prepare_to_resume(struct thread *thread) {
   if (!thread->may_block) repeat_call(thread);
 }
 
+/**
+ * Runs threads until all are parked, or the virtual clock has reached its limit. Returns the time at which
+ * the program must run next, or NEVER.
+ */
 nanoseconds run_until_idle(void) {
   while (virtual_clock->now <= virtual_clock->limit) {
     struct thread *thread = choose_thread();
     if (thread != NULL) {
-      if (thread->state == WAITING) prepare_to_resume(thread);
+      if (thread->state == PARKED) prepare_to_resume(thread);
       run_thread(thread);
       continue;
     }
-    // All threads are blocked. Jump to the next deadline, unless that lies beyond this step.
+    // All threads are parked. Jump to the next deadline, unless that lies beyond the limit.
     nanoseconds deadline = next_deadline();
     if (deadline > virtual_clock->limit) return deadline;
     if (deadline > virtual_clock->now) virtual_clock->now = deadline;

@@ -1,5 +1,4 @@
 /** Timers that send a signal: `alarm`, `setitimer` and `timer_create`. */
-#define _GNU_SOURCE
 #include "tracer.h"
 
 #include <errno.h>
@@ -17,12 +16,13 @@ static void send_signal(struct timer *timer, uint64_t expirations) {
   info.si_value.sival_ptr = (void *)timer->value;
   // The timer was created with SIGEV_NONE.
   if (timer->signal == 0) return;
+  // The kernel queues the signal, but only the tracer can wake a parked receiver.
   if (timer->tid == 0) {
-    syscall(SYS_rt_sigqueueinfo, timer->process, timer->signal, &info);
-    signal_process(timer->process, timer->signal);
+    syscall(SYS_rt_sigqueueinfo, timer->pid, timer->signal, &info);
+    wake_process_for_signal(timer->pid, timer->signal);
   } else {
-    syscall(SYS_rt_tgsigqueueinfo, timer->process, timer->tid, timer->signal, &info);
-    signal_thread(timer->tid, timer->signal);
+    syscall(SYS_rt_tgsigqueueinfo, timer->pid, timer->tid, timer->signal, &info);
+    wake_thread_for_signal(timer->tid, timer->signal);
   }
 }
 
@@ -31,22 +31,22 @@ static void send_alarm(struct timer *timer, uint64_t expirations) {
   send_signal(timer, expirations);
 }
 
-static bool is_alarm_of(const struct timer *timer, uint64_t process) {
-  return timer->on_expiry == send_alarm && timer->process == (pid_t)process;
+static bool is_alarm_of(const struct timer *timer, uint64_t pid) {
+  return timer->on_expiry == send_alarm && timer->pid == (pid_t)pid;
 }
 
 /** Returns the process's ITIMER_REAL timer, creating it on first use. */
 static struct timer *get_alarm_timer(struct thread *thread) {
-  struct timer *timer = find_timer(is_alarm_of, thread->process);
+  struct timer *timer = find_timer(is_alarm_of, thread->pid);
   if (timer == NULL) timer = add_timer(send_alarm);
-  if (timer == NULL) end_program("timers", MAX_TIMERS);
-  timer->process = thread->process;
+  if (timer == NULL) end_program("timer-limit", MAX_TIMERS);
+  timer->pid = thread->pid;
   timer->signal = SIGALRM;
   return timer;
 }
 
 /** alarm(seconds) */
-enum action set_alarm(struct thread *thread) {
+enum action emulate_alarm(struct thread *thread) {
   struct timer *timer = get_alarm_timer(thread);
   nanoseconds remaining = time_left(timer);
   set_timer(timer, (uint32_t)thread->call.arg1 * SECOND, 0);
@@ -67,7 +67,7 @@ static enum action finish_with_interval(struct thread *thread, uint64_t address,
 }
 
 /** setitimer(which, new, old). Timers that count CPU time never expire. */
-enum action set_interval(struct thread *thread) {
+enum action emulate_setitimer(struct thread *thread) {
   const uint64_t which = thread->call.arg1, new_address = thread->call.arg2, old_address = thread->call.arg3;
   if (which != ITIMER_REAL) return finish_with_interval(thread, old_address, 0, 0);
   struct timer *timer = get_alarm_timer(thread);
@@ -80,25 +80,25 @@ enum action set_interval(struct thread *thread) {
 }
 
 /** getitimer(which, value) */
-enum action get_interval(struct thread *thread) {
+enum action emulate_getitimer(struct thread *thread) {
   if (thread->call.arg1 != ITIMER_REAL) return finish_with_interval(thread, thread->call.arg2, 0, 0);
   struct timer *timer = get_alarm_timer(thread);
   return finish_with_interval(thread, thread->call.arg2, time_left(timer), timer->interval);
 }
 
 /** timer_create(clock, event, timer) */
-enum action create_timer(struct thread *thread) {
+enum action emulate_timer_create(struct thread *thread) {
   // The kernel's `struct sigevent`. C libraries do not expose the `tid` field.
   struct {
     uint64_t value;
-    int signal, notify, tid, rest[11];
+    int signal, notify, tid, padding[11];
   } event = { .signal = SIGALRM, .notify = SIGEV_SIGNAL };
   if (thread->call.arg2 != 0 && !read_memory(thread->tid, thread->call.arg2, &event, sizeof event))
     return finish_call(thread, -EFAULT);
   struct timer *timer = add_timer(send_signal);
   if (timer == NULL) return finish_call(thread, -EAGAIN);
   timer->clock = (int)thread->call.arg1;
-  timer->process = thread->process;
+  timer->pid = thread->pid;
   timer->signal = event.notify == SIGEV_NONE ? 0 : event.signal;
   // Without an event, the signal carries the id of the timer; see timer_create(2).
   timer->value = thread->call.arg2 == 0 ? (uint64_t)timer->number : event.value;
@@ -112,7 +112,7 @@ static bool has_number(const struct timer *timer, uint64_t number) {
 }
 
 /** timer_settime(timer, flags, new, old) */
-enum action start_timer(struct thread *thread) {
+enum action emulate_timer_settime(struct thread *thread) {
   struct timer *timer = find_timer(has_number, thread->call.arg1);
   if (timer == NULL) return finish_call(thread, -EINVAL);
   if (!write_itimerspec(thread, thread->call.arg4, timer)) return finish_call(thread, -EFAULT);
@@ -121,15 +121,15 @@ enum action start_timer(struct thread *thread) {
 }
 
 /** timer_gettime(timer, value) */
-enum action get_timer(struct thread *thread) {
+enum action emulate_timer_gettime(struct thread *thread) {
   struct timer *timer = find_timer(has_number, thread->call.arg1);
   if (timer == NULL) return finish_call(thread, -EINVAL);
   return finish_call(thread, write_itimerspec(thread, thread->call.arg2, timer) ? 0 : -EFAULT);
 }
 
 /** timer_delete(timer) */
-enum action delete_timer(struct thread *thread) {
+enum action emulate_timer_delete(struct thread *thread) {
   struct timer *timer = find_timer(has_number, thread->call.arg1);
-  if (timer != NULL) timer->on_expiry = NULL;
+  if (timer != NULL) remove_timer(timer);
   return finish_call(thread, timer == NULL ? -EINVAL : 0);
 }

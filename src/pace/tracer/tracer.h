@@ -1,10 +1,10 @@
 /**
- * Shared declarations of the tracer, which runs a program in virtual time under ptrace(2). The tracer
- * intercepts the system calls that read clocks, get random bytes or synchronize threads, and runs one thread
- * at a time. README.md gives an overview.
+ * Shared declarations of the tracer, which runs a program in virtual time under ptrace(2), one thread at a
+ * time. Functions are documented at their definitions, and ../README.md gives an overview.
  *
- * The simulator drives the tracer in steps: it sends an "order" (the current time, plus input), and the
- * tracer runs the program until all threads wait, then sends a reply with the output.
+ * The simulator drives the tracer in steps: it sends a request (the current time, plus input), and the tracer
+ * runs the program until all threads are parked, then replies with the output. A parked thread stays stopped
+ * in its system call until the tracer wakes it, so it waits in virtual time and not in the kernel.
  */
 #pragma once
 #include <netinet/in.h>
@@ -17,24 +17,26 @@
 
 typedef int64_t nanoseconds;
 static const nanoseconds SECOND = 1000000000, MILLISECOND = 1000000, MICROSECOND = 1000, NEVER = INT64_MAX;
+/** Marks an unset descriptor, so that zeroed memory holds none. 0 is the tracer's own standard input. */
+enum { NO_FD = 0 };
 
-enum state {
+enum thread_state {
   /** Executing until its next ptrace stop. */
   RUNNING,
   /** Stopped and runnable, waiting for the scheduler to pick it. */
   READY,
-  /** Stopped in a system call that cannot return yet. */
-  WAITING,
+  /** Parked in a system call that cannot return yet. */
+  PARKED,
   /** A main thread that exited before its siblings. The kernel reports its exit only after theirs. */
-  ENDED_EARLY,
+  EXITED_LEADER,
 };
 
 struct thread {
-  /** Real kernel ids. A `tid` of 0 marks an unused slot. */
-  pid_t tid, process, parent;
+  /** The real ids of the thread, its process and the parent process. A `tid` of 0 marks a free slot. */
+  pid_t tid, pid, parent_pid;
   /** The virtual thread id that the program sees. */
   int virtual_id;
-  enum state state;
+  enum thread_state state;
   /** The registers at the entry of the latest intercepted system call. */
   struct registers call;
   /** Whether the current call may block in the kernel. If so, the tracer polls the thread until it stops. */
@@ -43,7 +45,7 @@ struct thread {
   bool was_interrupted;
   /** The number of consecutive checks that found the thread asleep. */
   int asleep_check_count;
-  /** The value of `progress_count` when the thread was last found blocked in the kernel. */
+  /** The value of `progress_count` (see threads.c) when the thread was last found blocked in the kernel. */
   uint64_t blocked_progress;
   /** Whether the current call is a retry, in which case the deadline in `wait` still applies. */
   bool is_retry;
@@ -53,9 +55,9 @@ struct thread {
   pid_t vfork_child;
   /** Where to write the virtual id before the thread first runs (CLONE_CHILD_SETTID), or 0. */
   uint64_t id_address;
-  /** Cached descriptors of `/proc/…/stat` and of the process (pidfd_open(2)); 0 until opened. */
+  /** Cached descriptors of `/proc/…/stat` and of the process (pidfd_open(2)); NO_FD until opened. */
   int stat_fd, pidfd;
-  /** What the thread is blocked on while its state is WAITING. */
+  /** What the thread waits for while it is parked. */
   struct {
     /** At `deadline`, the call returns `timeout_result`. */
     nanoseconds deadline;
@@ -65,10 +67,10 @@ struct thread {
     uint32_t mask;
     /** Whether other processes may wake it (no FUTEX_PRIVATE_FLAG). */
     bool is_shared;
-    /** The tracer's duplicate of the awaited descriptor, or 0, and the poll(2) events to wait for. */
-    int file;
+    /** The tracer's duplicate of the awaited descriptor, or NO_FD, and the poll(2) events to wait for. */
+    int fd;
     short events;
-    /** Whether to retry the call after any progress, because the tracer cannot tell when it will succeed. */
+    /** Whether to retry the call after any event, because the tracer cannot tell when it will succeed. */
     bool should_retry;
     /** Whether the call reads standard input. */
     bool is_for_stdin;
@@ -88,55 +90,68 @@ enum { MAX_IDLE_POLLS = 32 };
 
 enum { MAX_THREADS = 1024 };
 extern struct thread threads[MAX_THREADS];
-/** The number of slots of `threads` that have ever been used. Loops over all threads stop there. */
+/** The number of slots of `threads` that have ever been used. */
 extern int thread_slot_count;
+/** Loops over the slots that are in use. */
+#define for_each_thread(name) \
+  for (struct thread *name = threads; name < threads + thread_slot_count; name++) \
+    if (name->tid != 0)
 /** The thread that the scheduler picked last. */
 extern struct thread *current_thread;
-/** Counts events that may have unblocked a thread. A parked thread is rechecked only after it has changed. */
-extern uint64_t progress_count;
 
 /** How to resume a thread after a stop: run freely, run until its system call returns, or not at all. */
-enum action { CONTINUE, STOP_AT_EXIT, STAY_STOPPED };
-/** Handlers for the entry of a system call, and for its exit with `result`. */
-typedef enum action enter_handler(struct thread *);
-typedef enum action leave_handler(struct thread *, int64_t result);
+enum action { CONTINUE, STOP_AFTER_CALL, STAY_STOPPED };
+/**
+ * Handlers run when a thread enters a system call, and when the call returns `result`. `emulate_x` replaces the
+ * call x, while `before_x` and `after_x` run around it. calls.c has the table.
+ */
+typedef enum action before_handler(struct thread *);
+typedef enum action after_handler(struct thread *, int64_t result);
 
 /* threads.c */
-/** Returns NULL for an unknown thread. A `tid` of 0 finds an unused slot. */
 struct thread *find_thread(pid_t tid);
 struct thread *add_thread(pid_t tid);
 void remove_thread(struct thread *thread);
-/** Makes the thread's current system call return `result`. At entry, this also skips the call. */
 enum action finish_call(struct thread *thread, int64_t result);
-/** Rewinds the thread so that it makes its current system call again when resumed. */
+enum action run_modified_call(struct thread *thread, const struct registers *call);
 void repeat_call(struct thread *thread);
-/** Blocks the thread in virtual time. Unless woken, its call returns `timeout_result` at `deadline`. */
-enum action park(struct thread *thread, nanoseconds deadline, int64_t timeout_result);
-/** Makes a parked thread runnable, with `result` as the return value of its call. */
+enum action park_until(struct thread *thread, nanoseconds deadline, int64_t timeout_result);
+enum action park_indefinitely(struct thread *thread);
+enum action park_and_retry(struct thread *thread);
+enum action park_blocked_thread(struct thread *thread);
+void recheck_parked_threads(void);
 void wake_thread(struct thread *thread, int64_t result);
-/** Runs threads until all are blocked or the step is over. Returns when the program must run next, or NEVER. */
 nanoseconds run_until_idle(void);
 
 /* stops.c */
 /** Whether any thread has run since the output was last read. */
 extern bool has_any_thread_run;
-/** Resumes a thread and handles ptrace stops until no thread is running. */
+void resume_thread(struct thread *thread, int request, int signal);
 void run_thread(struct thread *thread);
-/** Runs the new process up to its execve, and stops it before the program's first instruction. */
 void await_start(struct thread *first);
-/** Marks all threads of a dying process as running, so that the tracer waits for each of them to exit. */
-void expect_process_exit(pid_t process);
+before_handler stop_after_call;
+after_handler restore_arguments;
+
+/* blocking.c */
+pid_t wait_for_stop(int *status);
+
+/* lifecycle.c */
+/** Whether the first process has executed the program. */
+extern bool has_started;
+enum action add_child(struct thread *thread, bool is_vfork);
+enum action handle_exec(struct thread *thread);
+void end_thread(pid_t tid, int status);
+before_handler before_exit, before_exit_group;
 
 /* calls.c */
-struct call {
-  enter_handler *enter;
-  leave_handler *leave;
-  /** Whether the call is intercepted only for programs with a simulated network. */
-  bool needs_network;
+struct call_handlers {
+  before_handler *before;
+  after_handler *after;
+  /** Whether the call is intercepted only for servers, which are the programs with a simulated network. */
+  bool is_for_servers;
 };
 enum { CALL_TABLE_SIZE = 512 };
-extern const struct call calls[CALL_TABLE_SIZE];
-/** Installs the seccomp(2) filter that reports calls to the tracer. Child processes inherit it. */
+extern const struct call_handlers calls[CALL_TABLE_SIZE];
 void install_filter(void);
 
 /* clock.c */
@@ -150,60 +165,50 @@ struct clock {
 extern struct clock *virtual_clock;
 nanoseconds read_clock(int clock);
 nanoseconds read_timespec(struct thread *thread, uint64_t address);
-enter_handler get_clock, get_time_of_day, get_seconds, get_resource_usage, get_times, get_sysinfo;
-enter_handler sleep_relative, sleep_on_clock, yield;
-/** Writes the unslept time of an interrupted sleep to the `remaining` argument of the call. */
+before_handler emulate_clock_gettime, emulate_gettimeofday, emulate_time, emulate_getrusage, emulate_times;
+before_handler emulate_sysinfo, emulate_nanosleep, emulate_clock_nanosleep, emulate_sched_yield;
 void write_remaining_time(struct thread *thread);
-/** Briefly parks a busy-waiting thread, so that virtual time can advance. */
 enum action park_briefly(struct thread *thread, int64_t timeout_result);
 
 /* polls.c */
-enter_handler enter_poll, enter_epoll;
-leave_handler leave_poll;
-bool is_ready(int file, short events);
-/** Delays a call on a file until poll(2) reports one of `events`, so that it never blocks in the kernel. */
+before_handler before_poll, before_epoll;
+after_handler after_poll;
+bool is_ready(int fd, short events);
 enum action wait_for_file(struct thread *thread, short events);
-/** Duplicates a program's descriptor with pidfd_getfd(2). The caller closes it. Returns 0 on failure. */
-int duplicate_descriptor(struct thread *thread, int descriptor);
 
 /* futex.c */
-enter_handler enter_futex;
-/** Called when a thread exits: wakes the waiters whose futex word has changed. */
-void wake_changed_futexes(pid_t process);
+before_handler emulate_futex;
+void wake_changed_futexes(pid_t pid);
 
 /* files.c */
-/** Like fstat(2), for a descriptor of the program. Returns false if it is not open. */
-bool stat_descriptor(struct thread *thread, int descriptor, struct stat *file);
-/** Replaces the thread's call with an open(2) of one of the tracer's descriptors, through /proc. */
-enum action open_for_program(struct thread *thread, int file, int flags);
-enter_handler enter_read, enter_write, enter_writev, enter_receive, enter_send, enter_blocking;
+int duplicate_descriptor(struct thread *thread, int descriptor);
+bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status);
+enum action open_for_program(struct thread *thread, int fd, int flags);
+before_handler before_read, before_write, before_writev, before_receive, before_send, before_blocking_call;
 
-/* machine.c */
-/** Whether a file is a regular file in /proc or /sys, and so may expose the state of the real machine. */
-bool is_machine_file(const struct stat *file);
-enter_handler read_machine_file;
+/* proc_files.c */
+bool is_machine_file(const struct stat *status);
+before_handler read_machine_file;
 
 /* randomness.c */
-enum stream { BYTES, SCHEDULE, IDS };
+enum random_stream { BYTE_STREAM, SCHEDULE_STREAM, ID_STREAM };
 void seed_randomness(uint64_t seed);
-/** Returns the next 64 random bits of a stream. */
-uint64_t next_random(enum stream stream);
+uint64_t next_random(enum random_stream stream);
 void fill_randomly(struct thread *thread, uint64_t address, uint64_t size);
-enter_handler get_random;
+before_handler emulate_getrandom;
 
 /* ids.c */
-/** Assigns a virtual id to a new process or thread. */
 int assign_virtual_id(pid_t tid);
-/** Maps a real id to the virtual id that the program sees. Unknown ids map to themselves. */
 int to_virtual_id(pid_t tid);
-enter_handler get_process_id, get_thread_id, get_parent_id, get_affinity;
-enter_handler translate_ids, enter_kill, stop_at_exit, enter_exit, enter_exit_group;
-leave_handler leave_as_is, leave_with_id, leave_wait, leave_signal;
-/** Maps a virtual id to the real id. Unknown ids map to themselves. */
+before_handler emulate_getpid, emulate_gettid, emulate_getppid, translate_ids;
+after_handler return_virtual_id, after_wait;
 pid_t to_real_id(int id);
-/** Call these after sending a signal. They wake the parked thread that will receive it. */
-void signal_process(pid_t process, int signal);
-void signal_thread(pid_t tid, int signal);
+
+/* signals.c */
+before_handler before_kill;
+after_handler after_kill;
+void wake_process_for_signal(pid_t pid, int signal);
+void wake_thread_for_signal(pid_t tid, int signal);
 
 /* timers.c */
 struct timer {
@@ -216,55 +221,48 @@ struct timer {
   int pipe[2];
   uint64_t inode;
   /** For a signal timer: the receiver, the signal and its value. A `tid` of 0 means any thread. */
-  pid_t process, tid;
+  pid_t pid, tid;
   int signal;
   uint64_t value;
 };
 enum { MAX_TIMERS = 1024 };
-struct timer *add_timer(void (*on_expiry)(struct timer *, uint64_t));
-struct timer *find_timer(bool (*matches)(const struct timer *, uint64_t), uint64_t key);
-/** Starts a timer that expires after `delay`, and then at each interval. A `delay` of 0 stops it. */
+struct timer *add_timer(void (*on_expiry)(struct timer *timer, uint64_t expirations));
+void remove_timer(struct timer *timer);
+struct timer *find_timer(bool (*matches)(const struct timer *timer, uint64_t key), uint64_t key);
 void set_timer(struct timer *timer, nanoseconds delay, nanoseconds interval);
 nanoseconds time_left(const struct timer *timer);
-/** Writes the timer's `itimerspec` to `address` in the program, unless `address` is 0. */
 bool write_itimerspec(struct thread *thread, uint64_t address, const struct timer *timer);
-/** Arms the timer from the `itimerspec` in the third argument of the thread's call. */
 void arm_from_itimerspec(struct thread *thread, struct timer *timer, bool is_absolute);
-nanoseconds next_timer(void);
+nanoseconds next_timer_deadline(void);
 void fire_timers(void);
 
 /* timer_files.c, timer_signals.c */
-enter_handler create_timer_file, set_timer_file, get_timer_file;
-enter_handler set_alarm, set_interval, get_interval, create_timer, start_timer, get_timer, delete_timer;
+before_handler emulate_timerfd_create, emulate_timerfd_settime, emulate_timerfd_gettime;
+before_handler emulate_alarm, emulate_setitimer, emulate_getitimer;
+before_handler emulate_timer_create, emulate_timer_settime, emulate_timer_gettime, emulate_timer_delete;
 
 /* image.c */
 void create_clock(nanoseconds epoch);
-/** Called after execve. Maps the virtual clock into the program, and seeds its AT_RANDOM bytes. */
 void prepare_program(struct thread *thread);
-/** Makes a stopped thread execute a system call. The call must be one that the filter lets through. */
 int64_t inject_call(struct thread *thread, int number, uint64_t arg1, uint64_t arg2, uint64_t arg3, uint64_t arg4,
                     uint64_t arg5, uint64_t arg6);
 
 /* memory.c */
 bool read_memory(pid_t tid, uint64_t address, void *to, size_t size);
 bool write_memory(pid_t tid, uint64_t address, const void *from, size_t size);
-/** Reads a NUL-terminated string and returns its length, or `capacity` if it is too long or unreadable. */
 size_t read_string(pid_t tid, uint64_t address, char *to, size_t capacity);
-/** Returns an address for scratch data in the program: below the thread's stack and its red zone. */
-uint64_t below_stack(const struct thread *thread);
+uint64_t scratch_address(const struct thread *thread);
 
 /* limits.c */
 struct limits {
   /** In bytes: the resident memory of all processes together, and the standard output of one step. */
   uint64_t memory, output;
   /** The real time that one step may take. */
-  nanoseconds step;
+  nanoseconds step_time;
 };
 extern struct limits limits;
-/** Starts timing a step. From then on, SIGALRM periodically interrupts the tracer to check the limits. */
 void begin_step(void);
 void stop_limit_checks(void);
-/** Kills the program if it has exceeded a limit, and exits if the simulator is gone. */
 void check_limits(void);
 
 /* streams.c */
@@ -272,74 +270,59 @@ struct buffer {
   char *bytes;
   size_t size, capacity;
 };
-/** Grows a buffer by `size` bytes, and returns a pointer to the new bytes. */
 char *extend_buffer(struct buffer *buffer, size_t size);
-/** Appends a record to the next reply. The caller must write `size` bytes to the returned address. */
 char *add_record(const char *kind, int connection, int64_t number, size_t size);
-/** Creates the pipes for the program's standard input and output. */
 void create_streams(void);
-/** Called in the child: connects its standard input and output to the pipes. */
 void attach_streams(void);
-void add_input(const char *bytes, size_t size);
-/** Returns and clears the buffered order payload. Used when the payload is not standard input. */
-char *take_input(size_t *size);
-/** Writes as much buffered input as fits into the program's pipe. Returns whether anything was written. */
-bool feed_input(void);
-bool has_input(void);
-/** Handles a read(2) of standard input: parks the thread until input is available. */
-enter_handler read_input;
+void add_pending_input(const char *bytes, size_t size);
+char *take_pending_input(size_t *size);
+bool feed_stdin(void);
+bool is_stdin_readable(void);
+before_handler before_stdin_read;
 bool is_stdin(uint64_t inode);
 bool is_stdout(uint64_t inode);
 bool is_stderr(uint64_t inode);
-/**
- * Drains the output pipe in mid-step, in case a thread is blocked writing to it. No-op if the pipe is
- * non-blocking, because the program could then observe the real time at which it was drained.
- */
-void unblock_output(void);
-/** Drains the output pipe. Returns true if it was so full that a writer may have been waiting. */
-bool empty_output_pipe(void);
+void unblock_stdout_writer(void);
+bool collect_stdout(void);
 void add_output(pid_t tid, uint64_t address, uint64_t size);
-/** Replies to the latest order with a kind, a detail, and the program's output since the last reply. */
 void send_reply(const char *kind, int64_t detail);
 
 /* sockets.c */
-enter_handler enter_socket, enter_bind, enter_listen, enter_accept, enter_connect;
-enter_handler get_own_address, get_peer_address, get_option, set_option;
-leave_handler leave_socket, leave_accept;
+before_handler before_socket, before_bind, before_listen, before_accept, before_connect;
+before_handler before_getsockname, before_getpeername, before_getsockopt, before_setsockopt;
+after_handler after_socket, after_accept;
 
-/* names.c */
-/** Creates the virtual /etc/hosts, with the content `hosts`, and the virtual /etc/passwd. */
-void create_names(const char *hosts);
-enter_handler enter_open, enter_unlink, enter_chmod, bind_local, connect_local;
-leave_handler leave_bind;
+/* virtual_paths.c */
+void create_virtual_files(const char *hosts);
+before_handler before_open, before_unlink, before_chmod, before_unix_bind, before_unix_connect;
+after_handler after_bind;
 
 /* segments.c */
-enter_handler create_segment;
-leave_handler leave_attach;
+before_handler before_shmget;
+after_handler after_shmat;
 
 /* users.c */
 /** The content of the virtual /etc/passwd. */
 extern const char PASSWD_FILE[];
-enter_handler get_user;
-leave_handler leave_stat;
+before_handler emulate_getuid;
+after_handler after_stat;
 
 /* signal_files.c */
-enter_handler create_signal_file;
-/** Delivers a signal to a process's signalfd. Returns false if no signalfd accepts the signal. */
-bool put_into_signal_file(pid_t process, int signal);
+before_handler emulate_signalfd;
+bool queue_to_signalfd(pid_t pid, int signal);
 
 /* connections.c */
-enum stage { UNUSED, NEW, LISTENING, ARRIVED, CONNECTING, OPEN, FAILED };
-/** A socket of the program, or an incoming connection that it has not accepted yet (ARRIVED). */
+enum socket_stage { UNUSED, NEW, LISTENING, PENDING, CONNECTING, OPEN, FAILED };
+/** A socket of the program, or an incoming connection that it has not accepted yet (PENDING). */
 struct socket {
-  enum stage stage;
-  /** Identifies the connection in orders and replies. */
+  enum socket_stage stage;
+  /** Identifies the connection in requests and replies. */
   int id;
   /** The program's end of the socket pair: its inode, and the process and descriptor that first held it. */
   uint64_t inode;
-  pid_t process;
+  pid_t pid;
   int descriptor;
-  /** The tracer's end of the socket pair, or 0. */
+  /** The tracer's end of the socket pair, or NO_FD. */
   int tracer_end;
   struct sockaddr_in local, remote;
   /** The pending error (SO_ERROR), cleared when the program reads it. */
@@ -360,37 +343,28 @@ extern uint32_t own_address;
 bool has_network(void);
 struct socket *add_socket(void);
 struct socket *find_socket_by_inode(uint64_t inode);
-/** Returns the socket that listens on a port, or NULL. */
-struct socket *find_server(int port);
-/** Returns the oldest connection that `server` has not accepted yet, or NULL. */
-struct socket *find_arrived(const struct socket *server);
+struct socket *find_listener(int port);
+struct socket *find_pending_connection(const struct socket *server);
 int allocate_port(void);
 int take_error(struct socket *socket);
 void request_connection(struct socket *socket, struct sockaddr_in peer);
-/** Applies the network records in the payload of an order. */
-void apply_records(char *bytes, size_t size);
-/** Moves pending data between the socket pairs and the simulator. Returns whether any was moved. */
+void apply_network_records(char *bytes, size_t size);
 bool transfer_socket_data(void);
 
-/* orders.c */
-/** Switches to new pipes for reading orders and writing replies, closing the previous ones. */
-void use_pipes(int from, int to);
-/** Moves the simulator's ends of the pipes to well-known descriptors, where it opens them through /proc. */
-void publish_pipes(int orders_end, int replies_end);
+/* protocol.c */
+void use_pipes(int new_requests_fd, int new_replies_fd);
+void publish_pipes(int requests_end, int replies_end);
 void close_published_pipes(void);
-/** Blocks until an order arrives and buffers its payload. Returns false if the simulator closed the pipe. */
-bool read_order(nanoseconds *now);
-/** Whether the simulator has closed its end of the order pipe. */
+bool read_request(nanoseconds *now);
 bool is_simulator_gone(void);
-void write_reply(const char *from, size_t count);
+void write_reply(const char *bytes, size_t size);
 
-/* processor.c */
+/* cpu_affinity.c */
 /** The id of the simulator's process. */
 extern pid_t simulator_pid;
-/** Pins the tracer and all threads to the CPU that the simulator runs on. */
+before_handler emulate_sched_getaffinity;
 void pin_to_simulator_cpu(void);
 
 /* program.c */
 _Noreturn void trace_program(char *request, size_t size);
-/** Replies with the reason why the program ended, then exits, which kills the program. */
 _Noreturn void end_program(const char *reason, int64_t detail);

@@ -6,7 +6,6 @@
 #include "tracer.h"
 
 #include <linux/stat.h>
-#include <stddef.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -18,7 +17,7 @@ const char PASSWD_FILE[] = "root:x:0:0:root:/root:/bin/sh\n"
 enum { VIRTUAL_USER_ID = 1000 };
 
 /** getuid(), geteuid(), getgid() and getegid() */
-enum action get_user(struct thread *thread) {
+enum action emulate_getuid(struct thread *thread) {
   return finish_call(thread, VIRTUAL_USER_ID);
 }
 
@@ -33,10 +32,10 @@ static void replace_owner(struct thread *thread, uint64_t user_address, uint64_t
 }
 
 /**
- * Exit of stat(path, status), lstat, fstat, newfstatat(folder, path, status, flags) or statx(folder, path,
+ * After stat(path, status), lstat, fstat, newfstatat(folder, path, status, flags) or statx(folder, path,
  * flags, mask, status).
  */
-enum action leave_stat(struct thread *thread, int64_t result) {
+enum action after_stat(struct thread *thread, int64_t result) {
   const struct registers *call = &thread->call;
   if (result == 0 && call->number == SYS_statx) {
     replace_owner(thread, call->arg5 + offsetof(struct statx, stx_uid), call->arg5 + offsetof(struct statx, stx_gid));

@@ -1,25 +1,24 @@
 /**
  * A replacement for the kernel's vDSO. It runs inside the program, and reads virtual time from a page shared
- * with the tracer. Each read advances the clock slightly, so that a loop that polls the clock terminates.
- * Once the clock reaches `limit`, a real system call hands control to the tracer, so the simulation can catch
- * up.
+ * with the tracer. Each read advances the clock slightly, so that a loop that polls the clock terminates. At
+ * `limit`, a real system call hands control to the tracer, so that the simulation can catch up.
  */
 #include <stdint.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
 
-#include "place.h"
+#include "addresses.h"
 
-enum { READ_NANOSECONDS = 100, SECOND = 1000000000 };
+enum { NANOSECONDS_PER_READ = 100, NANOSECONDS_PER_SECOND = 1000000000 };
 
-/** Must match `struct clock` in tracer.h. */
+/** In nanoseconds: the virtual time, how far it may advance, and the wall-clock time at 0. As in tracer.h. */
 struct clock {
   int64_t now, limit, epoch;
 };
 static volatile struct clock *const virtual_clock = (struct clock *)CLOCK_ADDRESS;
-/** Must match UPTIME in tracer/clock.c. */
-static const int64_t uptime = 1000000000000;
+/** The initial value of the monotonic clocks. Must match UPTIME in tracer/clock.c. */
+static const int64_t uptime = 1000L * NANOSECONDS_PER_SECOND;
 
 static long call_kernel(long number, long a, long b) {
   long result;
@@ -29,7 +28,7 @@ static long call_kernel(long number, long a, long b) {
 
 /** Advances the clock and stores the new time in `*now`. Returns 0 instead if that would pass the limit. */
 static int advance_clock(int64_t *now) {
-  *now = virtual_clock->now + READ_NANOSECONDS;
+  *now = virtual_clock->now + NANOSECONDS_PER_READ;
   if (*now > virtual_clock->limit) return 0;
   virtual_clock->now = *now;
   return 1;
@@ -42,8 +41,8 @@ int __vdso_clock_gettime(int clock, struct timespec *time) {
                      clock == CLOCK_BOOTTIME;
   if ((!is_wall_clock && !is_monotonic) || !advance_clock(&now)) return call_kernel(SYS_clock_gettime, clock, (long)time);
   now += is_wall_clock ? virtual_clock->epoch : uptime;
-  time->tv_sec = now / SECOND;
-  time->tv_nsec = now % SECOND;
+  time->tv_sec = now / NANOSECONDS_PER_SECOND;
+  time->tv_nsec = now % NANOSECONDS_PER_SECOND;
   return 0;
 }
 
@@ -51,11 +50,12 @@ int __vdso_gettimeofday(struct timeval *time, void *zone) {
   int64_t now;
   if (zone != 0 || time == 0 || !advance_clock(&now)) return call_kernel(SYS_gettimeofday, (long)time, (long)zone);
   now += virtual_clock->epoch;
-  time->tv_sec = now / SECOND;
-  time->tv_usec = now % SECOND / 1000;
+  time->tv_sec = now / NANOSECONDS_PER_SECOND;
+  time->tv_usec = now % NANOSECONDS_PER_SECOND / 1000;
   return 0;
 }
 
+/** Left to the tracer, which intercepts the system call. */
 long __vdso_time(long *seconds) {
   return call_kernel(SYS_time, (long)seconds, 0);
 }

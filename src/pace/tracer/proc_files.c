@@ -3,7 +3,6 @@
  * content would differ between runs and machines. The numbers match those that clock.c reports for
  * getrusage(2) and sysinfo(2).
  */
-#define _GNU_SOURCE
 #include "tracer.h"
 
 #include <errno.h>
@@ -15,7 +14,7 @@
 #include <unistd.h>
 
 /** The resident and mapped memory reported for every process. */
-enum { RESIDENT_PAGES = 16384, MAPPED_PAGES = 262144 };
+enum { RESIDENT_PAGES = 16384, MAPPED_PAGES = 262144, PAGE_BYTES = 4096 };
 
 /** Kernel settings that servers check at startup, with values that trigger no warnings. */
 static const struct {
@@ -27,12 +26,13 @@ static const struct {
   { "/sys/devices/system/clocksource/clocksource0/current_clocksource", "tsc\n" },
 };
 
-bool is_machine_file(const struct stat *file) {
+/** Whether a file is a regular file in /proc or /sys, and so may expose the state of the real machine. */
+bool is_machine_file(const struct stat *status) {
   static dev_t proc_device, sys_device;
   struct stat root;
   if (proc_device == 0 && stat("/proc", &root) == 0) proc_device = root.st_dev;
   if (sys_device == 0 && stat("/sys", &root) == 0) sys_device = root.st_dev;
-  return (file->st_dev == proc_device || file->st_dev == sys_device) && S_ISREG(file->st_mode);
+  return (status->st_dev == proc_device || status->st_dev == sys_device) && S_ISREG(status->st_mode);
 }
 
 /** Returns the length of the text, or -1 if `path` is not in `settings`. */
@@ -53,11 +53,12 @@ static int format_proc_file(const char *name, int id, char *text, size_t capacit
   if (strcmp(name, "stat") == 0)
     // Fields 14, 23 and 24 of proc_pid_stat(5) are the user time in 1/100 s, mapped bytes and resident pages.
     return snprintf(text, capacity, "%d (program) R 1 %d %d 0 -1 0 0 0 0 0 %ld 0 0 0 20 0 1 0 0 %ld %d 18446744073709551615\n", id, id, id,
-                    now / (SECOND / 100), (long)MAPPED_PAGES * 4096, RESIDENT_PAGES);
+                    now / (SECOND / 100), (long)MAPPED_PAGES * PAGE_BYTES, RESIDENT_PAGES);
   if (strcmp(name, "statm") == 0)
     return snprintf(text, capacity, "%d %d 0 0 0 %d 0\n", MAPPED_PAGES, RESIDENT_PAGES, RESIDENT_PAGES);
   if (strcmp(name, "loadavg") == 0) return snprintf(text, capacity, "0.00 0.00 0.00 1/1 1\n");
   if (strcmp(name, "uptime") == 0) return snprintf(text, capacity, "%ld.00 0.00\n", read_clock(CLOCK_MONOTONIC) / SECOND);
+  // These list the real memory usage of each mapping, so they are left empty.
   if (strcmp(name, "smaps") == 0 || strcmp(name, "smaps_rollup") == 0) return 0;
   if (strcmp(name, "meminfo") != 0) return -1;
   struct sysinfo info;
@@ -87,14 +88,15 @@ enum action read_machine_file(struct thread *thread) {
   const uint64_t buffer = thread->call.arg2, requested_size = thread->call.arg3;
   char text[1024];
   int text_size = format_machine_file(thread, descriptor, text, sizeof text);
-  int file = text_size < 0 ? 0 : duplicate_descriptor(thread, descriptor);
-  if (file == 0) return CONTINUE;
+  if (text_size < 0) return CONTINUE;
+  int tracer_fd = duplicate_descriptor(thread, descriptor);
+  if (tracer_fd == NO_FD) return CONTINUE;
   // The offset of the real file keeps the position in the fake text between reads.
-  off_t offset = lseek(file, 0, SEEK_CUR);
+  off_t offset = lseek(tracer_fd, 0, SEEK_CUR);
   size_t remaining = offset < text_size ? text_size - offset : 0;
   size_t size = remaining < requested_size ? remaining : requested_size;
-  lseek(file, offset + (off_t)size, SEEK_SET);
-  close(file);
+  lseek(tracer_fd, offset + (off_t)size, SEEK_SET);
+  close(tracer_fd);
   bool was_written = write_memory(thread->tid, buffer, text + offset, size) || size == 0;
   return finish_call(thread, was_written ? (int64_t)size : -EFAULT);
 }
