@@ -2,17 +2,11 @@ import type { TraceIndex } from '../check/trace/trace-index.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { ClientHistory } from './client-history.ts';
 
-/**
- * The argument of every function in `CHECKER_FUNCTIONS`: a finished run, and the result that is expected of
- * it.
- */
+/** The argument of every function in `CHECKER_FUNCTIONS`: a finished run, and the expected result. */
 export interface CheckerInput {
   readonly scenario: Scenario;
   readonly trace: TraceIndex;
   readonly clients: ClientHistory;
-  /**
-   * The expected result: `holds`, `broken`, or a checker-specific value such as a consistency model or a
-   * limit.
-   */
+  /** `holds`, `broken`, or a checker-specific value such as a consistency model or a limit. */
   readonly wanted: string;
 }

@@ -1,7 +1,4 @@
-/**
- * Builds the Jepsen-style history of a run: the operations as the clients saw them, for the consistency
- * checkers.
- */
+/** Builds the Jepsen-style history of a run: the operations as clients saw them, for the checkers. */
 import type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 import type { History, Operation as HistoryOperation } from '../check/history/history.ts';
 import { HistoryBuilder } from '../check/history/history-builder.ts';
@@ -16,12 +13,12 @@ import type { RareEvent } from '../trace/event.ts';
  * The data model of a history: read/write registers (`register`), or keys that are created and deleted
  * (`kv`). All keys of a scenario use the same model.
  */
-export type HistoryFamily = 'register' | 'kv';
+export type HistoryModel = 'register' | 'kv';
 
 const REGISTER_VERBS: readonly Operation['kind'][] = ['read', 'put', 'cas'];
 
 /** Returns `register` if the scenario only uses read, put and compare-and-set, and `kv` otherwise. */
-export function chooseHistoryFamily({ workload, acts }: Scenario): HistoryFamily {
+export function chooseHistoryFamily({ workload, acts }: Scenario): HistoryModel {
   const usesRegisterVerbs = acts.every(
     (act) => act.kind !== 'request' || REGISTER_VERBS.includes(act.operation.kind),
   );
@@ -65,7 +62,7 @@ const CHAR_CODE_A = 'a'.charCodeAt(0);
  * guarantees nothing, so it is recorded with an unknown result and flagged as `sloppy`.
  */
 export class ClientHistory {
-  readonly #family: HistoryFamily;
+  readonly #model: HistoryModel;
   readonly #builder = new HistoryBuilder();
   readonly #pendingCalls = new Map<number, PendingCall>();
   /** How many processes each client has used. A client that is still on its first process has no entry. */
@@ -73,13 +70,11 @@ export class ClientHistory {
   /** For each history event, the trace event that it came from. */
   readonly #traceEvents: RareEvent[] = [];
 
-  constructor(family: HistoryFamily) {
-    this.#family = family;
+  constructor(model: HistoryModel) {
+    this.#model = model;
   }
 
-  /**
-   * Adds a trace event. Returns the resulting history event, or undefined if clients do not see the event.
-   */
+  /** Adds an event of the run. Returns the resulting history event, or undefined if clients do not see it. */
   add(event: RareEvent): HistoryEvent | undefined {
     const historyEvent = this.#translate(event);
     if (historyEvent === undefined) return undefined;
@@ -100,7 +95,7 @@ export class ClientHistory {
 
   /** Returns a copy that contains only the operations matching `predicate`. */
   filter(predicate: (operation: Operation) => boolean): ClientHistory {
-    const filtered = new ClientHistory(this.#family);
+    const filtered = new ClientHistory(this.#model);
     for (const event of this.#traceEvents)
       if (event.kind !== 'requested' || predicate(event.operation)) filtered.add(event);
     return filtered;
@@ -123,6 +118,7 @@ export class ClientHistory {
   buildClientSessions(): History {
     const history = this.history();
     const firstProcessByClient = new Map<string, number>();
+    // `processes` lists the process names, and `process` holds an index into it for each operation.
     const firstProcessOf = history.processes.map((name, processIndex) => {
       // Processes 3, 3b and 3c all belong to client 3.
       const client = typeof name === 'number' ? `${name}` : name.replace(/^(\d+)[a-z]+$/, '$1');
@@ -135,7 +131,7 @@ export class ClientHistory {
   }
 
   /** Returns the trace events that start and end the given operations, in trace order. */
-  findRunEvents(operations: readonly HistoryOperation[]): readonly RareEvent[] {
+  findTraceEvents(operations: readonly HistoryOperation[]): readonly RareEvent[] {
     const indexes = operations.flatMap(({ call, return: end }) => (end === undefined ? [call] : [call, end]));
     return indexes.sort((a, b) => a - b).map((index) => must(this.#traceEvents[index], 'event', index));
   }
@@ -166,8 +162,7 @@ export class ClientHistory {
     const { process, operation, client } = call;
     const readValue = operation.kind === 'read' ? getReadValue(outcome) : undefined;
     const isSloppy = outcome.kind === 'ok' && operation.kind !== 'read' && operation.sloppy === true;
-    // In Jepsen's terms, `info` means that the operation may still take effect, so its process can start no
-    // other.
+    // In Jepsen, `info` means that the operation may still take effect, so its process can start no other.
     if (outcome.kind === 'unknown' || isSloppy) {
       if (client !== undefined) this.#processCounts.set(client, (this.#processCounts.get(client) ?? 1) + 1);
       const end = this.#createEvent('info', process, operation, tick);
@@ -178,7 +173,7 @@ export class ClientHistory {
       return this.#createEvent('fail', process, operation, tick);
     const end = this.#createEvent('ok', process, operation, tick);
     // A register that was never written holds null, whereas a missing key has no value.
-    if (readValue === undefined || (readValue === null && this.#family === 'kv')) return end;
+    if (readValue === undefined || (readValue === null && this.#model === 'kv')) return end;
     return { value: readValue, ...end };
   }
 
@@ -192,10 +187,10 @@ export class ClientHistory {
   }
 
   #toVerb({ kind }: Operation): Verb {
-    if (kind === 'read') return this.#family === 'register' ? 'read' : 'get';
-    if (kind === 'put') return this.#family === 'register' ? 'write' : 'put';
-    const expectedFamily = kind === 'cas' ? 'register' : 'kv';
-    assert(this.#family === expectedFamily, 'an operation of the other family in a history:', kind);
+    if (kind === 'read') return this.#model === 'register' ? 'read' : 'get';
+    if (kind === 'put') return this.#model === 'register' ? 'write' : 'put';
+    const expectedModel = kind === 'cas' ? 'register' : 'kv';
+    assert(this.#model === expectedModel, 'an operation of the other family in a history:', kind);
     return kind;
   }
 }

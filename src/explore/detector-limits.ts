@@ -8,16 +8,12 @@ import { maxRemovalTicks } from '../core/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../core/profiles.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
 import { getLinkFault, getLinks } from '../scenario/faults/link-faults.ts';
-import type { LinkSet } from '../scenario/faults/links/link-rule.ts';
 import { separates } from '../scenario/faults/links/partition.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/node-ids.ts';
 
 const MAX_SMALL_CLUSTER_SIZE = 25;
-/**
- * Gossip rounds that a heartbeat needs to reach every node of a small cluster. Larger clusters get log2(size)
- * extra rounds.
- */
+/** Gossip rounds in which a heartbeat reaches all of a small cluster. Larger ones get log2(size) more. */
 const BASE_GOSSIP_ROUNDS = 5;
 
 /**
@@ -34,10 +30,13 @@ export function getRemovalDeadlineTicks(scenario: Scenario): number {
   const clusterSize = scenario.hosts.length;
   if (settings.detector === 'swim')
     return maxRemovalTicks(settings, clusterSize, canAllConfirmFailure(scenario));
-  let rounds = BASE_GOSSIP_ROUNDS;
-  if (clusterSize > MAX_SMALL_CLUSTER_SIZE)
-    for (let reachedCount = 1; reachedCount < clusterSize; reachedCount *= 2) rounds += 1;
-  return removeAfterTicks + rounds * gossipIntervalTicks;
+  const extraRounds = clusterSize > MAX_SMALL_CLUSTER_SIZE ? countDoublings(clusterSize) : 0;
+  return removeAfterTicks + (BASE_GOSSIP_ROUNDS + extraRounds) * gossipIntervalTicks;
+}
+
+/** Returns log2(size), rounded up, in exact integer arithmetic. */
+function countDoublings(size: number): number {
+  return 32 - Math.clz32(size - 1);
 }
 
 /** Whether all other nodes can confirm a failure: only one host ever fails, and packets arrive in time. */
@@ -61,7 +60,7 @@ function canAllConfirmFailure(scenario: Scenario): boolean {
  * - Any other fault counts if it affects packets from the member or to the observer, since gossip takes many paths.
  * - A delay only counts if it is at least as long as the suspicion timeout (for SWIM, the probe timeout).
  */
-export function createLinkExcuse(
+export function createFaultExcusePredicate(
   scenario: Scenario,
 ): (fault: LinkFaultInterval, observer: number, member: number) => boolean {
   const faultByKey = new Map<string, LinkFault>();
@@ -71,24 +70,18 @@ export function createLinkExcuse(
   const { detector, suspectAfterTicks, probeTimeoutTicks } = resolveSettings(scenario);
   const minSilenceTicks = detector === 'swim' ? probeTimeoutTicks : suspectAfterTicks;
   const hostCount = scenario.hosts.length;
-  return ({ fault, from, groups }, observer, member) => {
-    const sender = hostNumber(member, hostCount);
-    const receiver = hostNumber(observer, hostCount);
-    if (groups !== undefined) return separates({ groups, oneWay: false }, sender, receiver);
-    const linkFault = faultByKey.get(createKey(fault, from));
-    // The only traced fault that is missing from the scenario is packet loss on all links.
-    return linkFault === undefined || mayDelayHeartbeats(linkFault, sender, receiver, minSilenceTicks);
+  return ({ fault: faultId, from: installTick, groups }, observer, member) => {
+    const memberHost = hostNumber(member, hostCount);
+    const observerHost = hostNumber(observer, hostCount);
+    // Only the trace of a partition has `groups`.
+    if (groups !== undefined) return separates({ groups, oneWay: false }, memberHost, observerHost);
+    const fault = faultByKey.get(createKey(faultId, installTick));
+    // Packet loss on all links is traced as a fault, but is no `install-fault` act.
+    if (fault === undefined) return true;
+    if (!getLinkFault(fault).canDelayHeartbeats(fault, minSilenceTicks)) return false;
+    if (fault.kind === 'partition') return separates({ ...fault, oneWay: false }, memberHost, observerHost);
+    // A side that is not given stands for all hosts.
+    const { from: senders, to: receivers } = getLinks(fault);
+    return (senders?.includes(memberHost) ?? true) || (receivers?.includes(observerHost) ?? true);
   };
-}
-
-function mayDelayHeartbeats(fault: LinkFault, from: number, to: number, minSilenceTicks: number): boolean {
-  if (!getLinkFault(fault).canDelayHeartbeats(fault, minSilenceTicks)) return false;
-  return fault.kind === 'partition'
-    ? separates({ ...fault, oneWay: false }, from, to)
-    : affectsLink(getLinks(fault), from, to);
-}
-
-/** Whether the link set includes links that leave `member` or that lead to `observer`. */
-function affectsLink({ from, to }: LinkSet, member: number, observer: number): boolean {
-  return (from?.includes(member) ?? true) || (to?.includes(observer) ?? true);
 }

@@ -3,10 +3,8 @@ import { MESSAGES } from '../trace/message.ts';
 import { NOTES } from '../trace/note.ts';
 import { RARE_EVENTS } from '../trace/rare-event.ts';
 
-/**
- * The high-volume event kinds, emitted for every packet, timer and disk write. The rest are in `RARE_EVENTS`.
- */
-const FREQUENT_EVENTS = [
+/** The high-volume kinds, emitted for every packet, timer and disk write. The rest are in `RARE_EVENTS`. */
+export const FREQUENT_EVENTS = [
   'sent',
   'dropped',
   'received',

@@ -1,7 +1,4 @@
-/**
- * Runs a scenario and fingerprints its failures, so that the shrinker can tell whether a smaller scenario
- * still fails in the same way.
- */
+/** Fingerprints the failures of a run, so that the shrinker can tell whether two runs fail alike. */
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { InvariantError } from '../lib/assert.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -33,9 +30,8 @@ export function findFailures(scenario: Scenario): readonly Failure[] {
 }
 
 /**
- * Calls `run`, and converts a failed assertion or a custom protocol error into a `Failure`. Other errors
- * propagate.
- * @returns undefined if `run` completes normally
+ * Calls `run` once, and returns the failed assertion or custom protocol error that aborts it, if any.
+ * @throws any other error
  */
 export function runUntilFailure(run: () => void): Failure | undefined {
   try {

@@ -1,6 +1,6 @@
 /**
  * Locates nondeterminism for the `verify` command, in two steps: `findDivergingRange` compares the digest
- * checkpoints of two runs to get a range of events, and `findDivergence` compares the events in that range.
+ * checkpoints of two runs to get a range of events, and `findDigestDivergence` compares the events in that range.
  */
 import type { Checkpoint } from '../trace/digest.ts';
 
@@ -35,17 +35,13 @@ export interface Divergence {
   readonly there: string | undefined;
 }
 
-/**
- * Returns the range between two checkpoints that contains the first difference, or undefined if the runs
- * match.
- */
+/** Returns the range between two checkpoints that holds the first difference; undefined if the runs match. */
 export function findDivergingRange(firstRun: RunDigests, secondRun: RunDigests): EventRange | undefined {
   if (firstRun.digest === secondRun.digest && firstRun.events === secondRun.events) return undefined;
   let lastMatchingEvent = 0;
-  const sharedCheckpointCount = Math.min(firstRun.checkpoints.length, secondRun.checkpoints.length);
-  for (let i = 0; i < sharedCheckpointCount; i += 1) {
-    const [firstCheckpoint, secondCheckpoint] = [firstRun.checkpoints[i], secondRun.checkpoints[i]];
-    if (firstCheckpoint === undefined || secondCheckpoint === undefined) break;
+  for (const [index, firstCheckpoint] of firstRun.checkpoints.entries()) {
+    const secondCheckpoint = secondRun.checkpoints[index];
+    if (secondCheckpoint === undefined) break;
     if (firstCheckpoint.digest !== secondCheckpoint.digest)
       return { from: lastMatchingEvent, to: firstCheckpoint.events };
     lastMatchingEvent = firstCheckpoint.events;
@@ -62,7 +58,7 @@ export function findDivergence(
   firstEvents: readonly DigestedEvent[],
   secondEvents: readonly DigestedEvent[],
 ): Divergence | undefined {
-  return findFirstDifference(firstEvents, secondEvents, ({ digest }) => digest);
+  return findFirstDifference(firstEvents, secondEvents, 'digest');
 }
 
 /**
@@ -73,21 +69,20 @@ export function findVisibleDivergence(
   firstEvents: readonly DigestedEvent[],
   secondEvents: readonly DigestedEvent[],
 ): Divergence | undefined {
-  return findFirstDifference(firstEvents, secondEvents, ({ text }) => text);
+  return findFirstDifference(firstEvents, secondEvents, 'text');
 }
 
-/** Returns the first event whose content differs between the two lists, or that only one list has. */
+/** Returns the first event whose `field` differs between the two lists, or that only one list has. */
 function findFirstDifference(
   firstEvents: readonly DigestedEvent[],
   secondEvents: readonly DigestedEvent[],
-  getContent: (event: DigestedEvent) => string,
+  field: 'digest' | 'text',
 ): Divergence | undefined {
   const length = Math.max(firstEvents.length, secondEvents.length);
   for (let i = 0; i < length; i += 1) {
     const [firstEvent, secondEvent] = [firstEvents[i], secondEvents[i]];
     const event = firstEvent ?? secondEvent;
-    const isSame = (firstEvent && getContent(firstEvent)) === (secondEvent && getContent(secondEvent));
-    if (event !== undefined && !isSame)
+    if (event !== undefined && firstEvent?.[field] !== secondEvent?.[field])
       return { event: event.event, here: firstEvent?.text, there: secondEvent?.text };
   }
   return undefined;

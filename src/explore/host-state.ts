@@ -5,13 +5,12 @@ import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { Recorder } from '../trace/recorder.ts';
 
-/**
- * A snapshot of a simulated host and its node at the end of a tick, as shown by `replay` and the dashboard.
- */
+/** A simulated host and its node at the end of a tick, as shown by `replay` and the dashboard. */
 export interface HostState {
   readonly host: number;
   /** The node ID. It equals the host number until the host loses its disk and restarts as a new node. */
   readonly identity: number;
+  /** A host is `waiting` until its first start. */
   readonly state: 'waiting' | 'up' | 'paused' | 'crashed';
   /** The host's local time. */
   readonly clock: number;
@@ -30,8 +29,7 @@ export interface HostState {
 }
 
 /**
- * Simulates a scenario through `tick` and returns the state of one host, or undefined if there is no such
- * host.
+ * Simulates a scenario through `tick`, and returns the state of one host, if there is such a host.
  * @param node a current node ID or a host number
  */
 export function findHostState(scenario: Scenario, tick: Tick, node: number): HostState | undefined {
@@ -54,7 +52,7 @@ export function findHostState(scenario: Scenario, tick: Tick, node: number): Hos
       .inOrder()
       .flatMap(([timer, due]) => {
         // Custom protocols and programs name their timers. A store timer packs a purpose and an instance into
-        // its number.
+        // its number. Any other timer has no name to show.
         const name = hostedNode?.timerName?.(timer);
         if (name !== undefined) return [{ purpose: name, instance: 0, due }];
         const purpose = timerPurpose(timer);

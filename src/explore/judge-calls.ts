@@ -1,7 +1,4 @@
-/**
- * Adapts the Maelstrom workload checkers to `CheckerInput`. A "call" is a client's request to a Maelstrom
- * program, together with its reply.
- */
+/** Adapts the checkers of Maelstrom workloads. A "call" is a client's request with its reply. */
 import type { CallRecord } from '../check/calls/call-history.ts';
 import { readCalls } from '../check/calls/call-history.ts';
 import { judgeWorkload } from '../check/calls/judge-workload.ts';
@@ -36,28 +33,26 @@ export function createWorkloadCheckers(): Readonly<
 
 /** Returns the calls of a run, using the node names that the programs see (n0, n1, ...). */
 export function collectCalls(trace: TraceIndex, { hosts }: Pick<Scenario, 'hosts'>): readonly CallRecord[] {
+  // Maelstrom's built-in services, such as `seq-kv`, have hosts too, but are not numbered.
   const programCount = hosts.filter(({ service }) => service === undefined).length;
   return readCalls(trace, (node) => getNodeName(hostNumber(node, hosts.length), programCount));
 }
 
-/**
- * Checks that at least the given fraction of calls succeeded, regardless of faults. See
- * maelstrom/checker.clj.
- */
-export function checkSuccessfulCalls({ calls }: TraceIndex, { numerator, denominator }: Ratio): Judgement {
-  const allCalls = [...calls.values()];
-  const failedCalls = allCalls.filter(({ returned }) => !isOk(returned?.event.text));
-  const okCount = allCalls.length - failedCalls.length;
-  const seen = `${okCount} of ${count(allCalls.length, 'request')} ok`;
-  if (allCalls.length === 0) return { verdict: vacuous('no client sent a request'), seen };
+/** Checks that at least the given share of calls succeeded, despite faults. See maelstrom/checker.clj. */
+export function checkSuccessfulCalls({ calls }: TraceIndex, minShare: Ratio): Judgement {
+  const { numerator, denominator } = minShare;
+  const failedCalls = [...calls.values()].filter(({ returned }) => !isOk(returned?.event.text));
+  const okCount = calls.size - failedCalls.length;
+  const summary = `${okCount} of ${count(calls.size, 'request')} ok`;
+  if (calls.size === 0) return { verdict: vacuous('no client sent a request'), seen: summary };
   // Cross-multiplied, so that the comparison of the fractions is exact.
-  if (okCount * denominator >= numerator * allCalls.length) return { verdict: holds, seen };
-  // The first failed call serves as the witness.
-  const events = failedCalls
-    .slice(0, 1)
-    .flatMap(({ called, returned }) => [called.event, ...(returned === undefined ? [] : [returned.event])]);
-  const why = `${seen}; expected ${numerator}/${denominator} of them`;
-  return { verdict: broken({ kind: 'too few succeeded', why, events }), seen };
+  if (okCount * denominator >= numerator * calls.size) return { verdict: holds, seen: summary };
+  const [firstFailure] = failedCalls;
+  const events = [firstFailure?.called.event, firstFailure?.returned?.event].filter(
+    (event) => event !== undefined,
+  );
+  const why = `${summary}; expected ${numerator}/${denominator} of them`;
+  return { verdict: broken({ kind: 'too few succeeded', why, events }), seen: summary };
 }
 
 function isOk(replyText: string | undefined): boolean {

@@ -28,10 +28,7 @@ const GUARANTEES: Readonly<Record<Level, readonly SingleModel[]>> = {
   cas: ['linearizable'],
 };
 
-/**
- * The search budget for one model: about one second and 64 MiB. It is small because a sweep checks thousands
- * of runs.
- */
+/** The search budget for one model: about a second and 64 MiB. Small, as a sweep checks thousands of runs. */
 const RUN_BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
 /** The budget for finding the strongest model that still holds after a failure. */
 const STRONGEST_MODEL_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
@@ -41,15 +38,14 @@ const STRONGEST_MODEL_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
  * linearizability, and `promised` to whatever the operations' consistency levels guarantee.
  */
 export function checkRegister(run: CheckerInput): Judgement {
-  const { wanted, clients } = run;
-  if (wanted === 'promised') return judgeByLevels(run);
-  const models = parseModels(wanted);
-  if (models === undefined) return { verdict: undecided(`no model is called ${wanted}`), seen: '' };
-  return judgeAllowingExpiry(run, clients, models);
+  if (run.wanted === 'promised') return checkByLevels(run);
+  const models = parseModels(run.wanted);
+  if (models === undefined) return { verdict: undecided(`no model is called ${run.wanted}`), seen: '' };
+  return checkAllowingExpiry(run, run.clients, models);
 }
 
 /** Checks each key against the guarantee of the weakest consistency level that was used on it. */
-function judgeByLevels(run: CheckerInput): Judgement {
+function checkByLevels(run: CheckerInput): Judgement {
   const { clients, scenario } = run;
   const defaultLevel = scenario.settings.level ?? 'quorum';
   // Reads at level `one` guarantee nothing, and do not affect other operations.
@@ -61,10 +57,15 @@ function judgeByLevels(run: CheckerInput): Judgement {
     const historyOfLevel = relevantHistory.filter(({ key }) => levelByKey.get(key) === level);
     return historyOfLevel.operations().length === 0
       ? []
-      : [judgeAllowingExpiry(run, historyOfLevel, GUARANTEES[level])];
+      : [checkAllowingExpiry(run, historyOfLevel, GUARANTEES[level])];
   });
   const keys = new Set(clients.operations().map(({ key }) => key));
   const unguaranteedKeyCount = [...keys].filter((key) => (levelByKey.get(key) ?? 'one') === 'one').length;
+  return mergeJudgements(judgements, unguaranteedKeyCount);
+}
+
+/** Combines the results for the consistency levels into one verdict and one summary. */
+function mergeJudgements(judgements: readonly Judgement[], unguaranteedKeyCount: number): Judgement {
   if (judgements.length === 0) {
     const why = unguaranteedKeyCount === 0 ? 'no client sent a request' : 'level one guarantees nothing';
     return { verdict: vacuous(why), seen: '' };
@@ -74,47 +75,45 @@ function judgeByLevels(run: CheckerInput): Judgement {
   const nonVacuousVerdicts = verdicts.filter(
     (verdict) => verdict.kind !== 'undecided' || verdict.vacuous !== true,
   );
-  const seen = judgements.map((part) =>
-    part.verdict.kind === 'undecided' ? part.verdict.reason : part.seen,
+  const summaries = judgements.map(({ verdict, seen }) =>
+    verdict.kind === 'undecided' ? verdict.reason : seen,
   );
-  if (unguaranteedKeyCount > 0) seen.push(`${count(unguaranteedKeyCount, 'key')} without a guarantee`);
+  if (unguaranteedKeyCount > 0) summaries.push(`${count(unguaranteedKeyCount, 'key')} without a guarantee`);
   return {
     verdict: mergeVerdicts(nonVacuousVerdicts.length === 0 ? verdicts : nonVacuousVerdicts),
-    seen: seen.join('; '),
+    seen: summaries.join('; '),
   };
 }
 
-/**
- * Like `judgeModels`, but the verdict is undecided if all violations are on keys that were written with a
- * TTL.
- */
-function judgeAllowingExpiry(
+/** Like `checkModels`, but undecided if all violations are on keys that were written with a TTL. */
+function checkAllowingExpiry(
   run: CheckerInput,
-  clients: ClientHistory,
+  clientHistory: ClientHistory,
   models: readonly SingleModel[],
 ): Judgement {
-  const judgement = judgeModels(run, clients, models);
+  const judgement = checkModels(run, clientHistory, models);
   if (judgement.verdict.kind !== 'broken') return judgement;
-  const withoutExpiring = clients.withoutExpiringKeys();
-  if (withoutExpiring === clients) return judgement;
-  const withoutExpiringJudgement = judgeModels(run, withoutExpiring, models);
+  const withoutExpiring = clientHistory.withoutExpiringKeys();
+  if (withoutExpiring === clientHistory) return judgement;
+  const withoutExpiringJudgement = checkModels(run, withoutExpiring, models);
   if (withoutExpiringJudgement.verdict.kind === 'broken') return withoutExpiringJudgement;
   return { verdict: undecided('values with a ttl expired, which no model supports'), seen: judgement.seen };
 }
 
-function judgeModels(
+/** Checks `clientHistory`, which is a part of the run's history, against each of the models. */
+function checkModels(
   { wanted, trace }: CheckerInput,
-  clients: ClientHistory,
+  clientHistory: ClientHistory,
   models: readonly SingleModel[],
 ): Judgement {
-  const history = clients.history();
+  const history = clientHistory.history();
   if (history.size === 0) return { verdict: vacuous('no client sent a request'), seen: '' };
   if (!history.outcome.includes(outcomeCode.ok))
     return { verdict: vacuous('no operation was answered with ok'), seen: '' };
-  const sessions = clients.buildClientSessions();
+  const sessions = clientHistory.buildClientSessions();
   const verdict = mergeVerdicts(
     models.map((model) =>
-      toTraceVerdict(checkModel(history, model, { budget: RUN_BUDGET, sessions }), clients, model),
+      toTraceVerdict(checkModel(history, model, { budget: RUN_BUDGET, sessions }), clientHistory, model),
     ),
   );
   const operations = count(history.size, 'operation');
@@ -125,7 +124,7 @@ function judgeModels(
       verdict: undecided('levels guarantee nothing once members are removed, and some were'),
       seen: operations,
     };
-  return { verdict, seen: `${operations}, ${formatStrongestModel(clients)}` };
+  return { verdict, seen: `${operations}, ${formatStrongestModel(clientHistory)}` };
 }
 
 function isRemoval(event: RareEvent): boolean {
@@ -139,20 +138,17 @@ function isRemoval(event: RareEvent): boolean {
  */
 export function toTraceVerdict(
   verdict: Verdict<HistoryWitness>,
-  clients: ClientHistory,
+  clientHistory: ClientHistory,
   model?: string,
 ): Verdict<TraceWitness> {
   if (verdict.kind !== 'broken') return verdict;
   const { why, operations } = verdict.witness;
   const kind = model === undefined ? why : `not ${model}: ${why}`;
   const keyText = operations[0]?.key === undefined ? '' : `key ${operations[0].key}: `;
-  return broken({ kind, why: `${keyText}${kind}`, events: clients.findRunEvents(operations) });
+  return broken({ kind, why: `${keyText}${kind}`, events: clientHistory.findTraceEvents(operations) });
 }
 
-/**
- * Parses an expectation such as `read your writes and monotonic reads`. Returns undefined for an unknown
- * model.
- */
+/** Parses a list such as `read your writes and monotonic reads`. Returns undefined for an unknown model. */
 function parseModels(wanted: string): readonly SingleModel[] | undefined {
   if (wanted === 'holds' || wanted === 'broken') return ['linearizable'];
   const models = wanted.split(' and ').map((name) => SINGLE_MODELS.find((model) => model === name));
@@ -172,20 +168,20 @@ function findWeakestLevels(operations: readonly Operation[], defaultLevel: Level
   return levelByKey;
 }
 
-/**
- * Returns the level that an operation runs at. Compare-and-set always uses consensus, so it is linearizable.
- */
+/** Returns the level that an operation runs at. Compare-and-set uses consensus, so it is linearizable. */
 function getEffectiveLevel({ kind, level }: Operation, defaultLevel: Level): Level {
   const effectiveLevel = kind === 'cas' ? 'cas' : (level ?? defaultLevel);
   return effectiveLevel === 'cas' ? 'linearizable' : effectiveLevel;
 }
 
 /** Names the strongest model that every key satisfies. */
-function formatStrongestModel(clients: ClientHistory): string {
-  const keys = findConsistencyByKey(clients.history(), { budget: STRONGEST_MODEL_BUDGET }).filter(
+function formatStrongestModel(clientHistory: ClientHistory): string {
+  const keyResults = findConsistencyByKey(clientHistory.history(), { budget: STRONGEST_MODEL_BUDGET }).filter(
     (key) => key !== undefined,
   );
-  if (keys.length === 0) return 'not linearizable';
-  const model = CONSISTENCY_MODELS.find((name) => keys.every(({ satisfied }) => satisfied.includes(name)));
+  if (keyResults.length === 0) return 'not linearizable';
+  const model = CONSISTENCY_MODELS.find((name) =>
+    keyResults.every(({ satisfied }) => satisfied.includes(name)),
+  );
   return model === undefined ? 'no model held for all keys' : `${model} at best`;
 }

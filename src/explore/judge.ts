@@ -14,10 +14,11 @@ import {
 import type { Scenario } from '../scenario/scenario.ts';
 import { SERVICES } from '../scenario/services.ts';
 import type { RareEvent } from '../trace/event.ts';
+import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryFamily } from './client-history.ts';
 import { formatFingerprint } from './fingerprint.ts';
 import { collectCalls } from './judge-calls.ts';
-import { CHECKER_FUNCTIONS, expectedReads } from './judge-checks.ts';
+import { runsMaelstrom } from './scenario-kind.ts';
 
 /** One row of the verdict table: a checker's result, and whether the scenario expected it. */
 export interface JudgedRow {
@@ -37,10 +38,7 @@ export interface JudgedRow {
 
 export interface JudgedRun {
   readonly rows: readonly JudgedRow[];
-  /**
-   * Whether all expectations are met. `undecided` means that none is violated, but some checker was
-   * inconclusive.
-   */
+  /** Whether all expectations are met. `undecided` if none is violated, but a checker was inconclusive. */
   readonly met: 'yes' | 'no' | 'undecided';
 }
 
@@ -58,10 +56,7 @@ export class Judge {
     this.#clients = new ClientHistory(chooseHistoryFamily(scenario));
   }
 
-  /**
-   * Records an event. Returns the resulting client history event, or undefined if clients do not see the
-   * event.
-   */
+  /** Records an event. Returns the resulting history event, or undefined if clients do not see it. */
   add(event: RareEvent): HistoryEvent | undefined {
     this.#trace.add(event);
     return this.#clients.add(event);
@@ -74,15 +69,12 @@ export class Judge {
 
   /** Returns statistics on client calls, or undefined unless the hosts run Maelstrom programs. */
   measureCalls(): CallMeasures | undefined {
-    return this.#scenario.protocol?.speaks === undefined
-      ? undefined
-      : measureCalls(collectCalls(this.#trace, this.#scenario));
+    return runsMaelstrom(this.#scenario)
+      ? measureCalls(collectCalls(this.#trace, this.#scenario))
+      : undefined;
   }
 
-  /**
-   * Runs the checkers. The rows list the scenario's expectations in order, followed by the mandatory
-   * checkers.
-   */
+  /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
   end(): JudgedRun {
     const rows = listExpectations(this.#scenario).map((expectation) => this.#runChecker(expectation));
     return { rows, met: combineMet(rows) };
@@ -91,8 +83,7 @@ export class Judge {
   #runChecker({ checker, wanted }: Expectation): JudgedRow {
     const run = { trace: this.#trace, clients: this.#clients, scenario: this.#scenario, wanted };
     const { verdict, seen } = CHECKER_FUNCTIONS[checker](run);
-    // Any expectation other than `broken`, such as a model's name, is a parameter with which the checker must
-    // hold.
+    // Any other expectation than `broken`, such as a model, is a parameter with which the checker must hold.
     const met = verdict.kind === (wanted === 'broken' ? 'broken' : 'holds');
     const row = { checker, wanted, verdict: verdict.kind, met };
     if (verdict.kind === 'broken') return { ...row, seen, witness: verdict.witness };
@@ -103,9 +94,9 @@ export class Judge {
 
 /** Checks a finished run, given its events. */
 export function judge(scenario: Scenario, events: Iterable<RareEvent>): JudgedRun {
-  const run = new Judge(scenario);
-  for (const event of events) run.add(event);
-  return run.end();
+  const runJudge = new Judge(scenario);
+  for (const event of events) runJudge.add(event);
+  return runJudge.end();
 }
 
 /** Returns the fingerprint of a row: a string that is equal for runs that fail in the same way. */
@@ -113,30 +104,30 @@ export function fingerprint({ checker, verdict, witness }: JudgedRow): string {
   return formatFingerprint({ checker, reason: witness?.kind ?? verdict });
 }
 
-/**
- * Returns the scenario's own expectations, followed by the mandatory checkers that it does not already name.
- */
+/** Returns the scenario's own expectations, followed by the required checkers that it does not name. */
 function listExpectations(scenario: Scenario): readonly Expectation[] {
-  const { expectations, protocol } = scenario;
-  // The store's mandatory checkers do not apply to Maelstrom workloads.
-  if (protocol?.speaks !== undefined && !usesStore(scenario)) return expectations;
-  const namedCheckers = new Set(expectations.map(({ checker }) => checker));
-  const expectsReads = expectedReads(scenario).size > 0;
-  const requiredCheckers: readonly CheckerName[] = expectsReads
-    ? ['expected-reads', ...REQUIRED_STORE_CHECKERS]
-    : REQUIRED_STORE_CHECKERS;
-  // Check the assertions of services if they contain any, or if the scenario has no other expectation.
-  const checksAssertions = protocol?.program?.hasAlways === true || expectations.length === 0;
-  const requiredByProtocol =
-    protocol?.file === SERVICES && checksAssertions
-      ? [...REQUIRED_SERVICE_CHECKERS, ...requiredCheckers]
-      : requiredCheckers;
-  // Some of the store's checkers do not apply to a custom protocol.
-  const addedCheckers = requiredByProtocol.filter(
-    (checker) =>
-      !namedCheckers.has(checker) && (protocol === undefined || PROTOCOL_CHECKERS.includes(checker)),
+  const { expectations } = scenario;
+  const unnamedCheckers = listRequiredCheckers(scenario).filter(
+    (checker) => !expectations.some((named) => named.checker === checker),
   );
-  return [...expectations, ...addedCheckers.map((checker) => ({ checker, wanted: 'holds' }))];
+  return [...expectations, ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' }))];
+}
+
+/** Returns the checkers that must hold whether or not the scenario names them. */
+function listRequiredCheckers(scenario: Scenario): readonly CheckerName[] {
+  const { expectations, protocol } = scenario;
+  if (runsMaelstrom(scenario) && !usesStore(scenario)) return [];
+  const checkers: CheckerName[] = [];
+  // Check the assertions of services if they contain any, or if the scenario has no other expectation.
+  const hasAssertions = protocol?.program?.hasAlways === true;
+  if (protocol?.file === SERVICES && (hasAssertions || expectations.length === 0))
+    checkers.push(...REQUIRED_SERVICE_CHECKERS);
+  if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
+  checkers.push(...REQUIRED_STORE_CHECKERS);
+  // Some of the store's checkers do not apply to a custom protocol.
+  return protocol === undefined
+    ? checkers
+    : checkers.filter((checker) => PROTOCOL_CHECKERS.includes(checker));
 }
 
 function usesStore({ workload, acts }: Scenario): boolean {

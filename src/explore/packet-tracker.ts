@@ -6,9 +6,7 @@ import type { TraceEvent } from '../trace/event.ts';
 
 /** A packet of a run, and what the network did to it. */
 export interface TrackedPacket {
-  /**
-   * The packet's identity: its link, its send tick, and its position among that tick's packets on the link.
-   */
+  /** The packet's identity: its link, its send tick, and its position among the link's packets then. */
   readonly packet: Omit<SinglePacket, 'effect'>;
   readonly message: AnyMessage;
   /** The ticks at which the packet or a duplicate reached the receiving host, even if the host was down. */

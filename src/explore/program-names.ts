@@ -3,45 +3,34 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { rewordForServices } from '../scenario/services.ts';
 import { hostNumber } from '../sim/node-ids.ts';
 import type { RareEvent } from '../trace/event.ts';
-import { isService } from './explain/format-services.ts';
+import { isService } from './explain/format-maelstrom-services.ts';
+import { runsMaelstrom, runsServices } from './scenario-kind.ts';
+
+/** Matches `n5` (but not in an escaped newline before a digit), `node 5`, and `nodes 1–3 and 5`. */
+const NODE_REFERENCE =
+  /(?<!\\)\bn(?<digits>\d+)\b|\bnodes? (?<ranges>\d+(?:\u2013\d+)?(?:(?:, | and )\d+(?:\u2013\d+)?)*)/g;
 
 /**
- * Matches `n5` and `node 5` in human-readable text, and ranges such as `nodes 1–3 and 5`. It skips the `n5`
- * in an escaped newline that precedes a digit. The groups are the number after `n`, the noun, and the ranges.
- */
-const NODE_REFERENCE = /(?<!\\)\bn(\d+)\b|\b(nodes?) (\d+(?:\u2013\d+)?(?:(?:, | and )\d+(?:\u2013\d+)?)*)/g;
-
-/**
- * Returns a function that replaces the default node names in a text (n1, n2, ...) with the names that the
- * user knows: Maelstrom's node names, or the host names of a scenario that runs services.
+ * Returns a function that replaces the default node names in a text (n1, n2, ...) with those that the user
+ * knows: Maelstrom's (n0, n1, ..., `seq-kv`), or the names of the hosts that run the user's services.
  */
 export function createRenamer(scenario: Scenario): (text: string) => string {
-  const { protocol, hosts } = scenario;
-  if (protocol?.speaks !== undefined) return createNodeRenamer(scenario);
-  if (hosts[0]?.process === undefined) return (text) => text;
-  const rename = createNodeRenamer(scenario);
-  return (text) => rewordForServices(rename(text), hosts);
-}
-
-/**
- * Returns a function that replaces each node reference with its host's name. Maelstrom programs, for example,
- * are called n0 to n(N-1), and Maelstrom's built-in services have names such as `seq-kv`.
- */
-function createNodeRenamer(scenario: Scenario): (text: string) => string {
   const names = listHostNames(scenario);
-  const getName = (node: number): string => names[hostNumber(node, names.length) - 1] ?? '';
-  return (text) =>
-    text.replaceAll(NODE_REFERENCE, (match, digits?: string, _noun?: string, ranges?: string) => {
-      // Node IDs start at 1, so `n0` is already one of Maelstrom's names.
-      if (digits !== undefined) return Number(digits) === 0 ? match : getName(Number(digits));
-      return sortNames(parseRanges(ranges ?? '').map(getName)).join(', ');
-    });
+  if (runsMaelstrom(scenario)) return (text) => replaceNodeReferences(text, names);
+  if (!runsServices(scenario)) return (text) => text;
+  return (text) => rewordForServices(replaceNodeReferences(text, names), scenario.hosts);
 }
 
-/**
- * Whether an event happened on the host of a built-in Maelstrom service. Reports omit these events, since the
- * services simply run from the first tick to the last.
- */
+function replaceNodeReferences(text: string, hostNames: readonly string[]): string {
+  const getName = (node: number): string => hostNames[hostNumber(node, hostNames.length) - 1] ?? '';
+  return text.replaceAll(NODE_REFERENCE, (match, digits?: string, ranges?: string) => {
+    // Node IDs start at 1, so `n0` is already one of Maelstrom's names.
+    if (digits !== undefined) return Number(digits) === 0 ? match : getName(Number(digits));
+    return sortNames(parseRanges(ranges ?? '').map(getName)).join(', ');
+  });
+}
+
+/** Whether an event is on the host of a built-in Maelstrom service, which reports leave out. */
 export function isServiceHostEvent(event: RareEvent, scenario: Scenario): boolean {
   return 'node' in event && isService(event.node, scenario);
 }

@@ -12,10 +12,28 @@ import { LogReader } from '../trace/classic/read-log.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
 
-/**
- * Grades a run while it executes, by streaming its log into a `LogGrader`. Call `add` with every rare event,
- * in order.
- */
+/** Grades the text of a `dbg.log`, which is fed in chunks. */
+export class LogGrader {
+  readonly #grader: Grader;
+  readonly #reader = new LogReader((record) => this.#grader.add(record));
+
+  /** @param subject which testcase the log belongs to, and so which points can be earned */
+  constructor(subject: ClassicSubject) {
+    this.#grader = new Grader(subject);
+  }
+
+  feed(chunk: string): void {
+    this.#reader.feed(chunk);
+  }
+
+  /** Returns the points. Call it after the last chunk. */
+  end(): PointsTable {
+    this.#reader.end();
+    return this.#grader.table();
+  }
+}
+
+/** Grades a run as it executes. Call `add` in order with every event but packets, timers and disk writes. */
 export class RunGrader {
   readonly #logGrader: LogGrader;
   readonly #log = new DbgLog((chunk) => this.#logGrader.feed(chunk));
@@ -40,25 +58,4 @@ export function gradeRun(scenario: Scenario): PointsTable | undefined {
   const grader = new RunGrader(scenario.grading);
   simulate(scenario, new Recorder({ onRareEvent: (event) => grader.add(event) }));
   return grader.end();
-}
-
-/** Grades the text of a `dbg.log`, which is fed in chunks. */
-export class LogGrader {
-  readonly #grader: Grader;
-  readonly #reader: LogReader;
-
-  constructor(subject: ClassicSubject) {
-    this.#grader = new Grader(subject);
-    this.#reader = new LogReader((record) => this.#grader.add(record));
-  }
-
-  feed(chunk: string): void {
-    this.#reader.feed(chunk);
-  }
-
-  /** Returns the points. Call it after the last chunk. */
-  end(): PointsTable {
-    this.#reader.end();
-    return this.#grader.table();
-  }
 }

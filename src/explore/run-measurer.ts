@@ -1,10 +1,7 @@
 import type { OperationKind } from '../core/operation.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
-/**
- * Statistics that `torture` uses to compare a simulated run with a real one. The arrays hold durations in
- * ticks, in ascending order.
- */
+/** Statistics by which `torture` compares a simulated run with a real one. Arrays are ascending ticks. */
 export interface RunMeasurements {
   /** Number of operations. */
   readonly requested: number;
@@ -15,9 +12,7 @@ export interface RunMeasurements {
   /** Latencies of successful reads and writes. */
   readonly reads: readonly number[];
   readonly writes: readonly number[];
-  /**
-   * Times from a crash until another node suspected or removed the crashed node, with one entry per observer.
-   */
+  /** Times from a crash until another node suspected or removed the crashed one, for each observer. */
   readonly suspected: readonly number[];
   readonly removed: readonly number[];
 }

@@ -1,6 +1,6 @@
 import type { SingleMessage } from '../core/message.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { splitMessage } from './split-message.ts';
+import { listStoreMessages } from './split-message.ts';
 
 /** The event filter of the `replay` command. An undefined field matches every event. */
 export interface EventFilter {
@@ -44,7 +44,7 @@ function listRequestIds(event: TraceEvent): readonly (number | undefined)[] {
   if ('request' in event) return [event.request];
   if (event.kind === 'noted') return 'request' in event.note ? [event.note.request] : [];
   if (!('message' in event)) return [];
-  return splitMessage(event.message).map((singleMessage) =>
+  return listStoreMessages(event.message).map((singleMessage) =>
     'request' in singleMessage ? singleMessage.request : undefined,
   );
 }
@@ -59,7 +59,7 @@ function involvesNode(event: TraceEvent, node: number): boolean {
 function listKinds(event: TraceEvent): readonly string[] {
   if (event.kind === 'noted') return [event.kind, event.note.kind];
   if (!('message' in event)) return [event.kind];
-  return [event.kind, event.message.kind, ...splitMessage(event.message).map(({ kind }) => kind)];
+  return [event.kind, event.message.kind, ...listStoreMessages(event.message).map(({ kind }) => kind)];
 }
 
 function listKeys(event: TraceEvent): readonly string[] {
@@ -67,7 +67,7 @@ function listKeys(event: TraceEvent): readonly string[] {
   if (event.kind === 'surveyed') return event.records.map(({ key }) => key);
   if (event.kind === 'noted') return 'key' in event.note ? [event.note.key] : [];
   if (!('message' in event)) return [];
-  return splitMessage(event.message).flatMap(listMessageKeys);
+  return listStoreMessages(event.message).flatMap(listMessageKeys);
 }
 
 function listMessageKeys(message: SingleMessage): readonly string[] {

@@ -1,19 +1,15 @@
+/** Looks into the messages of a trace, for the modules that filter events and explain failures. */
 import type { SingleMessage } from '../core/message.ts';
 import { unbundle } from '../core/outbox.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 
-/**
- * Unpacks a store message, which may be a bundle. Returns an empty array for a custom protocol (`guest`)
- * message.
- */
-export function splitMessage(message: AnyMessage): readonly SingleMessage[] {
+/** Unpacks a store message, which may be a bundle. A custom protocol's (`guest`) message yields none. */
+export function listStoreMessages(message: AnyMessage): readonly SingleMessage[] {
   return message.kind === 'guest' ? [] : unbundle(message);
 }
 
-/**
- * Whether a custom protocol's message or note contains one of the keys, as a JSON string or as a whole word.
- */
-export function mentionsKey(keys: Iterable<string>, text: string): boolean {
+/** Whether a custom protocol's message or log line has one of the keys, as a JSON string or a whole word. */
+export function mentionsAnyKey(keys: Iterable<string>, text: string): boolean {
   for (const key of keys)
     if (text.includes(JSON.stringify(key)) || text.split(/[^\w-]+/).includes(key)) return true;
   return false;

@@ -4,18 +4,13 @@ import type { JudgedRun } from './judge.ts';
 
 export type Verdict = 'holds' | 'broken' | 'undecided';
 
-/**
- * Returns the verdict for a graded testcase: it holds if all gradable points are earned, and is undecided if
- * none are gradable.
- */
+/** A graded testcase holds if all gradable points are earned, and is undecided if none are gradable. */
 export function getPointsVerdict(points: PointsTable): Verdict {
   if (points.gradable === 0) return 'undecided';
   return points.earned === points.gradable ? 'holds' : 'broken';
 }
 
-/**
- * Returns the overall verdict, which holds if all expectations are met and all gradable points are earned.
- */
+/** The overall verdict holds if all expectations are met and all gradable points are earned. */
 export function getScenarioVerdict({ met }: JudgedRun, points: PointsTable | undefined): Verdict {
   const pointsVerdict = points === undefined ? 'holds' : getPointsVerdict(points);
   if (met === 'no' || pointsVerdict === 'broken') return 'broken';

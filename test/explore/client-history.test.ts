@@ -1,14 +1,14 @@
 import test from 'ava';
 import type { HistoryEvent } from '../../src/check/history/event.ts';
 import { operationAt } from '../../src/check/history/history.ts';
-import type { HistoryFamily } from '../../src/explore/client-history.ts';
+import type { HistoryModel } from '../../src/explore/client-history.ts';
 import { ClientHistory, chooseHistoryFamily } from '../../src/explore/client-history.ts';
 import type { RareEvent } from '../../src/trace/event.ts';
 import { decided, gaveUp, replied, requested, sloppy } from '../check/trace/operation-events.ts';
 import { atTick, parseOperation } from '../check/trace/trace-events.ts';
 import { createScenario } from './drills.ts';
 
-function translate(family: HistoryFamily, ...events: readonly RareEvent[]): readonly string[] {
+function translate(family: HistoryModel, ...events: readonly RareEvent[]): readonly string[] {
   const history = new ClientHistory(family);
   return events.flatMap((event) => {
     const historyEvents = history.add(event);
@@ -140,8 +140,8 @@ test('the events of the run behind an operation are found', (t) => {
   for (const event of run) clients.add(event);
   const history = clients.history();
   t.is(history.size, 2);
-  t.deepEqual(clients.findRunEvents([operationAt(history, 1)]), [run[3], run[4]]);
-  t.deepEqual(clients.findRunEvents([operationAt(history, 1), operationAt(history, 0)]), [
+  t.deepEqual(clients.findTraceEvents([operationAt(history, 1)]), [run[3], run[4]]);
+  t.deepEqual(clients.findTraceEvents([operationAt(history, 1), operationAt(history, 0)]), [
     run[0],
     run[2],
     run[3],

@@ -2,7 +2,7 @@ import test from 'ava';
 import { FaultTimeline } from '../../src/check/trace/fault-timeline.ts';
 import { TraceIndex } from '../../src/check/trace/trace-index.ts';
 import { key } from '../../src/core/ids.ts';
-import { createLinkExcuse } from '../../src/explore/detector-limits.ts';
+import { createFaultExcusePredicate } from '../../src/explore/detector-limits.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import type { LinkFault } from '../../src/scenario/faults/link-faults.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
@@ -13,7 +13,7 @@ const uniform = (max: number) => ({ kind: 'uniform', min: 1, max }) as const;
 
 /** Lists the links whose heartbeats a fault may hold back, each as `observer<member`. */
 function silenced(of: LinkFault): string {
-  const excuses = createLinkExcuse(
+  const excuses = createFaultExcusePredicate(
     createScenario({ actions: [{ at: 5, kind: 'install-fault', fault: 7, linkFault: of }] }),
   );
   const fault = { fault: 7, name: of.kind, from: 5, to: 9 };
@@ -71,7 +71,7 @@ test('an isolation excuses only removals across its cut', (t) => {
   const alone = fault?.groups?.[0]?.[0] ?? 0;
   const [one = 0, other = 0] = fault?.groups?.[1] ?? [];
   t.is(fault?.groups?.[1]?.length, 4);
-  const excuses = createLinkExcuse(scenario);
+  const excuses = createFaultExcusePredicate(scenario);
   if (fault === undefined) return;
   t.true(excuses(fault, one, alone));
   t.true(excuses(fault, alone, one));
@@ -86,14 +86,14 @@ test('of two faults with the same number, the active one counts', (t) => {
     { kind: 'remove-fault', fault: 7, at: 9 } as const,
     { ...install, at: 9, linkFault: of([3]) },
   ];
-  const excuses = createLinkExcuse(createScenario({ actions }));
+  const excuses = createFaultExcusePredicate(createScenario({ actions }));
   t.true(excuses({ fault: 7, name: 'loss', from: 5, to: 9 }, 2, 4));
   t.false(excuses({ fault: 7, name: 'loss', from: 9, to: 12 }, 2, 4));
 });
 
 test('a node that replaces another on its host has the same links', (t) => {
   const of: LinkFault = { kind: 'loss', links: { from: [1], to: [2] }, ratio: half };
-  const excuses = createLinkExcuse(
+  const excuses = createFaultExcusePredicate(
     createScenario({ actions: [{ at: 5, kind: 'install-fault', fault: 7, linkFault: of }] }),
   );
   const fault = { fault: 7, name: 'loss', from: 5, to: 9 };
@@ -102,5 +102,5 @@ test('a node that replaces another on its host has the same links', (t) => {
 });
 
 test('packet loss on all links excuses any removal', (t) => {
-  t.true(createLinkExcuse(createScenario())({ fault: -1, name: 'loss', from: 5, to: 9 }, 1, 2));
+  t.true(createFaultExcusePredicate(createScenario())({ fault: -1, name: 'loss', from: 5, to: 9 }, 1, 2));
 });

@@ -3,6 +3,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import { runUntilFailure } from '../failures.ts';
+import { runsServices } from '../scenario-kind.ts';
 import { CausalGraph } from './causal-graph.ts';
 
 /**
@@ -21,7 +22,6 @@ export function findEventsBeforeError(scenario: Scenario, maxEvents: number): re
   if (runUntilFailure(() => simulate(scenario, recorder)) === undefined || events.length === 0) return [];
   // Every step of a node starts by recording an event, so the last event belongs to the node that threw.
   const isCausalAncestor = new CausalGraph(events).findPast([events.length - 1]);
-  const runsServices = scenario.hosts[0]?.process !== undefined;
-  const isHidden = ({ kind }: TraceEvent) => runsServices && HIDDEN_FOR_SERVICES.has(kind);
+  const isHidden = ({ kind }: TraceEvent) => runsServices(scenario) && HIDDEN_FOR_SERVICES.has(kind);
   return events.filter((event, index) => isCausalAncestor[index] === 1 && !isHidden(event)).slice(-maxEvents);
 }

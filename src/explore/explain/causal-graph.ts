@@ -42,19 +42,9 @@ export class CausalGraph {
     );
   }
 
-  /**
-   * Returns the delivery and drop events of a sent packet: several if it was duplicated, none if it is still
-   * in flight.
-   */
-  findEnds(sendIndex: number): readonly number[] {
+  /** Returns several events if the packet was duplicated, and none if it is still in flight. */
+  findDeliveriesAndDrops(sendIndex: number): readonly number[] {
     return this.#endIndexesBySend.get(sendIndex) ?? [];
-  }
-
-  /** Returns the send event that belongs to a delivery or drop event. */
-  findSendEvent(endIndex: number): number | undefined {
-    const kind = this.events[endIndex]?.kind;
-    const sendIndex = this.#originIndexes[endIndex] ?? NONE;
-    return (kind === 'received' || kind === 'dropped') && sendIndex !== NONE ? sendIndex : undefined;
   }
 
   /** Returns a mask over all events, with 1 for the targets and for everything that happened before them. */

@@ -21,19 +21,24 @@ export function describeFault(
 ): string | undefined {
   if (event.kind === 'fault-installed' || event.kind === 'fault-removed')
     return describeLinkFault(event.fault, scenario, formatHostNames);
-  if (!('node' in event)) return undefined;
+  return 'node' in event ? describeHostFault(event, scenario) : undefined;
+}
+
+function describeHostFault(
+  event: Extract<TraceEvent, { node: unknown }>,
+  scenario: Scenario,
+): string | undefined {
   const faultName = 'fault' in event ? event.fault : undefined;
   // `sound` means that the component works normally again.
   if (faultName === 'sound') return undefined;
   const host = hostNumber(event.node, scenario.hosts.length);
-  // A host fault's event does not name its act, so find an act of the same tick that would record such an
-  // event.
+  // The event does not name its act, so find an act of the same tick that would record such an event.
   for (const act of indexActs(scenario.acts).byTick.get(event.tick) ?? []) {
     // `isolate` names hosts too, but is a link fault.
     if (!('hosts' in act) || act.kind === 'isolate') continue;
-    const fault = getHostFault(act);
-    if (mayAffect(act.hosts, host) && hasFields(event, fault.eventFields?.(act)))
-      return fault.describe?.(act);
+    const definition = getHostFault(act);
+    if (mayAffect(act.hosts, host) && hasFields(event, definition.eventFields?.(act)))
+      return definition.describe?.(act);
   }
   return faultName;
 }
@@ -56,10 +61,11 @@ function describeLinkFault(
   { acts }: Scenario,
   formatHostNames: FormatHosts,
 ): string | undefined {
-  const act = indexActs(acts).byFault.get(faultId);
+  const act = indexActs(acts).byFaultId.get(faultId);
   if (act === undefined) return undefined;
   if (act.kind === 'install-fault')
     return getLinkFault(act.linkFault).describe(act.linkFault, formatHostNames);
+  // The act is an `isolate`.
   const hostText =
     act.hosts.kind === 'numbers' ? formatHostNames(act.hosts.numbers) : formatSelector(act.hosts);
   return act.oneWay
@@ -72,7 +78,7 @@ type LinkAct = Extract<Act, { readonly kind: 'install-fault' | 'isolate' }>;
 interface ActIndex {
   readonly byTick: ReadonlyMap<number, readonly Act[]>;
   /** The first act with each link fault ID. */
-  readonly byFault: ReadonlyMap<number, LinkAct>;
+  readonly byFaultId: ReadonlyMap<number, LinkAct>;
 }
 
 /** Cached per list of acts, because there can be thousands of acts and every event needs a lookup. */
@@ -82,13 +88,13 @@ function indexActs(acts: readonly Act[]): ActIndex {
   const cachedIndex = indexCache.get(acts);
   if (cachedIndex !== undefined) return cachedIndex;
   const byTick = new Map<number, Act[]>();
-  const byFault = new Map<number, LinkAct>();
+  const byFaultId = new Map<number, LinkAct>();
   for (const act of acts) {
     addToList(byTick, act.at, act);
     const isLinkAct = act.kind === 'install-fault' || act.kind === 'isolate';
-    if (isLinkAct && !byFault.has(act.fault)) byFault.set(act.fault, act);
+    if (isLinkAct && !byFaultId.has(act.fault)) byFaultId.set(act.fault, act);
   }
-  const index = { byTick, byFault };
+  const index = { byTick, byFaultId };
   indexCache.set(acts, index);
   return index;
 }

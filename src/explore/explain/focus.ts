@@ -5,7 +5,7 @@ import type { SingleMessage } from '../../core/message.ts';
 import { isOwnershipMessage } from '../../core/ownership/ownership-message.ts';
 import type { AnyNote } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { mentionsKey, splitMessage } from '../split-message.ts';
+import { listStoreMessages, mentionsAnyKey } from '../split-message.ts';
 
 /**
  * The keys, nodes and requests that a failure is about. It is derived from the witness (the events that prove
@@ -14,24 +14,15 @@ import { mentionsKey, splitMessage } from '../split-message.ts';
 export interface Focus {
   readonly keys: ReadonlySet<Key>;
   readonly nodes: ReadonlySet<NodeId>;
-  /**
-   * The nodes whose host faults are relevant: `nodes`, plus custom protocol nodes that got messages about
-   * `keys`.
-   */
-  readonly hosts: ReadonlySet<NodeId>;
+  /** The nodes whose faults matter: `nodes`, plus custom protocol nodes that got messages about `keys`. */
+  readonly faultNodes: ReadonlySet<NodeId>;
   readonly requests: ReadonlySet<RequestId>;
   /** Whether the failure is about membership. If not, gossip is left out. */
-  readonly includesMembership: boolean;
-  /**
-   * Whether the failure is about the records that nodes hold at the end. If not, record transfers are left
-   * out.
-   */
-  readonly includesCopies: boolean;
-  /**
-   * Whether the failure is a service's failed assertion. If so, all log notes are kept, since any of them may
-   * be relevant.
-   */
-  readonly includesAssertions: boolean;
+  readonly isAboutMembership: boolean;
+  /** Whether it is about the records that nodes hold at the end. If not, record transfers are left out. */
+  readonly isAboutStoredRecords: boolean;
+  /** Whether it is a service's failed assertion. If so, all log lines are kept, since any may be relevant. */
+  readonly isAboutAssertion: boolean;
   /** Whether faults on all hosts are relevant, because the dependencies between the programs are unknown. */
   readonly includesAllHosts: boolean;
 }
@@ -41,7 +32,7 @@ export function createFocus({ events, kind }: Pick<TraceWitness, 'events' | 'kin
   const keys = new Set<Key>();
   const nodes = new Set<NodeId>();
   const requests = new Set<RequestId>();
-  const includesMembership = events.length > 0 && events.every(isMembershipEvent);
+  const isAboutMembership = events.length > 0 && events.every(isMembershipEvent);
   for (const event of events) {
     if ('node' in event) nodes.add(event.node);
     if ('request' in event) requests.add(event.request);
@@ -54,22 +45,23 @@ export function createFocus({ events, kind }: Pick<TraceWitness, 'events' | 'kin
       if ('member' in note) nodes.add(note.member);
     }
   }
-  const includesCopies =
-    keys.size > 0 && (kind === 'lost' || events.some((event) => event.kind === 'surveyed'));
-  const includesAssertions = events.some(
+  const isLostWrite = kind === 'lost';
+  const isAboutStoredRecords =
+    keys.size > 0 && (isLostWrite || events.some((event) => event.kind === 'surveyed'));
+  const isAboutAssertion = events.some(
     (event) => event.kind === 'noted' && event.note.kind === 'claim-failed',
   );
-  const includesAllHosts = includesAssertions || events.some(({ kind }) => kind === 'called');
+  const hasMaelstromCalls = events.some(({ kind }) => kind === 'called');
   return {
     keys,
     nodes,
     // The witness alone does not tell which protocol nodes are involved. `story.ts` adds them.
-    hosts: nodes,
+    faultNodes: nodes,
     requests,
-    includesMembership,
-    includesCopies,
-    includesAssertions,
-    includesAllHosts,
+    isAboutMembership,
+    isAboutStoredRecords,
+    isAboutAssertion,
+    includesAllHosts: isAboutAssertion || hasMaelstromCalls,
   };
 }
 
@@ -92,8 +84,7 @@ export function isMemberNote(note: AnyNote): note is Extract<AnyNote, { readonly
   return 'member' in note;
 }
 
-/** Whether an event is relevant to the explanation. */
-export function isAbout(event: TraceEvent, focus: Focus): boolean {
+export function isRelevant(event: TraceEvent, focus: Focus): boolean {
   switch (event.kind) {
     case 'requested':
     case 'replied':
@@ -105,17 +96,13 @@ export function isAbout(event: TraceEvent, focus: Focus): boolean {
     case 'watch-told':
       return event.told.kind === 'changed' && focus.keys.has(event.told.key);
     case 'noted':
-      return isNoteAbout(event.note, event.node, focus);
+      return isNoteRelevant(event.note, event.node, focus);
     case 'sent':
     case 'received':
     case 'dropped':
-      return isMessageAbout(event, focus);
+      return isPacketRelevant(event, focus);
     case 'surveyed':
-      return (
-        focus.includesCopies ||
-        focus.nodes.has(event.node) ||
-        event.records.some(({ key }) => focus.keys.has(key))
-      );
+      return focus.isAboutStoredRecords || focus.nodes.has(event.node) || hasFocusedKey(event.records, focus);
     case 'elapsed':
     case 'appended':
     case 'host-created':
@@ -127,40 +114,45 @@ export function isAbout(event: TraceEvent, focus: Focus): boolean {
     case 'act-skipped':
       return true;
     case 'host-started':
-      // A host that lost its disk restarts under a new node ID, which is not in `focus.hosts`.
-      return focus.includesCopies || focus.includesAllHosts || focus.hosts.has(event.node);
+      // A host that lost its disk restarts under a new node ID, which is not in `focus.faultNodes`.
+      return focus.isAboutStoredRecords || focus.includesAllHosts || focus.faultNodes.has(event.node);
     // The remaining kinds, such as crashes and disk faults, concern a single host.
     default:
-      return focus.includesAllHosts || focus.hosts.has(event.node);
+      return focus.includesAllHosts || focus.faultNodes.has(event.node);
   }
 }
 
-function isNoteAbout(note: AnyNote, node: NodeId, focus: Focus): boolean {
+function isNoteRelevant(note: AnyNote, node: NodeId, focus: Focus): boolean {
   if ('request' in note) return focus.requests.has(note.request);
   if ('member' in note)
-    return focus.nodes.has(note.member) && (focus.nodes.has(node) || focus.includesMembership);
-  if (note.kind === 'claim-failed') return focus.includesAssertions;
+    return focus.nodes.has(note.member) && (focus.nodes.has(node) || focus.isAboutMembership);
+  // Custom protocols and services report failed assertions (`claim-failed`), log lines (`said`) and
+  // decisions.
+  if (note.kind === 'claim-failed') return focus.isAboutAssertion;
   if (note.kind === 'said')
-    return focus.includesAssertions || focus.nodes.has(node) || mentionsKey(focus.keys, note.text);
+    return focus.isAboutAssertion || focus.nodes.has(node) || mentionsAnyKey(focus.keys, note.text);
   if (note.kind === 'decided') return focus.nodes.has(node);
   return 'key' in note && focus.keys.has(note.key);
 }
 
-type PacketEvent = Extract<TraceEvent, { readonly kind: 'sent' | 'received' | 'dropped' }>;
-
-function isMessageAbout(event: PacketEvent, focus: Focus): boolean {
-  const { message } = event;
-  // A `guest` message belongs to a custom protocol, so only its text can be searched.
-  if (message.kind === 'guest') return mentionsKey(focus.keys, message.text);
-  return splitMessage(message).some((part) => isSingleMessageAbout(part, event.node, focus));
+function hasFocusedKey(items: readonly { readonly key: Key }[], { keys }: Focus): boolean {
+  return items.some(({ key }) => keys.has(key));
 }
 
-function isSingleMessageAbout(message: SingleMessage, node: NodeId, focus: Focus): boolean {
+type PacketEvent = Extract<TraceEvent, { readonly kind: 'sent' | 'received' | 'dropped' }>;
+
+function isPacketRelevant(event: PacketEvent, focus: Focus): boolean {
+  const { message } = event;
+  // A `guest` message belongs to a custom protocol, so only its text can be searched.
+  if (message.kind === 'guest') return mentionsAnyKey(focus.keys, message.text);
+  return listStoreMessages(message).some((part) => isMessageRelevant(part, event.node, focus));
+}
+
+function isMessageRelevant(message: SingleMessage, node: NodeId, focus: Focus): boolean {
   if (isMembershipMessage(message) || isOwnershipMessage(message))
-    return focus.includesMembership && focus.nodes.has(node);
+    return focus.isAboutMembership && focus.nodes.has(node);
   switch (message.kind) {
-    // Quorum traffic. `unheard` is a replica's request to resend a write, addressed to its current
-    // incarnation.
+    // The traffic of client operations: quorum rounds, hinted handoff and Paxos.
     case 'replicate':
     case 'replicated':
     case 'unheard':
@@ -168,39 +160,31 @@ function isSingleMessageAbout(message: SingleMessage, node: NodeId, focus: Focus
     case 'fetched':
     case 'scan':
     case 'scanned':
-      return focus.requests.has(message.request);
-    case 'store':
-      if (message.request !== undefined && focus.requests.has(message.request)) return true;
-      return focus.includesCopies && message.records.some(({ key }) => focus.keys.has(key));
     case 'stored':
     case 'hinted':
-      return focus.requests.has(message.request);
-    case 'hint':
-      return focus.includesCopies && focus.keys.has(message.record.key);
-    // A cache's query to a replica, and the reply. `queryNumber` is the ID of the client's request, or a
-    // negative number, which matches no request, for a prefetch.
-    case 'borrow':
-    case 'lent':
-      return focus.requests.has(message.queryNumber);
-    case 'revoke':
-    case 'revoked':
-      return focus.includesCopies && focus.keys.has(message.key);
     case 'prepare':
     case 'promised':
     case 'accept':
     case 'accepted':
       return message.request !== undefined && focus.requests.has(message.request);
-    case 'recalled':
-    case 'offer':
-      return focus.includesCopies && message.entries.some(({ key }) => focus.keys.has(key));
-    case 'offered':
-      return focus.includesCopies && message.wanted.some(({ key }) => focus.keys.has(key));
-    case 'compared':
-      return (
-        focus.includesCopies &&
-        message.slices.some(({ entries }) => entries.some(({ key }) => focus.keys.has(key)))
-      );
+    // A cache's query to a replica, and the reply. Both carry the ID of the client's request, unless they prefetch.
+    case 'borrow':
+    case 'lent':
+      return focus.requests.has(message.queryNumber);
+    // A read repair, or a transfer in the background.
+    case 'store':
+      if (message.request !== undefined && focus.requests.has(message.request)) return true;
+      return focus.isAboutStoredRecords && hasFocusedKey(message.records, focus);
     default:
-      return false;
+      return focus.isAboutStoredRecords && hasFocusedKey(listBackgroundKeys(message), focus);
   }
+}
+
+/** Returns the keyed items of a background message: hints, cache invalidation, rebalancing, anti-entropy. */
+function listBackgroundKeys(message: SingleMessage): readonly { readonly key: Key }[] {
+  if (message.kind === 'hint') return [message.record];
+  if (message.kind === 'revoke' || message.kind === 'revoked') return [message];
+  if (message.kind === 'recalled' || message.kind === 'offer') return message.entries;
+  if (message.kind === 'offered') return message.wanted;
+  return message.kind === 'compared' ? message.slices.flatMap(({ entries }) => entries) : [];
 }

@@ -3,15 +3,13 @@ import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson, isList } from '../../lib/json.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { DropReason, RareEvent, TraceEvent } from '../../trace/event.ts';
+import type { DropReason, TraceEvent } from '../../trace/event.ts';
 import { bodyName, nodeName, printable } from '../../trace/format/name.ts';
-import { formatServices, isService } from './format-services.ts';
+import { draftServiceReplyLines, isService } from './format-maelstrom-services.ts';
 import type { LineDraft } from './line.ts';
+import { draftLine } from './line.ts';
 
-/**
- * The request fields that say what a call is about, such as a key. Messages that contain the same value are
- * related.
- */
+/** The request fields that say what a call is about. Messages that contain the same value are related. */
 const SUBJECT_FIELDS = ['message', 'element', 'key', 'msg', 'keys'];
 /** Header fields, which are ignored when searching a message for a subject. */
 const ENVELOPE_FIELDS = ['type', 'msg_id', 'in_reply_to'];
@@ -21,13 +19,13 @@ const LOSS_REASONS: Readonly<Record<DropReason, string>> = {
   'receiver-down': 'the receiver is down',
   partition: 'cut off',
   corrupt: 'damaged',
-  'queue-full': 'too much at once',
+  'queue-full': 'queue full',
 };
 
-/** The story lines for a failed Maelstrom workload. */
-export interface CallSteps {
+/** The lines that explain a failed Maelstrom workload. */
+interface CallLines {
   readonly drafts: readonly LineDraft[];
-  /** The tick of the last related message, or the end of the witness if the calls have no subject. */
+  /** The tick of the last related message. Faults up to then may have caused the failure. */
   readonly lastTick: number;
 }
 
@@ -36,41 +34,52 @@ export interface CallSteps {
  * messages between nodes that mention the same key, element or message.
  * @returns undefined if the witness contains no calls
  */
-export function formatCalls(
+export function draftCallLines(
   events: readonly TraceEvent[],
   witness: TraceWitness,
   scenario: Scenario,
-): CallSteps | undefined {
+): CallLines | undefined {
   const witnessEvents = new Set<TraceEvent>(witness.events);
   const calls = witness.events.flatMap((event) => (event.kind === 'called' ? [event] : []));
   const [firstCall] = calls;
   if (firstCall === undefined) return undefined;
   const subjects = new Set(calls.flatMap(({ text }) => listSubjects(JSON.parse(text) as MessageBody)));
-  const drafts: LineDraft[] = [];
-  const describedTexts = new Set<string>();
-  let lastTick = firstCall.tick;
-  for (const [eventIndex, event] of events.entries()) {
-    const text = witnessEvents.has(event) ? formatCall(event as RareEvent) : undefined;
-    if (text !== undefined)
-      drafts.push({ tick: event.tick, eventIndex, weight: 'plain', format: () => text });
-    if (event.tick < firstCall.tick) continue;
-    const message = subjects.size === 0 ? undefined : formatMessage(event, subjects, scenario);
-    // Describe each message only once, since nodes may retry it many times.
-    if (message === undefined || describedTexts.has(message.text)) continue;
-    describedTexts.add(message.text);
-    lastTick = event.tick;
-    drafts.push({ tick: event.tick, eventIndex, weight: message.weight, format: () => message.text });
-  }
+  const callLines = events.flatMap((event, eventIndex) => {
+    const text = witnessEvents.has(event) ? formatCall(event) : undefined;
+    return text === undefined ? [] : [draftLine({ tick: event.tick, eventIndex }, text)];
+  });
   const span = { from: firstCall.tick, to: Math.max(...witness.events.map(({ tick }) => tick)) };
-  // Counter requests have no subject, so every message is relevant.
-  const isRelevant = (body: MessageBody): boolean => subjects.size === 0 || mentions(body, subjects);
+  // Counter requests have no subject. Messages between nodes are then left out, and all service replies shown.
+  if (subjects.size === 0)
+    return {
+      drafts: [...callLines, ...draftServiceReplyLines(events, scenario, span, () => true)],
+      lastTick: span.to,
+    };
+  const messageLines = draftMessageLines(events, span.from, subjects, scenario);
+  const serviceLines = draftServiceReplyLines(events, scenario, span, (body) => mentions(body, subjects));
   return {
-    drafts: [...drafts, ...formatServices(events, scenario, span, isRelevant)],
-    lastTick: subjects.size === 0 ? span.to : lastTick,
+    drafts: [...callLines, ...messageLines, ...serviceLines],
+    lastTick: messageLines.at(-1)?.tick ?? span.from,
   };
 }
 
-function formatCall(event: RareEvent): string | undefined {
+/** Describes each related message between nodes only once, since nodes may retry it many times. */
+function draftMessageLines(
+  events: readonly TraceEvent[],
+  fromTick: number,
+  subjects: ReadonlySet<string>,
+  scenario: Scenario,
+): readonly LineDraft[] {
+  const seenTexts = new Set<string>();
+  return events.flatMap((event, eventIndex) => {
+    const text = event.tick < fromTick ? undefined : formatMessage(event, subjects, scenario);
+    if (text === undefined || seenTexts.has(text)) return [];
+    seenTexts.add(text);
+    return [draftLine({ tick: event.tick, eventIndex }, text, event.kind === 'dropped' ? 'strong' : 'plain')];
+  });
+}
+
+function formatCall(event: TraceEvent): string | undefined {
   if (event.kind === 'called')
     return `client ${event.client} to ${nodeName(event.node)}: ${bodyName(event.text)}`;
   if (event.kind !== 'returned') return undefined;
@@ -84,19 +93,18 @@ function formatMessage(
   event: TraceEvent,
   subjects: ReadonlySet<string>,
   scenario: Scenario,
-): { readonly text: string; readonly weight: LineDraft['weight'] } | undefined {
-  if (event.kind !== 'received' && event.kind !== 'dropped') return undefined;
-  if (event.message.kind !== 'guest') return undefined;
-  // `formatServices` describes these messages, each request together with its reply.
+): string | undefined {
+  // Maelstrom's messages appear in the trace as `guest` messages, with their JSON as text.
+  if ((event.kind !== 'received' && event.kind !== 'dropped') || event.message.kind !== 'guest')
+    return undefined;
+  // `draftServiceReplyLines` describes these messages, each request together with its reply.
   if (event.kind === 'received' && [event.node, event.from].some((node) => isService(node, scenario)))
     return undefined;
   const { body } = JSON.parse(event.message.text) as { readonly body: MessageBody };
   if (!mentions(body, subjects)) return undefined;
   const type = printable(String(body['type'] ?? 'a message'));
-  if (event.kind === 'received')
-    return { text: `${nodeName(event.node)} gets ${type} from ${nodeName(event.from)}`, weight: 'plain' };
-  const route = `from ${nodeName(event.node)} to ${nodeName(event.to)}`;
-  return { text: `${type} ${route} does not arrive: ${LOSS_REASONS[event.reason]}`, weight: 'strong' };
+  if (event.kind === 'received') return `${nodeName(event.node)} gets ${type} from ${nodeName(event.from)}`;
+  return `${type} from ${nodeName(event.node)} to ${nodeName(event.to)} does not arrive: ${LOSS_REASONS[event.reason]}`;
 }
 
 /** Returns the subjects of a request as canonical JSON, including the keys of a transaction. */

@@ -8,90 +8,84 @@ import { keyName, nodeName, valueName, versionName } from '../../trace/format/na
 import type { CausalGraph } from './causal-graph.ts';
 import type { Focus } from './focus.ts';
 import type { LineDraft } from './line.ts';
-import type { Fate } from './operation-trace.ts';
+import { draftLine } from './line.ts';
+import type { PacketFate } from './operation-trace.ts';
 import { findDelivery } from './operation-trace.ts';
 
 /**
- * Describes what happened to the stored copies of the focused keys apart from client operations: background
- * transfers between nodes, copies dropped by former replicas, and the final contents of each node.
- * @param slice the indexes of the events that are relevant to the failure
+ * Drafts the lines of a failure explanation that follow the stored copies of the failing keys: background
+ * transfers between nodes, copies dropped by former replicas, and what each node holds at the end.
  */
-export function formatCopies(
+export function draftCopyLines(
   graph: CausalGraph,
-  slice: readonly number[],
+  relevantIndexes: readonly number[],
   focus: Focus,
 ): readonly LineDraft[] {
   const { events } = graph;
   return [
-    ...slice.flatMap((eventIndex): readonly LineDraft[] => {
+    ...relevantIndexes.flatMap((eventIndex): readonly LineDraft[] => {
       const event = events[eventIndex];
       if (event === undefined) return [];
-      if (event.kind === 'sent') return formatTransfer(graph, eventIndex, event, focus);
+      if (event.kind === 'sent') return draftTransferLine(graph, eventIndex, event, focus);
       if (event.kind !== 'noted' || event.note.kind !== 'record-dropped') return [];
-      const text = `${nodeName(event.node)} is no replica of ${keyName(event.note.key)} any more and drops its copy`;
-      return [{ tick: event.tick, eventIndex, weight: 'plain', format: () => text }];
+      const text = `${nodeName(event.node)} is no longer a replica of ${keyName(event.note.key)} and drops its copy`;
+      return [draftLine({ tick: event.tick, eventIndex }, text)];
     }),
-    ...formatSurveys(events, slice, focus),
+    ...draftFinalStateLines(events, relevantIndexes, focus),
   ];
 }
 
-/**
- * Describes a background transfer of focused keys. Returns nothing for other messages, including read
- * repairs.
- */
-function formatTransfer(
+/** Describes a background transfer of the failing keys. Returns nothing for other messages. */
+function draftTransferLine(
   graph: CausalGraph,
   eventIndex: number,
   event: Extract<TraceEvent, { kind: 'sent' }>,
   { keys }: Focus,
 ): readonly LineDraft[] {
   const { message, node, to, tick } = event;
+  // A `store` that belongs to a request is a read repair, which is described with its read.
   if (message.kind !== 'store' || message.request !== undefined) return [];
   const records = message.records.filter(({ key }) => keys.has(key));
   if (records.length === 0) return [];
   const { fate } = findDelivery(graph, eventIndex, event);
   const text = `${nodeName(node)} hands ${list(records.map(formatRecord))} to ${nodeName(to)}; ${formatArrival(fate)}`;
-  return [{ tick, eventIndex, weight: fate.kind === 'received' ? 'plain' : 'strong', format: () => text }];
+  return [draftLine({ tick, eventIndex }, text, fate.kind === 'received' ? 'plain' : 'strong')];
 }
 
-function formatArrival(fate: Fate): string {
+function formatArrival(fate: PacketFate): string {
   if (fate.kind === 'received') return `it arrives at tick ${fate.tick}`;
   return fate.kind === 'dropped'
     ? `it does not arrive (${formatDrop(fate.reason)})`
     : 'it does not arrive before the end';
 }
 
-/**
- * Describes who holds each key at the end of the run, from the surveys (dumps of each node's final state).
- */
-function formatSurveys(
+/** Describes who holds each key at the end, from the `surveyed` events (each node's final state). */
+function draftFinalStateLines(
   events: readonly TraceEvent[],
-  slice: readonly number[],
+  relevantIndexes: readonly number[],
   { keys }: Focus,
 ): readonly LineDraft[] {
-  const surveys = slice.flatMap((eventIndex) => {
+  const surveys = relevantIndexes.flatMap((eventIndex) => {
     const event = events[eventIndex];
-    return event?.kind === 'surveyed' ? [{ eventIndex, event }] : [];
+    return event?.kind === 'surveyed' ? [{ ...event, eventIndex }] : [];
   });
-  const lastSurvey = surveys[surveys.length - 1];
+  const lastSurvey = surveys.at(-1);
   if (lastSurvey === undefined) return [];
   return [...keys].map((key): LineDraft => {
     const nodesByContent = new Map<string, number[]>();
     const replicas = new Set<number>();
-    for (const { event } of surveys) {
-      const record = event.records.find((copy) => copy.key === key);
-      for (const replica of record?.replicas ?? []) replicas.add(replica);
+    for (const { node, records } of surveys) {
+      const record = records.find((copy) => copy.key === key);
       if (record === undefined) continue;
-      addToList(nodesByContent, formatContent(record), event.node);
+      for (const replica of record.replicas ?? []) replicas.add(replica);
+      addToList(nodesByContent, formatContent(record), node);
     }
-    const runningNodes = surveys.map(({ event }) => event.node);
-    const text = `at the end ${formatHolders(key, nodesByContent, replicas, runningNodes)}`;
-    return {
-      tick: lastSurvey.event.tick,
-      eventIndex: lastSurvey.eventIndex,
-      weight: 'strong',
-      format: () => text,
-    };
+    const runningNodes = surveys.map(({ node }) => node);
+    return draftLine(
+      lastSurvey,
+      `at the end, ${formatHolders(key, nodesByContent, replicas, runningNodes)}`,
+      'strong',
+    );
   });
 }
 
@@ -103,13 +97,17 @@ function formatHolders(
 ): string {
   if (nodesByContent.size === 0) return `no live node holds ${keyName(key)}`;
   const holders = new Set([...nodesByContent.values()].flat());
-  const holderClauses = [...nodesByContent].map(
-    ([content, nodes]) => `${list(nodes.map(nodeName))} ${nodes.length > 1 ? 'hold' : 'holds'} ${content}`,
+  const clauses = [...nodesByContent].map(
+    ([content, nodes]) => `${formatNodeList(nodes, 'holds', 'hold')} ${keyName(key)} = ${content}`,
   );
-  const nodesWithoutCopy = [...replicas].filter((node) => !holders.has(node) && runningNodes.includes(node));
-  const missingCopyClauses =
-    nodesWithoutCopy.length === 0 ? [] : [`${list(nodesWithoutCopy.map(nodeName))}, a replica too, nothing`];
-  return `of ${keyName(key)}, ${list([...holderClauses, ...missingCopyClauses])}`;
+  const emptyReplicas = [...replicas].filter((node) => !holders.has(node) && runningNodes.includes(node));
+  if (emptyReplicas.length > 0)
+    clauses.push(`${formatNodeList(emptyReplicas, 'is a replica but has', 'are replicas but have')} no copy`);
+  return clauses.join('; ');
+}
+
+function formatNodeList(nodes: readonly number[], singularVerb: string, pluralVerb: string): string {
+  return `${list(nodes.map(nodeName))} ${nodes.length > 1 ? pluralVerb : singularVerb}`;
 }
 
 function formatRecord(record: StoredRecord): string {

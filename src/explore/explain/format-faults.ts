@@ -4,54 +4,54 @@ import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatRareEvent } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
+import { runsMaelstrom } from '../scenario-kind.ts';
 import { describeFault } from './describe-fault.ts';
 import { findHostFault, formatHostFault } from './host-faults.ts';
-import type { LineDraft } from './line.ts';
-import { formatHosts } from './line.ts';
+import type { LineDraft, NodePosition } from './line.ts';
+import { draftLine, draftMergeableLine, formatHosts } from './line.ts';
 
-/**
- * Describes the host and link faults within a tick range, as lines of a failure explanation (a "story").
- * @param slice the indexes of the events that are relevant to the failure
- */
-export function formatFaults(
+/** Drafts a line of a failure explanation for each relevant host or link fault within a tick range. */
+export function draftFaultLines(
   events: readonly TraceEvent[],
-  slice: readonly number[],
+  relevantIndexes: readonly number[],
   span: { readonly from: number; readonly to: number },
   scenario: Scenario,
 ): readonly LineDraft[] {
-  const { file, speaks } = scenario.protocol ?? {};
-  const runsPrograms = file === SERVICES || speaks !== undefined;
+  const runsPrograms = scenario.protocol?.file === SERVICES || runsMaelstrom(scenario);
   const crashedNodes = new Set<number>();
-  return slice.flatMap((eventIndex): LineDraft[] => {
+  const drafts: LineDraft[] = [];
+  for (const eventIndex of relevantIndexes) {
     const event = events[eventIndex];
     if (event?.kind === 'host-crashed') crashedNodes.add(event.node);
-    // For programs, only restarts are worth a line, not the initial start.
-    if (event?.kind === 'host-started' && runsPrograms && !crashedNodes.has(event.node)) return [];
-    if (event === undefined || event.tick < span.from || event.tick > span.to) return [];
-    const text = formatNewIdentity(event, scenario.hosts.length) ?? formatFault(event, scenario);
-    if (text === undefined) return [];
-    // Starts can merge into one line, except for a host that comes back as a new node, with a higher ID.
-    if (event.kind === 'host-started' && event.node <= scenario.hosts.length)
-      return [{ ...formatStart(event), eventIndex }];
+    if (event === undefined || event.tick < span.from || event.tick > span.to) continue;
+    if (event.kind === 'host-started') {
+      // For programs, only restarts are worth a line, not the initial start.
+      if (!runsPrograms || crashedNodes.has(event.node))
+        drafts.push(draftStartLine({ ...event, eventIndex }, scenario));
+      continue;
+    }
+    const text = formatFault(event, scenario);
     const weight = event.kind === 'host-crashed' || event.kind === 'disk-damaged' ? 'strong' : 'plain';
-    return [{ tick: event.tick, eventIndex, weight, format: () => text }];
-  });
+    if (text !== undefined) drafts.push(draftLine({ tick: event.tick, eventIndex }, text, weight));
+  }
+  return drafts;
 }
 
-function formatStart({ tick, node }: Extract<TraceEvent, { readonly kind: 'host-started' }>) {
-  return {
-    tick,
-    weight: 'plain',
-    group: `starts ${tick}`,
-    node,
-    format: (subject: string, isPlural: boolean) => `${subject} ${isPlural ? 'start' : 'starts'}`,
-  } as const;
+/** A restart after disk loss shows in a node ID above the number of hosts. Other starts merge into one line. */
+function draftStartLine(start: NodePosition, { hosts }: Scenario): LineDraft {
+  const { tick, node } = start;
+  if (node <= hosts.length)
+    return draftMergeableLine(
+      start,
+      `starts ${tick}`,
+      (nodes, isPlural) => `${nodes} ${isPlural ? 'start' : 'starts'}`,
+    );
+  const host = nodeName(hostNumber(node, hosts.length));
+  return draftLine(start, `${host} comes back with an empty disk, and so as a new node, ${nodeName(node)}`);
 }
 
-/**
- * Describes the crashes and restarts before `endTick`, since state that a program lost can matter much later.
- */
-export function formatEarlierCrashes(
+/** Describes the crashes and restarts before `endTick`, since lost state can matter much later. */
+export function draftEarlierCrashLines(
   events: readonly TraceEvent[],
   endTick: number,
   { hosts }: Scenario,
@@ -63,7 +63,7 @@ export function formatEarlierCrashes(
     if (event.kind === 'host-crashed') crashedHosts.add(host);
     // The first start of a host is no restart.
     else if (!crashedHosts.has(host)) return [];
-    return [{ tick: event.tick, eventIndex, weight: 'strong', format: () => formatRareEvent(event) }];
+    return [draftLine({ tick: event.tick, eventIndex }, formatRareEvent(event), 'strong')];
   });
 }
 
@@ -77,7 +77,7 @@ export function formatActiveLinkFaults(
   for (const event of events) {
     if (event.tick >= startTick) break;
     if (event.kind === 'fault-installed')
-      activeFaults.set(event.fault, `since tick ${event.tick}: ${formatFaultName(event, scenario)}`);
+      activeFaults.set(event.fault, `since tick ${event.tick}: ${describeLinkFault(event, scenario)}`);
     if (event.kind === 'fault-removed') activeFaults.delete(event.fault);
     if (event.kind === 'healed') activeFaults.clear();
   }
@@ -88,9 +88,9 @@ export function formatActiveLinkFaults(
 export function formatFault(event: TraceEvent, scenario: Scenario): string | undefined {
   switch (event.kind) {
     case 'fault-installed':
-      return `from now on: ${formatFaultName(event, scenario)}`;
+      return `from now on: ${describeLinkFault(event, scenario)}`;
     case 'fault-removed':
-      return `no longer: ${formatFaultName(event, scenario)}`;
+      return `no longer: ${describeLinkFault(event, scenario)}`;
     case 'clock-changed':
     case 'disk-changed': {
       // Skip resets: a heal resets every clock and disk, including those that had no fault.
@@ -114,13 +114,7 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
   }
 }
 
-/** Describes a restart after disk loss, which shows in a node ID above the number of hosts. */
-function formatNewIdentity(event: TraceEvent, hostCount: number): string | undefined {
-  if (event.kind !== 'host-started' || event.node <= hostCount) return undefined;
-  return `${nodeName(hostNumber(event.node, hostCount))} comes back with an empty disk, and so as a new node, ${nodeName(event.node)}`;
-}
-
-function formatFaultName(
+function describeLinkFault(
   event: Extract<TraceEvent, { readonly kind: 'fault-installed' | 'fault-removed' }>,
   scenario: Scenario,
 ): string {

@@ -1,13 +1,14 @@
 import type { NodeId } from '../../core/ids.ts';
 import { nodeId } from '../../core/ids.ts';
 import type { HeartbeatList } from '../../core/membership/heartbeat-list.ts';
-import { list } from '../../lib/words.ts';
+import { count, list } from '../../lib/words.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
 import { formatDrop } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import { findNewestHeartbeat } from '../../trace/membership-json.ts';
 import { isMemberNote } from './focus.ts';
 import type { LineDraft } from './line.ts';
+import { draftLine } from './line.ts';
 
 /** A node, and a member in that node's membership list. */
 export interface ObservedMember {
@@ -38,7 +39,7 @@ export function findObservedMembers(witnessEvents: readonly TraceEvent[]): reado
 }
 
 /** Describes how the observer's view of the member changed, up to and including the event at `lastIndex`. */
-export function formatObservations(
+export function draftMembershipLines(
   events: readonly TraceEvent[],
   { observer, member }: ObservedMember,
   lastIndex: number,
@@ -51,25 +52,23 @@ export function formatObservations(
     if (event.kind !== 'noted' || event.node !== observer || !isMemberNote(event.note)) continue;
     if (event.note.member !== member) continue;
     const { kind } = event.note;
-    const { tick } = event;
-    if (kind === 'member-suspected' || kind === 'member-removed') drafts.push(...heartbeats.formatSilence());
-    const text = `${nodeName(observer)} ${NOTE_VERBS[kind]} ${nodeName(member)}`;
-    drafts.push({
-      tick,
-      eventIndex,
-      weight: kind === 'member-removed' ? 'strong' : 'plain',
-      format: () => text,
-    });
+    if (kind === 'member-suspected' || kind === 'member-removed')
+      drafts.push(...heartbeats.takeSilenceLine());
+    const text = `${nodeName(observer)} ${NOTE_PHRASES[kind](nodeName(member))}`;
+    drafts.push(
+      draftLine({ tick: event.tick, eventIndex }, text, kind === 'member-removed' ? 'strong' : 'plain'),
+    );
   }
   return drafts;
 }
 
-const NOTE_VERBS = {
-  'member-joined': 'counts among the members',
-  'member-suspected': 'suspects (TFAIL has passed without news)',
-  'member-cleared': 'hears again of, and no longer suspects,',
-  'member-removed': 'removes (TREMOVE has passed since its newest heartbeat)',
-} as const;
+/** TFAIL and TREMOVE are the detector's timeouts for suspecting a silent member and for removing it. */
+const NOTE_PHRASES = {
+  'member-joined': (member: string) => `adds ${member} to its members`,
+  'member-suspected': (member: string) => `suspects ${member} (TFAIL has passed without a heartbeat)`,
+  'member-cleared': (member: string) => `hears from ${member} again and no longer suspects it`,
+  'member-removed': (member: string) => `removes ${member} (TREMOVE has passed since its last heartbeat)`,
+};
 
 /**
  * Tracks the last fresh heartbeat of a member that reached the observer, and how many gossip messages the
@@ -83,7 +82,7 @@ class HeartbeatTracker {
   #lastReceipt: { readonly eventIndex: number; readonly tick: number; readonly from: NodeId } | undefined;
   #sentCount = 0;
   #dropCountByReason = new Map<DropReason, number>();
-  /** The event index of the receipt that `formatSilence` described last. */
+  /** The event index of the receipt that `takeSilenceLine` described last. */
   #lastFormattedIndex = -1;
 
   constructor(observer: NodeId, member: NodeId) {
@@ -100,7 +99,7 @@ class HeartbeatTracker {
       const heartbeat =
         message.kind === 'waves'
           ? findNewestHeartbeat(message.waves, this.#member)
-          : findHeartbeat(message.members, this.#member);
+          : findListedHeartbeat(message.members, this.#member);
       if (heartbeat === undefined || heartbeat <= this.#newestHeartbeat) return;
       this.#newestHeartbeat = heartbeat;
       this.#lastReceipt = { eventIndex, tick: event.tick, from: event.from };
@@ -113,11 +112,8 @@ class HeartbeatTracker {
     else this.#dropCountByReason.set(event.reason, (this.#dropCountByReason.get(event.reason) ?? 0) + 1);
   }
 
-  /**
-   * Describes the last heartbeat that arrived and what happened to the later ones. Each silence is described
-   * only once.
-   */
-  formatSilence(): readonly LineDraft[] {
+  /** Describes the last heartbeat that arrived and the fate of later ones, unless that was already done. */
+  takeSilenceLine(): readonly LineDraft[] {
     const lastReceipt = this.#lastReceipt;
     if (lastReceipt === undefined || lastReceipt.eventIndex === this.#lastFormattedIndex) return [];
     this.#lastFormattedIndex = lastReceipt.eventIndex;
@@ -126,21 +122,22 @@ class HeartbeatTracker {
     const routeText =
       lastReceipt.from === this.#member ? 'directly' : `by way of ${nodeName(lastReceipt.from)}`;
     const losses = [...this.#dropCountByReason].map(
-      ([reason, dropCount]) => `${dropCount} not delivered (${formatDrop(reason)})`,
+      ([reason, dropCount]) => `${dropCount} lost (${formatDrop(reason)})`,
     );
     const lossText =
       this.#sentCount === 0
-        ? `${member} sends no heartbeat any more`
-        : `of the ${this.#sentCount} messages of gossip that ${member} sends to anyone after that, ${losses.length === 0 ? 'none is lost' : list(losses)}`;
-    const text = `the last heartbeat of ${member} that reaches ${observer}, ${routeText}; ${lossText}`;
-    return [
-      { tick: lastReceipt.tick, eventIndex: lastReceipt.eventIndex, weight: 'strong', format: () => text },
-    ];
+        ? `${member} sends no more`
+        : `${member} then sends ${count(this.#sentCount, 'gossip message')}, with ${losses.length === 0 ? 'none lost' : list(losses)}`;
+    const text = `the last heartbeat of ${member} that reaches ${observer} arrives ${routeText}; ${lossText}`;
+    return [draftLine(lastReceipt, text, 'strong')];
   }
 }
 
 /** Returns a member's heartbeat counter from the packed list, or undefined if the member is not listed. */
-function findHeartbeat({ memberRows, words, start }: HeartbeatList, member: NodeId): number | undefined {
+function findListedHeartbeat(
+  { memberRows, words, start }: HeartbeatList,
+  member: NodeId,
+): number | undefined {
   const row = memberRows.ids.indexOf(member);
   return row === -1 ? undefined : words[start + row];
 }

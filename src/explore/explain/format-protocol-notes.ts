@@ -1,57 +1,50 @@
-import type { RareEvent, TraceEvent } from '../../trace/event.ts';
+import type { NodeId } from '../../core/ids.ts';
+import type { AnyNote } from '../../trace/custom-protocol.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
+import { draftLine, draftMergeableLine } from './line.ts';
 
-/**
- * Matches a note such as `waits (500 ms)`, which adds little: the other nodes' notes show what is being
- * waited for.
- */
+// The log lines that `ServiceProcess` writes when a service waits, such as `waits (500 ms)`, and when it exits.
 const WAIT_NOTE = /^waits \(/;
+const EXIT_NOTE = /^exits\b/;
 
 /**
- * Describes the notes (log lines, decisions and failed assertions) of custom protocol nodes. These explain a
- * failure better than the packets do, since only the protocol knows which messages matter.
- * @param slice the indexes of the events that are relevant to the failure
+ * Drafts the lines of a failure explanation for what custom protocol nodes report: log lines (`said`),
+ * decisions and failed assertions (`claim-failed`). Only the protocol knows which messages matter, so these
+ * explain more than packets do.
  * @param fromTick earlier notes are skipped
  */
-export function formatNotes(
+export function draftNoteLines(
   events: readonly TraceEvent[],
-  slice: readonly number[],
+  relevantIndexes: readonly number[],
   fromTick: number,
 ): readonly LineDraft[] {
   const verboseStarts = findVerboseStarts(events);
-  return slice.flatMap((eventIndex): readonly LineDraft[] => {
+  return relevantIndexes.flatMap((eventIndex): readonly LineDraft[] => {
     const event = events[eventIndex];
-    const text = event === undefined || event.tick < fromTick ? undefined : formatNote(event);
-    if (event?.kind !== 'noted' || text === undefined) return [];
-    const startNotes = verboseStarts.get(event.node);
-    if (startNotes !== undefined && event.tick === startNotes.tick && event.note.kind === 'said') {
-      // Collapse a noisy startup into a single line.
-      if (startNotes.eventIndex !== eventIndex) return [];
-      const summary = `prints ${startNotes.noteCount} lines when it starts; replay shows them`;
-      return [
-        {
-          tick: event.tick,
-          eventIndex,
-          weight: 'slight',
-          node: event.node,
-          format: (subject) => `${subject}: ${summary}`,
-        },
-      ];
-    }
-    // Log lines (`said`) are background. Decisions and failed assertions are what the failure is about.
-    const logWeight = WAIT_NOTE.test(text) ? 'slight' : 'plain';
-    const weight = event.note.kind === 'said' ? logWeight : 'strong';
-    return [
-      {
-        tick: event.tick,
-        eventIndex,
-        weight,
-        group: `said ${event.tick} ${text}`,
-        node: event.node,
-        format: (subject) => `${subject}: ${text}`,
-      },
-    ];
+    if (event?.kind !== 'noted' || event.tick < fromTick) return [];
+    const { tick, node, note } = event;
+    const startNotes = verboseStarts.get(node);
+    if (note.kind === 'said' && startNotes?.tick === tick)
+      return startNotes.eventIndex === eventIndex ? [draftStartSummary(node, startNotes)] : [];
+    const text = formatNote(note);
+    if (text === undefined) return [];
+    const draft = draftMergeableLine(
+      { tick, eventIndex, node },
+      `said ${tick} ${text}`,
+      (nodes) => `${nodes}: ${text}`,
+    );
+    // Decisions and failed assertions are what the failure is about. What a wait is for shows at other nodes.
+    if (note.kind !== 'said') return [{ ...draft, weight: 'strong' }];
+    return [WAIT_NOTE.test(text) ? { ...draft, weight: 'slight' } : draft];
   });
+}
+
+/** Collapses a noisy startup into a single line. */
+function draftStartSummary(node: NodeId, startNotes: StartNotes): LineDraft {
+  const text = `${nodeName(node)}: prints ${startNotes.noteCount} lines when it starts; replay shows them`;
+  return draftLine(startNotes, text, 'slight');
 }
 
 /** The notes that a node records in the tick in which it starts, such as a server's version and settings. */
@@ -66,7 +59,6 @@ interface StartNotes {
 
 /** Maximum number of startup notes to show. They are rarely relevant to a failure. */
 const MAX_START_NOTES = 2;
-const EXIT_NOTE = /^exits\b/;
 
 /**
  * Finds the nodes that logged more than `MAX_START_NOTES` notes on startup. Programs that exited right away
@@ -77,16 +69,12 @@ function findVerboseStarts(events: readonly TraceEvent[]): ReadonlyMap<number, S
   const startNotesByNode = new Map<number, StartNotes>();
   for (const [eventIndex, event] of events.entries()) {
     if (event.kind === 'host-started') startTickByNode.set(event.node, event.tick);
-    if (
-      event.kind !== 'noted' ||
-      event.note.kind !== 'said' ||
-      startTickByNode.get(event.node) !== event.tick
-    )
-      continue;
+    const isLogLine = event.kind === 'noted' && event.note.kind === 'said';
+    if (!isLogLine || startTickByNode.get(event.node) !== event.tick) continue;
     const startNotes = startNotesByNode.get(event.node);
     if (startNotes?.tick === event.tick) {
       startNotes.noteCount += 1;
-      startNotes.hasExited ||= EXIT_NOTE.test(event.note.text);
+      startNotes.hasExited ||= EXIT_NOTE.test(formatNote(event.note) ?? '');
     } else {
       startNotesByNode.set(event.node, { tick: event.tick, eventIndex, noteCount: 1, hasExited: false });
     }
@@ -96,17 +84,7 @@ function findVerboseStarts(events: readonly TraceEvent[]): ReadonlyMap<number, S
   );
 }
 
-/**
- * Whether the event is a node's decision or a failed assertion, whose causes can lie anywhere earlier in the
- * run.
- */
-export function isDecision(event: RareEvent): boolean {
-  return event.kind === 'noted' && (event.note.kind === 'decided' || event.note.kind === 'claim-failed');
-}
-
-function formatNote(event: TraceEvent): string | undefined {
-  if (event.kind !== 'noted') return undefined;
-  const { note } = event;
+function formatNote(note: AnyNote): string | undefined {
   if (note.kind === 'decided') return `decides ${note.matter}: ${note.outcome}`;
   if (note.kind === 'claim-failed') return `breaks its claim '${note.claim}' (${note.place})`;
   return note.kind === 'said' ? note.text : undefined;

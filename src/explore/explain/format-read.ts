@@ -5,11 +5,14 @@ import { compareVersion } from '../../core/version.ts';
 import { list } from '../../lib/words.ts';
 import { formatDrop } from '../../trace/format/event.ts';
 import { nodeName, valueName } from '../../trace/format/name.ts';
-import { formatOperation } from '../../trace/format/operation.ts';
-import { formatRequestName } from './format-replica.ts';
-import { formatLoss } from './format-write.ts';
+import {
+  draftLossLine,
+  draftLostReplyLines,
+  draftLostRequestLines,
+  draftRequestLine,
+} from './format-write.ts';
 import type { LineDraft } from './line.ts';
-import { formatNodes } from './line.ts';
+import { draftLine, draftMergeableLine, formatNodes } from './line.ts';
 import {
   findReplicas,
   findWrittenRecord,
@@ -17,16 +20,13 @@ import {
   formatWrittenValue,
   getSentRecord,
 } from './operation-facts.ts';
-import type { OperationTrace, ReplicaResult } from './operation-trace.ts';
-import { isStoreResult, parseReplicaRequest } from './replica-request.ts';
+import type { Delivery, OperationTrace, ReplicaResult } from './operation-trace.ts';
+import { findReplyAfter, isStoreResult } from './replica-request.ts';
 
 /** A replica's answer to a read that reached the coordinator in time to count. */
 interface ReplicaAnswer {
   readonly result: ReplicaResult;
-  /**
-   * The record in the reply. Undefined if there was none, and for the coordinator's own copy, which is never
-   * sent.
-   */
+  /** The record in the reply. Undefined if there was none, and for the coordinator, which sends no reply. */
   readonly record: StoredRecord | undefined;
 }
 
@@ -35,61 +35,52 @@ interface ReplicaAnswer {
  * outdated values, read repairs, and the reply.
  * @param writes the writes to the same key that a replica may have missed
  */
-export function formatRead(
-  operation: OperationTrace,
+export function draftReadLines(
+  trace: OperationTrace,
   writes: readonly OperationTrace[],
 ): readonly LineDraft[] {
-  const { requested, replicaRequests, replicaReplies, id } = operation;
-  const coordinator = requested.event.node;
-  // At level `one` the coordinator tries replicas one at a time, so list only those that it actually asked.
-  const replicas = findReplicas(operation).filter(
-    (replica) => replica === coordinator || replicaRequests.some(({ sent }) => sent.event.to === replica),
-  );
-  const determiner = replicas.length > 1 ? 'the replicas ' : '';
-  const requestText =
-    replicas.length === 0
-      ? ''
-      : `; ${nodeName(coordinator)} asks ${determiner}${formatNodes(replicas, coordinator)}`;
-  const requestLine: LineDraft = {
-    tick: requested.tick,
-    eventIndex: requested.eventIndex,
-    weight: 'plain',
-    format: () =>
-      `${formatClient(operation)} asks ${nodeName(coordinator)} to ${formatOperation(requested.event.operation)} (operation ${id})${requestText}`,
-  };
-  const replicaAnswers = listAnswers(operation);
+  const answers = listAnswers(trace);
   return [
-    requestLine,
-    ...replicaRequests.flatMap((request) =>
-      formatLoss(request, formatRequestName(parseReplicaRequest(request.sent.event.message), operation)),
-    ),
-    ...replicaReplies.flatMap((reply) => formatLoss(reply, `${nodeName(reply.sent.event.node)}'s answer`)),
-    ...replicaAnswers.flatMap((replicaAnswer) => formatOutdatedAnswer(replicaAnswer, writes)),
-    ...formatRepairs(operation),
-    ...formatEnd(operation, replicaAnswers),
+    draftRequestLine(trace, formatAskedReplicas(trace)),
+    ...draftLostRequestLines(trace),
+    ...draftLostReplyLines(trace),
+    ...answers.flatMap((answer) => draftOutdatedAnswerLine(answer, writes)),
+    ...draftRepairLines(trace),
+    ...draftEndLines(trace, answers),
   ];
 }
 
+/** At level `one` the coordinator tries replicas one at a time, so this lists only those that it did ask. */
+function formatAskedReplicas(trace: OperationTrace): string {
+  const { coordinator, replicaRequests } = trace;
+  const replicas = findReplicas(trace).filter(
+    (replica) => replica === coordinator || replicaRequests.some(({ sent }) => sent.event.to === replica),
+  );
+  if (replicas.length === 0) return '';
+  return `; ${nodeName(coordinator)} asks ${replicas.length > 1 ? 'the replicas ' : ''}${formatNodes(replicas, coordinator)}`;
+}
+
 /** Returns the answers that the coordinator had received when it decided the result. */
-function listAnswers(operation: OperationTrace): readonly ReplicaAnswer[] {
-  const { requested, replicaResults, replicaReplies, decided } = operation;
+function listAnswers({
+  coordinator,
+  replicaResults,
+  replicaReplies,
+  decided,
+}: OperationTrace): readonly ReplicaAnswer[] {
   const decisionIndex = decided?.eventIndex ?? Number.POSITIVE_INFINITY;
   return replicaResults.flatMap((result): ReplicaAnswer[] => {
     // The coordinator's own result needs no message.
-    if (result.node === requested.event.node)
+    if (result.node === coordinator)
       return result.eventIndex < decisionIndex ? [{ result, record: undefined }] : [];
-    const reply = replicaReplies.find(
-      ({ sent }) => sent.event.node === result.node && sent.eventIndex > result.eventIndex,
-    );
-    if (reply === undefined || reply.fate.kind !== 'received' || reply.fate.eventIndex >= decisionIndex)
-      return [];
+    const reply = findReplyAfter(replicaReplies, result);
+    if (reply?.fate.kind !== 'received' || reply.fate.eventIndex >= decisionIndex) return [];
     const { message } = reply.sent.event;
     return [{ result, record: message.kind === 'fetched' ? message.record : undefined }];
   });
 }
 
 /** If a replica's answer missed any of the writes, explains why. */
-function formatOutdatedAnswer(
+function draftOutdatedAnswerLine(
   answer: ReplicaAnswer,
   writes: readonly OperationTrace[],
 ): readonly LineDraft[] {
@@ -97,109 +88,85 @@ function formatOutdatedAnswer(
   const reasons = writes.flatMap((write) => explainMissingWrite(answer, write) ?? []);
   if (reasons.length === 0) return [];
   const text = `${nodeName(result.node)} still answers ${valueName(result.note.value)}: ${reasons.join('; ')}`;
-  return [{ tick: result.tick, eventIndex: result.eventIndex, weight: 'strong', format: () => text }];
+  return [draftLine(result, text, 'strong')];
 }
 
-/**
- * Explains why an answer does not reflect a write. Returns undefined if it does, or if the trace shows no
- * reason.
- */
-function explainMissingWrite({ result, record }: ReplicaAnswer, write: OperationTrace): string | undefined {
-  const { requested, replicaRequests } = write;
-  const { node } = result;
-  const delivery = replicaRequests.findLast(
-    ({ sent }) => sent.event.to === node && sent.eventIndex < result.eventIndex,
+/** Explains why an answer lacks a write. Returns undefined if it does not, or the trace shows no reason. */
+function explainMissingWrite(answer: ReplicaAnswer, write: OperationTrace): string | undefined {
+  const { result } = answer;
+  if (write.requested.eventIndex > result.eventIndex) return undefined;
+  const delivery = write.replicaRequests.findLast(
+    ({ sent }) => sent.event.to === result.node && sent.eventIndex < result.eventIndex,
   );
   const writtenRecord = delivery === undefined ? findWrittenRecord(write) : getSentRecord(delivery);
-  if (requested.eventIndex > result.eventIndex || includesWrite(result, record, writtenRecord, write))
-    return undefined;
-  const valueText = formatWrittenValue(write);
-  const coordinator = nodeName(requested.event.node);
-  // The write's coordinator sent this replica nothing: either it is the coordinator, or it did not count as a
-  // replica.
-  if (delivery === undefined) {
-    if (node === requested.event.node) return explainLateWrite(write, result, valueText);
-    return findReplicas(write).includes(node) || writtenRecord === undefined
-      ? undefined
-      : `${coordinator} counted the replicas ${formatNodes(findReplicas(write))} and never sent it ${valueText}`;
-  }
-  const { sent, fate } = delivery;
-  const copyText = `the copy of ${valueText} that ${coordinator} sent it at tick ${sent.tick}`;
-  if (fate.kind === 'dropped') return `${copyText} did not arrive (${formatDrop(fate.reason)})`;
-  if (fate.kind === 'under-way') return `${copyText} has not arrived and never will in this run`;
-  if (fate.eventIndex > result.eventIndex) return `${copyText} arrives only at tick ${fate.tick}`;
-  // The write arrived before the replica answered, but may not have been stored yet.
-  return explainLateWrite(write, result, valueText);
+  if (includesWrite(answer, writtenRecord, write)) return undefined;
+  if (delivery !== undefined) return explainSentWrite(write, delivery, result);
+  // The write's coordinator sends no packet to itself, nor to a node that it does not take for a replica.
+  if (result.node === write.coordinator) return explainLateWrite(write, result);
+  const replicas = findReplicas(write);
+  if (replicas.includes(result.node) || writtenRecord === undefined) return undefined;
+  return `${nodeName(write.coordinator)} took ${formatNodes(replicas)} for the replicas and never sent it ${formatWrittenValue(write)}`;
 }
 
-/**
- * Whether a replica's answer reflects this write or a newer one. Compares values if a version is unavailable.
- */
+function explainSentWrite(
+  write: OperationTrace,
+  { sent, fate }: Delivery,
+  result: ReplicaResult,
+): string | undefined {
+  const copyText = `the copy of ${formatWrittenValue(write)} that ${nodeName(write.coordinator)} sent it at tick ${sent.tick}`;
+  if (fate.kind === 'dropped') return `${copyText} did not arrive (${formatDrop(fate.reason)})`;
+  if (fate.kind === 'in-flight') return `${copyText} has not arrived and never will in this run`;
+  if (fate.eventIndex > result.eventIndex) return `${copyText} arrives only at tick ${fate.tick}`;
+  return explainLateWrite(write, result);
+}
+
+/** Whether an answer reflects this write or a newer one. Compares values if a version is unavailable. */
 function includesWrite(
-  { note }: ReplicaResult,
-  record: StoredRecord | undefined,
+  { result, record }: ReplicaAnswer,
   writtenRecord: StoredRecord | undefined,
-  { requested }: OperationTrace,
+  { operation }: OperationTrace,
 ): boolean {
   if (record !== undefined && writtenRecord !== undefined)
     return compareVersion(record.version, writtenRecord.version) >= 0;
-  const { operation } = requested.event;
-  return note.value === ('value' in operation ? operation.value : null);
+  return result.note.value === ('value' in operation ? operation.value : null);
 }
 
 /** Explains a missed write that the replica stored only after it had answered the read. */
-function explainLateWrite(
-  write: OperationTrace,
-  { node, eventIndex }: ReplicaResult,
-  valueText: string,
-): string | undefined {
+function explainLateWrite(write: OperationTrace, { node, eventIndex }: ReplicaResult): string | undefined {
   const storeResult = write.replicaResults.find(
     (result) => result.node === node && result.note.success && isStoreResult(write, result),
   );
   if (storeResult === undefined || storeResult.eventIndex < eventIndex) return undefined;
-  return `it has taken ${valueText} only from tick ${storeResult.tick} on`;
+  return `it stores ${formatWrittenValue(write)} only at tick ${storeResult.tick}`;
 }
 
-function formatRepairs(operation: OperationTrace): readonly LineDraft[] {
-  const { repairs, id, requested } = operation;
-  return repairs.flatMap(({ sent, fate }): LineDraft[] => {
-    const { message } = sent.event;
+function draftRepairLines({ repairs, id, coordinator }: OperationTrace): readonly LineDraft[] {
+  return repairs.flatMap((repair) => {
+    const { message, to } = repair.sent.event;
     const value = message.kind === 'store' ? (message.records[0]?.value ?? null) : null;
-    const coordinator = nodeName(requested.event.node);
-    const repair: LineDraft = {
-      tick: sent.tick,
-      eventIndex: sent.eventIndex,
-      weight: 'plain',
-      group: `${id} repair`,
-      node: sent.event.to,
-      format: (subject) => `${coordinator} writes ${valueName(value)} back to ${subject}`,
-    };
-    return [repair, ...formatLoss({ sent, fate }, `what ${coordinator} writes back`)];
+    const format = (nodes: string) => `${nodeName(coordinator)} writes ${valueName(value)} back to ${nodes}`;
+    return [
+      draftMergeableLine({ ...repair.sent, node: to }, `${id} repair`, format),
+      ...draftLossLine(repair, `what ${nodeName(coordinator)} writes back`),
+    ];
   });
 }
 
 /** Describes the reply to the client, or the client's timeout. */
-function formatEnd(
-  operation: OperationTrace,
-  replicaAnswers: readonly ReplicaAnswer[],
-): readonly LineDraft[] {
-  const { requested, replied, gaveUp, decided, id } = operation;
+function draftEndLines(trace: OperationTrace, answers: readonly ReplicaAnswer[]): readonly LineDraft[] {
+  const { coordinator, replied, gaveUp, decided, id } = trace;
   const drafts: LineDraft[] = [];
   if (replied !== undefined) {
     const { outcome } = replied.event;
-    const answer = outcome.kind === 'ok' ? valueName(outcome.value) : `${outcome.kind} (${outcome.reason})`;
-    const answersText =
-      replicaAnswers.length === 0
-        ? ''
-        : ` has heard ${formatAnswers(replicaAnswers, requested.event.node)} and`;
+    const outcomeText =
+      outcome.kind === 'ok' ? valueName(outcome.value) : `${outcome.kind} (${outcome.reason})`;
     const cacheText = decided?.event.cached === true ? ' from a copy that it kept' : '';
-    const text = `${nodeName(requested.event.node)}${answersText} answers ${formatClient(operation)}${cacheText}: ${answer}`;
-    drafts.push({ tick: replied.tick, eventIndex: replied.eventIndex, weight: 'plain', format: () => text });
+    const clauses = [`answers ${formatClient(trace)}${cacheText}: ${outcomeText}`];
+    if (answers.length > 0) clauses.unshift(`has heard ${formatAnswers(answers, coordinator)}`);
+    drafts.push(draftLine(replied, `${nodeName(coordinator)} ${clauses.join(' and ')}`));
   }
-  if (gaveUp !== undefined) {
-    const text = `${formatClient(operation)} waits no longer for operation ${id}`;
-    drafts.push({ tick: gaveUp.tick, eventIndex: gaveUp.eventIndex, weight: 'plain', format: () => text });
-  }
+  if (gaveUp !== undefined)
+    drafts.push(draftLine(gaveUp, `${formatClient(trace)} gives up on operation ${id}`));
   return drafts;
 }
 

@@ -2,6 +2,7 @@ import type { NodeId } from '../../core/ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { keyName, nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
+import { draftLine } from './line.ts';
 import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';
 
@@ -9,7 +10,7 @@ import type { OperationTrace } from './operation-trace.ts';
  * Describes the membership changes that made two operations on the same key use different replicas. Only
  * changes seen by the later operation's coordinator count.
  */
-export function formatReplicaChanges(
+export function draftReplicaChangeLines(
   events: readonly TraceEvent[],
   operations: readonly OperationTrace[],
 ): readonly LineDraft[] {
@@ -22,9 +23,9 @@ export function formatReplicaChanges(
     const key = findAffectedKey(operations, { eventIndex, node, member: note.member, isRemoval });
     if (key === undefined) continue;
     const text = isRemoval
-      ? `${nodeName(node)} removes ${nodeName(note.member)} from the members, so it is no replica of ${keyName(key)} any more`
-      : `${nodeName(node)} counts ${nodeName(note.member)} among the members, so it is a replica of ${keyName(key)}`;
-    drafts.push({ tick: event.tick, eventIndex, weight: 'strong', format: () => text });
+      ? `${nodeName(node)} removes ${nodeName(note.member)} from its members, and so from the replicas of ${keyName(key)}`
+      : `${nodeName(node)} adds ${nodeName(note.member)} to its members, and so to the replicas of ${keyName(key)}`;
+    drafts.push(draftLine({ tick: event.tick, eventIndex }, text, 'strong'));
   }
   return drafts;
 }
@@ -43,10 +44,10 @@ function findAffectedKey(
   { eventIndex, node, member, isRemoval }: MembershipChange,
 ): string | undefined {
   for (const later of operations) {
-    if (later.requested.eventIndex < eventIndex || later.requested.event.node !== node) continue;
-    const { key } = later.requested.event.operation;
+    if (later.requested.eventIndex < eventIndex || later.coordinator !== node) continue;
+    const { key } = later.operation;
     const earlier = operations.findLast(
-      ({ requested }) => requested.event.operation.key === key && requested.eventIndex < eventIndex,
+      ({ operation, requested }) => operation.key === key && requested.eventIndex < eventIndex,
     );
     if (earlier === undefined) continue;
     const replicasBefore = findReplicas(earlier);

@@ -1,44 +1,40 @@
 import { nodeName, valueName, versionName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
-import { formatNodes } from './line.ts';
+import { draftLine, formatNodes } from './line.ts';
 import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';
 import type { ReplicaRequest } from './replica-request.ts';
 import { parseReplicaRequest } from './replica-request.ts';
 
 /**
- * Describes the first round of requests that a write's coordinator sent to the replicas, as a clause to
- * append to a sentence: `; n1 sends it to the replicas n2 and n3`. Returns '' if nothing was sent.
+ * Describes the first phase of a write, as a clause to append to a sentence: `; n1 sends it to the replicas
+ * n2 and n3`. Returns '' if nothing was sent.
  */
-export function formatFirstRequest(operation: OperationTrace): string {
-  const [firstPhase] = listPhases(operation);
-  const coordinator = operation.requested.event.node;
+export function formatFirstPhase(trace: OperationTrace): string {
+  const [firstPhase] = listPhases(trace);
+  const { coordinator } = trace;
   if (firstPhase === undefined) return '';
-  const replicas = `the replicas ${formatNodes(findReplicas(operation), coordinator)}`;
+  const replicasText = `the replicas ${formatNodes(findReplicas(trace), coordinator)}`;
   const { request } = firstPhase;
-  // A plain write goes out at once. Otherwise the first round is a read or a phase of Paxos.
-  if (request.kind === 'store' && !request.underBallot)
-    return `; ${nodeName(coordinator)} sends it to ${replicas}`;
-  return `; ${nodeName(coordinator)} asks ${replicas} ${formatReplicaRequest(request)}`;
+  // A plain write goes out at once. Otherwise the first phase is a read, or belongs to Paxos.
+  if (request.kind === 'store' && !request.isPaxosAccept)
+    return `; ${nodeName(coordinator)} sends it to ${replicasText}`;
+  return `; ${nodeName(coordinator)} asks ${replicasText} ${formatReplicaRequest(request)}`;
 }
 
-/**
- * Describes the rounds after the first, such as the accept phase of Paxos or a retry, with one line for each.
- */
-export function formatLaterRequests(operation: OperationTrace): readonly LineDraft[] {
-  const coordinator = nodeName(operation.requested.event.node);
-  const phases = listPhases(operation);
-  return phases.flatMap(({ request, eventIndex, tick }, index): LineDraft[] => {
+/** Drafts a line for each phase after the first, such as the accept phase of Paxos or a retry. */
+export function draftLaterPhaseLines(trace: OperationTrace): readonly LineDraft[] {
+  const coordinator = nodeName(trace.coordinator);
+  const phases = listPhases(trace);
+  return phases.flatMap((phase, index) => {
     const previousPhase = phases[index - 1];
-    // `formatFirstRequest` describes the first phase.
     if (previousPhase === undefined) return [];
-    const text = `${coordinator} ${formatLaterRequest(request, previousPhase.request)}`;
-    return [{ tick, eventIndex, weight: 'plain', format: () => text }];
+    return [draftLine(phase, `${coordinator} ${formatLaterPhase(phase.request, previousPhase.request)}`)];
   });
 }
 
-function formatLaterRequest(request: ReplicaRequest, previousRequest: ReplicaRequest): string {
-  if (request.kind !== 'store' || request.underBallot)
+function formatLaterPhase(request: ReplicaRequest, previousRequest: ReplicaRequest): string {
+  if (request.kind !== 'store' || request.isPaxosAccept)
     return `asks the replicas ${formatReplicaRequest(request)}`;
   const version = versionName(request.record.version);
   return previousRequest.kind === 'store'
@@ -61,7 +57,7 @@ function formatContent({ record }: Extract<ReplicaRequest, { kind: 'store' }>): 
   return record.value === null ? 'the deletion' : valueName(record.value);
 }
 
-/** One round of an operation, in which the coordinator sends the same request to all replicas. */
+/** A round of an operation, in which the coordinator sends the same request to all replicas. */
 interface Phase {
   readonly request: ReplicaRequest;
   readonly eventIndex: number;

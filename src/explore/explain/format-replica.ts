@@ -2,6 +2,7 @@ import type { Settings } from '../../core/settings.ts';
 import type { Version } from '../../core/version.ts';
 import { nodeName, valueName, versionName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
+import { draftMergeableLine } from './line.ts';
 import { formatWrittenValue } from './operation-facts.ts';
 import type { OperationTrace, ReplicaResult } from './operation-trace.ts';
 import type { ReplicaRequest } from './replica-request.ts';
@@ -11,43 +12,36 @@ import { findReplicaRequest } from './replica-request.ts';
 export type Durability = Pick<Settings, 'acknowledgeDurable'>;
 
 /**
- * Describes how one replica handled a read, a Paxos prepare or a write, as a line of a failure explanation.
- * Lines with identical replies share a `group`, so that they can be merged into one sentence.
+ * Drafts the line of a failure explanation for how one replica handled a read, a Paxos prepare or a write.
+ * The lines of replicas that replied alike merge into one sentence.
  */
-export function formatReplica(
-  operation: OperationTrace,
+export function draftReplicaLine(
+  trace: OperationTrace,
   result: ReplicaResult,
   durability: Durability,
 ): LineDraft {
-  const { eventIndex, tick, node } = result;
-  const [singularVerb, pluralVerb, complement] = describeReply(operation, result, durability);
-  return {
-    eventIndex,
-    tick,
-    weight: 'plain',
-    node,
-    group: `${operation.id} ${singularVerb} ${pluralVerb} ${complement}`,
-    format: (subject, isPlural) => `${subject} ${isPlural ? pluralVerb : singularVerb} ${complement}`,
-  };
+  const [singularVerb, pluralVerb, complement] = describeReply(trace, result, durability);
+  return draftMergeableLine(
+    result,
+    `${trace.id} ${singularVerb} ${complement}`,
+    (nodes, isPlural) => `${nodes} ${isPlural ? pluralVerb : singularVerb} ${complement}`,
+  );
 }
 
-/**
- * A sentence without its subject, with both verb forms:
- * `['promises', 'promise', 'ballot 3@n1.1']`.
- */
-type Predicate = readonly [singularVerb: string, pluralVerb: string, complement: string];
+/** A sentence without its subject, with both verb forms: `['promises', 'promise', 'ballot 3@n1.1']`. */
+type VerbPhrase = readonly [singularVerb: string, pluralVerb: string, complement: string];
 
-function describeReply(operation: OperationTrace, result: ReplicaResult, durability: Durability): Predicate {
+function describeReply(trace: OperationTrace, result: ReplicaResult, durability: Durability): VerbPhrase {
   const { note } = result;
-  const replicaRequest = findReplicaRequest(operation, result);
+  const replicaRequest = findReplicaRequest(trace, result);
   const heldValue = note.value === null ? 'no value' : valueName(note.value);
   if (replicaRequest?.kind === 'prepare')
     return ['promises', 'promise', `ballot ${versionName(replicaRequest.ballot)}, holding ${heldValue}`];
-  // Without a matching request, as when the coordinator is the only replica, the note tells what was asked.
+  // Without a matching request, as when the coordinator is the only replica, its own report has the verb.
   if (replicaRequest?.kind === 'read' || (replicaRequest === undefined && note.verb === 'read'))
-    return ['tells', 'tell', `that it holds ${heldValue}`];
+    return ['reports', 'report', heldValue];
   const writtenValue = note.value === null ? 'the deletion' : heldValue;
-  if (!note.success) return ['refuses', 'refuse', `${writtenValue}: ${explainRefusal(operation, result)}`];
+  if (!note.success) return ['refuses', 'refuse', `${writtenValue}: ${explainRefusal(trace, result)}`];
   if (!durability.acknowledgeDurable)
     return ['acknowledges', 'acknowledge', `${writtenValue} without waiting for the disk to have it`];
   return ['has', 'have', `${writtenValue}${formatNewerClause(replicaRequest)} on disk`];
@@ -55,7 +49,7 @@ function describeReply(operation: OperationTrace, result: ReplicaResult, durabil
 
 /** In an atomic write, a replica also acknowledges if it already has a newer record. */
 function formatNewerClause(replicaRequest: ReplicaRequest | undefined): string {
-  return replicaRequest?.kind === 'store' && replicaRequest.acceptsNewer ? ', or something newer,' : '';
+  return replicaRequest?.kind === 'store' && replicaRequest.acksIfNewerStored ? ', or something newer,' : '';
 }
 
 /** The reason for each `judgement` with which a replica can reject a write. */
@@ -77,28 +71,18 @@ function explainRefusal({ replicaReplies }: OperationTrace, { node, eventIndex }
       return formatHigherBallot(message.higher);
   }
   // No reply gives a reason, for example because the replica is the coordinator itself.
-  return 'what it holds or has promised does not allow it';
+  return 'it holds or has promised something newer';
 }
 
-/**
- * Describes the Paxos prepares that replicas rejected. A rejection is not traced as a note, so this reads the
- * replies.
- */
-export function formatRefusedBallots({ replicaReplies, id }: OperationTrace): readonly LineDraft[] {
+/** Describes the Paxos prepares that replicas rejected, which their replies show by a `higher` ballot. */
+export function draftRefusedBallotLines({ replicaReplies, id }: OperationTrace): readonly LineDraft[] {
   return replicaReplies.flatMap(({ sent }): LineDraft[] => {
     const { message, node } = sent.event;
     if (message.kind !== 'promised' || message.higher === undefined) return [];
     const text = `ballot ${versionName(message.ballot)}: ${formatHigherBallot(message.higher)}`;
-    return [
-      {
-        eventIndex: sent.eventIndex,
-        tick: sent.tick,
-        weight: 'plain',
-        node,
-        group: `${id} ${text}`,
-        format: (subject, isPlural) => `${subject} ${isPlural ? 'refuse' : 'refuses'} ${text}`,
-      },
-    ];
+    const format = (nodes: string, isPlural: boolean) =>
+      `${nodes} ${isPlural ? 'refuse' : 'refuses'} ${text}`;
+    return [draftMergeableLine({ ...sent, node }, `${id} ${text}`, format)];
   });
 }
 
@@ -107,14 +91,11 @@ function formatHigherBallot(higher: Version): string {
 }
 
 /** Names a request from the coordinator to a replica, for sentences about messages that did not arrive. */
-export function formatRequestName(
-  replicaRequest: ReplicaRequest | undefined,
-  operation: OperationTrace,
-): string {
-  const coordinator = nodeName(operation.requested.event.node);
-  if (replicaRequest === undefined || replicaRequest.kind === 'read') return `${coordinator}'s question`;
+export function formatRequestName(replicaRequest: ReplicaRequest | undefined, trace: OperationTrace): string {
+  const coordinator = nodeName(trace.coordinator);
+  if (replicaRequest === undefined || replicaRequest.kind === 'read') return `${coordinator}'s read request`;
   if (replicaRequest.kind === 'prepare')
     return `${coordinator}'s ballot ${versionName(replicaRequest.ballot)}`;
   const { value } = replicaRequest.record;
-  return `${coordinator}'s copy of ${value === null ? formatWrittenValue(operation) : valueName(value)}`;
+  return `${coordinator}'s copy of ${value === null ? formatWrittenValue(trace) : valueName(value)}`;
 }

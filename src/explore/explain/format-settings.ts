@@ -8,10 +8,10 @@ import { describeLatency } from '../../scenario/faults/links/latency.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 
 /**
- * Safety mechanisms that a scenario can turn off to demonstrate a bug. Only those for records, versions and
- * acknowledgments are listed, not those for membership, restarts and hints.
+ * What it means that a scenario turns off a safety mechanism (see `Protections`) to demonstrate a bug. Only
+ * those for records, versions and acknowledgments are listed, not those for membership, restarts and hints.
  */
-const PROTECTIONS: readonly (readonly [
+const DISABLED_PROTECTION_NOTES: readonly (readonly [
   setting: keyof Protections,
   disabledValue: boolean | number,
   consequence: string,
@@ -70,9 +70,10 @@ export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): 
   const describeCache = CACHE_DESCRIPTIONS[cacheCoherence];
   if (describeCache !== undefined && [...levels].some((level) => canServe(cacheCoherence, level)))
     lines.push(`cacheCoherence = ${cacheCoherence}: ${describeCache(settings)}`);
-  for (const [name, disabledValue, consequence] of PROTECTIONS)
+  for (const [name, disabledValue, consequence] of DISABLED_PROTECTION_NOTES)
     if (settings[name] === disabledValue)
       lines.push(`${name} = ${formatValue(disabledValue)}: ${consequence}`);
+  // Not worth a remark in the `classic` profile, where anti-entropy is off by default.
   if (scenario.profile === 'drill' && settings.antiEntropyIntervalTicks === 0)
     lines.push('antiEntropyIntervalTicks = 0: replicas never compare their records');
   return lines;
@@ -87,7 +88,7 @@ function formatValue(value: boolean | number): string {
 function formatQuorums({ replicas, quorum, cacheCoherence }: Settings): string {
   const overlap =
     2 * quorum > replicas
-      ? `R + W > N: each read${cacheCoherence === 'off' ? '' : ' of the replicas'} meets each completed write`
+      ? `R + W > N: each read${cacheCoherence === 'off' ? '' : ' of the replicas'} overlaps each completed write`
       : 'R + W ≤ N: a read may miss a completed write';
   return `R = W = ${quorum} (${overlap})`;
 }

@@ -3,85 +3,82 @@ import { compareVersion } from '../../core/version.ts';
 import { nodeName, valueName } from '../../trace/format/name.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import type { LineDraft } from './line.ts';
+import { draftLine } from './line.ts';
 import { findWrittenRecord, formatClient, formatWrittenValue } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';
 import { collectOperations } from './operation-trace.ts';
 
 /** A completed operation, with the record version that it wrote or read. */
 interface CompletedOperation {
-  readonly operation: OperationTrace;
-  readonly requestIndex: number;
-  readonly replyIndex: number;
+  readonly trace: OperationTrace;
+  /** The event in which the client got its reply. */
+  readonly reply: NonNullable<OperationTrace['replied']>;
   /** Undefined for a read that found nothing. */
   readonly version: Version | undefined;
 }
 
-/**
- * Describes the first stale read, if any: a read that returned an older version than an operation that had
- * completed before the read began.
- * @param slice the indexes of the events that are relevant to the failure
- */
-export function formatStaleRead(graph: CausalGraph, slice: readonly number[]): readonly LineDraft[] {
-  const operations = collectOperations(graph, slice);
-  const completedOperations = operations.flatMap(
-    (operation) => toCompletedOperation(operation, operations) ?? [],
-  );
-  for (const read of completedOperations) {
-    const { kind, key } = read.operation.requested.event.operation;
-    if (kind !== 'read') continue;
-    const newerOperation = completedOperations.find(
-      ({ operation, replyIndex, version }) =>
-        replyIndex < read.requestIndex &&
-        operation.requested.event.operation.key === key &&
-        version !== undefined &&
-        (read.version === undefined || compareVersion(read.version, version) < 0),
-    );
-    if (newerOperation === undefined || read.operation.replied === undefined) continue;
-    const { eventIndex, tick } = read.operation.replied;
-    const text = `so operation ${read.operation.id}, sent after operation ${newerOperation.operation.id} had ${formatEarlierResult(newerOperation.operation)}, returns an older value`;
+/** Drafts the line of a failure explanation that points out the first stale read, if there is one. */
+export function draftStaleReadLine(
+  graph: CausalGraph,
+  relevantIndexes: readonly number[],
+): readonly LineDraft[] {
+  const traces = collectOperations(graph, relevantIndexes);
+  const completed = traces.flatMap((trace) => toCompletedOperation(trace, traces) ?? []);
+  for (const read of completed.filter(({ trace }) => trace.operation.kind === 'read')) {
+    const newer = completed.find((other) => isStaleAfter(read, other))?.trace;
+    if (newer === undefined) continue;
+    const text = `so operation ${read.trace.id}, sent after operation ${newer.id} had ${formatEarlierResult(newer)}, returns an older value`;
     // A fractional index sorts the line between the reply and the next event.
-    return [{ tick, eventIndex: eventIndex + 0.5, weight: 'strong', format: () => text }];
+    return [draftLine({ tick: read.reply.tick, eventIndex: read.reply.eventIndex + 0.5 }, text, 'strong')];
   }
   return [];
 }
 
-function formatEarlierResult(operation: OperationTrace): string {
-  if (operation.requested.event.operation.kind !== 'read') return `written ${formatWrittenValue(operation)}`;
-  const value = valueName(operation.decided?.event.value ?? null);
-  return `shown ${value} to ${formatClient(operation)} through ${nodeName(operation.requested.event.node)}`;
+/** Whether the read returned an older version than `other`, which had completed before the read began. */
+function isStaleAfter(read: CompletedOperation, other: CompletedOperation): boolean {
+  return (
+    other.reply.eventIndex < read.trace.requested.eventIndex &&
+    other.trace.operation.key === read.trace.operation.key &&
+    other.version !== undefined &&
+    (read.version === undefined || compareVersion(read.version, other.version) < 0)
+  );
+}
+
+function formatEarlierResult(trace: OperationTrace): string {
+  if (trace.operation.kind !== 'read') return `written ${formatWrittenValue(trace)}`;
+  const value = valueName(trace.decided?.event.value ?? null);
+  return `shown ${value} to ${formatClient(trace)} through ${nodeName(trace.coordinator)}`;
 }
 
 /** Returns undefined if the operation has no definite result, or if its version cannot be determined. */
 function toCompletedOperation(
-  operation: OperationTrace,
-  operations: readonly OperationTrace[],
+  trace: OperationTrace,
+  traces: readonly OperationTrace[],
 ): CompletedOperation | undefined {
-  const { requested, replied, decided } = operation;
+  const { operation, replied, decided } = trace;
   if (replied === undefined) return undefined;
   const { outcome } = replied.event;
-  const isRead = requested.event.operation.kind === 'read';
+  const isRead = operation.kind === 'read';
   const hasResult =
     outcome.kind === 'ok' || (isRead && outcome.kind === 'failed' && outcome.reason === 'not-found');
   if (!hasResult) return undefined;
+  // The reply has no version, but the coordinator's decision usually does.
   const version = isRead
-    ? (decided?.event.version ?? findReadVersion(operation, operations))
-    : findWrittenRecord(operation)?.version;
+    ? (decided?.event.version ?? findReadVersion(trace, traces))
+    : findWrittenRecord(trace)?.version;
   // Only a read that found nothing legitimately has no version.
   if (outcome.kind === 'ok' && version === undefined) return undefined;
-  return { operation, requestIndex: requested.eventIndex, replyIndex: replied.eventIndex, version };
+  return { trace, reply: replied, version };
 }
 
-/**
- * Infers the version of a read at level `one`, whose result has none, from the last write of the same value.
- */
+/** Infers the version of a read at level `one`, which has none, from the last write of the same value. */
 function findReadVersion(
-  { requested, decided }: OperationTrace,
-  operations: readonly OperationTrace[],
+  { operation: { key }, decided }: OperationTrace,
+  traces: readonly OperationTrace[],
 ): Version | undefined {
   const value = decided?.event.value ?? null;
   if (value === null) return undefined;
-  const { key } = requested.event.operation;
-  const matchingRecords = operations
+  const matchingRecords = traces
     .map(findWrittenRecord)
     .filter((record) => record?.key === key && record.value === value);
   return matchingRecords.at(-1)?.version;

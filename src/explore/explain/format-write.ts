@@ -3,85 +3,87 @@ import { formatDrop } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import { formatOperation } from '../../trace/format/operation.ts';
 import type { Durability } from './format-replica.ts';
-import { formatRefusedBallots, formatReplica, formatRequestName } from './format-replica.ts';
-import { formatFirstRequest, formatLaterRequests } from './format-replica-requests.ts';
+import { draftRefusedBallotLines, draftReplicaLine, formatRequestName } from './format-replica.ts';
+import { draftLaterPhaseLines, formatFirstPhase } from './format-replica-requests.ts';
 import type { LineDraft } from './line.ts';
-import { formatNodes } from './line.ts';
+import { draftLine, formatNodes } from './line.ts';
 import { findAcknowledgers, formatClient, formatWrittenValue } from './operation-facts.ts';
 import type { Delivery, OperationTrace } from './operation-trace.ts';
 import { isStoreResult, parseReplicaRequest } from './replica-request.ts';
 
-/**
- * Describes a client write for a failure explanation: the request, each replica's response, lost packets, and
- * the reply.
- */
-export function formatWrite(operation: OperationTrace, durability: Durability): readonly LineDraft[] {
-  const { requested, replicaRequests, replicaReplies, replicaResults, id } = operation;
-  const operationText = formatOperation(requested.event.operation);
-  const requestLine: LineDraft = {
-    tick: requested.tick,
-    eventIndex: requested.eventIndex,
-    weight: 'plain',
-    format: () =>
-      `${formatClient(operation)} asks ${nodeName(requested.event.node)} to ${operationText} (operation ${id})${formatFirstRequest(operation)}`,
-  };
+/** Drafts the lines that explain a client write: the request, the replicas, lost packets and the reply. */
+export function draftWriteLines(trace: OperationTrace, durability: Durability): readonly LineDraft[] {
   return [
-    requestLine,
-    ...formatLaterRequests(operation),
-    ...replicaRequests.flatMap((request) =>
-      formatLoss(request, formatRequestName(parseReplicaRequest(request.sent.event.message), operation)),
-    ),
-    ...replicaResults.map((result) => formatReplica(operation, result, durability)),
-    ...formatRefusedBallots(operation),
-    ...replicaReplies.flatMap((reply) => formatLoss(reply, `${nodeName(reply.sent.event.node)}'s answer`)),
-    ...formatEnd(operation),
+    draftRequestLine(trace, formatFirstPhase(trace)),
+    ...draftLaterPhaseLines(trace),
+    ...draftLostRequestLines(trace),
+    ...trace.replicaResults.map((result) => draftReplicaLine(trace, result, durability)),
+    ...draftRefusedBallotLines(trace),
+    ...draftLostReplyLines(trace),
+    ...draftEndLines(trace),
   ];
 }
 
+/** Describes the client's request, followed by a clause about the replicas. */
+export function draftRequestLine(trace: OperationTrace, replicasClause: string): LineDraft {
+  return draftLine(trace.requested, `${formatRequest(trace)} (operation ${trace.id})${replicasClause}`);
+}
+
+function formatRequest(trace: OperationTrace): string {
+  return `${formatClient(trace)} asks ${nodeName(trace.coordinator)} to ${formatOperation(trace.operation)}`;
+}
+
+export function draftLostRequestLines(trace: OperationTrace): readonly LineDraft[] {
+  return trace.replicaRequests.flatMap((request) =>
+    draftLossLine(request, formatRequestName(parseReplicaRequest(request.sent.event.message), trace)),
+  );
+}
+
+export function draftLostReplyLines({ replicaReplies }: OperationTrace): readonly LineDraft[] {
+  return replicaReplies.flatMap((reply) =>
+    draftLossLine(reply, `${nodeName(reply.sent.event.node)}'s answer`),
+  );
+}
+
 /** Returns a line about a dropped packet, or nothing if it was not dropped. `subject` names the packet. */
-export function formatLoss({ sent, fate }: Delivery, subject: string): readonly LineDraft[] {
+export function draftLossLine({ sent, fate }: Delivery, subject: string): readonly LineDraft[] {
   if (fate.kind !== 'dropped') return [];
   const { node, to } = sent.event;
   const text = `${subject} never reaches ${nodeName(to)}: ${formatDrop(fate.reason)}, on the link ${nodeName(node)} → ${nodeName(to)}`;
-  return [{ tick: fate.tick, eventIndex: fate.eventIndex, weight: 'strong', format: () => text }];
+  return [draftLine(fate, text, 'strong')];
 }
 
 /** Describes the reply to the client, or the client's timeout. */
-function formatEnd(operation: OperationTrace): readonly LineDraft[] {
-  const { requested, replied, gaveUp, id } = operation;
-  const coordinator = nodeName(requested.event.node);
+function draftEndLines(trace: OperationTrace): readonly LineDraft[] {
+  const { coordinator, replied, gaveUp, id } = trace;
+  const client = formatClient(trace);
+  const value = formatWrittenValue(trace);
   const drafts: LineDraft[] = [];
   if (replied !== undefined) {
     const { outcome } = replied.event;
-    const acknowledgers = findAcknowledgers(operation);
-    const acknowledgements =
-      acknowledgers.length === 0
-        ? ''
-        : ` has the acknowledgement of ${formatNodes(acknowledgers, requested.event.node)} and`;
-    const answer = outcome.kind === 'ok' ? 'ok' : `${outcome.kind} (${outcome.reason})`;
-    const text = `${coordinator}${acknowledgements} answers ${formatClient(operation)}: ${formatWrittenValue(operation)} ${answer}`;
-    drafts.push({ tick: replied.tick, eventIndex: replied.eventIndex, weight: 'plain', format: () => text });
+    const acknowledgers = findAcknowledgers(trace);
+    const outcomeText = outcome.kind === 'ok' ? 'ok' : `${outcome.kind} (${outcome.reason})`;
+    const clauses = [`answers ${client}: ${value} ${outcomeText}`];
+    if (acknowledgers.length > 0)
+      clauses.unshift(`has the acknowledgement of ${formatNodes(acknowledgers, coordinator)}`);
+    drafts.push(draftLine(replied, `${nodeName(coordinator)} ${clauses.join(' and ')}`));
   }
-  if (gaveUp !== undefined) {
-    const text = `${formatClient(operation)} waits no longer for operation ${id}: whether ${formatWrittenValue(operation)} was written, it does not know`;
-    drafts.push({ tick: gaveUp.tick, eventIndex: gaveUp.eventIndex, weight: 'plain', format: () => text });
-  }
+  if (gaveUp !== undefined)
+    drafts.push(
+      draftLine(gaveUp, `${client} gives up on operation ${id}, not knowing whether ${value} was written`),
+    );
   return drafts;
 }
 
 /** Summarizes in one line a write that is not part of the failure, but explains where a value came from. */
-export function formatEarlierWrite(operation: OperationTrace): LineDraft {
-  const { requested, replicaResults, id, replied } = operation;
-  const { operation: clientOperation, node } = requested.event;
-  const storeResults = replicaResults.filter(
-    (result) => result.note.success && isStoreResult(operation, result),
-  );
+export function draftEarlierWriteLine(trace: OperationTrace): LineDraft {
+  const { requested, replicaResults, id, replied } = trace;
+  const storeResults = replicaResults.filter((result) => result.note.success && isStoreResult(trace, result));
   const holders = [...new Set(storeResults.map((result) => result.node))].sort((a, b) => a - b);
   const replyText = replied === undefined ? '' : `, answered at tick ${replied.tick}`;
   const holdersText =
     holders.length === 0
       ? ''
       : `; ${list(holders.map(nodeName))} ${holders.length > 1 ? 'hold' : 'holds'} it`;
-  const text = `first, ${formatClient(operation)} asks ${nodeName(node)} to ${formatOperation(clientOperation)} (operation ${id}${replyText})${holdersText}`;
-  return { tick: requested.tick, eventIndex: requested.eventIndex, weight: 'plain', format: () => text };
+  return draftLine(requested, `first, ${formatRequest(trace)} (operation ${id}${replyText})${holdersText}`);
 }

@@ -76,10 +76,7 @@ export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan):
   return odds;
 }
 
-/**
- * Returns the largest increase between adjacent samples (the first on a tie), or undefined if there is no
- * increase.
- */
+/** Returns the largest increase between adjacent samples (the first on a tie), if there is any. */
 export function findSteepestRise(odds: readonly FailureOdds[]): Rise | undefined {
   let steepest: Rise | undefined;
   for (const [index, after] of odds.entries()) {
@@ -110,9 +107,7 @@ function countFailures(
   return failureCount;
 }
 
-/**
- * Whether the scenario fails with this fingerprint. A custom protocol error counts as a different failure.
- */
+/** Whether the scenario fails with this fingerprint. A custom protocol error is a different failure. */
 function failsLike(scenario: Scenario, failureFingerprint: string): boolean {
   try {
     return judgeRun(scenario).rows.some((row) => fingerprint(row) === failureFingerprint);

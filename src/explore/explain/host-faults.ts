@@ -13,10 +13,7 @@ interface HostFault {
   readonly component: Component;
   readonly node: NodeId;
   readonly tick: number;
-  /**
-   * A phrase without a verb, such as `paused`, so that it fits one host or several. Undefined if the fault
-   * ends.
-   */
+  /** A phrase without a verb, such as `paused`, which fits one host or several. Undefined at the end. */
   readonly description: string | undefined;
 }
 
@@ -62,31 +59,31 @@ export function formatHostFault({ component, description }: HostFault, nodes: re
 
 /** Returns the host fault that an event starts or ends, or undefined for other events. */
 export function findHostFault(event: TraceEvent, scenario: Scenario): HostFault | undefined {
+  if (!('node' in event)) return undefined;
+  const { node, tick } = event;
+  const create = (component: Component, description: string | undefined) => ({
+    component,
+    node,
+    tick,
+    description,
+  });
   switch (event.kind) {
     case 'host-crashed':
-      return createHostFault(event, 'process', 'down');
+      return create('process', 'down');
     case 'host-paused':
-      return createHostFault(event, 'process', 'paused');
+      return create('process', 'paused');
     case 'host-started':
     case 'host-resumed':
-      return createHostFault(event, 'process', undefined);
+      return create('process', undefined);
     case 'host-slowed': {
       const delay = describeFault(event, scenario, formatHosts);
-      return createHostFault(event, 'pace', delay === undefined ? undefined : `slow: ${delay}`);
+      return create('pace', delay === undefined ? undefined : `slow: ${delay}`);
     }
     case 'clock-changed':
-      return createHostFault(event, 'clock', describeFault(event, scenario, formatHosts));
+      return create('clock', describeFault(event, scenario, formatHosts));
     case 'disk-changed':
-      return createHostFault(event, 'disk', describeFault(event, scenario, formatHosts));
+      return create('disk', describeFault(event, scenario, formatHosts));
     default:
       return undefined;
   }
-}
-
-function createHostFault(
-  { node, tick }: { readonly node: NodeId; readonly tick: number },
-  component: Component,
-  description: string | undefined,
-): HostFault {
-  return { component, node, tick, description };
 }

@@ -26,6 +26,27 @@ export interface LineDraft extends Omit<StoryLine, 'text'> {
   readonly format: (subject: string, isPlural: boolean) => string;
 }
 
+/** The event that a line describes. */
+type LinePosition = Pick<StoryLine, 'tick' | 'eventIndex'>;
+export type NodePosition = LinePosition & { readonly node: NodeId };
+
+export function draftLine(
+  { tick, eventIndex }: LinePosition,
+  text: string,
+  weight: StoryLine['weight'] = 'plain',
+): LineDraft {
+  return { tick, eventIndex, weight, format: () => text };
+}
+
+/** Drafts a line about one node, which merges with adjacent lines of the same `group`. */
+export function draftMergeableLine(
+  { tick, eventIndex, node }: NodePosition,
+  group: string,
+  format: LineDraft['format'],
+): LineDraft {
+  return { tick, eventIndex, weight: 'plain', node, group, format };
+}
+
 /** Sorts the drafts, and merges adjacent ones of the same group. */
 export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[] {
   const sortedDrafts = [...drafts].sort((a, b) => a.eventIndex - b.eventIndex);

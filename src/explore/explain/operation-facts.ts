@@ -1,3 +1,4 @@
+/** Answers questions about one client operation of a run, for the lines that explain a failure. */
 import type { NodeId } from '../../core/ids.ts';
 import type { StoredRecord } from '../../core/record.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
@@ -10,10 +11,7 @@ export function formatClient({ requested }: OperationTrace): string {
   return requested.event.client === undefined ? 'the scenario' : `client ${requested.event.client}`;
 }
 
-/**
- * Returns the operation's replicas in preference order. If the trace has no list, falls back to the nodes
- * that were asked.
- */
+/** Returns the replicas in preference order, or else the nodes that were asked. */
 export function findReplicas({ decided, replicaRequests }: OperationTrace): readonly NodeId[] {
   const notedReplicas = decided?.event.replicas;
   if (notedReplicas !== undefined) return notedReplicas;
@@ -24,7 +22,7 @@ export function findReplicas({ decided, replicaRequests }: OperationTrace): read
 
 /** Returns the record in the last request that a write sent to a replica, or undefined if there is none. */
 export function findWrittenRecord({ replicaRequests }: OperationTrace): StoredRecord | undefined {
-  const lastRequest = replicaRequests[replicaRequests.length - 1];
+  const lastRequest = replicaRequests.at(-1);
   return lastRequest === undefined ? undefined : getSentRecord(lastRequest);
 }
 
@@ -34,32 +32,32 @@ export function getSentRecord({ sent }: Delivery): StoredRecord | undefined {
 }
 
 /** Returns the nodes whose acknowledgment of a write reached the coordinator before it decided the result. */
-export function findAcknowledgers(operation: OperationTrace): readonly NodeId[] {
-  const { requested, replicaReplies, decided, replicaResults } = operation;
+export function findAcknowledgers(trace: OperationTrace): readonly NodeId[] {
+  const { coordinator, replicaReplies, decided, replicaResults } = trace;
   const decisionIndex = decided?.eventIndex ?? Number.POSITIVE_INFINITY;
-  const coordinator = requested.event.node;
   const acknowledgers = replicaReplies.flatMap(({ sent, fate }) =>
     fate.kind === 'received' && fate.eventIndex < decisionIndex && isAcknowledgement(sent.event.message)
       ? [sent.event.node]
       : [],
   );
+  // The coordinator sends no reply to itself, so look at what it reported as a replica.
   const isAcknowledgedLocally = replicaResults.some(
     (result) =>
       result.node === coordinator &&
       result.eventIndex < decisionIndex &&
       result.note.success &&
-      isStoreResult(operation, result),
+      isStoreResult(trace, result),
   );
   return [...new Set([...(isAcknowledgedLocally ? [coordinator] : []), ...acknowledgers])];
 }
 
+/** A replica rejects a write with a `judgement` other than `applied`, or by naming a `higher` ballot. */
 function isAcknowledgement(message: AnyMessage): boolean {
   if (message.kind === 'replicated') return message.judgement === 'applied';
   return message.kind === 'accepted' && message.higher === undefined;
 }
 
 /** Formats the value that an operation writes, or `the deletion` for a delete. */
-export function formatWrittenValue({ requested }: OperationTrace): string {
-  const { operation } = requested.event;
+export function formatWrittenValue({ operation }: OperationTrace): string {
   return 'value' in operation && operation.value !== null ? valueName(operation.value) : 'the deletion';
 }

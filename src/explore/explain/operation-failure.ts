@@ -31,10 +31,7 @@ export interface OperationFailure {
 const RECENT_TICKS = 20;
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
-/**
- * Finds the operations that were unavailable, timed out or have an unknown result, and explains each, in
- * request order.
- */
+/** Explains each operation that was unavailable, timed out or has an unknown result, in request order. */
 export function explainOperationFailures(trace: TraceIndex, hostCount: number): readonly OperationFailure[] {
   const timeline = new FaultTimeline(trace);
   return [...trace.requests.values()].flatMap(
@@ -48,45 +45,43 @@ function explainFailure(
   hostCount: number,
 ): OperationFailure | undefined {
   const [request] = requestEvents.requested;
-  const endText = describeEnd(requestEvents);
-  if (request === undefined || endText === undefined) return undefined;
+  const failureKind = describeFailureKind(requestEvents);
+  if (request === undefined || failureKind === undefined) return undefined;
   const { id, replied, gaveUp, decided } = requestEvents;
   const { tick, node: coordinator, operation } = request.event;
   const endEvent = (replied[0] ?? gaveUp[0])?.event;
   const attempt = { coordinator, startTick: tick, endTick: endEvent?.tick ?? Number.POSITIVE_INFINITY };
   // The replicas are known only if the coordinator got as far as deciding on a result.
   const replicas = decided[0]?.note.replicas ?? [];
-  const unavailable = findUnavailable([coordinator, ...replicas], attempt, timeline, hostCount);
+  const unavailabilityByNode = findUnavailable([coordinator, ...replicas], attempt, timeline, hostCount);
   // A pending operation is no failure unless a fault hit it: the run may simply have ended first.
-  if (endEvent === undefined && unavailable.size === 0) return undefined;
+  if (endEvent === undefined && unavailabilityByNode.size === 0) return undefined;
+
   const article = operation.kind === 'update' ? 'An' : 'A';
-  const coordinatorReason = unavailable.get(coordinator)?.reason;
-  const unavailabilities = [...unavailable.values()];
+  const coordinatorReason = unavailabilityByNode.get(coordinator)?.reason;
+  const unavailabilities = [...unavailabilityByNode.values()];
   return {
     request: id,
     key: operation.key,
     tick,
-    symptom: `${article} ${operation.kind} of ${keyName(operation.key)} ${endText} at tick ${tick}`,
+    symptom: `${article} ${operation.kind} of ${keyName(operation.key)} ${failureKind} at tick ${tick}`,
     // An unavailable coordinator explains the failure by itself, whatever the state of the replicas.
     cause:
       coordinatorReason === undefined
-        ? describeReplicas(replicas, unavailable)
+        ? describeReplicas(replicas, unavailabilityByNode)
         : `${nodeName(coordinator)}, which was asked, ${coordinatorReason}`,
-    unavailableNodes: [...unavailable.keys()],
+    unavailableNodes: [...unavailabilityByNode.keys()],
     hostFaults: unavailabilities.flatMap(({ hostFault }) => hostFault ?? []),
     linkFaultIds: [...new Set(unavailabilities.flatMap(({ linkFaultId }) => linkFaultId ?? []))],
   };
 }
 
-/**
- * Describes how an operation failed. Returns undefined if it succeeded or was rejected, such as a failed
- * compare-and-set.
- */
-function describeEnd({ replied, gaveUp }: RequestEvents): string | undefined {
+/** Returns undefined if the operation succeeded or was rejected, as a compare-and-set may be. */
+function describeFailureKind({ replied, gaveUp }: RequestEvents): string | undefined {
   const [reply] = replied;
-  const [timeout] = gaveUp;
+  const [gaveUpEvent] = gaveUp;
   // A reply after the client's timeout does not count.
-  if (reply === undefined || (timeout !== undefined && timeout.position < reply.position))
+  if (reply === undefined || (gaveUpEvent !== undefined && gaveUpEvent.position < reply.position))
     return 'got no reply';
   const { outcome } = reply.event;
   if (outcome.kind === 'unknown') return 'ended without a known result';
@@ -117,23 +112,24 @@ function findUnavailable(
   timeline: FaultTimeline,
   hostCount: number,
 ): ReadonlyMap<NodeId, Unavailability> {
-  const unavailable = new Map<NodeId, Unavailability>();
+  const unavailabilityByNode = new Map<NodeId, Unavailability>();
   const linkFaults = timeline.findLinkFaults(startTick, endTick);
   const coordinatorHost = hostNumber(coordinator, hostCount);
   for (const node of nodes) {
     const fault = timeline.findFault(node, startTick, endTick, ['down', 'paused']);
+    // A cut in either direction loses the request or its reply.
     const partition = linkFaults.find(({ groups = [] }) =>
       separates({ groups, oneWay: false }, coordinatorHost, hostNumber(node, hostCount)),
     );
     if (fault !== undefined)
-      unavailable.set(node, { reason: describeNodeFault(fault, startTick), hostFault: fault.cause });
+      unavailabilityByNode.set(node, { reason: describeNodeFault(fault, startTick), hostFault: fault.cause });
     else if (partition !== undefined)
-      unavailable.set(node, {
+      unavailabilityByNode.set(node, {
         reason: `could not be reached from ${nodeName(coordinator)}`,
         linkFaultId: partition.fault,
       });
   }
-  return unavailable;
+  return unavailabilityByNode;
 }
 
 function describeNodeFault({ kind, from: faultTick, cause }: FaultInterval, requestTick: number): string {
@@ -147,11 +143,11 @@ function describeNodeFault({ kind, from: faultTick, cause }: FaultInterval, requ
 /** Describes the unavailable replicas, with one clause for each distinct reason. */
 function describeReplicas(
   replicas: readonly NodeId[],
-  unavailable: ReadonlyMap<NodeId, Unavailability>,
+  unavailabilityByNode: ReadonlyMap<NodeId, Unavailability>,
 ): string {
   const nodesByReason = new Map<string, NodeId[]>();
   for (const replica of replicas) {
-    const reason = unavailable.get(replica)?.reason;
+    const reason = unavailabilityByNode.get(replica)?.reason;
     if (reason !== undefined) addToList(nodesByReason, reason, replica);
   }
   const [firstEntry] = nodesByReason;

@@ -1,8 +1,9 @@
 import type { NodeId, RequestId } from '../../core/ids.ts';
 import type { SingleMessage } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
+import type { Operation } from '../../core/operation.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
-import { splitMessage } from '../split-message.ts';
+import { listStoreMessages } from '../split-message.ts';
 import type { CausalGraph } from './causal-graph.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { readonly kind: Kind }>;
@@ -15,8 +16,8 @@ export interface NumberedEvent<Event> {
   readonly event: Event;
 }
 
-/** What happened to a packet. `under-way` means that it was still in flight when the run ended. */
-export type Fate =
+/** What happened to a packet. It is `in-flight` if the run ended before it arrived. */
+export type PacketFate =
   | { readonly kind: 'received'; readonly eventIndex: number; readonly tick: number }
   | {
       readonly kind: 'dropped';
@@ -24,15 +25,15 @@ export type Fate =
       readonly tick: number;
       readonly reason: DropReason;
     }
-  | { readonly kind: 'under-way' };
+  | { readonly kind: 'in-flight' };
 
 /** A packet, from its send event to its delivery or drop. */
 export interface Delivery {
   readonly sent: NumberedEvent<EventOf<'sent'>>;
-  readonly fate: Fate;
+  readonly fate: PacketFate;
 }
 
-/** How one replica handled its part of an operation. */
+/** What one replica reported about its part of an operation, whether or not its reply arrived. */
 export interface ReplicaResult {
   readonly eventIndex: number;
   readonly tick: number;
@@ -40,11 +41,11 @@ export interface ReplicaResult {
   readonly note: NoteOf<'operation-judged'>;
 }
 
-/**
- * The events and packets of one client operation, grouped by role. The `format-*` modules turn it into text.
- */
+/** The events and packets of one client operation, by role. The `format-*` modules turn it into text. */
 export interface OperationTrace {
   readonly id: RequestId;
+  readonly operation: Operation;
+  readonly coordinator: NodeId;
   readonly requested: NumberedEvent<EventOf<'requested'>>;
   /** Packets from the coordinator to the replicas, including retries. */
   readonly replicaRequests: readonly Delivery[];
@@ -54,52 +55,47 @@ export interface OperationTrace {
   readonly repairs: readonly Delivery[];
   readonly replicaResults: readonly ReplicaResult[];
   /** The coordinator's decision on the result. */
-  readonly decided: NumberedEvent<NoteOf<'operation-decided'>> | undefined;
-  readonly replied: NumberedEvent<EventOf<'replied'>> | undefined;
+  readonly decided?: NumberedEvent<NoteOf<'operation-decided'>>;
+  readonly replied?: NumberedEvent<EventOf<'replied'>>;
   /** The client's timeout. */
-  readonly gaveUp: NumberedEvent<EventOf<'gave-up'>> | undefined;
+  readonly gaveUp?: NumberedEvent<EventOf<'gave-up'>>;
 }
 
 /** Finds the delivery or drop of a packet. If it was duplicated, the first delivery wins. */
 export function findDelivery(graph: CausalGraph, eventIndex: number, event: EventOf<'sent'>): Delivery {
   const sent = { eventIndex, tick: event.tick, event };
-  const endIndexes = graph.findEnds(eventIndex);
+  const endIndexes = graph.findDeliveriesAndDrops(eventIndex);
   const receiveIndex = endIndexes.find((index) => graph.events[index]?.kind === 'received');
   const endIndex = receiveIndex ?? endIndexes[0];
   const end = endIndex === undefined ? undefined : graph.events[endIndex];
-  if (endIndex === undefined || end === undefined) return { sent, fate: { kind: 'under-way' } };
+  if (endIndex === undefined || end === undefined) return { sent, fate: { kind: 'in-flight' } };
   if (end.kind === 'dropped')
     return { sent, fate: { kind: 'dropped', eventIndex: endIndex, tick: end.tick, reason: end.reason } };
   return { sent, fate: { kind: 'received', eventIndex: endIndex, tick: end.tick } };
 }
 
-/**
- * Groups events by client operation. Operations whose request is not among the events are dropped.
- * @param slice the indexes of the events, ascending
- */
-export function collectOperations(graph: CausalGraph, slice: readonly number[]): readonly OperationTrace[] {
+/** Groups the given events, in ascending order, by client operation. Skips those without their request. */
+export function collectOperations(
+  graph: CausalGraph,
+  relevantIndexes: readonly number[],
+): readonly OperationTrace[] {
   const drafts = new Map<RequestId, OperationDraft>();
-  for (const eventIndex of slice) {
+  for (const eventIndex of relevantIndexes) {
     const event = graph.events[eventIndex];
     if (event !== undefined) addEvent(drafts, graph, eventIndex, event);
   }
-  // The `requested` event of an operation may lie outside the slice.
   return [...drafts.values()].flatMap(({ requested, ...rest }) =>
-    requested === undefined ? [] : [{ ...rest, requested }],
+    requested === undefined
+      ? []
+      : [{ ...rest, requested, operation: requested.event.operation, coordinator: requested.event.node }],
   );
 }
 
-/** A mutable `OperationTrace` that is still being collected. */
-interface OperationDraft {
-  readonly id: RequestId;
-  requested: NumberedEvent<EventOf<'requested'>> | undefined;
-  readonly replicaRequests: Delivery[];
-  readonly replicaReplies: Delivery[];
-  readonly repairs: Delivery[];
-  readonly replicaResults: ReplicaResult[];
-  decided: NumberedEvent<NoteOf<'operation-decided'>> | undefined;
-  replied: NumberedEvent<EventOf<'replied'>> | undefined;
-  gaveUp: NumberedEvent<EventOf<'gave-up'>> | undefined;
+type Mutable<T> = { -readonly [Name in keyof T]: T[Name] extends readonly (infer Item)[] ? Item[] : T[Name] };
+
+/** An `OperationTrace` that is still being collected. */
+interface OperationDraft extends Mutable<Omit<OperationTrace, 'requested' | 'operation' | 'coordinator'>> {
+  requested?: OperationTrace['requested'];
 }
 
 function addEvent(
@@ -129,13 +125,12 @@ function addEvent(
     }
     case 'sent': {
       // A packet can bundle the messages of several operations. Each of them shares the packet's fate.
-      for (const message of splitMessage(event.message)) {
-        const destination = classifyMessage(message);
-        const sent = { ...event, message };
-        if (destination !== undefined)
-          findOrAddDraft(drafts, destination.request)[destination.list].push(
-            findDelivery(graph, eventIndex, sent),
-          );
+      for (const message of listStoreMessages(event.message)) {
+        const role = ROLE_BY_MESSAGE_KIND[message.kind];
+        if (role === undefined || !('request' in message) || message.request === undefined) continue;
+        findOrAddDraft(drafts, message.request)[role].push(
+          findDelivery(graph, eventIndex, { ...event, message }),
+        );
       }
       return;
     }
@@ -144,47 +139,27 @@ function addEvent(
   }
 }
 
-/** Returns the request that a message belongs to, and the `OperationTrace` list that it goes into. */
-function classifyMessage(
-  message: SingleMessage,
-):
-  | { readonly request: RequestId; readonly list: 'replicaRequests' | 'replicaReplies' | 'repairs' }
-  | undefined {
-  switch (message.kind) {
-    case 'replicate':
-    case 'fetch':
-      return { request: message.request, list: 'replicaRequests' };
-    case 'replicated':
-    case 'fetched':
-      return { request: message.request, list: 'replicaReplies' };
-    case 'prepare':
-    case 'accept':
-      return message.request === undefined
-        ? undefined
-        : { request: message.request, list: 'replicaRequests' };
-    case 'promised':
-    case 'accepted':
-      return message.request === undefined ? undefined : { request: message.request, list: 'replicaReplies' };
-    case 'store':
-      return message.request === undefined ? undefined : { request: message.request, list: 'repairs' };
-    default:
-      return undefined;
-  }
-}
+type PacketRole = 'replicaRequests' | 'replicaReplies' | 'repairs';
+
+const ROLE_BY_MESSAGE_KIND: Readonly<Partial<Record<SingleMessage['kind'], PacketRole>>> = {
+  replicate: 'replicaRequests',
+  fetch: 'replicaRequests',
+  prepare: 'replicaRequests',
+  accept: 'replicaRequests',
+  replicated: 'replicaReplies',
+  fetched: 'replicaReplies',
+  promised: 'replicaReplies',
+  accepted: 'replicaReplies',
+  store: 'repairs',
+};
 
 function findOrAddDraft(drafts: Map<RequestId, OperationDraft>, id: RequestId): OperationDraft {
-  const existingDraft = drafts.get(id);
-  if (existingDraft !== undefined) return existingDraft;
-  const draft: OperationDraft = {
+  const draft = drafts.get(id) ?? {
     id,
-    requested: undefined,
     replicaRequests: [],
     replicaReplies: [],
     repairs: [],
     replicaResults: [],
-    decided: undefined,
-    replied: undefined,
-    gaveUp: undefined,
   };
   drafts.set(id, draft);
   return draft;

@@ -18,7 +18,7 @@ export interface Recording {
   readonly digest: string;
 }
 
-/** The result of a run without its events. */
+/** A `Recording` without its events, for callers that do not need to explain the run. */
 export interface JudgedRecording extends Omit<Recording, 'events'> {
   /** The `sometimes` assertions of a custom protocol that the run did not reach. */
   readonly unreachedGoals: readonly string[];
@@ -30,16 +30,15 @@ export function recordRun(scenario: Scenario): Recording {
   return { events, ...runAndJudge(scenario, (event) => void events.push(event)) };
 }
 
-/**
- * Simulates a scenario, runs its checkers, and grades it if applicable. Events are passed to `onEvent` but
- * not kept.
- */
+/** Simulates a scenario, runs its checkers, and grades it if applicable. Events only go to `onEvent`. */
 export function runAndJudge(scenario: Scenario, onEvent?: (event: TraceEvent) => void): JudgedRecording {
   const judge = new Judge(scenario);
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
   const unreachedGoals = new Set(scenario.protocol?.program?.goals);
   const recorder = new Recorder({
+    // Gets every event but the high-volume ones, such as packets and timers.
     onRareEvent: (event) => {
+      // A protocol reports a goal that it has reached as a log line.
       if (event.kind === 'noted' && event.note.kind === 'said') unreachedGoals.delete(event.note.text);
       judge.add(event);
       grader?.add(event);
@@ -56,9 +55,7 @@ export function runAndJudge(scenario: Scenario, onEvent?: (event: TraceEvent) =>
   };
 }
 
-/**
- * Picks the violation to explain: the first unexpected one if there is any, otherwise the first expected one.
- */
+/** Picks the violation to explain: the first unexpected one, or else the first expected one. */
 export function chooseRowToExplain({ rows }: JudgedRun): JudgedRow | undefined {
   const rowsWithWitness = rows.filter(({ witness }) => witness !== undefined);
   return rowsWithWitness.find(({ met }) => !met) ?? rowsWithWitness[0];

@@ -2,12 +2,9 @@ import type { StoredRecord } from '../../core/record.ts';
 import type { Version } from '../../core/version.ts';
 import { compareVersion } from '../../core/version.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
-import type { OperationTrace, ReplicaResult } from './operation-trace.ts';
+import type { Delivery, OperationTrace, ReplicaResult } from './operation-trace.ts';
 
-/**
- * A coordinator's request to a replica, normalized across message types: read a record, promise a Paxos
- * ballot, or store a record.
- */
+/** A coordinator's request to a replica: read a record, promise a Paxos ballot, or store a record. */
 export type ReplicaRequest =
   | { readonly kind: 'read' }
   | { readonly kind: 'prepare'; readonly ballot: Version }
@@ -15,9 +12,9 @@ export type ReplicaRequest =
       readonly kind: 'store';
       readonly record: StoredRecord;
       /** Whether this is a Paxos accept (phase 2). The record's version is the ballot. */
-      readonly underBallot: boolean;
-      /** Whether a replica that already has a newer record acknowledges too. */
-      readonly acceptsNewer: boolean;
+      readonly isPaxosAccept: boolean;
+      /** Whether a replica that already has a newer record acknowledges too, as in a linearizable write. */
+      readonly acksIfNewerStored: boolean;
     };
 
 /** Converts a message to a `ReplicaRequest`. Returns undefined for other kinds of messages. */
@@ -28,13 +25,13 @@ export function parseReplicaRequest(message: AnyMessage): ReplicaRequest | undef
     case 'prepare':
       return { kind: 'prepare', ballot: message.ballot };
     case 'accept':
-      return { kind: 'store', record: message.record, underBallot: true, acceptsNewer: false };
+      return { kind: 'store', record: message.record, isPaxosAccept: true, acksIfNewerStored: false };
     case 'replicate':
       return {
         kind: 'store',
         record: message.record,
-        underBallot: false,
-        acceptsNewer: message.atomic === true,
+        isPaxosAccept: false,
+        acksIfNewerStored: message.atomic === true,
       };
     default:
       return undefined;
@@ -49,18 +46,11 @@ export function parseReplicaRequest(message: AnyMessage): ReplicaRequest | undef
  * in.
  */
 export function findReplicaRequest(
-  { requested, replicaRequests, replicaReplies }: OperationTrace,
+  { coordinator, replicaRequests, replicaReplies }: OperationTrace,
   result: ReplicaResult,
 ): ReplicaRequest | undefined {
   const { eventIndex, node, note } = result;
-  const isCoordinator = node === requested.event.node;
-  const earlierRequests = replicaRequests.flatMap(({ sent }) => {
-    const replicaRequest =
-      isCoordinator || sent.event.to === node ? parseReplicaRequest(sent.event.message) : undefined;
-    return sent.eventIndex < eventIndex && replicaRequest !== undefined ? [replicaRequest] : [];
-  });
-  const reply = replicaReplies.find(({ sent }) => sent.event.node === node && sent.eventIndex > eventIndex)
-    ?.sent.event.message;
+  const reply = findReplyAfter(replicaReplies, result)?.sent.event.message;
   if (reply?.kind === 'promised') return { kind: 'prepare', ballot: reply.ballot };
   const isStoreReply = reply?.kind === 'accepted' || reply?.kind === 'replicated';
   // A store matches by version. A read and a prepare are both traced with the verb `read`.
@@ -68,13 +58,21 @@ export function findReplicaRequest(
     replicaRequest.kind === 'store'
       ? note.version !== undefined && compareVersion(replicaRequest.record.version, note.version) === 0
       : note.verb === 'read' && !isStoreReply;
-  return earlierRequests.findLast(matchesResult);
+  return replicaRequests
+    .filter(({ sent }) => sent.eventIndex < eventIndex && (node === coordinator || sent.event.to === node))
+    .flatMap(({ sent }) => parseReplicaRequest(sent.event.message) ?? [])
+    .findLast(matchesResult);
 }
 
-/**
- * Whether the result is from storing or rejecting the written record, rather than from a preceding read or
- * prepare.
- */
-export function isStoreResult(operation: OperationTrace, result: ReplicaResult): boolean {
-  return result.note.verb !== 'read' || findReplicaRequest(operation, result)?.kind === 'store';
+/** Returns the reply with which a replica passed on its result. */
+export function findReplyAfter(
+  replies: readonly Delivery[],
+  { node, eventIndex }: ReplicaResult,
+): Delivery | undefined {
+  return replies.find(({ sent }) => sent.event.node === node && sent.eventIndex > eventIndex);
+}
+
+/** Whether the result is from storing or rejecting the record, and not from an earlier read or prepare. */
+export function isStoreResult(trace: OperationTrace, result: ReplicaResult): boolean {
+  return result.note.verb !== 'read' || findReplicaRequest(trace, result)?.kind === 'store';
 }

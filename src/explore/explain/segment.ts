@@ -30,9 +30,7 @@ export interface HttpSegment {
   readonly sequence: string;
 }
 
-/**
- * Parses the JSON text of a message. Returns undefined unless it starts an HTTP request or a final response.
- */
+/** Parses a message's JSON. Returns undefined unless it starts an HTTP request or a final response. */
 export function parseHttpSegment(text: string): HttpSegment | undefined {
   // `id` identifies the connection, and `seq` is the sequence number.
   const { id, seq, data } = parseSegment(text);

@@ -4,13 +4,14 @@ import { count, list } from '../../lib/words.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
+import { draftLine } from './line.ts';
 import { parseHttpSegment } from './segment.ts';
 
 /** The start line of a request or response, and when the server received or sent it. */
 interface HttpStep {
   readonly tick: number;
   readonly eventIndex: number;
-  readonly line: string;
+  readonly startLine: string;
 }
 
 /** An HTTP request as its server saw it. */
@@ -21,7 +22,7 @@ export interface ServedRequest {
   response: HttpStep | undefined;
 }
 
-/** Maximum number of requests to describe; the latest are kept. */
+/** Maximum number of requests to describe, or to name in one line. The latest are kept. */
 const MAX_DESCRIBED = 4;
 
 /**
@@ -34,6 +35,7 @@ export function findServedRequests(
   events: readonly TraceEvent[],
   witnessEvents: readonly RareEvent[],
 ): readonly ServedRequest[] {
+  // A failed assertion is traced as a `claim-failed` note.
   const failure = witnessEvents.find((event) => event.kind === 'noted' && event.note.kind === 'claim-failed');
   if (failure?.kind !== 'noted') return [];
   const failureIndex = events.indexOf(failure);
@@ -47,10 +49,7 @@ function isUnansweredAt({ response }: ServedRequest, eventIndex: number): boolea
   return response === undefined || response.eventIndex > eventIndex;
 }
 
-/**
- * Returns the requests that the server received between its last start and `lastIndex`. Their responses may
- * come after `lastIndex`.
- */
+/** Returns the requests received between the server's last start and `lastIndex`, with any responses. */
 function listRequests(
   events: readonly TraceEvent[],
   server: NodeId,
@@ -68,6 +67,7 @@ function listRequests(
     if (eventIndex < startIndex || !('node' in event) || event.node !== server) continue;
     // A crash closes all connections, so no pending request is answered after it.
     if (event.kind === 'host-crashed') break;
+    // TCP segments are traced as `guest` messages, like all that do not belong to the store.
     if ((event.kind !== 'received' && event.kind !== 'sent') || event.message.kind !== 'guest') continue;
     const segment = parseHttpSegment(event.message.text);
     if (segment === undefined) continue;
@@ -75,21 +75,21 @@ function listRequests(
     const segmentKey = `${connection} ${event.kind} ${segment.sequence}`;
     if (seenSegments.has(segmentKey)) continue;
     seenSegments.add(segmentKey);
-    const step = { tick: event.tick, eventIndex, line: segment.line };
+    const step = { tick: event.tick, eventIndex, startLine: segment.line };
     if (event.kind === 'received' && segment.kind === 'request' && eventIndex < lastIndex) {
-      const request = { server, client: event.from, request: step, response: undefined };
-      requests.push(request);
-      addToList(pendingByConnection, connection, request);
+      const served = { server, client: event.from, request: step, response: undefined };
+      requests.push(served);
+      addToList(pendingByConnection, connection, served);
     } else if (event.kind === 'sent' && segment.kind === 'response') {
-      const request = pendingByConnection.get(connection)?.shift();
-      if (request !== undefined) request.response = step;
+      const served = pendingByConnection.get(connection)?.shift();
+      if (served !== undefined) served.response = step;
     }
   }
   return requests;
 }
 
 /** Returns explanation lines for the arrival of each request and for its response. */
-export function formatServedRequests(requests: readonly ServedRequest[]): readonly LineDraft[] {
+export function draftServedRequestLines(requests: readonly ServedRequest[]): readonly LineDraft[] {
   return requests.slice(-MAX_DESCRIBED).flatMap((served) => {
     const { server, client, request, response } = served;
     const pendingRequests = requests.filter(
@@ -100,25 +100,12 @@ export function formatServedRequests(requests: readonly ServedRequest[]): readon
         ? count(pendingRequests.length, 'request')
         : list(pendingRequests.map(formatRequest));
     const overlap = pendingRequests.length === 0 ? '' : `, and has not yet answered ${pendingText}`;
-    const createLine = (
-      { tick, eventIndex }: HttpStep,
-      text: string,
-      weight: LineDraft['weight'],
-    ): LineDraft => ({
-      tick,
-      eventIndex,
-      weight,
-      format: () => `${nodeName(server)} ${text}`,
-    });
+    const arrivalText = `${nodeName(server)} receives ${request.startLine} from ${nodeName(client)}${overlap}`;
+    const arrivalLine = draftLine(request, arrivalText, pendingRequests.length === 0 ? 'plain' : 'strong');
+    if (response === undefined) return [arrivalLine];
     return [
-      createLine(
-        request,
-        `receives ${request.line} from ${nodeName(client)}${overlap}`,
-        pendingRequests.length === 0 ? 'plain' : 'strong',
-      ),
-      ...(response === undefined
-        ? []
-        : [createLine(response, `answers ${formatRequest(served)}: ${response.line}`, 'plain')]),
+      arrivalLine,
+      draftLine(response, `${nodeName(server)} answers ${formatRequest(served)}: ${response.startLine}`),
     ];
   });
 }
@@ -127,11 +114,11 @@ export function formatServedRequests(requests: readonly ServedRequest[]): readon
  * Summarizes the requests, such as `it was serving POST /buy of n2 (200 OK) and POST /buy of n3 (200 OK) at
  * the same time`. Returns '' if there are none.
  */
-export function describeServedRequests(requests: readonly ServedRequest[]): string {
+export function summarizeServedRequests(requests: readonly ServedRequest[]): string {
   if (requests.length === 0) return '';
   const descriptions = requests
     .slice(-MAX_DESCRIBED)
-    .map((served) => `${formatRequest(served)} (${served.response?.line ?? 'no response'})`);
+    .map((served) => `${formatRequest(served)} (${served.response?.startLine ?? 'no response'})`);
   const omittedSummary =
     requests.length > descriptions.length
       ? [count(requests.length - descriptions.length, 'earlier request')]
@@ -140,5 +127,5 @@ export function describeServedRequests(requests: readonly ServedRequest[]): stri
 }
 
 function formatRequest({ request, client }: ServedRequest): string {
-  return `${request.line} of ${nodeName(client)}`;
+  return `${request.startLine} of ${nodeName(client)}`;
 }

@@ -6,28 +6,27 @@ import type { Settings } from '../../core/settings.ts';
 import { CHECKER_MEANINGS } from '../../scenario/expectation.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { JudgedRow } from '../judge.ts';
-import { mentionsKey } from '../split-message.ts';
+import { mentionsAnyKey } from '../split-message.ts';
 import { CausalGraph } from './causal-graph.ts';
 import type { Focus } from './focus.ts';
 import { createFocus } from './focus.ts';
-import { formatCalls } from './format-calls.ts';
-import { formatCopies } from './format-copies.ts';
-import { formatActiveLinkFaults, formatEarlierCrashes, formatFaults } from './format-faults.ts';
-import { findObservedMembers, formatObservations } from './format-members.ts';
-import { formatNotes, isDecision } from './format-protocol-notes.ts';
-import { formatRead } from './format-read.ts';
-import { formatReplicaChanges } from './format-replica-changes.ts';
+import { draftCallLines } from './format-calls.ts';
+import { draftCopyLines } from './format-copies.ts';
+import { draftEarlierCrashLines, draftFaultLines, formatActiveLinkFaults } from './format-faults.ts';
+import { draftMembershipLines, findObservedMembers } from './format-members.ts';
+import { draftNoteLines } from './format-protocol-notes.ts';
+import { draftReadLines } from './format-read.ts';
+import { draftReplicaChangeLines } from './format-replica-changes.ts';
 import { formatSettings } from './format-settings.ts';
-import { formatStaleRead } from './format-stale-read.ts';
-import { formatEarlierWrite, formatWrite } from './format-write.ts';
+import { draftStaleReadLine } from './format-stale-read.ts';
+import { draftEarlierWriteLine, draftWriteLines } from './format-write.ts';
 import { formatActiveHostFaults } from './host-faults.ts';
 import type { LineDraft, StoryLine } from './line.ts';
 import { composeLines } from './line.ts';
-import type { OperationTrace } from './operation-trace.ts';
 import { collectOperations } from './operation-trace.ts';
 import type { Recording } from './recording.ts';
-import { findServedRequests, formatServedRequests } from './served-requests.ts';
-import { findEventIndexes, selectSlice } from './slice.ts';
+import { draftServedRequestLines, findServedRequests } from './served-requests.ts';
+import { findWitnessIndexes, selectRelevantEvents } from './slice.ts';
 import { WriterIndex } from './writer-index.ts';
 
 /** A step-by-step explanation of one failure, as shown by `explain`, the HTML report and the dashboard. */
@@ -54,62 +53,66 @@ export interface Story {
  * Explains why a checker failed.
  *
  * Starting from the witness (the events that prove the violation), this determines which keys, nodes and
- * requests are involved (the focus), selects the causally preceding events about them (the slice), and
- * describes those.
+ * requests are involved (the focus), and selects the causally preceding events about them. Each kind of event
+ * is then drafted into lines, which are finally sorted and merged.
  * @param row the result of the failed checker
  */
 export function explainFailure(recording: Recording, row: JudgedRow, witness: TraceWitness): Story {
   const { events, scenario } = recording;
   const graph = new CausalGraph(events);
-  const witnessIndexes = findEventIndexes(graph, witness.events);
+  const witnessIndexes = findWitnessIndexes(graph, witness.events);
   const ticks = witnessIndexes.map((eventIndex) => events[eventIndex]?.tick ?? 0);
-  // The causes of a decision or a failed assertion can lie anywhere earlier, so such a story starts at tick
-  // 0.
-  const from = witness.events.some(isDecision) ? 0 : Math.min(...ticks);
+  const fromTick = witness.events.some(hasDistantCauses) ? 0 : Math.min(...ticks);
   const focus = createFocus(witness);
-  // A story about stored copies runs to the end, where the nodes' final state is recorded.
-  const to = focus.includesCopies ? (events[events.length - 1]?.tick ?? 0) : Math.max(...ticks);
-  const storyPart = focus.includesMembership
-    ? formatMembership(graph, witness, witnessIndexes, focus)
-    : formatOperations(graph, witnessIndexes, focus, resolveSettings(scenario));
-  const calls = formatCalls(events, witness, scenario);
+  // The final state of the nodes is recorded at the very end.
+  const toTick = focus.isAboutStoredRecords ? (events.at(-1)?.tick ?? 0) : Math.max(...ticks);
+  const storyPart = focus.isAboutMembership
+    ? buildMembershipPart(graph, witness, witnessIndexes, focus)
+    : buildOperationsPart(graph, witnessIndexes, focus, resolveSettings(scenario));
+  const maelstromCalls = draftCallLines(events, witness, scenario);
   // The ticks whose faults get lines of their own. Faults from before then are listed as conditions.
-  const span = { from: focus.includesMembership ? 0 : from, to: calls?.lastTick ?? to };
+  const faultTicks = { from: focus.isAboutMembership ? 0 : fromTick, to: maelstromCalls?.lastTick ?? toTick };
   const drafts = [
     ...storyPart.drafts,
-    ...(calls?.drafts ?? []),
-    ...formatNotes(events, storyPart.slice, from),
-    ...formatServedRequests(findServedRequests(events, witness.events)),
-    ...formatFaults(events, storyPart.slice, span, scenario),
-    ...(focus.includesAllHosts ? formatEarlierCrashes(events, span.from, scenario) : []),
+    ...(maelstromCalls?.drafts ?? []),
+    ...draftNoteLines(events, storyPart.relevantIndexes, fromTick),
+    ...draftServedRequestLines(findServedRequests(events, witness.events)),
+    ...draftFaultLines(events, storyPart.relevantIndexes, faultTicks, scenario),
+    ...(focus.includesAllHosts ? draftEarlierCrashLines(events, faultTicks.from, scenario) : []),
   ];
   return {
     checker: row.checker,
     meaning: CHECKER_MEANINGS[row.checker],
+    // The checker failed, so its expectation is met only if the testcase expects that.
     isExpected: row.met,
     why: witness.why,
     conditions: [
       ...formatSettings(scenario, storyPart.levels),
-      ...formatActiveLinkFaults(events, span.from, scenario),
-      ...formatActiveHostFaults(events, span.from, scenario, storyPart.nodes),
+      ...formatActiveLinkFaults(events, faultTicks.from, scenario),
+      ...formatActiveHostFaults(events, faultTicks.from, scenario, storyPart.nodes),
     ],
-    lines: composeLines([...drafts, ...formatStaleRead(graph, storyPart.slice)]),
-    from,
-    to,
-    slice: storyPart.slice,
+    lines: composeLines([...drafts, ...draftStaleReadLine(graph, storyPart.relevantIndexes)]),
+    from: fromTick,
+    to: toTick,
+    slice: storyPart.relevantIndexes,
   };
+}
+
+/** The causes of a node's decision or of a failed assertion can lie anywhere earlier in the run. */
+function hasDistantCauses(event: TraceEvent): boolean {
+  return event.kind === 'noted' && (event.note.kind === 'decided' || event.note.kind === 'claim-failed');
 }
 
 /** The main part of a story, which is about either membership or client operations. */
 interface StoryPart {
   readonly drafts: readonly LineDraft[];
-  readonly slice: readonly number[];
+  readonly relevantIndexes: readonly number[];
   /** The consistency levels of the operations in the story. */
   readonly levels: ReadonlySet<Level>;
   readonly nodes: ReadonlySet<NodeId>;
 }
 
-function formatMembership(
+function buildMembershipPart(
   graph: CausalGraph,
   { events }: TraceWitness,
   witnessIndexes: readonly number[],
@@ -117,57 +120,57 @@ function formatMembership(
 ): StoryPart {
   const lastIndex = Math.max(...witnessIndexes);
   return {
-    drafts: findObservedMembers(events).flatMap((pair) => formatObservations(graph.events, pair, lastIndex)),
-    slice: selectSlice(graph, witnessIndexes, focus),
+    drafts: findObservedMembers(events).flatMap((pair) =>
+      draftMembershipLines(graph.events, pair, lastIndex),
+    ),
+    relevantIndexes: selectRelevantEvents(graph, witnessIndexes, focus),
     levels: new Set(),
     nodes: focus.nodes,
   };
 }
 
-/**
- * Describes the operations of the witness (the "main" ones) in full, and each write that explains one of
- * their values in a single line.
- */
-function formatOperations(
+/** Describes the witness's operations in full, and each write that explains one of their values in a line. */
+function buildOperationsPart(
   graph: CausalGraph,
   witnessIndexes: readonly number[],
   focus: Focus,
   settings: Settings,
 ): StoryPart {
   const { events } = graph;
-  const mainRequests = focus.requests;
-  const surveyIndexes = focus.includesCopies ? findSurveyIndexes(events) : [];
-  const backgroundWrites = findBackgroundWrites(events, focus, witnessIndexes);
-  const requests = new Set([...mainRequests, ...backgroundWrites]);
-  const nodes = new Set([...focus.nodes, ...findInvolvedNodes(events, mainRequests)]);
-  const hosts = new Set([...nodes, ...findProtocolNodes(events, focus.keys)]);
-  const extendedFocus: Focus = { ...focus, requests, nodes, hosts };
-  const slice = selectSlice(graph, [...witnessIndexes, ...surveyIndexes], extendedFocus);
-  const operations = collectOperations(graph, slice);
-  const isMain = ({ id }: OperationTrace) => mainRequests.has(id);
-  const writes = operations.filter((operation) => operation.requested.event.operation.kind !== 'read');
-  const drafts = operations.flatMap((operation): readonly LineDraft[] => {
-    const { kind, key } = operation.requested.event.operation;
-    if (!isMain(operation)) return [formatEarlierWrite(operation)];
-    if (kind !== 'read') return formatWrite(operation, settings);
-    const writesOfKey = writes.filter(
-      (write) => isMain(write) && write.requested.event.operation.key === key,
-    );
-    return formatRead(operation, writesOfKey);
+  const wideFocus = widenFocus(events, focus, witnessIndexes);
+  const surveyIndexes = focus.isAboutStoredRecords ? findSurveyIndexes(events) : [];
+  const relevantIndexes = selectRelevantEvents(graph, [...witnessIndexes, ...surveyIndexes], wideFocus);
+  const traces = collectOperations(graph, relevantIndexes);
+  const witnessTraces = traces.filter(({ id }) => focus.requests.has(id));
+  const listWrites = (key: Key) =>
+    witnessTraces.filter(({ operation }) => operation.kind !== 'read' && operation.key === key);
+  const operationLines = traces.flatMap((trace) => {
+    if (!focus.requests.has(trace.id)) return [draftEarlierWriteLine(trace)];
+    const { kind, key } = trace.operation;
+    return kind === 'read' ? draftReadLines(trace, listWrites(key)) : draftWriteLines(trace, settings);
   });
-  const mainOperations = operations.filter(isMain);
-  const replicaChanges = formatReplicaChanges(events, mainOperations);
-  const copyLines = focus.includesCopies ? formatCopies(graph, slice, extendedFocus) : [];
-  const levels = new Set(
-    mainOperations.map(({ requested }) => requested.event.operation.level ?? settings.level),
-  );
-  return { drafts: [...drafts, ...replicaChanges, ...copyLines], slice, levels, nodes: extendedFocus.nodes };
+  const copyLines = focus.isAboutStoredRecords ? draftCopyLines(graph, relevantIndexes, wideFocus) : [];
+  return {
+    drafts: [...operationLines, ...draftReplicaChangeLines(events, witnessTraces), ...copyLines],
+    relevantIndexes,
+    levels: new Set(witnessTraces.map(({ operation }) => operation.level ?? settings.level)),
+    nodes: wideFocus.nodes,
+  };
 }
 
-/**
- * Finds the writes that provide context: those whose values the focused reads saw, and those whose records
- * the nodes still hold at the end.
- */
+/** Adds the writes behind the witness's values, and the nodes that took part in its operations. */
+function widenFocus(events: readonly TraceEvent[], focus: Focus, witnessIndexes: readonly number[]): Focus {
+  const requests = new Set([...focus.requests, ...findBackgroundWrites(events, focus, witnessIndexes)]);
+  const nodes = new Set([...focus.nodes, ...findInvolvedNodes(events, focus.requests)]);
+  return {
+    ...focus,
+    requests,
+    nodes,
+    faultNodes: new Set([...nodes, ...findProtocolNodes(events, focus.keys)]),
+  };
+}
+
+/** Finds the writes whose values the witness's reads saw, or whose records the nodes hold at the end. */
 function findBackgroundWrites(
   events: readonly TraceEvent[],
   { requests, keys }: Focus,
@@ -211,11 +214,11 @@ function findInvolvedNodes(
 function findProtocolNodes(events: readonly TraceEvent[], keys: ReadonlySet<Key>): readonly NodeId[] {
   return events.flatMap((event): readonly NodeId[] => {
     if (event.kind !== 'sent' || event.message.kind !== 'guest') return [];
-    return mentionsKey(keys, event.message.text) ? [event.to] : [];
+    return mentionsAnyKey(keys, event.message.text) ? [event.to] : [];
   });
 }
 
 /** Returns the indexes of the surveys, the events that record each node's final state. */
 function findSurveyIndexes(events: readonly TraceEvent[]): readonly number[] {
-  return [...events.entries()].flatMap(([eventIndex, { kind }]) => (kind === 'surveyed' ? [eventIndex] : []));
+  return events.flatMap(({ kind }, eventIndex) => (kind === 'surveyed' ? [eventIndex] : []));
 }

@@ -1,3 +1,4 @@
+import type { Act } from '../../scenario/act.ts';
 import { isEndOf } from '../../scenario/faults/end-acts.ts';
 import { readScenarioFile } from '../../scenario/file/read.ts';
 import { renameHosts } from '../../scenario/format/rename-hosts.ts';
@@ -8,15 +9,12 @@ import type { Change, Removal } from './change.ts';
 import { isRemoval } from './change.ts';
 
 /**
- * The number of the first added fault. Random choices are keyed by these numbers, so it is higher than any
- * number in a file, which leaves the choices of the existing faults unchanged.
+ * Each act (scheduled step of a scenario) has a `number`, which identifies it and keys its random choices.
+ * Added faults get higher ones than any in a file, which leaves the existing choices unchanged.
  */
-const FIRST_ADDED_NUMBER = 50_000_000;
-/**
- * The gap between the numbers of added faults, since one fault can expand into several acts (scheduled
- * steps).
- */
-const NUMBER_STRIDE = 1000;
+const FIRST_ADDED_ACT_NUMBER = 50_000_000;
+/** Leaves room between added faults, since one fault can expand into several acts. */
+const ACT_NUMBER_STRIDE = 1000;
 
 /**
  * Applies the changes that a user made in the player, which add or remove faults. The result is serialized
@@ -27,12 +25,13 @@ const NUMBER_STRIDE = 1000;
 export function changeScenario(scenario: Scenario, changes: readonly Change[]): Scenario {
   if (changes.length === 0) return scenario;
   const reducedScenario = withoutActs(scenario, changes.filter(isRemoval));
+  // The fields of the scenario's file. In the style `exact`, each act has its own entry in `faults`.
   const fields: { readonly faults?: readonly unknown[] } = formatFields(reducedScenario, 'exact');
   const names = listHostNames(scenario);
   const addedFaults = changes
     .filter((change) => !isRemoval(change))
     .map((change, index) => ({
-      number: FIRST_ADDED_NUMBER + index * NUMBER_STRIDE,
+      number: FIRST_ADDED_ACT_NUMBER + index * ACT_NUMBER_STRIDE,
       ...renameHosts(change, names),
     }));
   const text = JSON.stringify({ ...fields, faults: [...(fields.faults ?? []), ...addedFaults] });
@@ -48,15 +47,12 @@ export function withoutActs(scenario: Scenario, removals: readonly Removal[]): S
   if (removedNumbers.size === 0) return scenario;
   const removedActs = scenario.acts.filter(({ number }) => removedNumbers.has(number));
   const acts = scenario.acts.filter(
-    (act) => !removedActs.includes(act) && !removedActs.some((beginAct) => isOwnEnd(act, beginAct)),
+    (act) => !removedActs.includes(act) && !removedActs.some((beginAct) => isUntilOf(act, beginAct)),
   );
   return { ...scenario, acts };
 }
 
-/**
- * Whether `endAct` ends the fault that `beginAct` starts. A fault's `until` field expands into the next act
- * number.
- */
-function isOwnEnd(endAct: Scenario['acts'][number], beginAct: Scenario['acts'][number]): boolean {
+/** Whether `endAct` comes from the `until` field of `beginAct`, which expands into the next act number. */
+function isUntilOf(endAct: Act, beginAct: Act): boolean {
   return endAct.number === beginAct.number + 1 && endAct.at >= beginAct.at && isEndOf(endAct, beginAct);
 }

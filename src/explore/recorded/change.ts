@@ -1,9 +1,7 @@
-/** A user's edit of a scenario in the player, as plain JSON: a new entry for `faults`, or a `Removal`. */
+/** A user's edit of a scenario, as JSON in a link: a new entry for `faults` at tick `at`, or a `Removal`. */
 export type Change = { readonly at: number } & Readonly<Record<string, unknown>>;
 
-/**
- * Validates untrusted JSON as a `Change`. A `number` field is rejected, since `changeScenario` assigns it.
- */
+/** Validates untrusted JSON. It may not have a field named `number`, which `changeScenario` assigns. */
 export function isChange(value: unknown): value is Change {
   if (typeof value !== 'object' || value === null || !('at' in value)) return false;
   return Number.isSafeInteger(value.at) && !('number' in value);

@@ -1,3 +1,7 @@
+/**
+ * Turns a `Recording` (the events and verdicts of a run) into a `RecordedRun` (all text that a page shows for
+ * it), by way of a `PlayedRun` (the data that the player animates).
+ */
 import { TIMER_NAMES } from '../../core/timer.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatEvent } from '../../trace/format/event.ts';
@@ -12,55 +16,43 @@ import type { PlayedRun } from './played-run.ts';
 import { convertRecording } from './played-run.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
-/**
- * Limits how many failures get a story (a step-by-step explanation), since each story scans the whole trace.
- */
+/** Limits how many failures get a story (a step-by-step explanation), as each scans the whole trace. */
 const MAX_SCANNED_EVENTS = 4_000_000;
-
-/** The failures of a run with their explanations, or the faults that it survived. */
-export type DescribedFindings = Pick<RecordedRun, 'findings' | 'stories'>;
-
-interface RunDescription extends DescribedFindings {
-  readonly run: PlayedRun;
-  readonly renameNodes: (text: string) => string;
-}
-
-/** Describes only the failures of a run, for a summary. Nodes have their user-facing names. */
-export function describeFindings(recording: Recording): DescribedFindings {
-  const { findings, stories } = describeRun(recording);
-  return { findings, stories };
-}
 
 /**
  * Precomputes everything that the player displays for a run, including the text of each event.
  * @param scenarioText the text of the scenario file; '' for a run of a real cluster
  */
 export function describeRecording(recording: Recording, scenarioText: string): RecordedRun {
-  const { run, renameNodes, findings, stories } = describeRun(recording);
+  const run = convertWithEvents(recording);
+  const renameNodes = createRenamer(recording.scenario);
   const operations = run.playback.operations.map((bar) => ({ ...bar, text: renameNodes(bar.text) }));
   return {
     playback: { ...run.playback, operations },
-    findings,
-    stories,
+    ...describeFindings(recording, run),
     scenario: scenarioText,
     ...internEventTexts(recording, renameNodes),
   };
 }
 
-function describeRun(recording: Recording): RunDescription {
-  // `convertRecording` drops the events of long runs. Put them back, so that explaining does not need a
-  // rerun.
-  const run = { ...convertRecording(recording), events: recording.events };
+/** `convertRecording` drops the events of long runs. With them, explaining needs no rerun. */
+function convertWithEvents(recording: Recording): PlayedRun {
+  return { ...convertRecording(recording), events: recording.events };
+}
+
+/** Describes the failures of a run with their explanations, or the faults that it survived. */
+export function describeFindings(
+  recording: Recording,
+  run = convertWithEvents(recording),
+): Pick<RecordedRun, 'findings' | 'stories'> {
   const renameNodes = createRenamer(recording.scenario);
-  const failures = findFailures(run);
+  const findings = findFailures(run);
   const maxStories = Math.max(1, Math.floor(MAX_SCANNED_EVENTS / Math.max(1, recording.events.length)));
-  const stories = failures.slice(0, maxStories).flatMap((finding) => explainFinding(run, finding) ?? []);
+  const stories = findings.slice(0, maxStories).flatMap((finding) => explainFinding(run, finding) ?? []);
   return {
-    run,
-    renameNodes,
     findings: {
-      // The witness events are left out, since a recorded run already has its stories.
-      findings: failures.map(({ events: _, ...finding }) => ({
+      // The events that prove a failure are left out, since the stories already describe them.
+      findings: findings.map(({ events: _, ...finding }) => ({
         ...finding,
         what: renameNodes(finding.what),
         why: renameNodes(finding.why),
@@ -87,16 +79,16 @@ function internEventTexts(
   renameNodes: (text: string) => string,
 ): Pick<RecordedRun, 'texts' | 'textOf'> {
   const indexByText = new Map<string, number>();
-  const textOf = new Int32Array(events.length);
-  events.forEach((event, eventIndex) => {
+  const textIndexByEvent = Int32Array.from(events, (event) => {
     const text = formatEventText(event);
     const textIndex = indexByText.get(text) ?? indexByText.size;
     indexByText.set(text, textIndex);
-    textOf[eventIndex] = textIndex;
+    return textIndex;
   });
-  return { texts: [...indexByText.keys()].map(renameNodes), textOf };
+  return { texts: [...indexByText.keys()].map(renameNodes), textOf: textIndexByEvent };
 }
 
+/** The messages of services (kind `guest`) are TCP segments, which are shown in a readable form. */
 function formatEventText(event: TraceEvent): string {
   const text = formatEvent(event, TIMER_NAMES);
   if (!('message' in event) || event.message.kind !== 'guest') return text;

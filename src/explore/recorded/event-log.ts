@@ -25,10 +25,7 @@ export interface EventLog {
   readonly peer: Int32Array<ArrayBuffer>;
   /** For a packet, the kind of its message, encoded by `getKindCode`. Otherwise `NO_MESSAGE`. */
   readonly message: Uint8Array<ArrayBuffer>;
-  /**
-   * The row of the paired event: a send is paired with its delivery or drop, and a request with its reply. `NONE`
-   * if there is no pair.
-   */
+  /** The row of the partner, or `NONE`: a send pairs with its delivery or drop, a request with its reply. */
   readonly partner: Int32Array<ArrayBuffer>;
 }
 
@@ -50,9 +47,7 @@ export const NO_MESSAGE = 255;
 
 const CODE_BY_KIND: ReadonlyMap<string, number> = new Map(EVENT_KINDS.map((name, code) => [name, code]));
 
-/**
- * Encodes the kind of an event, note or message as its index in `EVENT_KINDS`. Throws for an unknown kind.
- */
+/** Encodes the kind of an event, note or message as its index in `EVENT_KINDS`, or throws. */
 export function getKindCode(name: string): number {
   return must(CODE_BY_KIND.get(name), `code of ${name}`);
 }

@@ -9,26 +9,27 @@ import { keyName, nodeName, valueName } from '../../trace/format/name.ts';
 import type { OperationFailure } from '../explain/operation-failure.ts';
 import { explainOperationFailures } from '../explain/operation-failure.ts';
 import type { Recording } from '../explain/recording.ts';
-import { describeServedRequests, findServedRequests } from '../explain/served-requests.ts';
+import { findServedRequests, summarizeServedRequests } from '../explain/served-requests.ts';
 import type { Story } from '../explain/story.ts';
 import { explainFailure } from '../explain/story.ts';
 import type { JudgedRow } from '../judge.ts';
 import type { Finding } from './finding.ts';
 import type { PlayedRun } from './played-run.ts';
+import { toRecording } from './played-run.ts';
 
 /**
- * Lists the failures of a run with a one-sentence description of each, for the player. Unexpected checker
- * violations come first, then expected ones, then failed operations.
+ * Lists the failures of a run for the player, each as a `Finding` with a one-sentence headline. Unexpected
+ * checker violations come first, then expected ones, then failed operations.
  */
 export function findFailures(run: PlayedRun): readonly Finding[] {
-  const violations = run.judged.rows.flatMap((row, rowIndex) => describeViolation(run, row, rowIndex) ?? []);
-  const failures = explainOperationFailures(run.trace, run.scenario.hosts.length);
+  const violations = run.judged.rows.flatMap((row, rowIndex) => toViolationFinding(run, row, rowIndex) ?? []);
+  const operationFailures = explainOperationFailures(run.trace, run.scenario.hosts.length);
   const isExpected = ({ row: rowIndex }: Finding) =>
     rowIndex !== undefined && run.judged.rows[rowIndex]?.met === true;
   return [
     ...violations.filter((violation) => !isExpected(violation)),
     ...violations.filter(isExpected),
-    ...failures.map((failure) => describeOperationFailure(run, failure)),
+    ...operationFailures.map((failure) => toOperationFinding(run, failure)),
   ];
 }
 
@@ -36,7 +37,7 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
  * Describes a checker violation. The headline defaults to the checker's own message, and is replaced by a
  * more specific one where possible. Returns undefined if the checker found no violation.
  */
-function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Finding | undefined {
+function toViolationFinding(run: PlayedRun, row: JudgedRow, rowIndex: number): Finding | undefined {
   const { witness } = row;
   if (witness === undefined) return undefined;
   const eventIndexes = witness.events
@@ -55,34 +56,33 @@ function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Fi
     key: requested?.operation.key,
     nodes: [],
     blame: 'all',
-    acts: findFaultActs(run, lastTick),
+    acts: listFaultActsUntil(run, lastTick),
     row: rowIndex,
     events: witness.events,
   };
-  // The specific headlines need all events, which a long run does not keep. If several apply, the last one
-  // wins.
+  // The specific headlines need all events, which a long run does not keep. The last that applies wins.
   if (run.events === undefined) return finding;
-  const recording = { ...toRecording(run), events: run.events };
-  const staleRead = describeStaleRead(recording, run.trace, explainFailure(recording, row, witness));
+  const recording = toRecording(run, run.events);
+  const staleRead = getStaleReadHeadline(recording, run.trace, explainFailure(recording, row, witness));
   return {
     ...finding,
-    ...(row.checker === 'register' ? describeOverwrittenRead(witness.events) : {}),
-    ...describeAssertion(run.events, witness.events),
+    ...(row.checker === 'register' ? getOverwrittenReadHeadline(witness.events) : {}),
+    ...getAssertionHeadline(run.events, witness.events),
     ...staleRead,
   };
 }
 
-/**
- * Describes a failed assertion. Its message states what should have held, so it is quoted rather than used as
- * is.
- */
-function describeAssertion(events: readonly TraceEvent[], witness: readonly RareEvent[]): Partial<Finding> {
+/** For a failed assertion (a "claim"). Its message states what should have held, so it is quoted. */
+function getAssertionHeadline(
+  events: readonly TraceEvent[],
+  witness: readonly RareEvent[],
+): Partial<Finding> {
   const [event] = witness;
   if (event?.kind !== 'noted' || event.note.kind !== 'claim-failed') return {};
   const { claim, place } = event.note;
   return {
     what: `${nodeName(event.node)} broke its claim “${claim}” at tick ${event.tick}${place === '' ? '' : ` (${place})`}`,
-    why: describeServedRequests(findServedRequests(events, witness)),
+    why: summarizeServedRequests(findServedRequests(events, witness)),
   };
 }
 
@@ -97,8 +97,8 @@ function listSuccessfulOperations(events: readonly RareEvent[]) {
   });
 }
 
-/** Describes a read that returned a value which a completed write had already overwritten. */
-function describeOverwrittenRead(events: readonly RareEvent[]): Partial<Finding> {
+/** For a read of a value that a completed write had overwritten, judged by what the clients saw. */
+function getOverwrittenReadHeadline(events: readonly RareEvent[]): Partial<Finding> {
   const completedOperations = listSuccessfulOperations(events);
   for (const { requested, replied, outcome } of completedOperations) {
     const { kind, key } = requested.operation;
@@ -120,12 +120,9 @@ function describeOverwrittenRead(events: readonly RareEvent[]): Partial<Finding>
   return {};
 }
 
-/**
- * If the story (the step-by-step explanation) contains a stale read, describes it and blames the outdated
- * replicas.
- */
-function describeStaleRead({ events }: Recording, trace: TraceIndex, { lines }: Story): Partial<Finding> {
-  // `formatStaleRead` marks its line with a fractional index, just after that of the reply.
+/** For a stale read that the story (the explanation) has traced to outdated replicas, which are blamed. */
+function getStaleReadHeadline({ events }: Recording, trace: TraceIndex, { lines }: Story): Partial<Finding> {
+  // `draftStaleReadLine` marks its line with a fractional index, just after that of the reply.
   const staleReadLine = lines.find(({ eventIndex }) => !Number.isInteger(eventIndex));
   const replied = staleReadLine === undefined ? undefined : events[Math.floor(staleReadLine.eventIndex)];
   if (staleReadLine === undefined || replied?.kind !== 'replied') return {};
@@ -179,7 +176,7 @@ function describePause(
   return `${nodeName(answer.node)} was paused from tick ${pause.from} to ${pause.to}, missed the write at tick ${write.from}, and still answers ${valueName(answer.note.value)}`;
 }
 
-function describeOperationFailure(run: PlayedRun, failure: OperationFailure): Finding {
+function toOperationFinding(run: PlayedRun, failure: OperationFailure): Finding {
   const { symptom, cause, key, unavailableNodes, hostFaults, tick, request } = failure;
   const operation = run.trace.requests.get(request);
   const end = operation?.replied[0]?.event ?? operation?.gaveUp[0]?.event;
@@ -225,16 +222,11 @@ function findResponsibleActs(
 }
 
 /** Returns the numbers of all acts that started a fault at or before `tick`. */
-function findFaultActs({ scenario }: PlayedRun, tick: number): readonly number[] {
+function listFaultActsUntil({ scenario }: PlayedRun, tick: number): readonly number[] {
   const nonFaultKinds: readonly Act['kind'][] = ['request', 'call', 'heal', 'steer', 'remove-fault'];
   return scenario.acts.flatMap((act) =>
     act.at > tick || nonFaultKinds.includes(act.kind) || isEndAct(act) ? [] : [act.number],
   );
-}
-
-function toRecording({ scenario, judged, playback }: PlayedRun): Omit<Recording, 'events'> {
-  const { points, digest } = playback.outcome;
-  return { scenario, judged, points, digest };
 }
 
 function capitalize(text: string): string {

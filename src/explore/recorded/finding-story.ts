@@ -1,4 +1,3 @@
-import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { recordRun } from '../explain/recording.ts';
 import type { Story } from '../explain/story.ts';
@@ -6,6 +5,7 @@ import { explainFailure } from '../explain/story.ts';
 import type { JudgedRow } from '../judge.ts';
 import type { Finding } from './finding.ts';
 import type { PlayedRun } from './played-run.ts';
+import { toRecording } from './played-run.ts';
 
 /** A failed operation has no verdict of its own, so it is explained as a violation of `availability`. */
 const AVAILABILITY_ROW: JudgedRow = {
@@ -17,26 +17,21 @@ const AVAILABILITY_ROW: JudgedRow = {
 };
 
 /**
- * Builds the step-by-step explanation of a finding. If the run was too long to keep its events, simulates it
- * again.
+ * Builds the story (the step-by-step explanation) of a finding, which is a checker violation or a failed
+ * operation. If the run was too long to keep its events, simulates it again.
+ * @returns undefined if the rerun does not show the violation
  */
-export function explainFinding(
-  run: PlayedRun,
-  { what, row: rowIndex, events: evidence }: Finding,
-): Story | undefined {
-  const { scenario, judged, playback, events } = run;
-  const { points, digest } = playback.outcome;
-  const recording = events === undefined ? recordRun(scenario) : { scenario, events, judged, points, digest };
-  if (rowIndex !== undefined) {
-    const judgedRow = recording.judged.rows[rowIndex];
-    return judgedRow?.witness === undefined
-      ? undefined
-      : explainFailure(recording, judgedRow, judgedRow.witness);
+export function explainFinding(run: PlayedRun, finding: Finding): Story | undefined {
+  const needsRerun = run.events === undefined;
+  const recording = needsRerun ? recordRun(run.scenario) : toRecording(run, run.events);
+  if (finding.row === undefined) {
+    // A failed operation. Stories identify events by identity, and a rerun creates new event objects.
+    const events = needsRerun ? findEqualEvents(recording.events, finding.events) : finding.events;
+    return explainFailure(recording, AVAILABILITY_ROW, { kind: 'unanswered', why: finding.what, events });
   }
-  // A rerun creates new event objects, and stories identify events by identity, so look up the new ones.
-  const witnessEvents = events === undefined ? findEqualEvents(recording.events, evidence) : evidence;
-  const witness: TraceWitness = { kind: 'unanswered', why: what, events: witnessEvents };
-  return explainFailure(recording, AVAILABILITY_ROW, witness);
+  const checkerResult = recording.judged.rows[finding.row];
+  if (checkerResult?.witness === undefined) return undefined;
+  return explainFailure(recording, checkerResult, checkerResult.witness);
 }
 
 /** Returns the request, reply and timeout events that are deeply equal to an event in `evidence`. */

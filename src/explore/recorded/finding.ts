@@ -1,6 +1,9 @@
 import type { RareEvent } from '../../trace/event.ts';
 
-/** A failure as the player lists it: a one-sentence description, and where in the run it happened. */
+/**
+ * A failure as the player lists it: a one-sentence description, and where in the run it happened. Reports
+ * store it as JSON, so the names of its fields are fixed.
+ */
 export interface Finding {
   /** The symptom, such as `A read of k failed at tick 225`. */
   readonly what: string;
@@ -11,6 +14,7 @@ export interface Finding {
   /** The tick range from the cause to the end of the failure. */
   readonly from: number;
   readonly to: number;
+  /** The key of the operation that failed, if the failure is about one. */
   readonly key: string | undefined;
   /** The nodes that caused the failure. */
   readonly nodes: readonly number[];
@@ -26,7 +30,7 @@ export interface Finding {
 
 /** The plain-language summary of a run. */
 export interface RunFindings {
-  /** Unexpected violations first, then expected ones, then failed operations. */
+  /** Unexpected violations, expected ones, then failed operations. Only explaining needs their events. */
   readonly findings: readonly Omit<Finding, 'events'>[];
   /** A sentence about the faults that the run survived, shown if there are no findings. */
   readonly survival: string;

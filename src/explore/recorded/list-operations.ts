@@ -6,9 +6,7 @@ import { formatOperation, formatOutcome } from '../../trace/format/operation.ts'
 import { NONE } from './event-log.ts';
 import type { OperationBar } from './playback.ts';
 
-/**
- * Returns a bar on the player's timeline for each store operation and each Maelstrom call, in request order.
- */
+/** Returns a timeline bar for each store operation and each Maelstrom call, in request order. */
 export function listOperations(
   { requests, calls }: TraceIndex,
   getEventIndex: (event: RareEvent) => number,
@@ -24,6 +22,7 @@ function toOperationBar(
   { id, requested, replied, gaveUp }: RequestEvents,
   getEventIndex: (event: RareEvent) => number,
 ): OperationBar | undefined {
+  // The index keeps lists, so that checkers can detect duplicates. Only the first event of each counts here.
   const request = requested[0]?.event;
   if (request === undefined) return undefined;
   const reply = replied[0]?.event;
@@ -43,7 +42,10 @@ function toOperationBar(
   };
 }
 
-/** @param outcome undefined if the client timed out */
+/**
+ * A definite "no", such as a failed condition, is `refused`. Only a lack of service counts as `failed`.
+ * @param outcome undefined if the client timed out
+ */
 function classifyOutcome(outcome: OperationResult | undefined): OperationBar['end'] {
   if (outcome?.kind === 'ok') return 'ok';
   return outcome?.kind === 'failed' && outcome.reason !== 'unavailable' ? 'refused' : 'failed';

@@ -5,7 +5,7 @@ import type { JudgedRow } from '../judge.ts';
 import type { Verdict } from '../verdict.ts';
 import type { EventLog } from './event-log.ts';
 
-/** The result of a run, and the properties of its scenario that the player shows. */
+/** The result of a run, and what the player shows of its scenario. Reports store it as JSON. */
 export interface RunOutcome {
   readonly title: string;
   /** The scenario's own description of its purpose. */
@@ -45,9 +45,7 @@ export interface RingPlan {
   readonly replicas: number;
   readonly quorum: number;
   readonly tokensPerNode: number;
-  /**
-   * Whether nodes agree on the ring by consensus. If not, each node derives it from its own membership list.
-   */
+  /** Whether nodes agree on the ring by consensus, instead of each deriving it from its own members. */
   readonly isAgreed: boolean;
   /** Each host's zone and weight, packed into one number (see `core/membership/seat.ts`). */
   readonly seats: readonly number[];
@@ -57,7 +55,7 @@ export interface RingPlan {
 export interface OperationBar {
   /** The trace index of the request. */
   readonly requestEvent: number;
-  /** The trace index of the reply or timeout, or `NONE` if the operation never ended. */
+  /** The trace index of the reply or timeout, or -1 if the operation never ended. */
   readonly endEvent: number;
   /** The tick of the request. */
   readonly from: number;
@@ -70,8 +68,8 @@ export interface OperationBar {
   readonly text: string;
   readonly result: string;
   /**
-   * `refused` is a definite rejection, such as a failed condition. `open` means still pending at the end of
-   * the run.
+   * `refused` is a definite rejection, such as a failed condition. `failed` means unavailable, timed out or
+   * unknown. `open` means still pending at the end of the run.
    */
   readonly end: 'ok' | 'refused' | 'failed' | 'open';
 }

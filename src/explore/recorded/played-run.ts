@@ -8,15 +8,16 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { SERVICES } from '../../scenario/services.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
+import { FREQUENT_EVENTS } from '../event-kinds.ts';
 import type { Recording } from '../explain/recording.ts';
 import { findSignal } from '../explain/signal-note.ts';
 import type { JudgedRun } from '../judge.ts';
 import { Judge } from '../judge.ts';
 import { RunGrader } from '../run-grader.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../verdict.ts';
+import { EventLogWriter } from './event-log-writer.ts';
 import { listHttpRequests } from './list-http-requests.ts';
 import { listOperations } from './list-operations.ts';
-import { EventLogWriter } from './log-writer.ts';
 import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
 
 /** Longer runs do not keep their event objects, to save memory. Explaining their failures takes a rerun. */
@@ -32,23 +33,23 @@ export interface PlayedRun {
   /** All events; undefined if there are too many to keep. */
   readonly events: readonly TraceEvent[] | undefined;
   readonly trace: TraceIndex;
-  /** Returns a rare event's index in the trace, or -1 if the event is not from this run. */
+  /** Returns the trace index of an event other than a packet or timer, or -1 if it is not from this run. */
   getEventIndex(event: RareEvent): number;
 }
 
 /**
  * Simulates and checks a scenario for the player.
- * @param isChanged whether the user edited the scenario, in which case it is not graded and expected
+ * @param wasEdited whether the user edited the scenario, in which case it is not graded and expected
  * violations are no longer required
  * @param onProgress called periodically with the completed fraction, from 0 to 1
  */
 export function playScenario(
   scenario: Scenario,
-  isChanged = false,
+  wasEdited = false,
   onProgress: (share: number) => void = () => {},
 ): PlayedRun {
-  const judge = new Judge(isChanged ? withoutExpectedViolations(scenario) : scenario);
-  const isGraded = scenario.grading !== undefined && !isChanged;
+  const judge = new Judge(wasEdited ? withoutExpectedViolations(scenario) : scenario);
+  const isGraded = scenario.grading !== undefined && !wasEdited;
   const grader = isGraded ? new RunGrader(scenario.grading) : undefined;
   const collector = new RunCollector();
   let eventCount = 0;
@@ -83,6 +84,15 @@ export function convertRecording({ events, ...result }: Recording): PlayedRun {
   return collector.finish(result);
 }
 
+/** The inverse of `convertRecording`, given the events that the run may not have kept. */
+export function toRecording(
+  { scenario, judged, playback }: PlayedRun,
+  events: Recording['events'],
+): Recording {
+  const { points, digest } = playback.outcome;
+  return { scenario, events, judged, points, digest };
+}
+
 /** Builds a `PlayedRun` from a stream of events. */
 class RunCollector {
   readonly #trace = new TraceIndex();
@@ -93,7 +103,7 @@ class RunCollector {
   readonly #events: TraceEvent[] = [];
   #messageCount = 0;
 
-  /** Must be called for each rare event before `add`. */
+  /** Must be called before `add` for each rare event: all but the high-volume ones, such as packets. */
   addRare(event: RareEvent): void {
     this.#trace.add(event);
     this.#indexByRareEvent.set(event, this.#log.length);
@@ -145,29 +155,14 @@ class RunCollector {
   }
 }
 
-/**
- * Whether `Recorder` would pass the event to `onRareEvent`. Suspicion notes are excluded for being as
- * frequent as packets.
- */
+/** Whether `Recorder` would pass the event to `onRareEvent`. Suspicions are as frequent as packets. */
 function isRare(event: TraceEvent): event is RareEvent {
-  switch (event.kind) {
-    case 'sent':
-    case 'received':
-    case 'dropped':
-    case 'elapsed':
-    case 'appended':
-      return false;
-    case 'noted':
-      return event.note.kind !== 'member-suspected' && event.note.kind !== 'member-cleared';
-    default:
-      return true;
-  }
+  if (event.kind === 'noted')
+    return event.note.kind !== 'member-suspected' && event.note.kind !== 'member-cleared';
+  return !(FREQUENT_EVENTS as readonly string[]).includes(event.kind);
 }
 
-/**
- * Turns every `broken` expectation into `holds`, since an edited scenario may no longer trigger the
- * violation.
- */
+/** Turns every `broken` expectation into `holds`, as an edited scenario may no longer show the violation. */
 export function withoutExpectedViolations(scenario: Scenario): Scenario {
   const expectations = scenario.expectations.map((expectation) =>
     expectation.wanted === 'broken' ? { ...expectation, wanted: 'holds' } : expectation,
@@ -181,6 +176,7 @@ function createRingPlan(scenario: Scenario): RingPlan {
   return { replicas, quorum, tokensPerNode, isAgreed: agreedRing, seats };
 }
 
+/** Whether the event changes how the player draws the hosts and links: a fault, a signal or a new ring. */
 function isWorldEvent(event: RareEvent): boolean {
   switch (event.kind) {
     case 'host-started':

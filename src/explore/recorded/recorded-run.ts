@@ -6,9 +6,7 @@ import type { RunFindings } from './finding.ts';
 import type { OperationBar, Playback } from './playback.ts';
 import type { Holding, StoredRecords } from './stored-records.ts';
 
-/**
- * A run with all display text precomputed, for pages that cannot simulate or check it, such as HTML reports.
- */
+/** A run with all display text precomputed, for pages that cannot simulate it, such as HTML reports. */
 export interface RecordedRun {
   readonly playback: Playback;
   readonly findings: RunFindings;
@@ -29,7 +27,7 @@ type Column = Exclude<keyof EventLog, 'length'> | 'text';
 /** An `OperationBar` for JSON, with null in place of `Infinity`. */
 type SerializedBar = Omit<OperationBar, 'to'> & { readonly to: number | null };
 
-/** `StoredRecords` for JSON, with plain arrays in place of typed arrays and maps. */
+/** `StoredRecords` and its `RecordCounts` for JSON, with plain arrays in place of typed arrays and maps. */
 interface SerializedRecords {
   readonly hosts: number;
   readonly ticks: readonly number[];
@@ -46,14 +44,14 @@ interface SerializedRun extends Pick<RecordedRun, 'findings' | 'stories' | 'text
 }
 
 /**
- * Serializes a run as JSON that compresses well. Ticks are delta-encoded, and partners are stored as row
- * offsets (0 for none), so that the numbers are small and repetitive.
+ * Serializes a run as JSON that compresses well. To keep the numbers small and repetitive, ticks are stored
+ * as deltas, and each event's partner (such as the delivery of a send) as a row offset, with 0 for none.
  */
 export function formatRecordedRun({ playback, textOf, stored, ...rest }: RecordedRun): string {
   const { log, operations, ...playbackRest } = playback;
   const serialized: SerializedRun = {
     ...rest,
-    ...(stored === undefined ? {} : { stored: serializeRecords(stored) }),
+    ...(stored === undefined ? {} : { stored: toSerializedRecords(stored) }),
     film: playbackRest,
     operations: operations.map((bar) => ({ ...bar, to: Number.isFinite(bar.to) ? bar.to : null })),
     columns: {
@@ -73,9 +71,9 @@ export function formatRecordedRun({ playback, textOf, stored, ...rest }: Recorde
  * Encodes the first use of a text as 0, and each later use as its index plus 1. Texts are indexed in order of
  * first use, so the decoder recovers the index by counting zeros: `[0, 1, 0, 2]` becomes `[0, 0, 1, 0]`.
  */
-function encodeTextIndexes(textOf: Int32Array): readonly number[] {
+function encodeTextIndexes(textIndexes: Int32Array): readonly number[] {
   let nextNewIndex = 0;
-  return Array.from(textOf, (textIndex) => {
+  return Array.from(textIndexes, (textIndex) => {
     if (textIndex !== nextNewIndex) return textIndex + 1;
     nextNewIndex += 1;
     return 0;
@@ -91,7 +89,7 @@ export function parseRecordedRun(json: string): RecordedRun {
     tick[row] = must(tick[row], 'a tick') + must(tick[row - 1], 'a tick');
   return {
     ...rest,
-    ...(stored === undefined ? {} : { stored: deserializeRecords(stored) }),
+    ...(stored === undefined ? {} : { stored: fromSerializedRecords(stored) }),
     playback: {
       ...film,
       operations: operations.map((bar) => ({ ...bar, to: bar.to ?? Number.POSITIVE_INFINITY })),
@@ -118,12 +116,12 @@ function decodeTextIndexes(codes: readonly number[]): Int32Array<ArrayBuffer> {
   });
 }
 
-function serializeRecords({ counts, holdings }: StoredRecords): SerializedRecords {
+function toSerializedRecords({ counts, holdings }: StoredRecords): SerializedRecords {
   const { ticks, records, hosts } = counts;
   return { hosts, ticks: [...ticks], records: [...records], holdings: [...holdings] };
 }
 
-function deserializeRecords({ hosts, ticks, records, holdings }: SerializedRecords): StoredRecords {
+function fromSerializedRecords({ hosts, ticks, records, holdings }: SerializedRecords): StoredRecords {
   return {
     counts: { hosts, ticks: Int32Array.from(ticks), records: Int32Array.from(records) },
     holdings: new Map(holdings),

@@ -25,9 +25,7 @@ export interface RecordCounts {
   readonly hosts: number;
 }
 
-/**
- * What the nodes stored over the course of a run, for the player's charts and its view of a key's replicas.
- */
+/** What the nodes stored during a run, for the player's charts and its view of a key's replicas. */
 export interface StoredRecords {
   readonly counts: RecordCounts;
   /** For each key, the changes on all nodes in tick order. */
@@ -40,10 +38,7 @@ const MAX_SAMPLES = 400;
 /** This many record lookups take a fraction of a second. */
 const MAX_LOOKUPS = 10_000_000;
 
-/**
- * Whether `followRecords` is cheap enough to run for all of these keys at once, rather than for one key on
- * demand.
- */
+/** Whether it is cheap enough to follow all of these keys at once, rather than one key on demand. */
 export function canFollowAllKeys({ hosts, endTick }: Scenario, keys: readonly string[]): boolean {
   return keys.length * hosts.length * endTick <= MAX_LOOKUPS;
 }

@@ -1,4 +1,4 @@
-/** Derives new schedules from a finished run. A schedule is the list of packets that are lost or late in a run. */
+/** Derives new schedules from a finished run. A schedule lists deviations: lost or late packets. */
 import type { TrackedPacket } from '../packet-tracker.ts';
 import { isHeartbeat } from '../shrink/packets.ts';
 import type { Deviation, Schedule, ScheduleResult } from './run-schedule.ts';
@@ -7,7 +7,7 @@ import type { Deviation, Schedule, ScheduleResult } from './run-schedule.ts';
  * If the run's last deviation is a loss, returns the schedules in which that packet is delayed instead. The
  * runs are identical until the packet arrives, so this run shows which arrival times are worth trying.
  */
-export function delayLastLoss(run: ScheduleResult, maxDelayTicks: number): readonly Schedule[] {
+export function listDelayedVariants(run: ScheduleResult, maxDelayTicks: number): readonly Schedule[] {
   const lastDeviation = run.deviations.at(-1);
   if (lastDeviation?.packet.effect.kind !== 'lost') return [];
   const otherDeviations = run.deviations.slice(0, -1);
@@ -20,7 +20,7 @@ export function delayLastLoss(run: ScheduleResult, maxDelayTicks: number): reado
  * network drops anyway are skipped.
  * @param firstTick packets sent before this tick are skipped
  */
-export function addDeviation(
+export function listExtendedSchedules(
   run: ScheduleResult,
   firstTick: number,
   maxDelayTicks: number,
@@ -36,7 +36,9 @@ export function addDeviation(
     const [dueAt] = trackedPacket.arrivalTicks;
     if (dueAt === undefined || packet.sentAt < firstTick || isHeartbeat(message)) return [];
     const loss: Deviation = { packet: { ...packet, effect: { kind: 'lost' } }, dueAt };
-    // Losing a packet that no node receives changes nothing, so it can only be delayed.
+    // A received packet is only lost here, and `listDelayedVariants` derives its delays from that run. Losing
+    // a packet that reaches a host but no node, as when it is down, changes nothing, so it can only be
+    // delayed.
     const newDeviations = wasReceived ? [loss] : listDelays(loss, run, maxDelayTicks);
     return newDeviations.map((deviation) => [...deviations, deviation]);
   });
@@ -49,11 +51,11 @@ export function addDeviation(
  */
 function listDelays(
   { packet, dueAt }: Deviation,
-  { busyTicks, scenario }: ScheduleResult,
+  { inputTicksByHost, scenario }: ScheduleResult,
   maxDelayTicks: number,
 ): readonly Deviation[] {
   const latestArrival = Math.min(dueAt + maxDelayTicks, scenario.endTick - 1);
-  const ticks = busyTicks.get(packet.to) ?? [];
+  const ticks = inputTicksByHost.get(packet.to) ?? [];
   return ticks
     .filter((tick) => tick >= dueAt && tick < latestArrival)
     .map((tick) => ({ packet: { ...packet, effect: { kind: 'late', by: tick + 1 - dueAt } }, dueAt }));

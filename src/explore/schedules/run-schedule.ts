@@ -1,7 +1,4 @@
-/**
- * Runs a scenario under a schedule (a list of lost or late packets), and collects what is needed to derive
- * more schedules.
- */
+/** Runs a scenario with some packets lost or late, and collects what is needed to derive more such runs. */
 import type { SinglePacket } from '../../scenario/faults/links/packet.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
@@ -15,6 +12,7 @@ import { addPacketFaults } from '../shrink/packets.ts';
 
 /** A packet that is lost or delayed. */
 export interface Deviation {
+  /** The packet, and the fault that hits it. */
   readonly packet: SinglePacket;
   /** The tick at which the packet would normally arrive. */
   readonly dueAt: number;
@@ -31,14 +29,14 @@ export interface ScheduleResult {
   readonly met: JudgedRun['met'];
   /** All packets, in send order. */
   readonly packets: readonly TrackedPacket[];
-  /** For each host, the ticks in which its node had an input, ascending. */
-  readonly busyTicks: ReadonlyMap<number, readonly number[]>;
+  /** For each host, the ticks in which its node had an input. Delays matter only relative to these. */
+  readonly inputTicksByHost: ReadonlyMap<number, readonly number[]>;
 }
 
 /** The events that are inputs to a node. Everything else that a node does is a reaction to these. */
 const INPUT_EVENTS: readonly TraceEvent['kind'][] = [
-  'appended',
-  'elapsed',
+  'appended', // A disk write has completed.
+  'elapsed', // A timer has fired.
   'host-resumed',
   'host-started',
   'keys-requested',
@@ -63,6 +61,7 @@ export function runSchedules(
   const runAll = (): void => {
     for (const schedule of schedules) results.push(runSchedule(baseScenario, schedule));
   };
+  // Only protocols loaded from a file have a watchdog.
   const { runWithTimeLimit } = baseScenario.protocol?.program ?? {};
   if (runWithTimeLimit === undefined) runAll();
   else runWithTimeLimit(runAll, BATCH_TIMEOUT_MS);
@@ -79,7 +78,7 @@ export function runSchedule(baseScenario: Scenario, deviations: Schedule): Sched
   );
   const hostCount = scenario.hosts.length;
   const tracker = new PacketTracker(hostCount);
-  const busyTicks = new Map<number, number[]>();
+  const inputTicksByHost = new Map<number, number[]>();
   // Stays `no` if an error aborts the run.
   let met: JudgedRun['met'] = 'no';
   runUntilFailure(() => {
@@ -87,11 +86,11 @@ export function runSchedule(baseScenario: Scenario, deviations: Schedule): Sched
       tracker.add(event);
       if (!INPUT_EVENTS.includes(event.kind) || !('node' in event)) return;
       const host = hostNumber(event.node, hostCount);
-      const ticks = busyTicks.get(host) ?? [];
+      const ticks = inputTicksByHost.get(host) ?? [];
       if (ticks.at(-1) !== event.tick) ticks.push(event.tick);
-      busyTicks.set(host, ticks);
+      inputTicksByHost.set(host, ticks);
     });
     met = judged.met;
   });
-  return { deviations, scenario, met, packets: tracker.packets, busyTicks };
+  return { deviations, scenario, met, packets: tracker.packets, inputTicksByHost };
 }

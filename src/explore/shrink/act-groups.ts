@@ -47,10 +47,7 @@ export function sortActs(acts: readonly Act[]): readonly Act[] {
   return [...acts].sort((a, b) => a.at - b.at);
 }
 
-/**
- * Whether shrinking must keep the group. This applies to the final heal, and to the topology message of Maelstrom
- * programs.
- */
+/** Shrinking must keep the final heal, and the topology message of Maelstrom programs. */
 function isRequired(group: ActGroup): boolean {
   const [act] = group;
   return isHealing(group) || (act?.kind === 'call' && isTopology(act));

@@ -16,9 +16,7 @@ export function listHosts(act: Act): readonly number[] {
   return [...hostNumbers];
 }
 
-/**
- * Returns a copy of the act with `change` applied to each host list, or undefined if a list becomes empty.
- */
+/** Applies `change` to each host list of the act. Returns undefined if a list becomes empty. */
 export function changeHosts(act: Act, change: ChangeHosts): Act | undefined {
   if (act.kind === 'install-fault') {
     const fault = changeHostsOfFault(act.linkFault, change);

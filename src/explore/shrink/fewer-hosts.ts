@@ -1,6 +1,7 @@
 import type { Act } from '../../scenario/act.ts';
 import { withoutNode } from '../../scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { runsMaelstrom, runsServices } from '../scenario-kind.ts';
 import { changeHosts } from './act-hosts.ts';
 import type { ShrinkSearch } from './search.ts';
 
@@ -12,16 +13,15 @@ const DEFAULT_REPLICAS = 3;
  * keeps at least as many hosts as its replication factor, since it would behave differently with fewer.
  */
 export function removeHosts(search: ShrinkSearch): void {
-  const runsPrograms =
-    search.best.protocol?.speaks !== undefined || search.best.hosts[0]?.process !== undefined;
+  const runsPrograms = runsMaelstrom(search.best) || runsServices(search.best);
   const minHosts = runsPrograms ? 1 : (search.best.settings.replicas ?? DEFAULT_REPLICAS);
-  for (let host = countNodes(search.best); host >= 1 && countNodes(search.best) > minHosts; host -= 1) {
+  for (let host = countOwnHosts(search.best); host >= 1 && countOwnHosts(search.best) > minHosts; host -= 1) {
     const candidate = removeHost(search.best, host);
     if (candidate !== undefined) tryWithSeveralSeeds(search, candidate);
   }
 }
 
-/** Number of additional seeds to try when the hosts run services. */
+/** Number of additional seeds to try when the hosts run the user's services. */
 const EXTRA_SEEDS = 8;
 
 /**
@@ -29,13 +29,13 @@ const EXTRA_SEEDS = 8;
  * number, so after renumbering, the same failure may need a different seed.
  */
 function tryWithSeveralSeeds(search: ShrinkSearch, candidate: Scenario): void {
-  const extraSeeds = candidate.hosts[0]?.process === undefined ? 0 : EXTRA_SEEDS;
+  const extraSeeds = runsServices(candidate) ? EXTRA_SEEDS : 0;
   for (let seedOffset = 0; seedOffset <= extraSeeds; seedOffset += 1)
     if (search.keepIfFails({ ...candidate, seed: candidate.seed + seedOffset })) return;
 }
 
-/** Counts the hosts, excluding Maelstrom's built-in services, which come last. */
-function countNodes({ hosts }: Scenario): number {
+/** The hosts of Maelstrom's built-in services, such as `seq-kv`, come last and always stay. */
+function countOwnHosts({ hosts }: Scenario): number {
   return hosts.filter(({ service }) => service === undefined).length;
 }
 
@@ -48,12 +48,13 @@ function removeHost(scenario: Scenario, host: number): Scenario | undefined {
     .filter(({ number }) => number !== host)
     .map((plan) => ({ ...plan, number: renumber(plan.number, host) }));
   const [firstHost] = hosts;
+  // A scenario of the user's services always marks its first host as the introducer.
   if (firstHost?.process !== undefined) hosts[0] = { ...firstHost, introducer: true };
   if (!hosts.some(({ introducer }) => introducer)) return undefined;
-  const nodeCount = countNodes(scenario);
+  const nodeCount = countOwnHosts(scenario);
+  // `by` is the host that a call or request is sent to. Calls to the removed host are dropped.
   const acts = scenario.acts
     .filter((act) => act.kind !== 'call' || act.by !== host)
-    // `by` is the host that a call or request is sent to. Calls to the removed host are dropped.
     .map((act) =>
       act.kind === 'call'
         ? { ...act, by: renumber(act.by, host), body: withoutNode(act.body, host, nodeCount) }
@@ -69,10 +70,7 @@ function renumber(host: number, removedHost: number): number {
   return host > removedHost ? host - 1 : host;
 }
 
-/**
- * Removes a host from an act and renumbers the others. Returns undefined if the act cannot work without the
- * host.
- */
+/** Removes a host from an act and renumbers the others. Returns undefined if the act needs that host. */
 function removeHostFromAct(act: Act, removedHost: number): Act | undefined {
   if (act.kind === 'request') {
     if (act.by === undefined) return act;

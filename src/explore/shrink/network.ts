@@ -1,7 +1,4 @@
-/**
- * Shrinking passes that simplify the network: constant latency, specific packet faults instead of random
- * ones, and milder faults.
- */
+/** Shrinking passes that simplify the network: constant latency, single packet faults, milder faults. */
 import type { Act } from '../../scenario/act.ts';
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import type { Severity } from '../../scenario/faults/hosts/host-fault.ts';
@@ -36,10 +33,7 @@ export function simplifyLatency(search: ShrinkSearch): void {
 /** A result with more single-packet faults than this is harder to read than the random fault. */
 const MAX_PACKET_FAULTS = 10;
 
-/**
- * Replaces random loss, duplication and delay with faults on specific packets, if only a few of them are
- * needed.
- */
+/** Replaces random loss, duplication and delay with faults on single packets, if few are needed. */
 export function replaceRandomFaults(search: ShrinkSearch): void {
   const scenarioBefore = search.best;
   // Prefer the candidate that does not delay heartbeats, since it has far fewer faults.
@@ -71,10 +65,7 @@ export function weakenFaults(search: ShrinkSearch): void {
   }
 }
 
-/**
- * Returns an act's severity and a function that reduces it, or undefined if its fault has no adjustable
- * severity.
- */
+/** Returns an act's severity and a function that reduces it, if its fault has an adjustable one. */
 function getSeverity(act: Act): Severity<Act> | undefined {
   if (act.kind === 'install-fault') {
     const severity = getLinkFault(act.linkFault).severity?.(act.linkFault);

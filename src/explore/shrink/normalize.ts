@@ -4,6 +4,7 @@ import { NETWORK_FAULTS } from '../../scenario/expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
 import type { HostSelector } from '../../scenario/host-selector.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { runsServices } from '../scenario-kind.ts';
 import { groupActs, isHealing, sortActs } from './act-groups.ts';
 import type { ShrinkSearch } from './search.ts';
 
@@ -11,10 +12,10 @@ import type { ShrinkSearch } from './search.ts';
 const HOSTS_STARTED_PER_TICK = 4;
 
 /** Resets the hosts' start ticks to the default, and drops the scenario's remarks. */
-export function startHostsTogether(search: ShrinkSearch): void {
+export function resetStartTicksAndRemarks(search: ShrinkSearch): void {
   const { best } = search;
   // Hosts that run the user's services keep their start ticks, as do Maelstrom's built-in services below.
-  if (best.hosts[0]?.process !== undefined) return;
+  if (runsServices(best)) return;
   const hosts = best.hosts.map((host, index) =>
     host.service === undefined ? { ...host, startTick: Math.floor(index / HOSTS_STARTED_PER_TICK) } : host,
   );
@@ -25,7 +26,7 @@ export function startHostsTogether(search: ShrinkSearch): void {
  * Gives the acts (scheduled faults and requests) their default, position-based numbers, so that the file can
  * omit them. An act's random choices depend on its number, so the old numbers stay if the failure needs them.
  */
-export function simplifyNumbers(search: ShrinkSearch): void {
+export function resetActNumbers(search: ShrinkSearch): void {
   if (search.best.acts.length > 0) search.keepIfFails(renumberActs(search.best));
 }
 
@@ -33,10 +34,11 @@ export function simplifyNumbers(search: ShrinkSearch): void {
 function assignNumbers(scenario: Scenario) {
   const numberByAct = new Map<Act, number>();
   const newFaultIds = new Map<number, number>();
+  // A file lists neither the final heal nor the permanent network faults among its entries.
   const entries = groupActs(scenario).filter((group) => !isHealing(group) && !group.some(isPermanent));
   for (const [entryIndex, group] of entries.entries())
     for (const [actIndex, act] of group.entries()) {
-      // Each entry of the file owns a block of numbers. Block 0 is reserved.
+      // Each entry of the file owns a block of numbers. Block 0 is that of the permanent network faults.
       const number = (entryIndex + 1) * NUMBERS_PER_ENTRY + actIndex;
       numberByAct.set(act, number);
       // A link fault's ID is the number of the act that installs it.
@@ -48,7 +50,7 @@ function assignNumbers(scenario: Scenario) {
 /** Renumbers the acts and requests, and updates the references to them. */
 function renumberActs(scenario: Scenario): Scenario {
   const { numberByAct, newFaultIds } = assignNumbers(scenario);
-  const newNumbers = new Map([...numberByAct].map(([act, number]) => [act.number, number]));
+  const newNumberByOld = new Map([...numberByAct].map(([act, number]) => [act.number, number]));
   let requestCount = 0;
   const acts = scenario.acts.map((act): Act => {
     const renumbered = { ...act, number: numberByAct.get(act) ?? act.number };
@@ -59,7 +61,7 @@ function renumberActs(scenario: Scenario): Scenario {
     if ('fault' in renumbered)
       return { ...renumbered, fault: newFaultIds.get(renumbered.fault) ?? renumbered.fault };
     return 'hosts' in renumbered
-      ? { ...renumbered, hosts: renumberSelector(renumbered.hosts, newNumbers) }
+      ? { ...renumbered, hosts: renumberSelector(renumbered.hosts, newNumberByOld) }
       : renumbered;
   });
   return { ...scenario, acts: sortActs(acts) };
@@ -71,7 +73,7 @@ function isPermanent(act: Act): boolean {
 }
 
 /** A `chosen-by` selector refers by number to the act whose hosts it reuses. */
-function renumberSelector(selector: HostSelector, newNumbers: ReadonlyMap<number, number>): HostSelector {
+function renumberSelector(selector: HostSelector, newNumberByOld: ReadonlyMap<number, number>): HostSelector {
   if (selector.kind !== 'chosen-by') return selector;
-  return { kind: 'chosen-by', act: newNumbers.get(selector.act) ?? selector.act };
+  return { kind: 'chosen-by', act: newNumberByOld.get(selector.act) ?? selector.act };
 }

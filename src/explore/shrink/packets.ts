@@ -1,7 +1,4 @@
-/**
- * Converts random network faults into faults on specific packets, which the shrinker can then remove one by
- * one.
- */
+/** Converts random network faults into faults on single packets, which the shrinker can remove one by one. */
 import { simulate } from '../../hosted/simulate.ts';
 import type { Act } from '../../scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
@@ -27,7 +24,9 @@ const MAX_PACKET_FAULTS = 400;
  */
 export function toPacketFaults(scenario: Scenario, includeHeartbeats: boolean): Scenario | undefined {
   const randomFaultIds = new Set(
-    scenario.acts.flatMap((act) => (act.kind === 'install-fault' && isRandom(act) ? [act.fault] : [])),
+    scenario.acts.flatMap((act) =>
+      act.kind === 'install-fault' && isRandomLinkFault(act) ? [act.fault] : [],
+    ),
   );
   const { latency } = scenario.network;
   const latencyTicks = getShortestLatency(latency);
@@ -35,38 +34,33 @@ export function toPacketFaults(scenario: Scenario, includeHeartbeats: boolean): 
   if (randomFaultIds.size === 0 && !hasVariableLatency) return undefined;
   const faults = findPacketFaults(scenario, latencyTicks, includeHeartbeats);
   if (faults.length > MAX_PACKET_FAULTS) return undefined;
-  // A packet fault is installed the tick before the send. If that would be tick -1, delay everything by one
-  // tick.
+  // A packet fault is installed the tick before the send. If that would be tick -1, delay everything.
   const delayTicks = faults.some(({ sentAt }) => sentAt === 0) ? 1 : 0;
   const shiftedScenario = delayScenario(scenario, delayTicks);
   const otherActs = shiftedScenario.acts.filter((act) => !('fault' in act && randomFaultIds.has(act.fault)));
-  const packetFaults = faults.map((packet) => ({ ...packet, sentAt: packet.sentAt + delayTicks }));
-  return addPacketFaults(
-    {
-      ...shiftedScenario,
-      network: { latency: { kind: 'uniform', min: latencyTicks, max: latencyTicks } },
-      acts: otherActs,
-    },
-    packetFaults,
-  );
+  const shiftedFaults = faults.map((fault) => ({ ...fault, sentAt: fault.sentAt + delayTicks }));
+  const network = { latency: { kind: 'uniform', min: latencyTicks, max: latencyTicks } } as const;
+  return addPacketFaults({ ...shiftedScenario, network, acts: otherActs }, shiftedFaults);
 }
 
 /** Returns the scenario with the given packet faults added. No fault may target a packet sent at tick 0. */
 export function addPacketFaults(scenario: Scenario, faults: readonly SinglePacket[]): Scenario {
+  // Each entry of a scenario file owns a block of act numbers, and a link fault's ID is the number of its act.
   const firstBlock = findFirstFreeBlock(scenario.acts);
-  const faultActs = faults.map((packet, index): Act => {
+  const faultActs = faults.map((linkFault, index): Act => {
     const number = (firstBlock + index) * NUMBERS_PER_ENTRY;
-    return { kind: 'install-fault', at: packet.sentAt - 1, number, fault: number, linkFault: packet };
+    return { kind: 'install-fault', at: linkFault.sentAt - 1, number, fault: number, linkFault };
   });
   return { ...scenario, acts: sortActs([...scenario.acts, ...faultActs]) };
 }
 
-function isRandom({ linkFault }: Extract<Act, { kind: 'install-fault' }>): boolean {
+function isRandomLinkFault({ linkFault }: Extract<Act, { kind: 'install-fault' }>): boolean {
   return 'ratio' in linkFault && linkFault.ratio.numerator > 0;
 }
 
 function getShortestLatency(latency: Scenario['network']['latency']): number {
   if (latency.kind === 'uniform') return latency.min;
+  // The other distributions go down to one tick, the least that any packet takes.
   return latency.kind === 'bimodal' ? latency.fast.min : 1;
 }
 
@@ -88,8 +82,9 @@ function findPacketFaults(
   runUntilFailure(() => simulate(scenario, recorder));
   return tracker.packets.flatMap((tracked) => {
     const { packet, message } = tracked;
+    const ignoresDelay = !includeHeartbeats && isHeartbeat(message);
     return listEffects(tracked, packet.sentAt + latencyTicks, scenario.endTick)
-      .filter(({ kind }) => includeHeartbeats || kind !== 'late' || !isHeartbeat(message))
+      .filter(({ kind }) => !(ignoresDelay && kind === 'late'))
       .map((effect) => ({ ...packet, effect }));
   });
 }

@@ -3,7 +3,6 @@
  * regression testcase. The caller writes the file.
  */
 import { formatScenario } from '../../scenario/format/format.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
 import type { Failure } from '../failures.ts';
 import { parseFingerprint } from '../fingerprint.ts';
 import type { ShrinkResult } from './shrink.ts';
@@ -15,26 +14,24 @@ export interface Origin {
 }
 
 /**
- * Records the violation and the origin in a shrunk scenario's description.
+ * Formats a shrunk scenario as a testcase file, with the violation and the origin in its description.
  *
  * The scenario keeps the original expectation, so as a testcase it fails until the bug is fixed. If the
  * original expected the violation, the testcase passes for as long as the violation occurs.
  */
-function toRegression(shrunk: ShrinkResult, { testcase, seed }: Origin): Scenario {
-  const { scenario, failure } = shrunk;
-  const { why } = scenario;
-  const { row, fingerprint } = failure;
-  const violation = row?.witness === undefined ? fingerprint : `${row.checker}, ${row.witness.why}`;
-  return {
+export function formatRegression({ scenario, failure }: ShrinkResult, { testcase, seed }: Origin): string {
+  const { row: checkerResult, fingerprint } = failure;
+  // A run that an error aborted has no checker result, and only its fingerprint describes it.
+  const violation =
+    checkerResult?.witness === undefined
+      ? fingerprint
+      : `${checkerResult.checker}, ${checkerResult.witness.why}`;
+  const purpose = scenario.why === '' ? '' : `${scenario.why}. `;
+  return formatScenario({
     ...scenario,
-    why: `${why === '' ? '' : `${why}. `}Not kept here: ${violation}`,
+    why: `${purpose}Violation: ${violation}`,
     source: `shrunk from ${testcase}, seed ${seed}`,
-  };
-}
-
-/** Formats a shrunk scenario as the text of a testcase file. */
-export function formatRegression(shrunk: ShrinkResult, origin: Origin): string {
-  return formatScenario(toRegression(shrunk, origin));
+  });
 }
 
 /** Returns a file name made of the testcase, the seed and the checker, such as `partition-7-register`. */

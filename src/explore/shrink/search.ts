@@ -50,10 +50,7 @@ export class ShrinkSearch {
     return this.#runs >= runs || (this.#runs > 0 && shouldStop?.() === true);
   }
 
-  /**
-   * Runs a candidate and makes it `best` if it reproduces the failure. Returns whether the candidate was
-   * accepted.
-   */
+  /** Runs a candidate, and makes it `best` if it reproduces the failure. Returns whether it did. */
   keepIfFails(candidate: Scenario): boolean {
     const candidateText = JSON.stringify(candidate);
     // Two differently seeded hashes and the length make a collision unlikely. One would only skip a

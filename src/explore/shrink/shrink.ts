@@ -8,7 +8,7 @@ import { parseFingerprint } from '../fingerprint.ts';
 import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import { replaceRandomFaults, simplifyLatency, weakenFaults } from './network.ts';
-import { simplifyNumbers, startHostsTogether } from './normalize.ts';
+import { resetActNumbers, resetStartTicksAndRemarks } from './normalize.ts';
 import { ShrinkSearch } from './search.ts';
 import type { Size } from './size.ts';
 import { measureSize } from './size.ts';
@@ -16,10 +16,7 @@ import { closeGaps, endEarlier, shortenFaults } from './times.ts';
 import { replaceWorkload, shortenWorkload } from './workload.ts';
 
 export interface ShrinkOptions {
-  /**
-   * Maximum number of runs. When it is reached, the best scenario so far is returned, even if it is not
-   * minimal.
-   */
+  /** After this many runs, the best scenario so far is returned, even if it is not minimal. */
   readonly runs: number;
   /** Polled before each run. Returning true stops the shrinking, for example after a deadline. */
   readonly shouldStop?: () => boolean;
@@ -51,7 +48,7 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
   removeHosts,
   simplifyLatency,
   replaceRandomFaults,
-  startHostsTogether,
+  resetStartTicksAndRemarks,
   removeHostsFromFaults,
   weakenFaults,
   shortenFaults,
@@ -92,7 +89,7 @@ export function shrink(
     if (search.isOutOfBudget || textLength >= previousLength) break;
     previousLength = textLength;
   }
-  simplifyNumbers(search);
+  resetActNumbers(search);
   const result = search.best;
   // The search keeps only the scenario, so run it once more to get the details of its failure.
   const failure = findFailures(result).find(({ fingerprint }) => fingerprint === targetFingerprint);
@@ -122,10 +119,7 @@ const MAX_REQUESTS = 10;
 /** A longer list is still kept if it has this many times fewer operations than the workload. */
 const MIN_REDUCTION_FACTOR = 4;
 
-/**
- * Replaces the random workload with the individual requests that the failure needs, if that simplifies the
- * scenario.
- */
+/** Replaces the random workload with the requests that the failure needs, if that is simpler. */
 function separateRequests(search: ShrinkSearch): void {
   const scenarioBefore = search.best;
   const candidate = replaceWorkload(scenarioBefore);

@@ -34,10 +34,7 @@ function isSafetyViolation({ checker }: ShrinkSearch): boolean {
   return SAFETY_CHECKERS.some((name) => name === checker);
 }
 
-/**
- * Ends the run as early as possible. Unless the failure is a safety violation, this moves the final heal
- * earlier too.
- */
+/** Ends the run as early as possible. Unless the failure violates safety, the final heal moves too. */
 export function endEarlier(search: ShrinkSearch): void {
   if (isSafetyViolation(search)) {
     search.keepIfFails(removeHealing(search.best));

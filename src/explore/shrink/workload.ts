@@ -68,10 +68,7 @@ export function replaceWorkload(scenario: Scenario): Scenario | undefined {
   return { ...scenario, workload: undefined, acts: sortActs([...scenario.acts, ...acts]) };
 }
 
-/**
- * Returns the first unused block of act numbers. Each entry of a scenario file owns `NUMBERS_PER_ENTRY`
- * numbers.
- */
+/** Returns the first unused block of act numbers. Each entry of a scenario file owns one block. */
 export function findFirstFreeBlock(acts: readonly Act[]): number {
   return acts.reduce((block, { number }) => Math.max(block, Math.floor(number / NUMBERS_PER_ENTRY) + 1), 1);
 }

@@ -4,7 +4,7 @@ import type { Message } from '../../../src/core/message.ts';
 import type { Tick } from '../../../src/core/time.ts';
 import { CausalGraph } from '../../../src/explore/explain/causal-graph.ts';
 import { createFocus } from '../../../src/explore/explain/focus.ts';
-import { findEventIndexes, selectSlice } from '../../../src/explore/explain/slice.ts';
+import { findWitnessIndexes, selectRelevantEvents } from '../../../src/explore/explain/slice.ts';
 import type { RareEvent, TraceEvent } from '../../../src/trace/event.ts';
 
 const K = 'k' as Key;
@@ -48,8 +48,8 @@ test('the causes of a delivery are its sending and the previous event of the rec
   const graph = new CausalGraph(EVENTS);
   t.deepEqual(graph.findCauses(7), [6, 1]);
   t.deepEqual(graph.findCauses(9), [4, 8]);
-  t.deepEqual(graph.findEnds(2), [3]);
-  t.is(graph.findSendEvent(11), 4);
+  t.deepEqual(graph.findDeliveriesAndDrops(2), [3]);
+  t.true(graph.findCauses(11).includes(4));
 });
 
 test('a lost packet is no cause of later events', (t) => {
@@ -61,11 +61,14 @@ test('a lost packet is no cause of later events', (t) => {
 test('the slice has the causes of the reply and the ends of their packets, but no events of other keys', (t) => {
   const graph = new CausalGraph(EVENTS);
   const focus = createFocus({ kind: 'planted', events: [EVENTS[0] as RareEvent, end] });
-  t.deepEqual(selectSlice(graph, findEventIndexes(graph, [end]), focus), [0, 1, 2, 3, 4, 7, 8, 9, 10, 11]);
+  t.deepEqual(
+    selectRelevantEvents(graph, findWitnessIndexes(graph, [end]), focus),
+    [0, 1, 2, 3, 4, 7, 8, 9, 10, 11],
+  );
 });
 
 test('the slice of the first event has no later events', (t) => {
   const graph = new CausalGraph(EVENTS);
   const focus = createFocus({ kind: 'planted', events: [EVENTS[0] as RareEvent] });
-  t.deepEqual(selectSlice(graph, [0], focus), [0]);
+  t.deepEqual(selectRelevantEvents(graph, [0], focus), [0]);
 });

@@ -3,9 +3,9 @@ import { nodeId } from '../../../src/core/ids.ts';
 import { tick } from '../../../src/core/time.ts';
 import { composeLines } from '../../../src/explore/explain/line.ts';
 import {
-  describeServedRequests,
+  draftServedRequestLines,
   findServedRequests,
-  formatServedRequests,
+  summarizeServedRequests,
 } from '../../../src/explore/explain/served-requests.ts';
 import type { RareEvent, TraceEvent } from '../../../src/trace/event.ts';
 
@@ -37,7 +37,7 @@ function response(client: number, status: string, seq = 1): TraceEvent {
 }
 
 const describe = (events: readonly TraceEvent[]) =>
-  describeServedRequests(findServedRequests(events, [FAILURE]));
+  summarizeServedRequests(findServedRequests(events, [FAILURE]));
 
 test('a failed assertion is explained by the requests that overlapped, and not by earlier or later ones', (t) => {
   const events = [
@@ -55,7 +55,7 @@ test('a failed assertion is explained by the requests that overlapped, and not b
     'it was serving POST /buy of n2 (200 OK) and POST /buy of n3 (201 Created) at the same time',
   );
   t.deepEqual(
-    composeLines(formatServedRequests(findServedRequests(events, [FAILURE]))).map(({ text }) => text),
+    composeLines(draftServedRequestLines(findServedRequests(events, [FAILURE]))).map(({ text }) => text),
     [
       'n1 receives POST /buy from n2',
       'n1 receives POST /buy from n3, and has not yet answered POST /buy of n2',

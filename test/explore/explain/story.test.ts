@@ -59,7 +59,7 @@ test('the explanation of a lost write names the crashes that lost disks', (t) =>
   t.regex(why, /no live replica holds the key/);
   for (const node of ['n1', 'n2', 'n3'])
     t.regex(text, new RegExp(`${node} crashes\n(.*\n)?${node} comes back with an empty disk`));
-  t.regex(text, /at the end no live node holds k0/);
+  t.regex(text, /at the end, no live node holds k0/);
 });
 
 test('the explanation of a false removal names the last heartbeat that arrived', (t) => {
@@ -81,7 +81,7 @@ test('the explanation of a false removal names the last heartbeat that arrived',
   const text = lines.map((line) => line.text).join('\n');
   t.is(checker, 'detector-accuracy');
   t.regex(text, /the last heartbeat of n\d that reaches n\d/);
-  t.regex(text, /n\d removes \(TREMOVE has passed since its newest heartbeat\) n\d/);
+  t.regex(text, /n\d removes n\d \(TREMOVE has passed since its last heartbeat\)/);
 });
 
 /** Explains the failure of a scenario file, one step a line. */
@@ -145,7 +145,7 @@ converge: 1000
 expect: { register: linearizable }
 `);
   for (const node of ['n1', 'n3'])
-    t.true(text.includes(`n2 removes ${node} from the members, so it is no replica of k any more`), text);
+    t.true(text.includes(`n2 removes ${node} from its members, and so from the replicas of k`), text);
 });
 
 test('the explanation of a read at level one names a single replica and no quorum', (t) => {

@@ -5,7 +5,7 @@ import { getKindCode, NO_MESSAGE, NONE, OUTCOMES } from './event-log.ts';
 
 /** The number of rows that the columns start with. It doubles whenever they are full. */
 const INITIAL_CAPACITY = 1 << 14;
-/** The value of the `node` and `peer` columns where they do not apply. Node IDs start at 1. */
+/** The value of the `node` and `peer` columns where they hold no node or outcome. Node IDs start at 1. */
 const NO_NODE = 0;
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
@@ -22,7 +22,7 @@ const DROPPED = getKindCode('dropped');
  */
 export class EventLogWriter {
   #rowCount = 0;
-  // The columns, which `EventLog` describes.
+  // The columns, which `EventLog` describes. `peers` also holds the outcome of a request.
   #kinds = new Uint8Array(INITIAL_CAPACITY);
   #ticks = new Int32Array(INITIAL_CAPACITY);
   #nodes = new Int32Array(INITIAL_CAPACITY);
@@ -46,7 +46,7 @@ export class EventLogWriter {
         return this.#addSend(event);
       case 'received':
       case 'dropped':
-        return this.#addPacketEnd(event);
+        return this.#addDeliveryOrDrop(event);
       case 'noted':
         return this.#addRow(getKindCode(event.note.kind), event.tick, event.node, findPeer(event.note));
       case 'requested':
@@ -83,7 +83,7 @@ export class EventLogWriter {
     this.#addRow(SENT, tick, node, to, getKindCode(message.kind));
   }
 
-  #addPacketEnd(event: EventOf<'received' | 'dropped'>): void {
+  #addDeliveryOrDrop(event: EventOf<'received' | 'dropped'>): void {
     const { tick, node, message } = event;
     // A delivery is recorded at the receiver, and a drop at the sender.
     const isDelivery = event.kind === 'received';

@@ -4,6 +4,7 @@ import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { bodyName, nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
+import { draftLine } from './line.ts';
 
 /** Omitted from the output, since they say nothing about the content of a message. */
 const MESSAGE_ID_FIELDS = ['msg_id', 'in_reply_to'];
@@ -12,7 +13,8 @@ const MAX_REPLIES = 60;
 
 /** Whether a node is one of Maelstrom's built-in services, such as `seq-kv`. */
 export function isService(node: number, { hosts }: Scenario): boolean {
-  return hosts[hostNumber(node, hosts.length) - 1]?.service !== undefined;
+  const host = hostNumber(node, hosts.length);
+  return hosts[host - 1]?.service !== undefined;
 }
 
 /**
@@ -20,7 +22,7 @@ export function isService(node: number, { hosts }: Scenario): boolean {
  * failure explanation. The lines are in the order in which the requests took effect.
  * @param isRelevant a request is included if this accepts either the request or its reply
  */
-export function formatServices(
+export function draftServiceReplyLines(
   events: readonly TraceEvent[],
   scenario: Scenario,
   { from: fromTick, to: toTick }: { readonly from: number; readonly to: number },
@@ -43,7 +45,7 @@ export function formatServices(
     if (event.tick < fromTick || request === undefined || !(isRelevant(request) || isRelevant(body)))
       continue;
     const text = `${nodeName(event.node)} replies to ${nodeName(event.to)}: ${formatBody(request)} → ${formatBody(body)}`;
-    drafts.push({ tick: event.tick, eventIndex, weight: 'plain', format: () => text });
+    drafts.push(draftLine({ tick: event.tick, eventIndex }, text));
   }
   return truncateToLatest(drafts);
 }
@@ -54,13 +56,11 @@ function truncateToLatest(drafts: readonly LineDraft[]): readonly LineDraft[] {
   const [firstDraft] = drafts;
   if (omittedCount <= 0 || firstDraft === undefined) return drafts;
   const text = `from here on, ${omittedCount} replies of services are left out; replay shows them all`;
-  return [{ ...firstDraft, format: () => text }, ...drafts.slice(omittedCount)];
+  return [draftLine(firstDraft, text), ...drafts.slice(omittedCount)];
 }
 
+/** Formats a body as abbreviated JSON. */
 function formatBody(body: MessageBody): string {
-  return bodyName(
-    JSON.stringify(
-      Object.fromEntries(Object.entries(body).filter(([name]) => !MESSAGE_ID_FIELDS.includes(name))),
-    ),
-  );
+  const fields = Object.entries(body).filter(([name]) => !MESSAGE_ID_FIELDS.includes(name));
+  return bodyName(JSON.stringify(Object.fromEntries(fields)));
 }

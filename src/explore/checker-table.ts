@@ -36,23 +36,18 @@ import { Ring } from '../core/ring/ring.ts';
 import type { Settings } from '../core/settings.ts';
 import { assignSeats } from '../hosted/store/assign-seats.ts';
 import { count } from '../lib/words.ts';
-import type { Act } from '../scenario/act.ts';
 import type { CheckerName } from '../scenario/expectation.ts';
-import { getHostFault } from '../scenario/faults/host-faults.ts';
-import { getLinks } from '../scenario/faults/link-faults.ts';
-import type { LinkSet } from '../scenario/faults/links/link-rule.ts';
 import { parseShare } from '../scenario/file/exact-ratio.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/node-ids.ts';
 import type { CheckerInput } from './checker-input.ts';
-import { createLinkExcuse, getRemovalDeadlineTicks } from './detector-limits.ts';
+import { createFaultExcusePredicate, getRemovalDeadlineTicks } from './detector-limits.ts';
+import { hasIntactMajority } from './intact-majority.ts';
 import { checkSuccessfulCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
+import { runsMaelstrom } from './scenario-kind.ts';
 
-/**
- * The longest that an operation may take. In the `lan` and `drill` profiles this is 250 ms: the 200 ms
- * timeout plus round trips.
- */
+/** The longest that an operation may take: the 200 ms timeout of `lan` and `drill`, plus round trips. */
 const MAX_STALL_TICKS = 250;
 
 /** All checkers by name. Each returns a verdict and a short summary of what it checked. */
@@ -69,8 +64,10 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   counters: ({ trace }) => checkCounters(trace),
   availability: checkCompletedShare,
   'exact-replicas': ({ trace, scenario }) => checkExactReplicas(trace, resolveSettings(scenario)),
+  // Whether all nodes end up with the same members.
   'ring-agreement': ({ trace, scenario }) =>
     checkRingAgreement(trace, { clusterOf: createClusterLookup(scenario) }),
+  // Whether the rings that the nodes adopt by consensus are consistent.
   'agreed-ring': ({ trace, scenario }) =>
     checkAgreedRing(trace, { clusterOf: createClusterLookup(scenario) }),
   'detector-completeness': ({ trace, scenario }) =>
@@ -78,11 +75,12 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'detector-accuracy': ({ trace, scenario }) =>
     checkDetectorAccuracy(trace, {
       lookBackTicks: getRemovalDeadlineTicks(scenario),
+      // A detector that makes up for its own pauses needs no excuse for them.
       isObserverPauseExcused: !resolveSettings(scenario).excuseByOwnLag,
-      isExcusedBy: createLinkExcuse(scenario),
+      isExcusedBy: createFaultExcusePredicate(scenario),
     }),
   'minimal-movement': ({ trace, scenario }) =>
-    checkMinimalMovement(trace, { createPreferenceLists: createRingLookup(scenario) }),
+    checkMinimalMovement(trace, { createPreferenceLists: createPreferenceListsFactory(scenario) }),
   'complete-listings': ({ trace, scenario }) =>
     checkCompleteListings(trace, { settleTicks: computeSettleTicks(scenario) }),
   watches: ({ trace }) => checkWatches(trace),
@@ -108,7 +106,7 @@ export function expectedReads({ acts, grading }: Scenario): ReadonlyMap<RequestI
   return reads;
 }
 
-/** Returns the first number in an expectation, or 0 if it has none. */
+/** Returns the first number in an expectation. Without one, as in `holds`, no staleness is allowed. */
 function parseTickLimit(wanted: string): number {
   return Number(/[0-9]+/.exec(wanted)?.[0] ?? 0);
 }
@@ -118,7 +116,7 @@ function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
   return checkQuorumArithmetic(trace, {
     requiredReplies: (operation) => getRequiredReplies(settings, operation),
     usesSingleReplica: (operation) => usesSingleReplica(settings, operation),
-    createPreferenceLists: createRingLookup(scenario),
+    createPreferenceLists: createPreferenceListsFactory(scenario),
   });
 }
 
@@ -132,12 +130,10 @@ function usesSingleReplica({ level }: Settings, operation: Operation | undefined
   return operation?.kind !== 'cas' && (operation?.level ?? level) === 'one';
 }
 
-/**
- * Checks that enough operations completed. The expectation gives the minimum fraction; `holds` means half.
- */
+/** Checks that enough operations completed. The expectation gives the share; `holds` means half. */
 function checkCompletedShare({ trace, scenario, wanted }: CheckerInput): Judgement {
   const minShare = parseShare(wanted) ?? { numerator: 1, denominator: 2 };
-  if (scenario.protocol?.speaks !== undefined) return checkSuccessfulCalls(trace, minShare);
+  if (runsMaelstrom(scenario)) return checkSuccessfulCalls(trace, minShare);
   return checkAvailability(trace, {
     minShare,
     hasIntactMajority: hasIntactMajority(scenario, resolveSettings(scenario)),
@@ -159,22 +155,22 @@ function createClusterLookup({ hosts }: Scenario): (node: number) => string {
 }
 
 /** Returns a function that builds the hash ring for a member list, and in turn maps a key to its replicas. */
-function createRingLookup(
+function createPreferenceListsFactory(
   scenario: Scenario,
 ): (members: readonly number[]) => (key: Key) => readonly number[] {
   const { replicas, tokensPerNode } = resolveSettings(scenario);
-  const seats = assignSeats(scenario.hosts);
-  const getSeat = (member: number) => seats[hostNumber(member, seats.length) - 1] ?? PLAIN_SEAT;
+  // A "seat" is a host's zone and weight on the ring.
+  const placements = assignSeats(scenario.hosts);
+  const getPlacement = (member: number) =>
+    placements[hostNumber(member, placements.length) - 1] ?? PLAIN_SEAT;
   return (members) => {
     const ids = Int32Array.from(members);
-    const ring = new Ring({ ids, seats: ids.map(getSeat) }, tokensPerNode);
+    const ring = new Ring({ ids, seats: ids.map(getPlacement) }, tokensPerNode);
     return (key) => ring.preferenceList(key, replicas);
   };
 }
 
-/**
- * Checks that no value appears that was never written, either in client reads or in the nodes' final records.
- */
+/** Checks that no value appears that was never written, in client reads or in the nodes' final records. */
 function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
   const history = clients.history();
   const records = checkNoFabricatedRecord(trace);
@@ -182,51 +178,4 @@ function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
   const operations = count(history.size, 'operation');
   // A survey is a dump of a node's final state. Without one, no records were checked.
   return { verdict, seen: trace.surveys.length === 0 ? operations : `${operations}, ${records.seen}` };
-}
-
-/**
- * Whether so few hosts are hit by faults that every key keeps a healthy quorum, wherever it is stored.
- *
- * A fault on all links targets no particular host, so it is ignored. A fault that picks its hosts at run time
- * could hit any host, so the result is false.
- */
-function hasIntactMajority({ acts, hosts }: Scenario, { replicas, quorum }: Settings): boolean {
-  const affectedHosts = new Set<number>();
-  for (const act of acts) {
-    const actHosts = findAffectedHosts(act, hosts.length);
-    if (actHosts === undefined) return false;
-    for (const host of actHosts) affectedHosts.add(host);
-  }
-  return affectedHosts.size <= Math.min(replicas, hosts.length) - quorum;
-}
-
-/**
- * Returns the hosts that an act (a scheduled scenario step) may affect, or undefined if they are chosen at
- * run time.
- */
-function findAffectedHosts(act: Act, hostCount: number): readonly number[] | undefined {
-  if (act.kind === 'install-fault')
-    return act.linkFault.kind === 'partition'
-      ? listHostsOutsideLargest(act.linkFault.groups, hostCount)
-      : listEndpointHosts(getLinks(act.linkFault));
-  if (!('hosts' in act)) return [];
-  const isLastingFault = act.kind === 'isolate' || getHostFault(act).endAction !== undefined;
-  if (!isLastingFault) return [];
-  return act.hosts.kind === 'numbers' ? act.hosts.numbers : undefined;
-}
-
-/** Blames a link fault on its senders, or else on its receivers. A fault on all links blames no host. */
-function listEndpointHosts({ from, to }: LinkSet): readonly number[] {
-  return from ?? to ?? [];
-}
-
-/** Returns the hosts in all but the largest group of a partition. Hosts in no group keep all their links. */
-function listHostsOutsideLargest(
-  groups: readonly (readonly number[])[],
-  hostCount: number,
-): readonly number[] {
-  const largestSize = groups.reduce((max, group) => Math.max(max, group.length), 0);
-  const largestIndex = groups.findIndex((group) => group.length === largestSize);
-  const otherHosts = groups.flatMap((group, index) => (index === largestIndex ? [] : group));
-  return otherHosts.length < hostCount ? otherHosts : [];
 }
