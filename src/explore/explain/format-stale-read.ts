@@ -62,7 +62,7 @@ function toCompletedOperation(
   const hasResult =
     outcome.kind === 'ok' || (isRead && outcome.kind === 'failed' && outcome.reason === 'not-found');
   if (!hasResult) return undefined;
-  // The reply has no version, but the coordinator's decision usually does.
+  // `decided` is the coordinator's own note of the result, made just before it replies.
   const version = isRead
     ? (decided?.event.version ?? findReadVersion(trace, traces))
     : findWrittenRecord(trace)?.version;
