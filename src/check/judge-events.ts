@@ -1,17 +1,19 @@
 import { dropVersions, ignoreEarlyReads, markRefusedAsFailed } from './history/adjust-results.ts';
 import { clientOperationAt } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
-import { eventCode } from './history/event-table.ts';
 import { HistoryError } from './history/history-error.ts';
 import { splitTuples } from './history/independent-keys.ts';
-import { findDecreasingTime, orderByTime } from './history/order-by-time.ts';
+import { findOutOfOrderRow, orderByTime } from './history/order-by-time.ts';
 import type { PairedEvents } from './history/pair-events.ts';
-import { NO_END, pairEvents } from './history/pair-events.ts';
+import { forEachSuccess, pairEvents } from './history/pair-events.ts';
+import { isReadVerb } from './history/verb.ts';
 import { commonFamily, normalizeVerbs } from './history/verb-names.ts';
-import { isColumnar, judgeRegisters } from './judge-registers.ts';
+import { isPresent } from './json-shapes.ts';
+import { canJudgeAsRegisters, judgeRegisters } from './judge-registers.ts';
 import type { CheckOptions, JudgedEvents, JudgedVerdict } from './judged-events.ts';
-import type { ModelName, ModelVerdict } from './models/judge.ts';
+import type { ModelName } from './models/judge.ts';
 import { createNoModelError, guessModel, judgeModel } from './models/judge.ts';
+import type { ModelVerdict } from './models/object-model.ts';
 import type { ClientOperation } from './operation.ts';
 
 /**
@@ -21,30 +23,42 @@ import type { ClientOperation } from './operation.ts';
  * @throws HistoryError if the events are not a valid history of the model
  */
 export function judgeEvents(table: EventTable, options: CheckOptions = {}): JudgedEvents {
-  const notes: string[] = [...table.notes];
-  const isQueue = options.model?.endsWith('queue');
-  normalizeVerbs(table, isQueue);
-  if (options.sortByTime === true || table.isOrderedByTime) orderByTime(table);
-  else notes.push(...describeTimeContradiction(table));
-  table.freeTimes();
+  // Normalize the events.
+  const notes = [...table.notes];
+  normalizeVerbs(table, options.model?.endsWith('queue'));
+  const sortsByTime = options.sortByTime === true || table.isOrderedByTime;
+  if (sortsByTime) orderByTime(table);
+  const outOfOrderRow = sortsByTime ? undefined : findOutOfOrderRow(table);
+  if (outOfOrderRow !== undefined)
+    notes.push(
+      `line ${table.line[outOfOrderRow]} is earlier than a line above it; the order of the lines is used (--sort-by-time sorts by timestamp)`,
+    );
+  table.summarizeTimes();
   splitTuples(table, options.independent);
-  dropVersions(table, notes);
-  const pairs = pairOrSuggestSorting(table, notes);
-  markRefusedAsFailed(table, pairs);
+  notes.push(...dropVersions(table));
   if (table.isTruncated) notes.push('the file ends within its last record, which is left out');
+
+  // Pair calls with completions.
+  const pairs = outOfOrderRow === undefined ? pairEvents(table) : pairOrSuggestSorting(table);
   if (pairs.size === 0)
-    // The history is empty, so report the error at line 1.
-    throw new HistoryError(1, 'no operation in it; expected calls of clients and their ends');
+    throw new HistoryError(1, 'no operation in it; expected invoke events and their completions');
+  markRefusedAsFailed(table, pairs);
+
+  // Pick the model. With an explicit `--model counter`, all reads count.
   const verbs = findCalledVerbs(table, pairs);
   const model =
     options.model ?? guessColumnModel(table, verbs) ?? guessObjectModel(listOperations(table, pairs));
-  // With an explicit `--model counter`, all reads count.
-  if (model === 'counter' && options.model === undefined) ignoreEarlyReads(table, pairs, notes);
-  const judged = isColumnar(model, verbs)
+  if (model === 'counter' && options.model === undefined) notes.push(...ignoreEarlyReads(table, pairs));
+
+  // Registers and stores are checked on the table's columns, all other models on one object per operation.
+  const result = canJudgeAsRegisters(model, verbs)
     ? judgeRegisters(table, pairs, options, notes)
     : judgeObjects(model, listOperations(table, pairs), options, notes);
-  const verdict = considerTruncation(table, judged.verdict);
-  return { model, ...judged, verdict: qualifyVerdict(verdict, collectEvidence(table, pairs), notes), notes };
+  const verdict =
+    result.verdict.kind === 'holds'
+      ? downgradeIfVacuous(table, pairs, verbs, notes)
+      : downgradeIfTruncated(table, result.verdict);
+  return { model, ...result, verdict, notes };
 }
 
 /**
@@ -52,7 +66,7 @@ export function judgeEvents(table: EventTable, options: CheckOptions = {}): Judg
  * written the value that a read returned. A stale read stays `broken`: to explain it, the lost operation
  * would have had to write an old value again.
  */
-function considerTruncation(
+function downgradeIfTruncated(
   { isTruncated, isOrderedByTime }: EventTable,
   verdict: JudgedVerdict,
 ): JudgedVerdict {
@@ -62,27 +76,38 @@ function considerTruncation(
   return { kind: 'undecided', why: `${verdict.why}, unless the record that is cut off explains it` };
 }
 
-/**
- * Downgrades `holds` to `undecided`, or adds a note, if too few operations succeeded to expose a violation.
- */
-function qualifyVerdict(verdict: JudgedVerdict, evidence: Evidence, notes: string[]): JudgedVerdict {
-  if (verdict.kind !== 'holds') return verdict;
-  if (!evidence.hasResults)
-    return { kind: 'undecided', why: 'no operation ended ok, so nothing shows what was there' };
-  if (evidence.hasOnlyWriteResults && evidence.hasReads)
-    return { kind: 'undecided', why: 'no read ended ok, so nothing shows what the writes left' };
-  if (evidence.hasOnlyWriteResults) notes.push('nothing was read, so nothing shows what the writes left');
-  return verdict;
+/** These are legal in any state, so they cannot violate a model on their own. */
+const WRITE_VERBS = ['write', 'put', 'append'];
+
+/** Returns `holds`, or `undecided` if too few operations succeeded to expose a violation. */
+function downgradeIfVacuous(
+  table: EventTable,
+  pairs: PairedEvents,
+  calledVerbs: readonly string[],
+  notes: string[],
+): JudgedVerdict {
+  const hasSucceeded = new Uint8Array(table.verbNames.length);
+  forEachSuccess(table, pairs, (callRow) => {
+    hasSucceeded[table.verb[callRow] ?? 0] = 1;
+  });
+  const succeededVerbs = table.verbNames.filter((_, verbIndex) => hasSucceeded[verbIndex] === 1);
+  if (succeededVerbs.length === 0)
+    return { kind: 'undecided', why: 'no operation ended ok, so there is nothing to check' };
+  if (succeededVerbs.some((verb) => !WRITE_VERBS.includes(verb))) return { kind: 'holds' };
+  if (calledVerbs.some(isReadVerb))
+    return { kind: 'undecided', why: 'no read ended ok, so the writes cannot be checked' };
+  notes.push('nothing was read, so the writes cannot be checked');
+  return { kind: 'holds' };
 }
 
-/**
- * Returns the verbs (operation names) used by calls. `table.verbs` also has the free-form text of `info`
- * events.
- */
-function findCalledVerbs({ verb, verbs }: EventTable, { size, call }: PairedEvents): readonly string[] {
-  const isCalled = new Uint8Array(verbs.length);
-  for (let id = 0; id < size; id++) isCalled[verb[call[id] ?? 0] ?? 0] = 1;
-  return verbs.filter((_, verbNumber) => isCalled[verbNumber] === 1);
+/** Returns the verbs (operation names) of calls. The table also has the free-form text of `info` events. */
+function findCalledVerbs(table: EventTable, { callRows }: PairedEvents): readonly string[] {
+  const isCalled = new Uint8Array(table.verbNames.length);
+  for (let id = 0; id < callRows.length; id++) {
+    const verbIndex = table.verb[callRows[id] ?? 0] ?? 0;
+    isCalled[verbIndex] = 1;
+  }
+  return table.verbNames.filter((_, verbIndex) => isCalled[verbIndex] === 1);
 }
 
 function listOperations(table: EventTable, pairs: PairedEvents): readonly ClientOperation[] {
@@ -92,17 +117,14 @@ function listOperations(table: EventTable, pairs: PairedEvents): readonly Client
 /** Infers the model from the operations. Throws a `HistoryError` if the model is unknown or ambiguous. */
 function guessObjectModel(operations: readonly ClientOperation[]): ModelName {
   const model = guessModel(operations);
+  if (model !== undefined) return model;
   const pushOrPop = operations.find(({ f }) => /^(push|pop)$/i.test(f));
-  if (model === undefined && pushOrPop !== undefined)
-    throw new HistoryError(
-      pushOrPop.line,
-      `${pushOrPop.f} may be that of a queue or a stack; name the model, such as fifo-queue (stacks are not checked)`,
-    );
-  if (model === undefined) throw createNoModelError(operations);
-  return model;
+  if (pushOrPop === undefined) throw createNoModelError(operations);
+  const problem = `${pushOrPop.f} may be that of a queue or a stack; name the model, such as fifo-queue (stacks are not checked)`;
+  throw new HistoryError(pushOrPop.line, problem);
 }
 
-/** Runs a checker from `models/`. These take one object per operation instead of columns. */
+/** Runs a checker from `models/`, and adds its caveat, if any, to `notes`. */
 function judgeObjects(
   model: ModelName,
   operations: readonly ClientOperation[],
@@ -123,26 +145,17 @@ function toJudgedVerdict(verdict: ModelVerdict): JudgedVerdict {
   return verdict.kind === 'undecided' ? { kind: verdict.kind, why: verdict.reason } : verdict;
 }
 
-/** Calls `pairEvents`. If that fails and `notes` is not empty, the error also suggests `--sort-by-time`. */
-function pairOrSuggestSorting(table: EventTable, notes: readonly string[]): PairedEvents {
+/** Like `pairEvents`, for timestamps that contradict the order of the lines, which may be why it fails. */
+function pairOrSuggestSorting(table: EventTable): PairedEvents {
   try {
     return pairEvents(table);
   } catch (error) {
-    if (!(error instanceof HistoryError) || notes.length === 0) throw error;
+    if (!(error instanceof HistoryError)) throw error;
     throw new HistoryError(
       error.line,
       `${error.problem}; or sort the events by their times (--sort-by-time)`,
     );
   }
-}
-
-/** Returns a note if the timestamps disagree with the line order, or an empty list if they agree. */
-function describeTimeContradiction(table: EventTable): readonly string[] {
-  const row = findDecreasingTime(table);
-  if (row === undefined) return [];
-  return [
-    `line ${table.line[row]} is earlier than a line above it; the order of the lines counts (--sort-by-time: that of the times)`,
-  ];
 }
 
 /**
@@ -156,37 +169,6 @@ function guessColumnModel(table: EventTable, verbs: readonly string[]): ModelNam
   if (verbs.includes('cas')) return 'cas-register';
   // Find the first value. If it is an object or a list, the history may be of another model, such as a set.
   let row = 0;
-  while (row < table.size && (table.valueAt(row) ?? null) === null) row++;
+  while (row < table.size && !isPresent(table.valueAt(row))) row++;
   return typeof (table.valueAt(row) ?? '') === 'object' ? undefined : 'register';
-}
-
-/** Summarizes which operations succeeded. A history without successful reads may pass trivially. */
-export interface Evidence {
-  /** True if any operation succeeded. */
-  readonly hasResults: boolean;
-  /** True if only blind writes succeeded. These are legal in any state, so they cannot violate a model. */
-  readonly hasOnlyWriteResults: boolean;
-  /** True if any read was called, whatever its outcome. */
-  readonly hasReads: boolean;
-}
-
-const WRITE_VERBS = ['write', 'put', 'append'];
-const READ_VERBS = ['read', 'get'];
-
-function collectEvidence({ type, verb, verbs }: EventTable, { size, call, end }: PairedEvents): Evidence {
-  const hasSucceeded = new Uint8Array(verbs.length);
-  const isCalled = new Uint8Array(verbs.length);
-  for (let id = 0; id < size; id++) {
-    const endRow = end[id] ?? NO_END;
-    const verbNumber = verb[call[id] ?? 0] ?? 0;
-    isCalled[verbNumber] = 1;
-    if (endRow !== NO_END && type[endRow] === eventCode.ok) hasSucceeded[verbNumber] = 1;
-  }
-  const succeededVerbs = verbs.filter((_, verbNumber) => hasSucceeded[verbNumber] === 1);
-  return {
-    hasResults: succeededVerbs.length > 0,
-    hasOnlyWriteResults:
-      succeededVerbs.length > 0 && succeededVerbs.every((name) => WRITE_VERBS.includes(name)),
-    hasReads: verbs.some((name, verbNumber) => isCalled[verbNumber] === 1 && READ_VERBS.includes(name)),
-  };
 }

@@ -1,9 +1,7 @@
-/**
- * Checks register and key-value histories for linearizability and names the anomaly. Called by `judgeEvents`.
- */
+/** Checks register and key-value histories for linearizability and names the anomaly, for `judgeEvents`. */
 import type { Json } from '../lib/json.ts';
-import { canonicalJson, isList } from '../lib/json.ts';
-import { guessAbsentValues, removeAbsentValues } from './history/absent-values.ts';
+import { canonicalJson } from '../lib/json.ts';
+import { guessAbsentValues, markAbsentValues } from './history/absent-values.ts';
 import { clientOperationAt } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
 import type { History, Operation } from './history/history.ts';
@@ -13,14 +11,15 @@ import { alignInitialValues, guessInitialValues } from './history/initial-values
 import type { PairedEvents } from './history/pair-events.ts';
 import { toHistory } from './history/to-history.ts';
 import { ABSENT } from './history/value-table.ts';
-import { MISMATCH, verbCode } from './history/verb.ts';
+import { isReadVerb, MISMATCH, verbCode } from './history/verb.ts';
+import { isPresent } from './json-shapes.ts';
 import type { CheckOptions, JudgedEvents, JudgedVerdict } from './judged-events.ts';
 import { addLongestOrder, checkLinearizable } from './linearizable/check.ts';
 import type { ModelName } from './models/judge.ts';
 import type { ClientOperation } from './operation.ts';
 import type { HistoryWitness } from './verdict.ts';
 
-const verbsByModel: Readonly<Partial<Record<ModelName, readonly string[]>>> = {
+const VERBS_BY_MODEL: Readonly<Partial<Record<ModelName, readonly string[]>>> = {
   register: ['read', 'write'],
   'cas-register': ['read', 'write', 'cas'],
   kv: ['get', 'put', 'append', 'cas', 'delete', 'create', 'update'],
@@ -30,8 +29,8 @@ const verbsByModel: Readonly<Partial<Record<ModelName, readonly string[]>>> = {
  * Returns true if `judgeRegisters` supports this model and these verbs. It works on typed-array columns,
  * which take a tenth of the time and memory of one object per operation.
  */
-export function isColumnar(model: ModelName, verbs: readonly string[]): boolean {
-  return verbs.every((verb) => verbsByModel[model]?.includes(verb));
+export function canJudgeAsRegisters(model: ModelName, verbs: readonly string[]): boolean {
+  return verbs.every((verb) => VERBS_BY_MODEL[model]?.includes(verb));
 }
 
 /**
@@ -46,27 +45,27 @@ export function judgeRegisters(
   options: CheckOptions,
   notes: string[],
 ): Pick<JudgedEvents, 'operations' | 'keys' | 'verdict'> {
-  const history = resolveAbsentValues(toHistory(table, pairs), options, notes);
-  const resolved = resolveInitialValues(history, options, notes);
-  const aligned = withIdempotentDeletes(resolved.aligned);
-  const { initial } = resolved;
-  const counts = { operations: history.size, keys: history.keys.length };
-  const toVerdict = (checkedHistory: History, witness: HistoryWitness) =>
-    toBrokenVerdict(addLongestOrder(checkedHistory, witness, initial), history, table, pairs);
+  const recorded = resolveAbsentValues(toHistory(table, pairs), options, notes);
+  const { history, initial } = resolveInitialValues(recorded, options, notes);
+  const counts = { operations: recorded.size, keys: recorded.keys.length };
+  const toVerdict = (checked: History, witness: HistoryWitness) =>
+    toBrokenVerdict(addLongestOrder(checked, witness, initial), recorded, table, pairs);
 
-  const lenientVerdict = checkLinearizable(aligned, { initial });
+  const lenientHistory = withIdempotentDeletes(history);
+  const lenientVerdict = checkLinearizable(lenientHistory, { initial });
   if (lenientVerdict.kind === 'undecided')
     return { ...counts, verdict: { kind: 'undecided', why: lenientVerdict.reason } };
   if (lenientVerdict.kind === 'broken')
-    return { ...counts, verdict: nameStaleRead(toVerdict(aligned, lenientVerdict.witness)) };
+    return { ...counts, verdict: relabelIfStaleRead(toVerdict(lenientHistory, lenientVerdict.witness)) };
 
+  // Strict mode is the default for formats that tell a refused `cas` from one that hit an error.
   const isStrict = options.strictCas ?? table.hasValuesInFailures;
-  const strictHistory = isStrict ? withMismatches(aligned, table, pairs) : undefined;
+  const strictHistory = isStrict ? withMismatches(lenientHistory, table, pairs) : undefined;
   if (strictHistory === undefined) return { ...counts, verdict: { kind: 'holds' } };
   const strictVerdict = checkLinearizable(strictHistory, { initial });
   // If the strict pass runs out of budget, the verdict of the first pass stands.
   if (strictVerdict.kind !== 'broken') return { ...counts, verdict: { kind: 'holds' } };
-  notes.push('a cas that failed is taken to have found another value (--no-strict-cas: it proves nothing)');
+  notes.push('a failed cas is assumed to have found another value (--no-strict-cas ignores failed ones)');
   return { ...counts, verdict: { ...toVerdict(strictHistory, strictVerdict.witness), ...FAILED_CAS } };
 }
 
@@ -100,68 +99,69 @@ const FAILED_CAS = {
   why: 'a compare-and-set failed, though the value that it expected was there',
 };
 
-/** Relabels the verdict as a stale read if its operations show one. */
-function nameStaleRead(verdict: BrokenVerdict): BrokenVerdict {
+function relabelIfStaleRead(verdict: BrokenVerdict): BrokenVerdict {
   const why = explainStaleRead(verdict.operations);
   return why === undefined ? verdict : { ...verdict, anomaly: 'stale read', why };
 }
 
-/**
- * Replaces the values that stand for "key not found" with `ABSENT`, inferring them unless the option names
- * one.
- */
+/** Replaces the values that mean "key not found" with `ABSENT`. Guesses them unless the option names one. */
 function resolveAbsentValues(history: History, { absent }: CheckOptions, notes: string[]): History {
   if (history.family === 'register') return history;
-  if (absent !== undefined) return removeAbsentValues(history, [absent]);
+  if (absent !== undefined) return markAbsentValues(history, [absent]);
   const absentValues = guessAbsentValues(history);
-  notes.push(...absentValues.map((value) => `${canonicalJson(value)} from a get is taken for nothing found`));
-  return removeAbsentValues(history, absentValues);
+  notes.push(
+    ...absentValues.map((value) => `${canonicalJson(value)} from a get is assumed to mean a missing key`),
+  );
+  return markAbsentValues(history, absentValues);
 }
 
-interface ResolvedInitial {
-  /** The history, rewritten so that every register starts with `initial`. */
-  readonly aligned: History;
+interface HistoryWithInitial {
+  /** Rewritten, if necessary, so that every register starts with `initial`. */
+  readonly history: History;
   readonly initial: Json;
 }
 
 /**
- * Takes the initial values from the options, or infers them from the first reads. A store with only gets and
- * puts whose keys have initial values is treated as a set of registers.
+ * Takes the initial values from the options, or else guesses them. A store with only gets and puts whose keys
+ * have initial values is treated as a set of registers.
  */
 function resolveInitialValues(
   history: History,
   { initial, absent }: CheckOptions,
   notes: string[],
-): ResolvedInitial {
+): HistoryWithInitial {
   const isStore = history.family === 'store';
   // In a store, an initial value of null means that keys start out missing.
-  if (isStore && initial === null) return { aligned: history, initial };
-  const isRegisterLike = history.verb.every(
-    (code) => !isStore || code === verbCode.get || code === verbCode.put,
-  );
-  if (initial !== undefined && !isRegisterLike)
+  if (isStore && initial === null) return { history, initial };
+  if (isStore && history.verb.some((code) => code !== verbCode.get && code !== verbCode.put)) {
+    if (initial === undefined) return { history, initial: null };
     // The problem concerns the whole history, so report it at line 1.
-    throw new HistoryError(1, 'keys of this store come and go; expected an initial value for registers only');
+    throw new HistoryError(
+      1,
+      'an initial value needs registers, or a store with only gets and puts; omit it',
+    );
+  }
   // A register is never missing, so its "not found" value is just its initial value.
   const givenValue = initial === undefined && !isStore ? absent : initial;
-  if (givenValue !== undefined) return { aligned: { ...history, family: 'register' }, initial: givenValue };
-  const guessed = isRegisterLike ? guessInitialValues(history) : undefined;
-  if (guessed === undefined) return { aligned: history, initial: null };
-  const { byKey, example, isPlausible } = guessed;
-  const exampleText = canonicalJson(example);
-  if (!isPlausible) {
-    notes.push(
-      `a first read found ${exampleText}; if it was there before, say so (--initial ${exampleText})`,
-    );
-    return { aligned: history, initial: null };
+  if (givenValue === undefined) return applyGuessedInitialValues(history, notes);
+  return { history: { ...history, family: 'register' }, initial: givenValue };
+}
+
+function applyGuessedInitialValues(history: History, notes: string[]): HistoryWithInitial {
+  const guess = guessInitialValues(history);
+  if (guess === undefined) return { history, initial: null };
+  const example = canonicalJson(guess.example);
+  if (!guess.isPlausible) {
+    notes.push(`a first read found ${example}; if it was there before, say so (--initial ${example})`);
+    return { history, initial: null };
   }
-  const aligned = alignInitialValues(history, byKey, history.values.find(example));
-  notes.push(
+  const aligned = alignInitialValues(history, guess.byKey, history.values.find(guess.example));
+  const assumption =
     aligned === history
-      ? `every key is taken to begin with ${exampleText}, which the first reads found (--initial null: with nothing)`
-      : 'each key is taken to begin with the value that its first read found (--initial null: with nothing)',
-  );
-  return { aligned: { ...aligned, family: 'register' }, initial: example };
+      ? `every key is assumed to start as ${example}, which the first reads found`
+      : 'each key is assumed to start with the value that its first read found';
+  notes.push(`${assumption} (--initial null starts them empty)`);
+  return { history: { ...aligned, family: 'register' }, initial: guess.example };
 }
 
 /** Rewrites each delete as a put of `ABSENT`, so that deleting a missing key is legal, as in most stores. */
@@ -184,18 +184,20 @@ function withIdempotentDeletes(history: History): History {
 function withMismatches(
   history: History,
   table: EventTable,
-  { call, end }: PairedEvents,
+  { callRows, endRows }: PairedEvents,
 ): History | undefined {
   const verb = history.verb.slice();
   const outcome = history.outcome.slice();
   let mismatchCount = 0;
   for (let id = 0; id < history.size; id++) {
     if (verb[id] !== verbCode.cas || outcome[id] !== outcomeCode.failed) continue;
-    const callRow = call[id] ?? 0;
-    const endRow = end[id] ?? 0;
+    const callRow = callRows[id] ?? 0;
+    const endRow = endRows[id] ?? 0;
+    // The table stores the `from` and `to` of a `cas` in its columns `pairFirst` and `value`.
     const echoesCall =
       table.pairFirst[endRow] === table.pairFirst[callRow] && table.value[endRow] === table.value[callRow];
-    if (!echoesCall || (history.values.at(history.observed[id] ?? ABSENT) ?? null) === null) continue;
+    const expectedValue = history.values.at(history.observed[id] ?? ABSENT);
+    if (!echoesCall || !isPresent(expectedValue)) continue;
     verb[id] = MISMATCH;
     outcome[id] = outcomeCode.ok;
     mismatchCount++;
@@ -231,7 +233,7 @@ function explainStaleRead(witness: readonly ClientOperation[]): string | undefin
 }
 
 function isSuccessfulRead({ f, outcome }: ClientOperation): boolean {
-  return (f === 'read' || f === 'get') && outcome === 'ok';
+  return isReadVerb(f) && outcome === 'ok';
 }
 
 /** Formats the value that the key held right after the operation. Returns undefined if that is unknown. */
@@ -242,7 +244,7 @@ function formatValueAfter(operation: ClientOperation): string | undefined {
 function formatWrittenValue({ f, input }: ClientOperation): string | undefined {
   if (f === 'write' || f === 'put' || f === 'create' || f === 'update') return formatValue(input);
   if (f === 'delete') return formatValue(undefined);
-  if (f === 'cas' && input !== undefined && input !== null && isList(input)) return formatValue(input[1]);
+  if (f === 'cas' && Array.isArray(input)) return formatValue(input[1]);
   return undefined;
 }
 

@@ -1,3 +1,4 @@
+/** The options and the result of `judgeEvents` in `judge-events.ts`. The library exposes their fields. */
 import type { Operation } from './history/history.ts';
 import type { ModelName } from './models/judge.ts';
 import type { ObjectOptions, Violation } from './models/object-model.ts';
@@ -26,7 +27,7 @@ export const CHECK_OPTIONS: Readonly<Record<keyof CheckOptions, true>> = {
   isolation: true,
 };
 
-/** The verdict of `judgeEvents`. `holds` means passed; a `Violation` has the kind `broken`. */
+/** `holds` means passed; a `Violation` has the kind `broken`. */
 export type JudgedVerdict =
   | { readonly kind: 'holds' }
   | { readonly kind: 'undecided'; readonly why: string }

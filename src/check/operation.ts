@@ -1,8 +1,6 @@
 import type { Json } from '../lib/json.ts';
 
-/**
- * One client operation: a call paired with its completion. This is the input to the checkers in `models/`.
- */
+/** One client operation: a call paired with its completion. The input to the checkers in `models/`. */
 export interface ClientOperation {
   /** The client that made the call. */
   readonly process: number | string;
@@ -18,10 +16,7 @@ export interface ClientOperation {
   readonly call: number;
   /** Index of the completion event. Undefined if the outcome is unknown. */
   readonly return?: number;
-  /**
-   * `failed`: definitely did not take effect. `unknown`: may take effect at any time after the call, or
-   * never.
-   */
+  /** `failed`: definitely had no effect. `unknown`: may take effect at any time after the call, or never. */
   readonly outcome: 'ok' | 'failed' | 'unknown';
   /** The 1-based line number of the call in the history file. */
   readonly line: number;

@@ -52,9 +52,7 @@ export interface HistoryWitness {
   readonly anomaly?: string;
   /** A small set of operations that contradict each other, in call order. */
   readonly operations: readonly Operation[];
-  /**
-   * The longest legal order of the key's operations that the search found. Undefined if no search was needed.
-   */
+  /** The longest legal order of the key's operations that the search found, if a search was needed. */
   readonly longest?: readonly Operation[];
 }
 

@@ -70,7 +70,7 @@ test('a register begins with what the first reads found, which is said, unless a
     [found.verdict.kind, found.notes],
     [
       'holds',
-      ['every key is taken to begin with 0, which the first reads found (--initial null: with nothing)'],
+      ['every key is assumed to start as 0, which the first reads found (--initial null starts them empty)'],
     ],
   );
   t.is(kindOf([...done('write', 5), ...done('read', null, 0)]), 'broken');
@@ -126,7 +126,9 @@ test('keys may begin with a value each, but not some of them with nothing', (t) 
     [verdict.kind, notes],
     [
       'holds',
-      ['each key is taken to begin with the value that its first read found (--initial null: with nothing)'],
+      [
+        'each key is assumed to start with the value that its first read found (--initial null starts them empty)',
+      ],
     ],
   );
   const broken = judge([...history, ...done('read', null, 2, 0, 'b')]).verdict;
@@ -180,8 +182,16 @@ test('times that go back are said, and count where they are asked to', (t) => {
   t.is(kindOf(history, { sortByTime: true, initial: 0 }), 'holds');
   t.is(kindOf(history, { initial: 0 }), 'broken');
   t.throws(() => judge(done('write', 1), { sortByTime: true }), {
-    message: /no time; expected one on every line/,
+    message: /no time; sorting by time needs one on every line/,
   });
+});
+
+test('an unpaired event suggests sorting by time only if times go back', (t) => {
+  const write = { process: 0, f: 'write', value: [null, 1] };
+  const read = { type: 'invoke', process: 1, f: 'read', value: [null, null], time: 5 };
+  const judgeWithOkAt = (time: number) => () => judge([read, { ...write, type: 'ok', time }]);
+  t.throws(judgeWithOkAt(4), { message: /--sort-by-time/ });
+  t.throws(judgeWithOkAt(6), { message: /expected an invoke before it$/ });
 });
 
 test('what happens at one time overlaps, as far as each client waits for its answers', (t) => {
@@ -266,15 +276,15 @@ test('a history without an answer proves nothing, and one of writes alone says t
   const read = { type: 'invoke', process: 1, f: 'read' } as const;
   t.deepEqual(judge([write, open, read, failed]).verdict, {
     kind: 'undecided',
-    why: 'no operation ended ok, so nothing shows what was there',
+    why: 'no operation ended ok, so there is nothing to check',
   });
   t.deepEqual(judge([...done('write', 1), read, failed]).verdict, {
     kind: 'undecided',
-    why: 'no read ended ok, so nothing shows what the writes left',
+    why: 'no read ended ok, so the writes cannot be checked',
   });
   const { verdict, notes } = judge(done('write', 1));
   t.is(verdict.kind, 'holds');
-  t.deepEqual(notes, ['nothing was read, so nothing shows what the writes left']);
+  t.deepEqual(notes, ['nothing was read, so the writes cannot be checked']);
   t.deepEqual(judge([...done('write', 1), ...done('read', null, 1)]).notes, []);
   t.is(kindOf([{ type: 'invoke', process: 1, f: 'acquire' }, open]), 'undecided');
 });
@@ -308,7 +318,7 @@ test('versions beside the values of etcd are left out, which is said', (t) => {
   ];
   const { verdict, notes } = judge(history(2));
   t.is(verdict.kind, 'holds');
-  t.regex(notes.join(), /^values are taken for \[version, value\]/);
+  t.regex(notes.join(), /^values are read as \[version, value\]/);
   t.is(kindOf(history(4)), 'broken');
 });
 
@@ -317,7 +327,7 @@ test('only the final reads of a counter count where a history has them', (t) => 
   const final = (found: number) => done('read', null, found).map((event) => ({ ...event, 'final?': true }));
   const { verdict, notes } = judge([...done('add', 3), ...earlyRead, ...final(3)]);
   t.is(verdict.kind, 'holds');
-  t.regex(notes.join(), /^only final reads count/);
+  t.regex(notes.join(), /^only final reads are checked/);
   t.is(kindOf([...done('add', 3), ...earlyRead, ...final(3)], { model: 'counter' }), 'broken');
   t.is(kindOf([...done('add', 3), ...earlyRead, ...final(2)]), 'broken');
   t.is(kindOf([...done('add', 3), ...earlyRead]), 'broken');

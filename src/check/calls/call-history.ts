@@ -31,7 +31,7 @@ export interface CallRecord {
   readonly reply: MessageBody | undefined;
   readonly outcome: ClientOperation['outcome'];
   /** The name of the node in Maelstrom messages, such as `n1`. */
-  readonly node: string;
+  readonly nodeName: string;
   /** True for a read of the final state, sent after all faults have healed. */
   readonly isFinal: boolean;
 }
@@ -48,7 +48,7 @@ export function readCalls(trace: TraceIndex, getNodeName: (node: number) => stri
       request: JSON.parse(event.text) as MessageBody,
       reply: outcome === 'ok' ? reply : undefined,
       outcome,
-      node: getNodeName(event.node),
+      nodeName: getNodeName(event.node),
       isFinal: event.isFinal === true,
     };
   });
@@ -60,12 +60,11 @@ function toOutcome(reply: MessageBody | undefined): ClientOperation['outcome'] {
   return DEFINITE_ERRORS.has(reply['code']) ? 'failed' : 'unknown';
 }
 
-/** The fields of an operation that depend on the workload. */
+/** The fields of an operation that depend on the workload. `f` is Jepsen's name for the verb. */
 export type OperationFields = Pick<ClientOperation, 'f' | 'key' | 'input' | 'output'>;
 
 /**
- * Converts calls to operations for the checkers in `models/`. Each operation's `line` is the call's 1-based
- * index.
+ * Converts calls to operations for the checkers in `models/`. `line` is the call's 1-based index.
  * @param toFields returns the workload-specific fields of a call, or undefined to skip the call
  */
 export function toOperations(
@@ -81,18 +80,11 @@ export function toOperations(
     if (outcome === 'unknown') unknownCountByClient.set(client, unknownCount + 1);
     const fields = toFields(call);
     if (fields === undefined) return [];
-    return [
-      {
-        ...fields,
-        process: unknownCount === 0 ? client : `${client}.${unknownCount}`,
-        call: events.called.position,
-        ...(outcome === 'unknown' || events.returned === undefined
-          ? {}
-          : { return: events.returned.position }),
-        outcome,
-        line: index + 1,
-      },
-    ];
+    const { called, returned } = events;
+    const process = unknownCount === 0 ? client : `${client}.${unknownCount}`;
+    // An operation's `call` and `return` are logical times: positions in the trace.
+    const end = outcome === 'unknown' || returned === undefined ? {} : { return: returned.position };
+    return [{ ...fields, process, call: called.position, ...end, outcome, line: index + 1 }];
   });
 }
 
@@ -111,6 +103,6 @@ export function createCallWitness(
 }
 
 /** Formats the time at which the call was sent, for error messages. */
-export function formatTime({ events }: CallRecord): string {
+export function formatCallTick({ events }: CallRecord): string {
   return `tick ${events.called.event.tick}`;
 }

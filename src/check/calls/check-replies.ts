@@ -1,22 +1,18 @@
-/**
- * Checks for Maelstrom workloads that look at replies alone: reply format, echo contents, and ID uniqueness.
- */
+/** Checks the Maelstrom workloads that need only replies: their format, echoes, and unique IDs. */
 import type { Json } from '../../lib/json.ts';
-import { canonicalJson, isList } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
+import { isObject } from '../json-shapes.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord } from './call-history.ts';
-import { createCallWitness, formatTime } from './call-history.ts';
+import { createCallWitness, formatCallTick } from './call-history.ts';
 
 /** The required type of a reply field. */
 type FieldType = { readonly description: string; readonly matches: (value: Json | undefined) => boolean };
 
 const ANY_VALUE: FieldType = { description: 'any value', matches: (value) => value !== undefined };
-const INTEGER: FieldType = { description: 'a whole number', matches: (value) => Number.isInteger(value) };
-const LIST: FieldType = { description: 'a list', matches: (value) => value !== undefined && isList(value) };
-const OBJECT: FieldType = {
-  description: 'an object',
-  matches: (value) => typeof value === 'object' && value !== null && !isList(value),
-};
+const INTEGER: FieldType = { description: 'a whole number', matches: Number.isInteger };
+const LIST: FieldType = { description: 'a list', matches: Array.isArray };
+const OBJECT: FieldType = { description: 'an object', matches: isObject };
 
 /** The required reply fields for each request type. Source: `defrpc` in maelstrom/workload. */
 const REPLY_FIELDS: Readonly<Record<string, Readonly<Record<string, FieldType>>>> = {
@@ -28,7 +24,7 @@ const REPLY_FIELDS: Readonly<Record<string, Readonly<Record<string, FieldType>>>
   txn: { txn: LIST },
 };
 
-/** The shape of a reply to `read`, which depends on the workload. */
+/** What a reply to `read` carries: a list in `messages`, or any value, a number or a list in `value`. */
 export type ReadReplyShape = 'messages' | 'value' | 'number' | 'list';
 
 const READ_REPLY_FIELDS: Readonly<Record<ReadReplyShape, Readonly<Record<string, FieldType>>>> = {
@@ -41,20 +37,21 @@ const READ_REPLY_FIELDS: Readonly<Record<ReadReplyShape, Readonly<Record<string,
 /** Returns a witness for the first reply that has the wrong type or lacks a required field. */
 export function findMalformedReply(
   calls: readonly CallRecord[],
-  readShape: ReadReplyShape = 'value',
+  readReplyShape: ReadReplyShape = 'value',
 ): TraceWitness | undefined {
   for (const call of calls) {
     const { request, reply } = call;
     if (reply === undefined) continue;
     const requestType = String(request['type']);
     const expectedType = `${requestType}_ok`;
-    const fields = requestType === 'read' ? READ_REPLY_FIELDS[readShape] : (REPLY_FIELDS[requestType] ?? {});
+    const fields =
+      requestType === 'read' ? READ_REPLY_FIELDS[readReplyShape] : (REPLY_FIELDS[requestType] ?? {});
     const invalidField = Object.entries(fields).find(([name, { matches }]) => !matches(reply[name]));
     if (reply['type'] === expectedType && invalidField === undefined) continue;
     const [fieldName, fieldType] = invalidField ?? [];
     const expected =
       fieldType === undefined ? expectedType : `${expectedType} with ${fieldName}, ${fieldType.description}`;
-    const why = `${call.node} replied to ${JSON.stringify(request)} with ${JSON.stringify(reply)} (${formatTime(call)}); expected ${expected}`;
+    const why = `${call.nodeName} replied to ${JSON.stringify(request)} with ${JSON.stringify(reply)} (${formatCallTick(call)}); expected ${expected}`;
     return createCallWitness('malformed reply', why, [call]);
   }
   return undefined;
@@ -69,7 +66,7 @@ export function findWrongEcho(calls: readonly CallRecord[]): TraceWitness | unde
   if (wrongCall === undefined) return undefined;
   const sentText = JSON.stringify(wrongCall.request['echo']);
   const replyText = JSON.stringify(wrongCall.reply?.['echo']);
-  const why = `${wrongCall.node} was sent ${sentText} at ${formatTime(wrongCall)}, and replied ${replyText}`;
+  const why = `${wrongCall.nodeName} was sent ${sentText} at ${formatCallTick(wrongCall)}, and replied ${replyText}`;
   return createCallWitness('wrong echo', why, [wrongCall]);
 }
 
@@ -82,7 +79,7 @@ export function findRepeatedId(calls: readonly CallRecord[]): TraceWitness | und
     const previousCall = callsById.get(id);
     if (previousCall === undefined) callsById.set(id, call);
     else {
-      const why = `${id} was given twice: by ${previousCall.node} at ${formatTime(previousCall)}, and by ${call.node} at ${formatTime(call)}`;
+      const why = `${id} was given twice: by ${previousCall.nodeName} at ${formatCallTick(previousCall)}, and by ${call.nodeName} at ${formatCallTick(call)}`;
       return createCallWitness('repeated id', why, [previousCall, call]);
     }
   }

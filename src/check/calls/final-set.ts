@@ -1,9 +1,9 @@
+import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson } from '../../lib/json.ts';
-import { count } from '../../lib/words.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord } from './call-history.ts';
-import { createCallWitness, formatTime } from './call-history.ts';
+import { createCallWitness, formatCallTick } from './call-history.ts';
 
 /** The message fields that carry set elements, which differ between workloads. */
 export interface SetFields {
@@ -13,6 +13,7 @@ export interface SetFields {
   readonly replyField: 'messages' | 'value';
 }
 
+/** A read that is sent after all faults have healed, when every node must have the whole set. */
 interface FinalRead {
   readonly call: CallRecord;
   readonly elements: ReadonlySet<string>;
@@ -27,14 +28,14 @@ export function findSetAnomaly(
   calls: readonly CallRecord[],
   { requestField, replyField }: SetFields,
 ): TraceWitness | undefined {
-  const adds = new Map<string, CallRecord>();
+  const addByElement = new Map<string, CallRecord>();
   for (const call of calls) {
     const element = call.request[requestField];
-    if (element !== undefined) adds.set(canonicalJson(element), call);
+    if (element !== undefined) addByElement.set(canonicalJson(element), call);
   }
   // Elements that are definitely in the set, each with the call that proves it.
   const provenBy = new Map<string, CallRecord>();
-  for (const [element, add] of adds) if (add.outcome === 'ok') provenBy.set(element, add);
+  for (const [element, add] of addByElement) if (add.outcome === 'ok') provenBy.set(element, add);
   const finalReads: FinalRead[] = [];
   for (const call of calls) {
     const list = call.request['type'] === 'read' ? call.reply?.[replyField] : undefined;
@@ -44,46 +45,38 @@ export function findSetAnomaly(
     for (const value of list as readonly Json[]) {
       const element = canonicalJson(value);
       if (elements.has(element)) {
-        const why = `${call.node} has ${element} twice at ${formatTime(call)}`;
-        return createCallWitness('duplicated', why, [adds.get(element), call]);
+        const why = `${call.nodeName} has ${element} twice at ${formatCallTick(call)}`;
+        return createCallWitness('duplicated', why, [addByElement.get(element), call]);
       }
       elements.add(element);
-      if (!adds.has(element)) {
-        const why = `${call.node} has ${element} at ${formatTime(call)}, which nobody had sent`;
+      if (!addByElement.has(element)) {
+        const why = `${call.nodeName} has ${element} at ${formatCallTick(call)}, which nobody had sent`;
         return createCallWitness('unexpected', why, [call]);
       }
       if (!provenBy.has(element)) provenBy.set(element, call);
     }
     if (call.isFinal) finalReads.push({ call, elements });
   }
-  return findLostElement(finalReads, provenBy, adds);
+  return findLostElement(finalReads, provenBy, addByElement);
 }
 
 /** Finds an element that was in the set but is missing from some node's final read. */
 function findLostElement(
   finalReads: readonly FinalRead[],
   provenBy: ReadonlyMap<string, CallRecord>,
-  adds: ReadonlyMap<string, CallRecord>,
+  addByElement: ReadonlyMap<string, CallRecord>,
 ): TraceWitness | undefined {
-  const lostElements = [...provenBy.keys()]
-    .map((element) => ({
-      element,
-      readsMissingElement: finalReads
-        .filter(({ elements }) => !elements.has(element))
-        .map(({ call }) => call),
-    }))
-    .filter(({ readsMissingElement }) => readsMissingElement.length > 0);
-  const [example] = lostElements;
-  const [read] = example?.readsMissingElement ?? [];
-  if (example === undefined || read === undefined) return undefined;
-  const { element, readsMissingElement } = example;
-  const add = adds.get(element);
-  const nodes = [...new Set(readsMissingElement.map(({ node }) => node))].join(', ');
-  const otherElements =
-    lostElements.length === 1
-      ? ''
-      : `; ${count(lostElements.length, 'element')} of ${provenBy.size} are lost so`;
-  const why = `${element}, sent to ${add?.node} at ${add === undefined ? '?' : formatTime(add)}, is missing at ${nodes} in the end${otherElements}`;
+  const listReadsWithout = (element: string) => finalReads.filter(({ elements }) => !elements.has(element));
+  const lostElements = [...provenBy.keys()].filter((element) => listReadsWithout(element).length > 0);
+  const [element] = lostElements;
+  if (element === undefined) return undefined;
+  const reads = listReadsWithout(element).map(({ call }) => call);
+  const [read] = reads;
+  const add = must(addByElement.get(element), 'add of an element');
+  const nodes = [...new Set(reads.map(({ nodeName }) => nodeName))].join(', ');
+  const total =
+    lostElements.length === 1 ? '' : `; ${lostElements.length} of ${provenBy.size} elements are lost`;
+  const why = `${element}, sent to ${add.nodeName} at ${formatCallTick(add)}, is missing from the final reads of ${nodes}${total}`;
   const proof = provenBy.get(element);
   // The add of an acknowledged element is its own proof, so list it only once.
   return createCallWitness('lost', why, proof === add ? [add, read] : [add, proof, read]);

@@ -1,6 +1,6 @@
 import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord } from './call-history.ts';
-import { createCallWitness, formatTime } from './call-history.ts';
+import { createCallWitness, formatCallTick } from './call-history.ts';
 
 /** Limit on enumerated sums. Beyond it, the check accepts any value between the minimum and the maximum. */
 const MAX_SUMS = 100_000;
@@ -31,17 +31,14 @@ export function findWrongSum(calls: readonly CallRecord[]): TraceWitness | undef
     minSum === maxSum
       ? `${acknowledgedSum}`
       : `${minSum} to ${maxSum}, depending on which unacknowledged adds took effect`;
-  const why = `${wrongRead.node} counts ${value} in the end (${formatTime(wrongRead)}); expected ${expected}`;
-  return createCallWitness('wrong sum', why, [
-    ...findExplainingAdd(adds, value - acknowledgedSum),
-    wrongRead,
-  ]);
+  const why = `${wrongRead.nodeName} counts ${value} in the end (${formatCallTick(wrongRead)}); expected ${expected}`;
+  // An add of the same size as the error may have been lost or applied twice.
+  const error = Math.abs(value - acknowledgedSum);
+  const suspectAdd = adds.find((add) => error !== 0 && Math.abs(getDelta(add)) === error);
+  return createCallWitness('wrong sum', why, [suspectAdd, wrongRead]);
 }
 
-/**
- * Returns `acknowledgedSum` plus each subset sum of `unknownDeltas`, or undefined if there are more than
- * `MAX_SUMS`.
- */
+/** Returns `acknowledgedSum` plus each subset sum of `unknownDeltas`, or undefined above `MAX_SUMS` sums. */
 function listPossibleSums(
   acknowledgedSum: number,
   unknownDeltas: readonly number[],
@@ -52,15 +49,6 @@ function listPossibleSums(
     if (sums.size > MAX_SUMS) return undefined;
   }
   return sums;
-}
-
-/**
- * Returns an add that would explain the difference if it was lost or applied twice, as a list of zero or one.
- */
-function findExplainingAdd(adds: readonly CallRecord[], difference: number): readonly CallRecord[] {
-  return adds
-    .filter((add) => getDelta(add) !== 0 && Math.abs(getDelta(add)) === Math.abs(difference))
-    .slice(0, 1);
 }
 
 function getDelta({ request }: CallRecord): number {

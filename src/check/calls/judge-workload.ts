@@ -14,7 +14,7 @@ import type { ReadReplyShape } from './check-replies.ts';
 import { findMalformedReply, findRepeatedId, findWrongEcho } from './check-replies.ts';
 import { findSetAnomaly } from './final-set.ts';
 import { findWrongSum } from './final-sum.ts';
-import { findLogAnomaly } from './kafka.ts';
+import { findKafkaAnomaly } from './kafka.ts';
 
 /** About a second of search and 64 MiB. Kept small because a sweep checks thousands of runs. */
 const BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
@@ -22,23 +22,24 @@ const BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
 /** Checks the calls of one Maelstrom workload. */
 type WorkloadChecker = (calls: readonly CallRecord[], isolation: IsolationLevel) => Verdict<TraceWitness>;
 
+/** By workload name. A last argument such as `'list'` is the `ReadReplyShape`: what a read must return. */
 const WORKLOAD_CHECKERS = {
   echo: createChecker(findWrongEcho),
   'unique-ids': createChecker(findRepeatedId),
-  broadcast: createFinalChecker(
+  broadcast: createFinalReadChecker(
     (calls) => findSetAnomaly(calls, { requestField: 'message', replyField: 'messages' }),
     'messages',
   ),
-  'g-set': createFinalChecker(
+  'g-set': createFinalReadChecker(
     (calls) => findSetAnomaly(calls, { requestField: 'element', replyField: 'value' }),
     'list',
   ),
-  'g-counter': createFinalChecker(findWrongSum, 'number'),
-  'pn-counter': createFinalChecker(findWrongSum, 'number'),
-  kafka: createChecker(findLogAnomaly),
-  'lin-kv': (calls) => checkByModel(calls, 'cas-register', toRegisterOperation, {}),
-  'txn-list-append': (calls, isolation) => checkByModel(calls, 'list-append', toTransaction, { isolation }),
-  'txn-rw-register': (calls, isolation) => checkByModel(calls, 'rw-register', toTransaction, { isolation }),
+  'g-counter': createFinalReadChecker(findWrongSum, 'number'),
+  'pn-counter': createFinalReadChecker(findWrongSum, 'number'),
+  kafka: createChecker(findKafkaAnomaly),
+  'lin-kv': (calls) => checkByModel(calls, 'cas-register', toRegisterOperation),
+  'txn-list-append': (calls, isolation) => checkByModel(calls, 'list-append', toTransaction, isolation),
+  'txn-rw-register': (calls, isolation) => checkByModel(calls, 'rw-register', toTransaction, isolation),
 } as const satisfies Readonly<Record<string, WorkloadChecker>>;
 
 /**
@@ -62,25 +63,20 @@ export function judgeWorkload(
 type FindAnomaly = (calls: readonly CallRecord[]) => TraceWitness | undefined;
 
 /** Creates a checker that first validates the format of replies and then calls `findAnomaly`. */
-function createChecker(findAnomaly: FindAnomaly, readShape?: ReadReplyShape): WorkloadChecker {
+function createChecker(findAnomaly: FindAnomaly, readReplyShape?: ReadReplyShape): WorkloadChecker {
   return (calls) => {
-    const witness = findMalformedReply(calls, readShape) ?? findAnomaly(calls);
+    const witness = findMalformedReply(calls, readReplyShape) ?? findAnomaly(calls);
     return witness === undefined ? holds : broken(witness);
   };
 }
 
-/**
- * Like `createChecker`, for eventually consistent workloads: without a successful final read, a pass becomes
- * undecided.
- */
-function createFinalChecker(findAnomaly: FindAnomaly, readShape: ReadReplyShape): WorkloadChecker {
-  const checkCalls = createChecker(findAnomaly, readShape);
+/** Like `createChecker`, for eventually consistent workloads: a pass needs a successful final read. */
+function createFinalReadChecker(findAnomaly: FindAnomaly, readReplyShape: ReadReplyShape): WorkloadChecker {
+  const checkCalls = createChecker(findAnomaly, readReplyShape);
   return (calls, isolation) => {
     const verdict = checkCalls(calls, isolation);
     const hasFinalRead = calls.some(({ isFinal, reply }) => isFinal && reply !== undefined);
-    return verdict.kind === 'holds' && !hasFinalRead
-      ? undecided('no node replied to a read in the end')
-      : verdict;
+    return verdict.kind === 'holds' && !hasFinalRead ? undecided('no final read succeeded') : verdict;
   };
 }
 
@@ -89,22 +85,16 @@ function checkByModel(
   calls: readonly CallRecord[],
   model: ModelName,
   toFields: (call: CallRecord) => OperationFields | undefined,
-  options: { readonly isolation?: IsolationLevel },
+  isolation?: IsolationLevel,
 ): Verdict<TraceWitness> {
   const malformed = findMalformedReply(calls);
   if (malformed !== undefined) return broken(malformed);
   try {
-    const verdict = judgeModel(model, toOperations(calls, toFields), { ...options, budget: BUDGET });
+    const verdict = judgeModel(model, toOperations(calls, toFields), { isolation, budget: BUDGET });
     if (verdict.kind !== 'broken') return verdict;
-    const { anomaly, why, operations } = verdict;
-    return broken(
-      createCallWitness(
-        anomaly,
-        why,
-        // `toOperations` sets `line` to the call's 1-based index.
-        operations.map(({ line }) => calls[line - 1]),
-      ),
-    );
+    // `toOperations` sets `line` to the call's 1-based index.
+    const witnessCalls = verdict.operations.map(({ line }) => calls[line - 1]);
+    return broken(createCallWitness(verdict.anomaly, verdict.why, witnessCalls));
   } catch (error) {
     // Our clients send well-formed requests, so a malformed value must come from the program.
     if (!(error instanceof HistoryError)) throw error;

@@ -1,22 +1,24 @@
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson, isList } from '../../lib/json.ts';
+import { getOrAdd } from '../collections.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord, MessageBody } from './call-history.ts';
-import { createCallWitness, formatTime } from './call-history.ts';
+import { createCallWitness, formatCallTick } from './call-history.ts';
 
 /** A message in a log, and the first send or poll that revealed its offset. */
 interface LoggedMessage {
+  readonly offset: number;
   readonly message: string;
   readonly observedIn: CallRecord;
 }
 
 /**
- * Checks Maelstrom's `kafka` workload. Offsets and messages must map one to one, since each message is sent
- * only once. A poll must return messages in order, starting at the requested offset, without skipping any
- * known message.
+ * Checks Maelstrom's `kafka` workload, in which each `key` names a log. Offsets and messages must map one to
+ * one, since each message is sent only once. A poll must return messages in order, starting at the requested
+ * offset, without skipping any known message.
  * Source: jepsen/tests/kafka.clj.
  */
-export function findLogAnomaly(calls: readonly CallRecord[]): TraceWitness | undefined {
+export function findKafkaAnomaly(calls: readonly CallRecord[]): TraceWitness | undefined {
   const index = new LogIndex();
   for (const call of calls) {
     const anomaly = index.addCall(call);
@@ -30,11 +32,7 @@ export function findLogAnomaly(calls: readonly CallRecord[]): TraceWitness | und
 class LogIndex {
   /** The messages of each log, by offset. */
   readonly logs = new Map<string, Map<number, LoggedMessage>>();
-  /** Keyed by log and message. */
-  readonly #offsetsByMessage = new Map<
-    string,
-    { readonly offset: number; readonly observedIn: CallRecord }
-  >();
+  readonly #byLogAndMessage = new Map<string, LoggedMessage>();
 
   /** Adds the messages of a successful send or poll. Returns a witness for the first contradiction. */
   addCall(call: CallRecord): TraceWitness | undefined {
@@ -58,21 +56,21 @@ class LogIndex {
     message: string,
     observedIn: CallRecord,
   ): TraceWitness | undefined {
-    const messages = this.logs.get(log) ?? new Map<number, LoggedMessage>();
-    this.logs.set(log, messages);
+    const messages = getOrAdd(this.logs, log, () => new Map());
     const loggedMessage = messages.get(offset);
     if (loggedMessage !== undefined && loggedMessage.message !== message) {
       const explanation = `offset ${offset} of log ${log} is ${loggedMessage.message} to one client and ${message} to another`;
       return createCallWitness('inconsistent offsets', explanation, [loggedMessage.observedIn, observedIn]);
     }
     const messageKey = `${log} ${message}`;
-    const firstSeen = this.#offsetsByMessage.get(messageKey);
+    const firstSeen = this.#byLogAndMessage.get(messageKey);
     if (firstSeen !== undefined && firstSeen.offset !== offset) {
       const explanation = `message ${message} of log ${log} is at offset ${firstSeen.offset} and at ${offset}`;
       return createCallWitness('duplicated', explanation, [firstSeen.observedIn, observedIn]);
     }
-    if (loggedMessage === undefined) messages.set(offset, { message, observedIn });
-    if (firstSeen === undefined) this.#offsetsByMessage.set(messageKey, { offset, observedIn });
+    if (loggedMessage !== undefined) return undefined;
+    messages.set(offset, { offset, message, observedIn });
+    this.#byLogAndMessage.set(messageKey, { offset, message, observedIn });
     return undefined;
   }
 }
@@ -80,7 +78,7 @@ class LogIndex {
 /** The part of a poll's reply that concerns one log. */
 interface Poll {
   readonly log: string;
-  readonly firstOffset: number;
+  readonly requestedOffset: number;
   readonly messages: readonly (readonly [offset: number, message: string])[];
 }
 
@@ -90,7 +88,7 @@ function parsePolls({ request, reply }: CallRecord): readonly Poll[] {
   const requestedOffsets = (request['offsets'] ?? {}) as MessageBody;
   return Object.entries((reply?.['msgs'] ?? {}) as MessageBody).map(([log, messages]) => ({
     log,
-    firstOffset: Number(requestedOffsets[log] ?? 0),
+    requestedOffset: Number(requestedOffsets[log] ?? 0),
     messages: parseMessages(messages),
   }));
 }
@@ -107,7 +105,7 @@ function findWrongPoll(
   logs: ReadonlyMap<string, ReadonlyMap<number, LoggedMessage>>,
 ): TraceWitness | undefined {
   const sortedLogs = new Map(
-    [...logs].map(([log, messages]) => [log, [...messages].sort(([a], [b]) => a - b)]),
+    [...logs].map(([log, messages]) => [log, [...messages.values()].sort((a, b) => a.offset - b.offset)]),
   );
   for (const call of calls)
     for (const poll of parsePolls(call)) {
@@ -120,14 +118,14 @@ function findWrongPoll(
 
 function findDecreasingOffset(
   call: CallRecord,
-  { log, firstOffset, messages }: Poll,
+  { log, requestedOffset, messages }: Poll,
 ): TraceWitness | undefined {
-  let previousOffset = firstOffset - 1;
+  let previousOffset: number | undefined;
   for (const [offset] of messages) {
-    if (offset <= previousOffset) {
-      const expectation =
-        previousOffset === firstOffset - 1 ? `${firstOffset} was asked for` : `it follows ${previousOffset}`;
-      const explanation = `${formatPollContext(call, log)}: offset ${offset} came, and ${expectation}`;
+    if (previousOffset === undefined ? offset < requestedOffset : offset <= previousOffset) {
+      const problem =
+        previousOffset === undefined ? `when asked for ${requestedOffset}` : `after ${previousOffset}`;
+      const explanation = `${formatPollContext(call, log)}: the poll returned offset ${offset} ${problem}`;
       return createCallWitness('nonmonotonic poll', explanation, [call]);
     }
     previousOffset = offset;
@@ -138,19 +136,16 @@ function findDecreasingOffset(
 /** Finds a known message that a poll skipped over. `loggedMessages` must be sorted by offset. */
 function findSkippedMessage(
   call: CallRecord,
-  { log, firstOffset, messages }: Poll,
-  loggedMessages: readonly (readonly [offset: number, logged: LoggedMessage])[],
+  { log, requestedOffset, messages }: Poll,
+  loggedMessages: readonly LoggedMessage[],
 ): TraceWitness | undefined {
-  let nextOffset = firstOffset;
+  let nextOffset = requestedOffset;
   for (const [offset] of messages) {
-    const skippedEntry =
-      offset > nextOffset
-        ? loggedMessages.find(([loggedOffset]) => loggedOffset >= nextOffset && loggedOffset < offset)
-        : undefined;
-    if (skippedEntry !== undefined) {
-      const [skippedOffset, { message, observedIn }] = skippedEntry;
-      const explanation = `${formatPollContext(call, log)}: offset ${offset} came, and not ${skippedOffset}, which has ${message}`;
-      return createCallWitness('lost write', explanation, [observedIn, call]);
+    const isSkipped = (logged: LoggedMessage) => logged.offset >= nextOffset && logged.offset < offset;
+    const skipped = offset > nextOffset ? loggedMessages.find(isSkipped) : undefined;
+    if (skipped !== undefined) {
+      const explanation = `${formatPollContext(call, log)}: the poll returned offset ${offset} but skipped ${skipped.offset}, which holds ${skipped.message}`;
+      return createCallWitness('lost write', explanation, [skipped.observedIn, call]);
     }
     nextOffset = offset + 1;
   }
@@ -158,5 +153,5 @@ function findSkippedMessage(
 }
 
 function formatPollContext(call: CallRecord, log: string): string {
-  return `${call.node} at ${formatTime(call)}, log ${log}`;
+  return `${call.nodeName} at ${formatCallTick(call)}, log ${log}`;
 }

@@ -1,10 +1,7 @@
-/**
- * Computes statistics over the client requests of a Maelstrom workload: outcomes, latency, and propagation
- * delay.
- */
+/** Computes statistics over the requests of a Maelstrom workload: outcomes, latency, propagation delay. */
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson } from '../../lib/json.ts';
-import { addToList } from '../collections.ts';
+import { addToList, getOrAddNumber } from '../collections.ts';
 import type { CallRecord } from './call-history.ts';
 
 /** The distribution of a set of durations, in ticks. */
@@ -17,7 +14,7 @@ export interface Quantiles {
   readonly most: number;
 }
 
-/** Request counts by outcome, and timing statistics. */
+/** Request counts by outcome, and timing statistics. The field names appear in `result.json`. */
 export interface CallMeasures {
   readonly requests: number;
   readonly ok: number;
@@ -25,10 +22,7 @@ export interface CallMeasures {
   readonly unknown: number;
   /** Time from request to successful reply, by request type. */
   readonly latency: ReadonlyMap<string, Quantiles>;
-  /**
-   * For set and broadcast workloads: the time from an add's acknowledgment to the last read that missed its
-   * element.
-   */
+  /** For sets and broadcasts: the time from an add's acknowledgment to the last read that missed it. */
   readonly visible: Quantiles | undefined;
 }
 
@@ -54,32 +48,28 @@ export function measureCalls(calls: readonly CallRecord[]): CallMeasures {
 }
 
 /**
- * Measures how long each added element takes to become visible on all nodes. Returns undefined for other
- * workloads.
+ * Measures how long each added element takes to become visible on all nodes. Undefined for other workloads.
  * Source: the stable latencies of `set-full` in jepsen/checker.clj.
  */
 function measureVisibility(calls: readonly CallRecord[]): Quantiles | undefined {
   const elementNumbers = new Map<string, number>();
   const ackTicks: number[] = [];
-  const reads: { readonly tick: number; readonly list: readonly Json[] }[] = [];
+  const reads: { readonly tick: number; readonly elements: readonly Json[] }[] = [];
   for (const { events, request, reply } of calls) {
     if (reply === undefined || events.returned === undefined) continue;
     // `broadcast` names these fields `message` and `messages`; `g-set` names them `element` and `value`.
     const element = request['message'] ?? request['element'];
-    const list = reply['messages'] ?? reply['value'];
+    const elements = reply['messages'] ?? reply['value'];
     if (element !== undefined) {
-      const elementText = canonicalJson(element);
-      const elementNumber = elementNumbers.get(elementText) ?? elementNumbers.size;
-      elementNumbers.set(elementText, elementNumber);
-      ackTicks[elementNumber] = events.returned.event.tick;
-    } else if (Array.isArray(list)) reads.push({ tick: events.called.event.tick, list });
+      ackTicks[getOrAddNumber(elementNumbers, canonicalJson(element))] = events.returned.event.tick;
+    } else if (Array.isArray(elements)) reads.push({ tick: events.called.event.tick, elements });
   }
   if (elementNumbers.size === 0 || reads.length === 0) return undefined;
-  // Both are indexed by element number. The first holds indexes into `reads`.
+  // Both are indexed by element number. Reads are in call order, so later reads overwrite earlier ones.
   const lastReadWithElement = new Int32Array(elementNumbers.size).fill(-1);
   const lastMissingTicks = new Float64Array(elementNumbers.size).fill(Number.NEGATIVE_INFINITY);
-  for (const [readIndex, { tick, list }] of reads.entries()) {
-    for (const element of list) {
+  for (const [readIndex, { tick, elements }] of reads.entries()) {
+    for (const element of elements) {
       const elementNumber = elementNumbers.get(canonicalJson(element));
       if (elementNumber !== undefined) lastReadWithElement[elementNumber] = readIndex;
     }

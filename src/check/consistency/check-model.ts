@@ -1,15 +1,13 @@
-/**
- * Lists the register consistency models that a scenario can claim, and checks a history against one of them.
- */
+/** Lists the consistency models that a scenario can claim, and checks a history against one of them. */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
-import { groupHistory, partitionByKey } from '../history/partition.ts';
+import { partitionByKey, partitionHistory } from '../history/partition.ts';
 import { checkLinearizable, searchLinearizable } from '../linearizable/check.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import { defaultBudget } from '../linearizable/round-robin.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
 import { createKAtomicRegister } from '../specification/k-atomic.ts';
-import { findInitialValue, getStartingValue } from '../specification/register.ts';
+import { findInitialNumber } from '../specification/register.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { holds, mergeVerdicts, undecided, vacuous } from '../verdict.ts';
 import { checkConvergent } from './convergent.ts';
@@ -18,10 +16,7 @@ import { buildKeyHistory } from './key-history.ts';
 import { checkRegular } from './regular.ts';
 import { checkSession } from './session.ts';
 
-/**
- * The consistency models from strongest to weakest, spelled as in scenarios. `regular` and `k-atomic` are
- * incomparable.
- */
+/** The models as scenarios spell them, strongest first. `regular` and `k-atomic` are incomparable. */
 export const CONSISTENCY_MODELS = [
   'linearizable',
   'regular',
@@ -47,10 +42,7 @@ export interface ModelCheckOptions {
   /** For `k-atomic`: how many of the latest values a read may return. Defaults to 3. */
   readonly k?: number;
   readonly budget?: Budget;
-  /**
-   * The same history with exactly one process per client, for the session models. Defaults to the history
-   * itself.
-   */
+  /** For the session models: the same history with one process per client. Defaults to the history itself. */
   readonly sessions?: History;
 }
 
@@ -71,7 +63,7 @@ export function checkModel(
     case 'k-atomic':
       return checkKAtomic(history, k, initial, budget);
     case 'regular':
-      return checkByKey(history, initial, checkRegular);
+      return mergeVerdicts(checkEachKey(history, initial, checkRegular));
     case 'monotonic reads':
       return checkSessionsByKey(sessions, initial, { ...NO_GUARANTEES, monotonicReads: true });
     case 'read your writes':
@@ -96,53 +88,36 @@ function checkSessionsByKey(
   // As many processes as operations: each client sent only one request.
   if (new Set(sessions.process).size === sessions.size)
     return vacuous('no client sent two requests, and the model compares those of one client');
-  return checkByKey(sessions, initial, (keyHistory) => checkSession(keyHistory, guarantees));
+  return mergeVerdicts(checkEachKey(sessions, initial, (keyHistory) => checkSession(keyHistory, guarantees)));
 }
 
-function checkByKey(
+function checkEachKey(
   history: History,
   initial: Json,
   check: (keyHistory: KeyHistory) => Verdict<HistoryWitness>,
-): Verdict<HistoryWitness> {
+): readonly Verdict<HistoryWitness>[] {
   const partition = partitionByKey(history);
-  return mergeVerdicts(
-    history.keys.map((name, keyIndex) => {
-      const keyHistory = buildKeyHistory(history, partition, keyIndex, initial);
-      return keyHistory === undefined
-        ? undecided(
-            `key ${name} is no register with values written once; those of workload kind registers are`,
-          )
-        : check(keyHistory);
-    }),
-  );
+  return history.keys.map((name, keyIndex) => {
+    const keyHistory = buildKeyHistory(history, partition, keyIndex, initial);
+    if (keyHistory !== undefined) return check(keyHistory);
+    return undecided(`key ${name} is not a register with unique values; use the workload kind registers`);
+  });
 }
 
-/** Checks convergence of every key. Undecided keys are ignored as long as at least one key passes. */
+/** Many keys are not read twice after their last write, so undecided keys are ignored if any key passes. */
 function checkConvergentKeys(history: History, initial: Json): Verdict<HistoryWitness> {
-  const partition = partitionByKey(history);
-  const verdicts = history.keys.map((_, keyIndex) => {
-    const keyHistory = buildKeyHistory(history, partition, keyIndex, initial);
-    return keyHistory === undefined
-      ? undecided('no register with values written once')
-      : checkConvergent(keyHistory);
-  });
+  const verdicts = checkEachKey(history, initial, checkConvergent);
   const merged = mergeVerdicts(verdicts);
   return merged.kind === 'undecided' && verdicts.some(({ kind }) => kind === 'holds') ? holds : merged;
 }
 
-/**
- * Checks k-atomicity. Tries the fast linearizability check first, since a linearizable key is k-atomic for
- * every k.
- */
+/** Tries the fast linearizability check first, since a linearizable key is k-atomic for every k. */
 function checkKAtomic(history: History, k: number, initial: Json, budget: Budget): Verdict<HistoryWitness> {
-  const partitioned = groupHistory(history);
-  const { partition } = partitioned;
-  const startingValue = getStartingValue(history, initial);
-  const zones = new ZoneChecker(partitioned, findInitialValue(history, startingValue));
+  const partitioned = partitionHistory(history);
+  const zones = new ZoneChecker(partitioned, initial);
   if (history.keys.every((_, keyIndex) => zones.check(keyIndex) === 'holds')) return holds;
-  if (
-    history.keys.some((_, keyIndex) => buildKeyHistory(history, partition, keyIndex, initial) === undefined)
-  )
+  if (checkEachKey(history, initial, () => holds).some(({ kind }) => kind === 'undecided'))
     return undecided('k-atomicity is only checked for registers with values written once');
-  return searchLinearizable(history, createKAtomicRegister(k, startingValue), budget);
+  const initialNumber = findInitialNumber(history, initial);
+  return searchLinearizable(history, (rows) => createKAtomicRegister(rows, k, initialNumber), budget);
 }

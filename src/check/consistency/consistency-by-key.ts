@@ -4,14 +4,13 @@
  */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
-import { groupHistory } from '../history/partition.ts';
+import { partitionHistory } from '../history/partition.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import { defaultBudget, searchRoundRobin } from '../linearizable/round-robin.ts';
 import { createSubHistory } from '../linearizable/sub-history.ts';
-import { removeUnreadWrites } from '../linearizable/unread-writes.ts';
+import { removeUnreadOpenWrites } from '../linearizable/unread-writes.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
-import { createKAtomicFrom } from '../specification/k-atomic.ts';
-import { findInitialValue, getStartingValue } from '../specification/register.ts';
+import { createKAtomicRegister } from '../specification/k-atomic.ts';
 import type { ConsistencyModel } from './check-model.ts';
 import { CONSISTENCY_MODELS } from './check-model.ts';
 import { checkConvergent } from './convergent.ts';
@@ -19,6 +18,9 @@ import type { KeyHistory } from './key-history.ts';
 import { buildKeyHistory } from './key-history.ts';
 import { checkRegular } from './regular.ts';
 import { checkSession } from './session.ts';
+
+/** Search time grows steeply with k. */
+const DEFAULT_MAX_K = 3;
 
 export interface KeyConsistency {
   /** All models that hold, strongest first. */
@@ -30,27 +32,24 @@ export interface KeyConsistency {
 export interface ConsistencyOptions {
   /** The value of a key before its first write. Defaults to `null`. */
   readonly initial?: Json;
-  /** The largest k to try for k-atomicity. Defaults to 3, because search time grows steeply with k. */
+  /** The largest k to try. A key is k-atomic if every read returns one of its k latest values. */
   readonly maxK?: number;
   readonly budget?: Budget;
 }
 
-/**
- * Returns one result per entry of `history.keys`. The result is undefined for a key that is not a register
- * with unique written values.
- */
+/** Returns one result per key of the history: undefined unless the key is a register with unique values. */
 export function findConsistencyByKey(
   history: History,
   options: ConsistencyOptions = {},
 ): readonly (KeyConsistency | undefined)[] {
-  const partitioned = groupHistory(history);
+  const partitioned = partitionHistory(history);
   const initial = options.initial ?? null;
-  const zones = new ZoneChecker(partitioned, findInitialValue(history, getStartingValue(history, initial)));
+  const linearizability = new ZoneChecker(partitioned, initial);
   return history.keys.map((_, keyIndex) => {
     const keyHistory = buildKeyHistory(history, partitioned.partition, keyIndex, initial);
     return keyHistory === undefined
       ? undefined
-      : findKeyConsistency(keyHistory, zones.check(keyIndex) === 'holds', options);
+      : findKeyConsistency(keyHistory, linearizability.check(keyIndex) === 'holds', options);
   });
 }
 
@@ -62,7 +61,7 @@ function findKeyConsistency(
   // Linearizable means 1-atomic, so the search for other keys starts at k = 2.
   const atomicity: Atomicity = isLinearizable
     ? { kind: 'atomic', k: 1 }
-    : findSmallestK(history, 2, options.maxK ?? 3, options.budget ?? defaultBudget);
+    : findSmallestK(history, 2, options.maxK ?? DEFAULT_MAX_K, options.budget ?? defaultBudget);
   const satisfied = CONSISTENCY_MODELS.filter((model) => {
     if (model === 'linearizable') return isLinearizable;
     return model === 'k-atomic' ? atomicity.kind === 'atomic' : isSatisfied(history, model);
@@ -76,7 +75,7 @@ function isSatisfied(
 ): boolean {
   if (model === 'regular') return checkRegular(history).kind === 'holds';
   if (model === 'convergent') return checkConvergent(history).kind === 'holds';
-  // The remaining models are the two session guarantees and their combination.
+  // The rest are the two session guarantees and their combination, without an allowance for retried writes.
   const monotonicReads = model !== 'read your writes';
   const readYourWrites = model !== 'monotonic reads';
   return checkSession(history, { monotonicReads, readYourWrites, writesAppear: 'once' }).kind === 'holds';
@@ -94,13 +93,10 @@ export type Atomicity =
  * algorithm exists for k = 2 (Golab, Li and Shah, 2011), but none is known for larger k.
  */
 export function findSmallestK(history: KeyHistory, minK: number, maxK: number, budget: Budget): Atomicity {
-  const subHistory = removeUnreadWrites(createSubHistory(history.operations, history.ids));
+  const subHistory = removeUnreadOpenWrites(createSubHistory(history.operations, history.ids));
   for (let k = minK; k <= maxK; k++) {
-    const result = searchRoundRobin(
-      [subHistory],
-      createKAtomicFrom(history.operations, k, history.initial),
-      budget,
-    );
+    const specification = createKAtomicRegister(history.operations, k, history.initialNumber);
+    const result = searchRoundRobin([subHistory], specification, budget);
     if (result.kind === 'holds') return { kind: 'atomic', k };
     if (result.kind === 'undecided') return { kind: 'undecided', reason: `${k}-atomic: ${result.reason}` };
   }

@@ -5,11 +5,11 @@ import type { OperationsByKey } from '../history/partition.ts';
 import { idsOfKey } from '../history/partition.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { isBlindWrite, isReadOnly } from '../history/verb.ts';
-import { findInitialValue, getStartingValue } from '../specification/register.ts';
+import { findInitialNumber } from '../specification/register.ts';
 import type { HistoryWitness } from '../verdict.ts';
 import { createHistoryWitness } from '../verdict.ts';
 
-/** Pseudo operation ID for the write of the initial value. */
+/** Pseudo operation ID for the write of the initial value, which is called and returns before all events. */
 export const INITIAL = -1;
 
 /**
@@ -20,7 +20,7 @@ export interface KeyHistory {
   /** The full history, of all keys. */
   readonly operations: History;
   /** The `ValueTable` number of the initial value. */
-  readonly initial: number;
+  readonly initialNumber: number;
   /** All operations on the key, in call order. */
   readonly ids: Int32Array;
   /** The writes that did not fail, in call order. */
@@ -42,7 +42,7 @@ export function buildKeyHistory(
   initial: Json = null,
 ): KeyHistory | undefined {
   const ids = idsOfKey(partition, keyIndex);
-  const initialNumber = findInitialValue(operations, getStartingValue(operations, initial));
+  const initialNumber = findInitialNumber(operations, initial);
   const writerByValue = new Map<number, number>([[initialNumber, INITIAL]]);
   const writes: number[] = [];
   const reads: number[] = [];
@@ -61,16 +61,16 @@ export function buildKeyHistory(
     writes.push(id);
   }
   const writers = new Map(reads.map((id) => [id, writerByValue.get(operations.observed[id] ?? ABSENT)]));
-  return { operations, initial: initialNumber, ids, writes, reads, writers };
+  return { operations, initialNumber, ids, writes, reads, writers };
 }
 
 /** Returns the event index of the call, or -1 for `INITIAL`. */
-export function getCall(history: KeyHistory, id: number): number {
+export function getCallTime(history: KeyHistory, id: number): number {
   return id === INITIAL ? -1 : (history.operations.call[id] ?? 0);
 }
 
 /** Returns the event index of the return, `NO_RETURN` if the outcome is unknown, or -1 for `INITIAL`. */
-export function getReturn(history: KeyHistory, id: number): number {
+export function getReturnTime(history: KeyHistory, id: number): number {
   return id === INITIAL ? -1 : (history.operations.return[id] ?? NO_RETURN);
 }
 
@@ -78,10 +78,9 @@ export function getReturn(history: KeyHistory, id: number): number {
 export function findImpossibleRead(history: KeyHistory): HistoryWitness | undefined {
   const impossibleRead = history.reads.find((read) => {
     const writer = history.writers.get(read);
-    return writer === undefined || getCall(history, writer) > getReturn(history, read);
+    return writer === undefined || getCallTime(history, writer) > getReturnTime(history, read);
   });
   if (impossibleRead === undefined) return undefined;
-  return createHistoryWitness(history.operations, 'a read of a value whose write had not been called', [
-    impossibleRead,
-  ]);
+  const why = 'a read of a value whose write had not been called';
+  return createHistoryWitness(history.operations, why, [impossibleRead]);
 }

@@ -3,7 +3,7 @@ import type { History } from '../history/history.ts';
 import { outcomeCode } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { verbCode } from '../history/verb.ts';
-import { findInitialValue, getStartingValue } from '../specification/register.ts';
+import { findInitialNumber } from '../specification/register.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { broken, createHistoryWitness, holds } from '../verdict.ts';
 
@@ -15,7 +15,7 @@ import { broken, createHistoryWitness, holds } from '../verdict.ts';
  */
 export function checkNoFabricatedValue(history: History, initial: Json = null): Verdict<HistoryWitness> {
   const { size, key, verb, observed, written, outcome, values, call } = history;
-  const initialValueId = findInitialValue(history, getStartingValue(history, initial));
+  const initialValueId = findInitialNumber(history, initial);
   // Pack each (key, value) pair as `key * valueIdLimit + value`, which is a faster map key than a string.
   const valueIdLimit = values.size + 1;
   const firstWriteCalls = new Map<number, number>();

@@ -2,7 +2,7 @@ import { NO_RETURN } from '../history/history.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { broken, createHistoryWitness, holds } from '../verdict.ts';
 import type { KeyHistory } from './key-history.ts';
-import { findImpossibleRead, getCall, getReturn, INITIAL } from './key-history.ts';
+import { findImpossibleRead, getCallTime, getReturnTime, INITIAL } from './key-history.ts';
 
 /**
  * Checks that one key behaves as a regular register: each read returns either a concurrent write, or a write
@@ -14,30 +14,24 @@ export function checkRegular(history: KeyHistory): Verdict<HistoryWitness> {
   const impossibleRead = findImpossibleRead(history);
   if (impossibleRead !== undefined) return broken(impossibleRead);
   const completedWrites = history.writes
-    .filter((write) => getReturn(history, write) !== NO_RETURN)
-    .sort((a, b) => getReturn(history, a) - getReturn(history, b));
+    .filter((write) => getReturnTime(history, write) !== NO_RETURN)
+    .sort((a, b) => getReturnTime(history, a) - getReturnTime(history, b));
   let nextIndex = 0;
   // Among the writes that returned before the current read was called, the write with the latest call.
   let latestWrite = INITIAL;
+  // Reads are in call order, so one sweep over the writes serves all of them.
   for (const read of history.reads) {
-    for (
-      let write = completedWrites[nextIndex];
-      write !== undefined && getReturn(history, write) < getCall(history, read);
-      write = completedWrites[++nextIndex]
-    ) {
-      if (getCall(history, write) > getCall(history, latestWrite)) latestWrite = write;
+    for (; nextIndex < completedWrites.length; nextIndex++) {
+      const write = completedWrites[nextIndex] ?? INITIAL;
+      if (getReturnTime(history, write) >= getCallTime(history, read)) break;
+      if (getCallTime(history, write) > getCallTime(history, latestWrite)) latestWrite = write;
     }
-    const writer = history.writers.get(read) ?? INITIAL;
+    const sourceWrite = history.writers.get(read) ?? INITIAL;
     // The read is fine unless its write had returned before `latestWrite` was called.
-    if (getReturn(history, writer) >= getCall(history, latestWrite)) continue;
-    const ids = [writer, latestWrite, read].filter((id) => id !== INITIAL);
-    return broken(
-      createHistoryWitness(
-        history.operations,
-        'a read of a value that a later write had replaced before the read began',
-        ids,
-      ),
-    );
+    if (getReturnTime(history, sourceWrite) >= getCallTime(history, latestWrite)) continue;
+    const ids = [sourceWrite, latestWrite, read].filter((id) => id !== INITIAL);
+    const why = 'a read of a value that a later write had replaced before the read began';
+    return broken(createHistoryWitness(history.operations, why, ids));
   }
   return holds;
 }

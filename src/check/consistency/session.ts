@@ -1,18 +1,17 @@
 import { must } from '../../lib/assert.ts';
 import { outcomeCode } from '../history/history.ts';
-import { isReadOnly } from '../history/verb.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { broken, createHistoryWitness, holds } from '../verdict.ts';
 import type { KeyHistory } from './key-history.ts';
-import { findImpossibleRead, getCall, getReturn } from './key-history.ts';
+import { findImpossibleRead, getCallTime, getReturnTime } from './key-history.ts';
 import type { OrderEdge } from './version-order.ts';
 import { findCycle } from './version-order.ts';
 
-/** Which session guarantees to check. These constrain what a single client sees over time. */
+/** The session guarantees to check, which constrain what one process sees, and an assumption about writes. */
 export interface SessionGuarantees {
-  /** A client never reads an older value after reading a newer value. */
+  /** A process never reads an older value after reading a newer value. */
   readonly monotonicReads: boolean;
-  /** A client never reads a value older than its own last write. */
+  /** A process never reads a value older than its own last write. */
   readonly readYourWrites: boolean;
   /**
    * `once`: each write takes effect exactly once. `until-acknowledged`: a retried write may appear, be
@@ -31,18 +30,13 @@ export function checkSession(history: KeyHistory, guarantees: SessionGuarantees)
   if (impossibleRead !== undefined) return broken(impossibleRead);
   const cycle = findCycle(history, findSessionEdges(history, guarantees));
   if (cycle === undefined) return holds;
-  return broken(
-    createHistoryWitness(
-      history.operations,
-      'in any order of the writes, some process reads an older value after a newer one',
-      cycle,
-    ),
-  );
+  const why = 'in any order of the writes, some process reads an older value after a newer one';
+  return broken(createHistoryWitness(history.operations, why, cycle));
 }
 
 /** A write that a process has made or read. */
 interface KnownWrite {
-  readonly write: number;
+  readonly writeId: number;
   /** The operation through which the process learned of the write. */
   readonly learnedFrom: number;
 }
@@ -52,34 +46,28 @@ interface KnownWrite {
  * that the same process last read or made. Writes-follow-reads is not checked.
  */
 function findSessionEdges(history: KeyHistory, guarantees: SessionGuarantees): readonly OrderEdge[] {
-  const { process, verb, outcome } = history.operations;
+  const { process, outcome } = history.operations;
   const edges: OrderEdge[] = [];
-  const lastReadByClient = new Map<number, KnownWrite>();
-  const lastWriteByClient = new Map<number, KnownWrite>();
+  const addEdge = (known: KnownWrite | undefined, writeId: number, readId: number): void => {
+    if (known !== undefined && known.writeId !== writeId)
+      edges.push({ from: known.writeId, to: writeId, because: [known.learnedFrom, readId] });
+  };
+  const lastReadByProcess = new Map<number, KnownWrite>();
+  const lastWriteByProcess = new Map<number, KnownWrite>();
   for (const id of history.ids) {
-    const client = must(process[id], 'process');
     if (outcome[id] !== outcomeCode.ok) continue;
-    if (!isReadOnly(verb[id] ?? 0)) {
-      lastWriteByClient.set(client, { write: id, learnedFrom: id });
+    const processIndex = must(process[id], 'process');
+    // After `findImpossibleRead`, every read has a write. So an operation without one is itself a write.
+    const writeId = history.writers.get(id);
+    if (writeId === undefined) {
+      lastWriteByProcess.set(processIndex, { writeId: id, learnedFrom: id });
       continue;
     }
-    // `findImpossibleRead` has ruled out reads without a write.
-    const writer = must(history.writers.get(id), 'write of a possible read');
-    if (guarantees.writesAppear === 'until-acknowledged' && getReturn(history, writer) > getCall(history, id))
-      continue;
-    if (guarantees.monotonicReads) addEdge(edges, lastReadByClient.get(client), writer, id);
-    if (guarantees.readYourWrites) addEdge(edges, lastWriteByClient.get(client), writer, id);
-    lastReadByClient.set(client, { write: writer, learnedFrom: id });
+    const isUnacknowledged = getReturnTime(history, writeId) > getCallTime(history, id);
+    if (guarantees.writesAppear === 'until-acknowledged' && isUnacknowledged) continue;
+    if (guarantees.monotonicReads) addEdge(lastReadByProcess.get(processIndex), writeId, id);
+    if (guarantees.readYourWrites) addEdge(lastWriteByProcess.get(processIndex), writeId, id);
+    lastReadByProcess.set(processIndex, { writeId, learnedFrom: id });
   }
   return edges;
-}
-
-function addEdge(
-  edges: OrderEdge[],
-  knownWrite: KnownWrite | undefined,
-  write: number,
-  reader: number,
-): void {
-  if (knownWrite === undefined || knownWrite.write === write) return;
-  edges.push({ from: knownWrite.write, to: write, because: [knownWrite.learnedFrom, reader] });
 }

@@ -2,7 +2,7 @@ import { must } from '../../lib/assert.ts';
 import { addToList } from '../collections.ts';
 import { NO_RETURN } from '../history/history.ts';
 import type { KeyHistory } from './key-history.ts';
-import { getCall, getReturn, INITIAL } from './key-history.ts';
+import { getCallTime, getReturnTime, INITIAL } from './key-history.ts';
 
 /** A constraint that write `from` precedes write `to`. `because` lists the operations that imply it. */
 export interface OrderEdge {
@@ -54,9 +54,9 @@ class VersionGraph {
   constructor(history: KeyHistory, edges: readonly OrderEdge[]) {
     const completedWrites = [
       INITIAL,
-      ...history.writes.filter((write) => getReturn(history, write) !== NO_RETURN),
+      ...history.writes.filter((write) => getReturnTime(history, write) !== NO_RETURN),
     ];
-    completedWrites.sort((a, b) => getReturn(history, a) - getReturn(history, b));
+    completedWrites.sort((a, b) => getReturnTime(history, a) - getReturnTime(history, b));
     for (const [returnIndex, write] of completedWrites.entries()) {
       this.#addEdge(write, getReturnNode(returnIndex));
       if (returnIndex > 0) this.#addEdge(getReturnNode(returnIndex - 1), getReturnNode(returnIndex));
@@ -64,10 +64,10 @@ class VersionGraph {
     // Link each write from the last return before its call. Writes are in call order, so one pass suffices.
     let returnIndex = 0;
     for (const write of history.writes) {
-      for (
-        let nextWrite = completedWrites[returnIndex + 1];
-        nextWrite !== undefined && getReturn(history, nextWrite) < getCall(history, write);
-        nextWrite = completedWrites[returnIndex + 1]
+      const callTime = getCallTime(history, write);
+      while (
+        returnIndex + 1 < completedWrites.length &&
+        getReturnTime(history, completedWrites[returnIndex + 1] ?? INITIAL) < callTime
       )
         returnIndex++;
       this.#addEdge(getReturnNode(returnIndex), write);
@@ -78,10 +78,7 @@ class VersionGraph {
     }
   }
 
-  /**
-   * Repeatedly removes nodes without predecessors (Kahn's algorithm). The result is empty if the graph is
-   * acyclic.
-   */
+  /** Repeatedly removes nodes without predecessors (Kahn). Nothing remains of an acyclic graph. */
   pruneAcyclicNodes(): ReadonlySet<number> {
     const remaining = new Set(this.#successors.keys());
     const inDegrees = new Map<number, number>();
@@ -117,10 +114,7 @@ class VersionGraph {
     return walkBackToRepeat(walkBackToRepeat(start).node).visited;
   }
 
-  /**
-   * Breadth-first search. Returns the writes on a shortest path plus the operations behind its edges, or
-   * undefined.
-   */
+  /** Breadth-first search. Returns the writes on a shortest path plus the operations behind its edges. */
   findShortestPath(from: number, to: number): readonly number[] | undefined {
     const predecessor = new Map<number, number>([[from, from]]);
     const queue = [from];
@@ -147,9 +141,7 @@ class VersionGraph {
   }
 }
 
-/**
- * Returns the node for the i-th return. These count down from -2, because -1 is `INITIAL` and IDs start at 0.
- */
+/** Returns the node of the i-th return. These count down from -2, as -1 is `INITIAL` and IDs start at 0. */
 function getReturnNode(i: number): number {
   return -2 - i;
 }

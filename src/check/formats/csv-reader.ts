@@ -1,4 +1,5 @@
 import type { Json } from '../../lib/json.ts';
+import { tryParseJson } from '../../lib/json.ts';
 import { isRounded } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { findCanonicalName } from './field-names.ts';
@@ -30,13 +31,13 @@ export class CsvReader implements FormatReader {
   #delimiter = '';
   #columnNames: readonly string[] = [];
   /** The lines buffered so far of a record whose quoted cell spans several lines. */
-  #record = '';
+  #pendingRecord = '';
   /** The line number where the current record starts. */
   #recordLine = 0;
 
-  constructor(table: EventTable, firstLine: number) {
+  constructor(table: EventTable, firstLineNumber: number) {
     this.#table = table;
-    this.#lines = new LineSplitter((line, lineNumber) => this.#addLine(line, lineNumber), firstLine);
+    this.#lines = new LineSplitter((line, lineNumber) => this.#addLine(line, lineNumber), firstLineNumber);
   }
 
   push(chunk: string): void {
@@ -45,31 +46,34 @@ export class CsvReader implements FormatReader {
 
   finish(): void {
     const { rest } = this.#lines;
+    // A last line without a newline was cut off, unless it is complete.
     if (rest.trim() !== '' && isTruncatedRecord(this.#table, rest) && !this.#hasLastCell(rest)) {
       this.#table.isTruncated = true;
       return;
     }
     this.#lines.finish();
-    if (this.#record !== '') this.#addRecord(this.#record, this.#recordLine);
+    if (this.#pendingRecord !== '') this.#parseRecord(this.#pendingRecord, this.#recordLine);
   }
 
   /** Returns true if an unterminated last line reaches the last column, so it was probably not cut off. */
   #hasLastCell(record: string): boolean {
     const lastCell = splitCells(record, this.#delimiter)[this.#columnNames.length - 1];
-    // In files with one row per operation, the last cell is empty if the operation never returned.
+    // Only files with one row per operation are ordered by time. There, an operation that never returned has
+    // an empty last cell.
     return this.#table.isOrderedByTime ? lastCell !== undefined : (lastCell ?? '') !== '';
   }
 
   #addLine(line: string, lineNumber: number): void {
-    const record = this.#record === '' ? line : `${this.#record}\n${line}`;
-    if (this.#record === '') this.#recordLine = lineNumber;
+    const record = this.#pendingRecord === '' ? line : `${this.#pendingRecord}\n${line}`;
+    if (this.#pendingRecord === '') this.#recordLine = lineNumber;
     // An odd number of quotes means that a quoted cell continues on the next line.
     const isComplete = record.split('"').length % 2 === 1;
-    this.#record = isComplete ? '' : record;
-    if (isComplete && record.trim() !== '') this.#addRecord(record, this.#recordLine);
+    this.#pendingRecord = isComplete ? '' : record;
+    if (isComplete && record.trim() !== '') this.#parseRecord(record, this.#recordLine);
   }
 
-  #addRecord(record: string, lineNumber: number): void {
+  /** Takes the first record that looks like a header as the column names, and adds all later ones. */
+  #parseRecord(record: string, lineNumber: number): void {
     if (this.#columnNames.length === 0) {
       const delimiter = findDelimiter(record);
       if (delimiter === undefined) return;
@@ -103,19 +107,15 @@ function splitCells(record: string, delimiter: string): readonly string[] {
   return cells;
 }
 
-/**
- * CSV cells are untyped, so this parses any cell that looks like JSON. Returns undefined for an empty cell.
- */
+/** CSV cells are untyped, so this parses any cell that looks like JSON. An empty cell is undefined. */
 function parseCell(cell: string): Json | undefined {
   if (cell === '') return undefined;
+  // Clojure and Go print null as `nil`. A number that a double would round stays a string.
   if (cell === 'nil') return null;
   if (isRounded(cell)) return cell;
   // Numbers with more than 15 integer digits or with leading zeros (`007`) stay strings.
   if (!/^(-?(0|[1-9]\d{0,14})(\.\d+)?|true|false|null|[[{].*)$/s.test(cell)) return cell;
-  try {
-    return JSON.parse(cell) as Json;
-  } catch {
-    // Text that only looks like JSON, such as `[draft]`.
-    return cell;
-  }
+  // Text that only looks like JSON, such as `[draft]`, stays a string.
+  const value = tryParseJson(cell) as Json | undefined;
+  return value === undefined ? cell : value;
 }

@@ -1,13 +1,13 @@
 import type { Json } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
+import { eventTypes } from '../history/event-table.ts';
 import type { EdnCursor } from './edn.ts';
 
 // ASCII codes.
 const COLON = 58;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
-const EVENT_TYPES: readonly EventType[] = ['invoke', 'ok', 'fail', 'info'];
 const JEPSEN_TAG = '#jepsen.history.Op';
 
 /**
@@ -29,7 +29,7 @@ export class EdnEventParser {
    */
   tryParse(cursor: EdnCursor, line: number): boolean {
     const start = cursor.position;
-    if (cursor.isAt(JEPSEN_TAG)) cursor.position += JEPSEN_TAG.length;
+    cursor.skipText(JEPSEN_TAG);
     if (cursor.code() !== OPEN_BRACE) return this.#rewind(cursor, start);
     cursor.position++;
     let type: EventType | undefined;
@@ -74,5 +74,5 @@ export class EdnEventParser {
 }
 
 function parseType(value: Json): EventType | undefined {
-  return EVENT_TYPES.find((type) => type === value);
+  return eventTypes.find((type) => type === value);
 }

@@ -1,7 +1,7 @@
 import type { Json } from '../../lib/json.ts';
-import { isList } from '../../lib/json.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
+import { isObject } from '../json-shapes.ts';
 import { EdnCursor, EdnError, UnfinishedError } from './edn.ts';
 import { EdnEventParser } from './edn-event.ts';
 import type { FormatReader } from './format-reader.ts';
@@ -17,15 +17,14 @@ const LINE_FEED = 10;
 export class EdnReader implements FormatReader {
   readonly #table: EventTable;
   readonly #eventParser: EdnEventParser;
-  #line: number;
+  #lineNumber: number;
   /** Unparsed text carried over to the next chunk. */
   #unparsed = '';
 
-  /** @param line the line number of the first line */
-  constructor(table: EventTable, line: number) {
+  constructor(table: EventTable, firstLineNumber: number) {
     this.#table = table;
     this.#eventParser = new EdnEventParser(table);
-    this.#line = line;
+    this.#lineNumber = firstLineNumber;
   }
 
   push(chunk: string): void {
@@ -40,7 +39,10 @@ export class EdnReader implements FormatReader {
     const unparsedText = rest.slice(end);
     if (unparsedText.trim() === '') return;
     if (!isTruncatedRecord(this.#table, unparsedText))
-      throw new HistoryError(this.#line, 'the file ends within this value; expected its end');
+      throw new HistoryError(
+        this.#lineNumber,
+        'the file ends within this value; a closing bracket or quote is missing',
+      );
     this.#table.isTruncated = true;
   }
 
@@ -52,19 +54,18 @@ export class EdnReader implements FormatReader {
       // The loop ends when the cursor runs out of text and throws `UnfinishedError`.
       for (;;) {
         cursor.skipBlanks();
-        parsedLength = this.#countLines(text, parsedLength, cursor.position);
+        this.#countLines(text, parsedLength, cursor.position);
+        parsedLength = cursor.position;
         // Skip the brackets around the whole history.
-        if ('[]()'.includes(text.charAt(parsedLength))) {
-          cursor.position++;
-          parsedLength = this.#countLines(text, parsedLength, cursor.position);
-          continue;
-        }
-        if (!this.#eventParser.tryParse(cursor, this.#line)) this.#addValue(cursor.read());
-        parsedLength = this.#countLines(text, parsedLength, cursor.position);
+        if ('[]()'.includes(text.charAt(cursor.position))) cursor.position++;
+        // The fast path adds the event itself. Anything that it declines goes to the general parser.
+        else if (!this.#eventParser.tryParse(cursor, this.#lineNumber)) this.#addValue(cursor.read());
+        this.#countLines(text, parsedLength, cursor.position);
+        parsedLength = cursor.position;
       }
     } catch (error) {
       if (error instanceof UnfinishedError) return parsedLength;
-      if (error instanceof EdnError) throw new HistoryError(this.#line, `bad EDN: ${error.message}`);
+      if (error instanceof EdnError) throw new HistoryError(this.#lineNumber, `bad EDN: ${error.message}`);
       throw error;
     }
   }
@@ -72,17 +73,16 @@ export class EdnReader implements FormatReader {
   #addValue(value: Json): void {
     // Skip stray program output between events.
     if (this.#table.size > 0 && (value === null || typeof value !== 'object')) return;
-    if (value === null || typeof value !== 'object' || isList(value))
+    if (!isObject(value))
       throw new HistoryError(
-        this.#line,
+        this.#lineNumber,
         `${formatShortValue(value)}; expected a map such as {:type :invoke, :process 0, :f :read}`,
       );
-    addRecord(this.#table, value, this.#line);
+    addRecord(this.#table, value, this.#lineNumber);
   }
 
-  /** Advances `#line` by the number of newlines in [from, to), and returns `to`. */
-  #countLines(text: string, from: number, to: number): number {
-    for (let index = from; index < to; index++) if (text.charCodeAt(index) === LINE_FEED) this.#line++;
-    return to;
+  /** Advances the line number by the number of newlines in [from, to). */
+  #countLines(text: string, from: number, to: number): void {
+    for (let index = from; index < to; index++) if (text.charCodeAt(index) === LINE_FEED) this.#lineNumber++;
   }
 }

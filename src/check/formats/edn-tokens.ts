@@ -11,10 +11,10 @@ const MINUS = 45;
 const DIGIT_0 = 48;
 const DIGIT_9 = 57;
 const SEMICOLON = 59;
+const OPEN_BRACKET = 91;
+const CLOSE_BRACKET = 93;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
-/** Setting this bit maps the codes of `[` and `]` to those of `{` and `}`. */
-const BRACKET_TO_BRACE = 32;
 
 /** Named character literals, such as `\newline`. */
 export const NAMED_CHARACTERS = new Map([
@@ -41,8 +41,10 @@ export function isDelimiter(code: number): boolean {
     code === COMMA ||
     code === QUOTE ||
     code === SEMICOLON ||
-    (code | BRACKET_TO_BRACE) === OPEN_BRACE ||
-    (code | BRACKET_TO_BRACE) === CLOSE_BRACE ||
+    code === OPEN_BRACKET ||
+    code === CLOSE_BRACKET ||
+    code === OPEN_BRACE ||
+    code === CLOSE_BRACE ||
     code === OPEN_PARENTHESIS ||
     code === CLOSE_PARENTHESIS
   );

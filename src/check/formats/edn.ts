@@ -59,10 +59,6 @@ export class EdnCursor {
     return this.#text.charCodeAt(this.position);
   }
 
-  isAt(text: string): boolean {
-    return this.#text.startsWith(text, this.position);
-  }
-
   /** Advances past `text` if it is at the cursor. Returns whether it was. */
   skipText(text: string): boolean {
     if (!this.#text.startsWith(text, this.position)) return false;
@@ -101,9 +97,7 @@ export class EdnCursor {
     }
   }
 
-  /**
-   * Skips whitespace, commas, comments and discarded values. Throws `UnfinishedError` at the end of the text.
-   */
+  /** Skips whitespace, commas, comments and discarded values. Throws `UnfinishedError` at the end. */
   skipBlanks(): void {
     const text = this.#text;
     for (; ; this.position++) {
@@ -174,9 +168,7 @@ export class EdnCursor {
     return tag.startsWith("'") ? tag.slice(1) : this.read(depth + 1);
   }
 
-  /**
-   * Reads an unprintable object such as `#<Object@1f2>`, up to the matching `>`, and returns it as a string.
-   */
+  /** Reads an unprintable object such as `#<Object@1f2>`, up to the matching `>`, as a string. */
   #readUnreadable(): string {
     const text = this.#text;
     const start = this.position;
@@ -226,24 +218,17 @@ export class EdnCursor {
     return this.#throwUnfinished();
   }
 
-  /**
-   * Fast path for the most common value, a small unsigned integer. Returns undefined, without moving, for
-   * anything else.
-   */
+  /** Fast path for the most common value, a small unsigned integer. For anything else, does not move. */
   #tryReadSmallInteger(): number | undefined {
     const text = this.#text;
     let number = 0;
     let end = this.position;
     for (let code = text.charCodeAt(end); code >= DIGIT_0 && code <= DIGIT_9; code = text.charCodeAt(++end))
       number = number * 10 + code - DIGIT_0;
+    const digitCount = end - this.position;
     // A digit run at the very end of the text may continue in the next chunk.
-    if (
-      end === this.position ||
-      end - this.position > MAX_DIGITS ||
-      end === text.length ||
-      !isDelimiter(text.charCodeAt(end))
-    )
-      return undefined;
+    if (digitCount === 0 || digitCount > MAX_DIGITS || end === text.length) return undefined;
+    if (!isDelimiter(text.charCodeAt(end))) return undefined;
     this.position = end;
     return number;
   }
@@ -260,10 +245,7 @@ export class EdnCursor {
     return NAMED_CHARACTERS.get(name) ?? String.fromCharCode(Number.parseInt(rest, 16));
   }
 
-  /**
-   * Reads up to the next delimiter. Throws `UnfinishedError` if there is none, since the token may continue
-   * in the next chunk.
-   */
+  /** Reads up to the next delimiter. Without one, the token may continue in the next chunk. */
   #readToken(): string {
     const text = this.#text;
     const start = this.position;

@@ -53,10 +53,7 @@ export class EventReader implements FormatReader {
   }
 }
 
-/**
- * Returns true once `head` has a complete non-blank line, followed by more text, and is not just opening
- * brackets.
- */
+/** Returns true once `head` has a complete line followed by more text, and is not just opening brackets. */
 function hasCompleteRecord(head: string): boolean {
   return /\S[^\n]*\n\s*\S/.test(head) && !/^[\s[({]*$/.test(head);
 }

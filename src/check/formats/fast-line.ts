@@ -1,4 +1,5 @@
 import type { EventType } from '../history/event.ts';
+import { eventTypes } from '../history/event-table.ts';
 import type { Verb } from '../history/verb.ts';
 import { verbNames } from '../history/verb.ts';
 
@@ -6,19 +7,18 @@ import { verbNames } from '../history/verb.ts';
  * The text that starts a line, for each event type. A line looks like this:
  * `{"type":"ok","process":0,"operation":"read","key":"x","value":1,"time":5}`
  */
-const typePrefixes: readonly { readonly type: EventType; readonly text: string }[] = (
-  ['invoke', 'ok', 'fail', 'info'] as const
-).map((type) => ({ type, text: `{"type":"${type}","process":` }));
-
-const verbPrefixes = verbNames.map((verb) => ({ verb, text: `,"operation":"${verb}"` }));
-/** Offsets of the first letter of the type in `{"type":"invoke"` and of the verb in `,"operation":"read"`. */
-const TYPE_INDEX = 9;
-const VERB_INDEX = 14;
+const TYPE_PREFIXES = eventTypes.map((type) => ({ type, text: `{"type":"${type}","process":` }));
+const VERB_PREFIXES = verbNames.map((verb) => ({ verb, text: `,"operation":"${verb}"` }));
+/** Offsets of the first letter of the type and of the verb in these prefixes. */
+const TYPE_OFFSET = '{"type":"'.length;
+const VERB_OFFSET = ',"operation":"'.length;
 const KEY_PREFIX = ',"key":"';
 const VALUE_PREFIX = ',"value":';
 const TIME_PREFIX = ',"time":';
 /** Offset of the first letter of the field name in these prefixes. */
-const NAME_INDEX = 2;
+const NAME_OFFSET = ',"'.length;
+/** Returned in place of an offset if the line is not in the expected format. */
+export const NO_MATCH = -1;
 
 const LETTER_K = 107;
 const LETTER_V = 118;
@@ -33,71 +33,58 @@ const DIGIT_9 = 57;
 const MAX_DIGITS = 15;
 
 /**
- * The `JsonReader`'s fast path for lines exactly as `formatHistoryEvent` writes them. Any other line falls
- * back to `JSON.parse`. To avoid allocating an object per line, results are left in this parser's public
- * fields. Each `#scan` method returns the offset after the text it consumed, or -1 on a mismatch.
+ * The `JsonReader`'s fast path for lines exactly as `formatHistoryEvent` writes them, with values that are
+ * small non-negative integers, `null`, or strings without escapes. Any other line falls back to `JSON.parse`.
+ * To avoid allocating an object per line, results are left in this parser's public fields. Each `scan` method
+ * returns the offset after the text it consumed, or `NO_MATCH`.
  */
 export class FastLineParser {
   type: EventType = 'invoke';
   verb: Verb = 'read';
   process = 0;
   key: string | undefined;
-  /** The fast path handles only small non-negative integers, `null`, and strings without escapes. */
+  /** Undefined if the line has no value. */
   value: string | number | null | undefined;
   /** NaN if the line has no time. */
   time = Number.NaN;
   /** The value parsed by the last `#scanNumber` call. */
   #number = 0;
 
-  /**
-   * Parses the line at `start` into the fields. Returns the start of the next line, or -1 if the format
-   * differs.
-   */
+  /** Parses the line at `start`, including its newline, into the fields. */
   scan(text: string, start: number): number {
     let position = this.#scanType(text, start);
-    if (position < 0) return -1;
+    if (position === NO_MATCH) return NO_MATCH;
     position = this.#scanNumber(text, position);
-    if (position < 0) return -1;
+    if (position === NO_MATCH) return NO_MATCH;
     this.process = this.#number;
     position = this.#scanVerb(text, position);
-    if (position < 0) return -1;
+    if (position === NO_MATCH) return NO_MATCH;
     position = this.#scanKey(text, position);
-    if (position < 0) return -1;
+    if (position === NO_MATCH) return NO_MATCH;
     position = this.#scanValueAndTime(text, position);
-    if (
-      position < 0 ||
-      text.charCodeAt(position) !== CLOSE_BRACE ||
-      text.charCodeAt(position + 1) !== LINE_FEED
-    )
-      return -1;
-    return position + 2;
+    if (position === NO_MATCH || text.charCodeAt(position) !== CLOSE_BRACE) return NO_MATCH;
+    return text.charCodeAt(position + 1) === LINE_FEED ? position + 2 : NO_MATCH;
   }
 
   #scanType(text: string, start: number): number {
     // Checking one character first is faster than calling `startsWith` for every candidate.
-    for (const prefix of typePrefixes) {
-      if (
-        text.charCodeAt(start + TYPE_INDEX) !== prefix.text.charCodeAt(TYPE_INDEX) ||
-        !text.startsWith(prefix.text, start)
-      )
-        continue;
+    for (const prefix of TYPE_PREFIXES) {
+      if (text.charCodeAt(start + TYPE_OFFSET) !== prefix.text.charCodeAt(TYPE_OFFSET)) continue;
+      if (!text.startsWith(prefix.text, start)) continue;
       this.type = prefix.type;
       return start + prefix.text.length;
     }
-    return -1;
+    return NO_MATCH;
   }
 
   #scanVerb(text: string, start: number): number {
-    for (const prefix of verbPrefixes) {
-      if (
-        text.charCodeAt(start + VERB_INDEX) !== prefix.text.charCodeAt(VERB_INDEX) ||
-        !text.startsWith(prefix.text, start)
-      )
-        continue;
+    for (const prefix of VERB_PREFIXES) {
+      if (text.charCodeAt(start + VERB_OFFSET) !== prefix.text.charCodeAt(VERB_OFFSET)) continue;
+      if (!text.startsWith(prefix.text, start)) continue;
       this.verb = prefix.verb;
       return start + prefix.text.length;
     }
-    return -1;
+    return NO_MATCH;
   }
 
   #scanNumber(text: string, start: number): number {
@@ -111,7 +98,7 @@ export class FastLineParser {
       number = number * 10 + code - DIGIT_0;
     const digitCount = position - start;
     const hasLeadingZero = digitCount > 1 && text.charCodeAt(start) === DIGIT_0;
-    if (digitCount === 0 || digitCount > MAX_DIGITS || hasLeadingZero) return -1;
+    if (digitCount === 0 || digitCount > MAX_DIGITS || hasLeadingZero) return NO_MATCH;
     this.#number = number;
     return position;
   }
@@ -119,10 +106,11 @@ export class FastLineParser {
   /** The key is optional, so a line without one is not a mismatch. */
   #scanKey(text: string, start: number): number {
     this.key = undefined;
-    if (text.charCodeAt(start + NAME_INDEX) !== LETTER_K || !text.startsWith(KEY_PREFIX, start)) return start;
+    if (text.charCodeAt(start + NAME_OFFSET) !== LETTER_K || !text.startsWith(KEY_PREFIX, start))
+      return start;
     const keyStart = start + KEY_PREFIX.length;
-    const end = findQuote(text, keyStart);
-    if (end < 0) return -1;
+    const end = findClosingQuote(text, keyStart);
+    if (end === NO_MATCH) return NO_MATCH;
     this.key = text.slice(keyStart, end);
     return end + 1;
   }
@@ -132,9 +120,9 @@ export class FastLineParser {
     this.value = undefined;
     this.time = Number.NaN;
     let position = start;
-    if (text.charCodeAt(position + NAME_INDEX) === LETTER_V && text.startsWith(VALUE_PREFIX, position)) {
+    if (text.charCodeAt(position + NAME_OFFSET) === LETTER_V && text.startsWith(VALUE_PREFIX, position)) {
       position = this.#scanScalar(text, position + VALUE_PREFIX.length);
-      if (position < 0) return -1;
+      if (position === NO_MATCH) return NO_MATCH;
     }
     if (text.charCodeAt(position) === CLOSE_BRACE || !text.startsWith(TIME_PREFIX, position)) return position;
     position = this.#scanNumber(text, position + TIME_PREFIX.length);
@@ -144,8 +132,8 @@ export class FastLineParser {
 
   #scanScalar(text: string, start: number): number {
     if (text.charCodeAt(start) === QUOTE) {
-      const end = findQuote(text, start + 1);
-      if (end < 0) return -1;
+      const end = findClosingQuote(text, start + 1);
+      if (end === NO_MATCH) return NO_MATCH;
       this.value = text.slice(start + 1, end);
       return end + 1;
     }
@@ -159,12 +147,12 @@ export class FastLineParser {
   }
 }
 
-/** Returns the offset of the next quote, or -1 if there is none before an escape or a control character. */
-function findQuote(text: string, from: number): number {
+/** Returns the offset of the next quote, unless an escape or a control character comes first. */
+function findClosingQuote(text: string, from: number): number {
   for (let position = from; position < text.length; position++) {
     const code = text.charCodeAt(position);
     if (code === QUOTE) return position;
-    if (code === BACKSLASH || code < SPACE) return -1;
+    if (code === BACKSLASH || code < SPACE) return NO_MATCH;
   }
-  return -1;
+  return NO_MATCH;
 }

@@ -1,13 +1,7 @@
-/**
- * Maps the field names in third-party histories to canonical ones: `op`, `f` and `method` all become
- * `operation`.
- */
+/** Maps field names in third-party histories to canonical ones: `op`, `f` and `method` to `operation`. */
 import type { Json } from '../../lib/json.ts';
 
-/**
- * A record as parsed from the file, with its original field names: an event, a whole operation, or an
- * operation's arguments.
- */
+/** A record as parsed, with its original field names: an event, a whole operation, or its arguments. */
 export type RawRecord = {
   readonly [name: string]: Json;
 } & { readonly [N in 'type' | 'process' | 'operation' | 'f' | 'key' | 'value' | 'time']?: Json };
@@ -107,10 +101,7 @@ function findNameEntry(name: string): readonly [CanonicalName, number] | undefin
   return entriesByAlias.get(name) ?? entriesByAlias.get(normalizeName(name));
 }
 
-/**
- * Returns the recognized fields of a record under their canonical names. On a clash, the alias listed first
- * wins.
- */
+/** Returns a record's recognized fields under their canonical names. The alias listed first wins a clash. */
 export function canonicalizeFields(record: RawRecord): CanonicalFields {
   const fields: { [P in CanonicalName]?: Json } = {};
   const ranks = new Map<CanonicalName, number>();

@@ -1,9 +1,9 @@
 /** Parses the key, process and compare-and-set fields of third-party history records. */
 import type { Json } from '../../lib/json.ts';
-import { isList } from '../../lib/json.ts';
 import type { ProcessName } from '../history/event.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
-import type { CanonicalName } from './field-names.ts';
+import { isObject } from '../json-shapes.ts';
+import type { CanonicalFields } from './field-names.ts';
 import { canonicalizeFields } from './field-names.ts';
 
 /** Returns a record's key as a string. Throws a `HistoryError` if it is neither a string nor an integer. */
@@ -18,18 +18,14 @@ export function isProcess(name: Json | undefined): name is ProcessName {
   return typeof name === 'string' || (typeof name === 'number' && Number.isSafeInteger(name) && name >= 0);
 }
 
-/**
- * Builds the `[from, to]` pair of a compare-and-set from named fields. Returns undefined if there is no
- * `from`.
- */
-export function toCasPair({ from, to, value }: { readonly [P in CanonicalName]?: Json }): Json | undefined {
+/** Builds the `[from, to]` of a compare-and-set from named fields. Undefined if there is no `from`. */
+export function toCasPair({ from, to, value }: CanonicalFields): Json | undefined {
   return from === undefined ? undefined : [from, to ?? value ?? null];
 }
 
 /** Converts `{"old": 1, "new": 2}` to `[1, 2]`, and returns any other value unchanged. */
 export function findCasPair(value: Json | undefined): Json | undefined {
-  if (value === undefined || value === null || typeof value !== 'object' || isList(value)) return value;
-  return toCasPair(canonicalizeFields(value)) ?? value;
+  return isObject(value) ? (toCasPair(canonicalizeFields(value)) ?? value) : value;
 }
 
 /** Returns true if `verb` is any spelling of compare-and-set. */

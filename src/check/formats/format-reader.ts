@@ -1,13 +1,7 @@
-/**
- * Code shared by the readers of all history formats: their interface, line splitting, and truncation
- * detection.
- */
+/** Code shared by the readers of all history formats: their interface, line splitting, and truncation. */
 import type { EventTable } from '../history/event-table.ts';
 
-/**
- * A streaming parser for one history format. Chunks may split anywhere. Both methods may throw
- * `HistoryError`.
- */
+/** A streaming parser for one history format. Chunks may split anywhere. Throws `HistoryError`. */
 export interface FormatReader {
   push(chunk: string): void;
   finish(): void;
@@ -47,10 +41,8 @@ export class LineSplitter {
     const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
     let start = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-      this.#onLine(
-        text.slice(start, text.charCodeAt(end - 1) === CARRIAGE_RETURN ? end - 1 : end),
-        this.#lineNumber++,
-      );
+      const contentEnd = text.charCodeAt(end - 1) === CARRIAGE_RETURN ? end - 1 : end;
+      this.#onLine(text.slice(start, contentEnd), this.#lineNumber++);
       start = end + 1;
     }
     this.#incomplete = text.slice(start);

@@ -19,7 +19,6 @@ export interface Interval {
   readonly end?: Instant;
 }
 
-/** Nanoseconds in each unit. */
 const NANOS_PER_UNIT = { nanoseconds: 1, microseconds: 1e3, milliseconds: 1e6, seconds: 1e9 } as const;
 const NANOS_PER_SUFFIX = { ns: 1, us: 1e3, µs: 1e3, ms: 1e6, s: 1e9 } as const;
 
@@ -41,12 +40,12 @@ export function hasDuration(fields: CanonicalFields): boolean {
  * @throws HistoryError if the operation ends before it starts, or if its duration cannot be converted to the
  * timestamp's unit
  */
-export function parseInterval(record: CanonicalFields, line: number): Interval {
-  const rawStart = record.callTime ?? record.time;
+export function parseInterval(fields: CanonicalFields, line: number): Interval {
+  const rawStart = fields.callTime ?? fields.time;
   const start = parseInstant(rawStart, line);
-  const duration = parseDuration(record);
+  const duration = parseDuration(fields);
   // An end time of `null` counts as missing.
-  const rawEnd = record.returnTime ?? undefined;
+  const rawEnd = fields.returnTime ?? undefined;
   if (rawEnd === undefined)
     return duration === undefined ? { start } : { start, end: addDuration(rawStart, start, duration, line) };
   const end = parseInstant(rawEnd, line);
@@ -70,15 +69,13 @@ interface Duration {
   readonly unitNanos?: number;
 }
 
-/**
- * Reads a duration whose unit is in the field name (`latency_ms: 5`), in the value (`"5ms"`), or not given.
- */
-function parseDuration(record: CanonicalFields): Duration | undefined {
+/** Reads a duration whose unit is in the field name (`latency_ms: 5`), in the value (`"5ms"`), or absent. */
+function parseDuration(fields: CanonicalFields): Duration | undefined {
   for (const name of ['nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const) {
-    const amount = record[name];
+    const amount = fields[name];
     if (typeof amount === 'number' && amount >= 0) return { amount, unitNanos: NANOS_PER_UNIT[name] };
   }
-  const { duration } = record;
+  const { duration } = fields;
   if (typeof duration === 'number' && duration >= 0) return { amount: duration };
   const [, amount, suffix] = /^(\d+(?:\.\d+)?)\s*(ns|us|\u00b5s|ms|s)$/.exec(String(duration)) ?? [];
   return amount === undefined
@@ -105,7 +102,7 @@ function addDuration(
   if ((unitNanos === undefined && isDate) || (unitNanos !== undefined && timestampUnitNanos === undefined))
     throw new HistoryError(
       line,
-      `a duration beside the start ${formatShortValue(rawStart)}; expected the time of the end, or both with a known unit`,
+      `cannot add the duration to the start ${formatShortValue(rawStart)}: a unit is unknown; give the end time, or a unit for both`,
     );
   const duration =
     unitNanos === undefined || timestampUnitNanos === undefined

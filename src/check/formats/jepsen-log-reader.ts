@@ -13,37 +13,31 @@ import { JsonReader } from './json-reader.ts';
  * Matches an event as `jepsen.util/op->str` prints it, after any logger prefix. Captures process, type,
  * operation and value. Old Knossos histories wrap the line in brackets.
  */
-const EVENT = /(?:^\[?|\s)(\d+)\s+:(invoke|ok|fail|info)\s+:?([^\s:"]+)(?:\s+(.*))?$/;
+const EVENT_PATTERN = /(?:^\[?|\s)(\d+)\s+:(invoke|ok|fail|info)\s+:?([^\s:"]+)(?:\s+(.*))?$/;
 
 /** Matches a line that is cut off in or right after the event type. */
-const TRUNCATED_TYPE = /(?:^\[?|\s)\d+\s+:[a-z]*$/;
+const TRUNCATED_TYPE_PATTERN = /(?:^\[?|\s)\d+\s+:[a-z]*$/;
 
 /** Matches the start of an embedded EDN or JSON record: `{:` or `{"`. */
-const RECORD = /\{\s*([:"])/;
+const RECORD_PATTERN = /\{\s*([:"])/;
 /** Matches the event type in such a record: `:type :invoke` or `"type": "invoke"`. */
-const RECORDED_TYPE = /\btype"?\s*:?\s*[":](invoke|ok|fail|info)\b/;
+const RECORD_TYPE_PATTERN = /\btype"?\s*:?\s*[":](invoke|ok|fail|info)\b/;
 
-/**
- * Patterns for the first line of files commonly passed by mistake, with a description for the error message.
- */
+/** Patterns for the first line of files commonly passed by mistake, with a description for the error. */
 const OTHER_FORMATS: readonly (readonly [RegExp, string])[] = [
   [/^</, 'HTML or XML'],
-  [/^[[(\s]*\{\s*'/, 'a dict of Python, which json.dumps writes as JSON'],
+  [/^[[(\s]*\{\s*'/, 'a Python dict, which json.dumps can write as JSON'],
   // A `dbg.log` starts with the magic number 131, or with a node address and a tick.
-  [/^(131$|\S+ \[\d+\] )/, 'a dbg.log, which the command grade reads'],
+  [/^(131$|\S+ \[\d+\] )/, 'a dbg.log, which is for orrery grade'],
   [/^[[{\d"]/, 'JSON or EDN without operations'],
   [/^[\w.-]+:(\s|$)/, 'a testcase or YAML'],
 ];
 
-const SUPPORTED_FORMATS =
-  'a JSON object a line or a list of them, maps of EDN, lines of Jepsen, or CSV with a header';
+const SUPPORTED_FORMATS = 'JSON Lines, a JSON array, EDN maps, a Jepsen log, or CSV with a header';
 
 /**
- * Reads events from Jepsen's `history.txt` and log files, and skips all other lines. An event looks like
- * this:
- * `INFO jepsen.util - 0 :invoke :write 1`
- *
- * This is also the fallback reader, so it reports the error for files in no known format.
+ * Reads events from Jepsen's `history.txt` and log files, such as `INFO jepsen.util - 0 :invoke :write 1`,
+ * and skips all other lines. This is also the fallback reader, so it reports the error for unknown formats.
  */
 export class JepsenLogReader implements FormatReader {
   readonly #table: EventTable;
@@ -84,8 +78,8 @@ export class JepsenLogReader implements FormatReader {
 
   /** Adds the JSON or EDN record that follows a logger prefix, if the line has one. */
   #addEmbeddedRecord(line: string, lineNumber: number): void {
-    const match = RECORD.exec(line);
-    if (this.#eventStyle === 'text' || match === null || !RECORDED_TYPE.test(line)) return;
+    const match = RECORD_PATTERN.exec(line);
+    if (this.#eventStyle === 'text' || match === null || !RECORD_TYPE_PATTERN.test(line)) return;
     this.#eventStyle = 'record';
     const record = line.slice(match.index, line.lastIndexOf('}') + 1);
     const reader =
@@ -98,7 +92,7 @@ export class JepsenLogReader implements FormatReader {
 
   #addLine(line: string, lineNumber: number): void {
     this.#firstLine ||= line.trim();
-    const fields = EVENT.exec(line);
+    const fields = EVENT_PATTERN.exec(line);
     if (fields === null) {
       this.#addEmbeddedRecord(line, lineNumber);
       return;
@@ -107,32 +101,32 @@ export class JepsenLogReader implements FormatReader {
     this.#eventStyle = 'text';
     const [, process = '', type = '', verb = '', value = ''] = fields;
     const table = this.#table;
+    // Jepsen echoes the arguments of a refused `cas`, which tells it from one that ended in an error.
     table.hasValuesInFailures = true;
     table.add(
-      // `EVENT` matches only the four event types.
+      // `EVENT_PATTERN` matches only the four event types.
       type as EventType,
       table.findOrAddProcess(Number(process)),
       verb,
       undefined, // key
-      type === 'invoke' || type === 'ok' ? readValue(value, lineNumber) : readEchoedArgument(value),
+      type === 'invoke' || type === 'ok' ? parseValueOrThrow(value, lineNumber) : readEchoedArgument(value),
       Number.NaN, // time
       lineNumber,
     );
   }
 }
 
-/**
- * Returns true if the file's unterminated last line is an event that was cut off in its type, verb or value.
- */
-function isTruncatedEvent({ size, verbs }: EventTable, line: string): boolean {
-  const [, , type, verb = '', value = ''] = EVENT.exec(line) ?? [];
+/** Returns true if the unterminated last line is an event that was cut off in its type, verb or value. */
+function isTruncatedEvent({ size, verbNames }: EventTable, line: string): boolean {
+  const [, , type, verb = '', value = ''] = EVENT_PATTERN.exec(line) ?? [];
   if (size === 0) return false;
-  if (type === undefined) return TRUNCATED_TYPE.test(line);
-  const isPartialVerb = !verbs.includes(verb) && verbs.some((knownVerb) => knownVerb.startsWith(verb));
+  if (type === undefined) return TRUNCATED_TYPE_PATTERN.test(line);
+  const isPartialVerb =
+    !verbNames.includes(verb) && verbNames.some((knownVerb) => knownVerb.startsWith(verb));
   if (isPartialVerb) return true;
   if (type !== 'invoke' && type !== 'ok') return false;
   // A call may lack a value, but an `ok` must have one.
-  return value === '' ? type === 'ok' : readEdn(value) === undefined;
+  return value === '' ? type === 'ok' : tryParseEdn(value) === undefined;
 }
 
 /** Guesses from its first line what a file without events is, for the error message. */
@@ -142,10 +136,10 @@ function describeFormat(line: string): string {
 }
 
 /** Parses the first EDN value in `text`. Anything after it is a client error message and is ignored. */
-function readValue(text: string, line: number): Json {
-  const value = text === '' ? null : readEdn(text);
+function parseValueOrThrow(text: string, lineNumber: number): Json {
+  const value = text === '' ? null : tryParseEdn(text);
   if (value === undefined)
-    throw new HistoryError(line, `value ${shortenText(text)}; expected a value of EDN`);
+    throw new HistoryError(lineNumber, `value ${shortenText(text)}; expected an EDN value`);
   return value;
 }
 
@@ -155,10 +149,10 @@ function readValue(text: string, line: number): Json {
  * follows the value.
  */
 function readEchoedArgument(text: string): Json | undefined {
-  return /^\[[^\]]+\]+$/.test(text) ? readEdn(text) : undefined;
+  return /^\[[^\]]+\]+$/.test(text) ? tryParseEdn(text) : undefined;
 }
 
-function readEdn(text: string): Json | undefined {
+function tryParseEdn(text: string): Json | undefined {
   try {
     return new EdnCursor(`${text}\n`, 0).read();
   } catch (error) {

@@ -1,9 +1,10 @@
 import type { Json } from '../../lib/json.ts';
-import { isList } from '../../lib/json.ts';
+import { isList, tryParseJson } from '../../lib/json.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
-import { FastLineParser } from './fast-line.ts';
+import { isObject } from '../json-shapes.ts';
+import { FastLineParser, NO_MATCH } from './fast-line.ts';
 import type { CanonicalFields, RawRecord } from './field-names.ts';
 import { canonicalizeFields } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
@@ -15,14 +16,16 @@ const SPACE = 32;
 const QUOTE = 34;
 const COMMA = 44;
 const BACKSLASH = 92;
+const OPEN_BRACKET = 91;
+const CLOSE_BRACKET = 93;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
-/** Setting this bit maps the codes of `[` and `]` to those of `{` and `}`. */
-const BRACKET_TO_BRACE = 32;
 /** Returned in place of an offset if the text ends too early, so that the next chunk is needed. */
 const INCOMPLETE = -1;
 /** Maximum nesting depth, to stay well clear of a stack overflow. */
 const MAX_DEPTH = 200;
+const BAD_JSON =
+  'bad JSON; expected one object such as {"type":"invoke","process":0,"operation":"read","key":"x"}';
 
 /**
  * Streams a JSON history into an `EventTable`. Accepts one object per line, pretty-printed objects, an array
@@ -32,7 +35,7 @@ const MAX_DEPTH = 200;
 export class JsonReader implements FormatReader {
   readonly #table: EventTable;
   readonly #fastParser = new FastLineParser();
-  #line: number;
+  #lineNumber: number;
   /** True if the current chunk has numbers that `JSON.parse` would round. */
   #hasLongNumbers = false;
   /** True as long as every object has been on a line by itself. */
@@ -40,10 +43,9 @@ export class JsonReader implements FormatReader {
   /** Unparsed text carried over to the next chunk. */
   #unparsed = '';
 
-  /** @param line the line number of the first line */
-  constructor(table: EventTable, line: number) {
+  constructor(table: EventTable, firstLineNumber: number) {
     this.#table = table;
-    this.#line = line;
+    this.#lineNumber = firstLineNumber;
   }
 
   push(chunk: string): void {
@@ -55,13 +57,13 @@ export class JsonReader implements FormatReader {
   finish(): void {
     if (this.#unparsed === '') return;
     if (this.#unparsed.charCodeAt(0) !== OPEN_BRACE) {
-      this.#skipOtherLine(this.#unparsed);
+      this.#skipStrayLine(this.#unparsed);
       return;
     }
-    // The rest starts an object. If it is neither valid nor cut off, `#parseObjectOrThrow` reports the error.
+    // The rest starts an object. If it is neither valid nor cut off, `#addObjectOrThrow` reports the error.
     if (this.#tryParseObject(this.#unparsed) === undefined && isTruncatedRecord(this.#table, this.#unparsed))
       this.#table.isTruncated = true;
-    else this.#parseObjectOrThrow(this.#unparsed);
+    else this.#addObjectOrThrow(this.#unparsed);
   }
 
   /** Parses all complete objects in `text`. Returns the offset where the unparsed remainder starts. */
@@ -70,10 +72,9 @@ export class JsonReader implements FormatReader {
     while (position < text.length) {
       const code = text.charCodeAt(position);
       if (code === OPEN_BRACE) {
-        const nextLine = this.#fastParser.scan(text, position);
-        const isFastLine = nextLine > 0;
-        if (isFastLine) this.#addScannedEvent();
-        const end = isFastLine ? nextLine : this.#parseObjectAt(text, position);
+        let end = this.#fastParser.scan(text, position);
+        if (end === NO_MATCH) end = this.#addObjectAt(text, position);
+        else this.#addScannedEvent();
         if (end === INCOMPLETE) return position;
         position = end;
         continue;
@@ -82,11 +83,11 @@ export class JsonReader implements FormatReader {
       if (!isSeparator) {
         const lineEnd = text.indexOf('\n', position);
         if (lineEnd < 0) return position;
-        this.#skipOtherLine(text.slice(position, lineEnd));
+        this.#skipStrayLine(text.slice(position, lineEnd));
         position = lineEnd;
         continue;
       }
-      if (code === LINE_FEED) this.#line++;
+      if (code === LINE_FEED) this.#lineNumber++;
       position++;
     }
     return position;
@@ -94,24 +95,16 @@ export class JsonReader implements FormatReader {
 
   /** Adds the event of the line that the fast parser has just scanned. */
   #addScannedEvent(): void {
-    const parser = this.#fastParser;
-    const table = this.#table;
-    table.add(
-      parser.type,
-      table.findOrAddProcess(parser.process),
-      parser.verb,
-      parser.key,
-      parser.value,
-      parser.time,
-      this.#line,
-    );
-    this.#line++;
+    const { type, process, verb, key, value, time } = this.#fastParser;
+    this.#table.add(type, this.#table.findOrAddProcess(process), verb, key, value, time, this.#lineNumber++);
   }
 
   /** Parses and adds the object at `start`. Returns the offset after it, or `INCOMPLETE`. */
-  #parseObjectAt(text: string, start: number): number {
-    const lineEnd = this.#isOneObjectPerLine ? text.indexOf('\n', start) : -1;
-    if (lineEnd > 0 && text.charCodeAt(lineEnd - 1) === CLOSE_BRACE) {
+  #addObjectAt(text: string, start: number): number {
+    // Try the rest of the line first, which saves looking for the matching brace.
+    const lineEnd = this.#isOneObjectPerLine ? text.indexOf('\n', start) : INCOMPLETE;
+    const hasWholeLine = lineEnd !== INCOMPLETE;
+    if (hasWholeLine && text.charCodeAt(lineEnd - 1) === CLOSE_BRACE) {
       const record = this.#tryParseObject(text.slice(start, lineEnd));
       if (record !== undefined) {
         this.#addRecords(record);
@@ -119,19 +112,19 @@ export class JsonReader implements FormatReader {
       }
     }
     const end = findObjectEnd(text, start);
-    // The line was not a whole object, or the object is an array element. Stop trying whole lines.
-    if (lineEnd > 0 || text.charCodeAt(end) === COMMA) this.#isOneObjectPerLine = false;
-    if (end !== INCOMPLETE) this.#parseObjectOrThrow(text.slice(start, end));
+    // The line was not one object, or the object is an array element. Stop trying whole lines.
+    if (hasWholeLine || text.charCodeAt(end) === COMMA) this.#isOneObjectPerLine = false;
+    if (end !== INCOMPLETE) this.#addObjectOrThrow(text.slice(start, end));
     return end;
   }
 
   /** Parses and adds the object that is all of `text`, and counts its lines. */
-  #parseObjectOrThrow(text: string): void {
+  #addObjectOrThrow(text: string): void {
     const record = this.#tryParseObject(text);
-    if (record === undefined) throw this.#createBadJsonError();
+    if (record === undefined) throw new HistoryError(this.#lineNumber, BAD_JSON);
     this.#addRecords(record, text);
     for (let lineFeed = text.indexOf('\n'); lineFeed >= 0; lineFeed = text.indexOf('\n', lineFeed + 1))
-      this.#line++;
+      this.#lineNumber++;
   }
 
   /**
@@ -141,40 +134,25 @@ export class JsonReader implements FormatReader {
   #addRecords(record: RawRecord, text = ''): void {
     const records = findRecordList(record);
     if (records === undefined) {
-      addRecord(this.#table, record, this.#line);
+      addRecord(this.#table, record, this.#lineNumber);
       return;
     }
     // `findRecordLines` numbers the document's arrays in the same order.
     const listIndex = Object.values(record).filter(isList).indexOf(records);
     const lineOffsets = text.includes('\n') ? findRecordLines(text)[listIndex] : undefined;
     for (const [i, listedRecord] of records.entries())
-      addRecord(this.#table, listedRecord, this.#line + (lineOffsets?.[i] ?? 0));
+      addRecord(this.#table, listedRecord, this.#lineNumber + (lineOffsets?.[i] ?? 0));
   }
 
   #tryParseObject(text: string): RawRecord | undefined {
-    try {
-      const parsed = JSON.parse(this.#hasLongNumbers ? quoteLongNumbers(text) : text) as Json;
-      if (isObject(parsed)) return parsed;
-    } catch {
-      // Not valid JSON. The caller decides whether that is an error.
-    }
-    return undefined;
+    const parsed = tryParseJson(this.#hasLongNumbers ? quoteLongNumbers(text) : text) as Json | undefined;
+    return isObject(parsed) ? parsed : undefined;
   }
 
-  #createBadJsonError(): HistoryError {
-    return new HistoryError(
-      this.#line,
-      'bad JSON; expected one object such as {"type":"invoke","process":0,"operation":"read","key":"x"}',
-    );
-  }
-
-  /**
-   * Skips stray program output between events. Throws if no event has been read yet, or if the line looks
-   * like a corrupt event.
-   */
-  #skipOtherLine(line: string): void {
+  /** Skips stray program output between events. Throws before the first event, and for a corrupt event. */
+  #skipStrayLine(line: string): void {
     if (this.#table.size > 0 && !line.includes('"type"')) return;
-    throw new HistoryError(this.#line, `${shortenText(line.trimEnd())}; expected a JSON object`);
+    throw new HistoryError(this.#lineNumber, `${shortenText(line.trimEnd())}; expected a JSON object`);
   }
 }
 
@@ -200,10 +178,6 @@ function looksLikeHistoryRecord({ type, callTime, time, process, operation }: Ca
   return (type ?? callTime ?? time) !== undefined && (process ?? operation) !== undefined;
 }
 
-function isObject(value: Json): value is RawRecord {
-  return value !== null && typeof value === 'object' && !isList(value);
-}
-
 /**
  * Returns the offset after the brace that closes the object at `start`, or `INCOMPLETE`. Stops early at
  * `MAX_DEPTH`, so that the caller reports bad JSON.
@@ -215,9 +189,9 @@ function findObjectEnd(text: string, start: number): number {
     if (code === QUOTE) {
       position = findStringEnd(text, position);
       if (position === INCOMPLETE) return INCOMPLETE;
-    } else if ((code | BRACKET_TO_BRACE) === OPEN_BRACE) {
+    } else if (code === OPEN_BRACE || code === OPEN_BRACKET) {
       if (++depth > MAX_DEPTH) return position;
-    } else if ((code | BRACKET_TO_BRACE) === CLOSE_BRACE && --depth === 0) return position + 1;
+    } else if ((code === CLOSE_BRACE || code === CLOSE_BRACKET) && --depth === 0) return position + 1;
   }
   return INCOMPLETE;
 }
@@ -232,14 +206,10 @@ function findStringEnd(text: string, start: number): number {
   return INCOMPLETE;
 }
 
-/**
- * Matches a JSON string, bracket or newline. Strings match whole so that brackets inside them are skipped.
- */
+/** Matches a JSON string, bracket or newline. Strings match whole, to skip the brackets inside them. */
 const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}\n]/g;
 
-/**
- * For each top-level array in a JSON document, returns the 0-based line on which each of its objects starts.
- */
+/** For each top-level array in a JSON document, returns the 0-based line on which each object starts. */
 function findRecordLines(document: string): readonly (readonly number[])[] {
   const lists: number[][] = [];
   let line = 0;

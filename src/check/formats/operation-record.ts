@@ -1,75 +1,62 @@
 import type { Json } from '../../lib/json.ts';
-import { isList } from '../../lib/json.ts';
+import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
+import { isReadVerb } from '../history/verb.ts';
+import { isObject, isPresent } from '../json-shapes.ts';
 import type { CanonicalFields } from './field-names.ts';
 import { canonicalizeFields } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
+import type { Instant } from './interval.ts';
 import { parseInterval } from './interval.ts';
 import type { Status } from './status.ts';
 import { isError, parseStatus } from './status.ts';
 
 /** Numeric operation codes from the key-value example of Porcupine, a Go linearizability checker. */
-const porcupineVerbs = ['get', 'put', 'append'];
+const PORCUPINE_VERBS = ['get', 'put', 'append'];
 
 /**
- * Adds a record that describes a whole operation, with start and end times, to the table as a call event and
- * a completion event. The outcome is unknown if the operation never returned or ended with an ambiguous
- * error.
+ * Adds a record that describes a whole operation to the table, as a call event and a completion event. The
+ * record is either flat, `{"op": "put", "key": "x", "value": 1, "start": 5, "end": 9}`, or nests its request
+ * and response, `{"input": {"op": "get", "key": "x"}, "output": {"value": 1}, "call": 5, "return": 9}`.
  */
 export function addOperation(table: EventTable, record: CanonicalFields, line: number): void {
-  const interval = parseInterval(record, line);
+  const { start, end } = parseInterval(record, line);
   const request = toFields(record.input);
   const key = parseKey(request.key ?? record.key, line);
   const verb = parseVerb(request.operation ?? record.operation, line);
-  const response = toFields(record.output);
   // Each operation gets a process of its own, because a client's operations may overlap in these formats.
   // A record without a process name is named after its line.
-  const process = table.newProcess(isProcess(record.process) ? record.process : line);
+  const process = table.addProcess(isProcess(record.process) ? record.process : line);
+  const addEvent = (type: EventType, value: Json | undefined, { time, remainder }: Instant): void =>
+    table.add(type, process, verb, key, value, time, line, remainder);
+
   const casPair = isCas(verb) ? (toCasPair(request) ?? toCasPair(record)) : undefined;
-  const input = casPair ?? request.value ?? record.value;
-  table.add(
-    'invoke',
-    process,
-    verb,
-    key,
-    isReadVerb(verb) ? undefined : input,
-    interval.start.time,
-    line,
-    interval.start.remainder,
-  );
+  addEvent('invoke', isReadVerb(verb) ? undefined : (casPair ?? request.value ?? record.value), start);
+  if (end !== undefined) addEvent(...parseCompletion(verb, record, line), end);
   table.isOrderedByTime = true;
   // Without a start field, `parseInterval` has used the record's only timestamp as the start.
-  if ((record.callTime ?? undefined) === undefined)
-    table.notes.add('the time of an operation with a duration is taken for that of its call');
-  if (interval.end === undefined) return;
-  // Formats without an output field put a read's result into `value`.
+  if (!isPresent(record.callTime))
+    table.notes.add('the timestamp of an operation with a duration is assumed to be its start');
+}
+
+function parseCompletion(
+  verb: string,
+  record: CanonicalFields,
+  line: number,
+): readonly [type: EventType, value: Json | undefined] {
+  const response = toFields(record.output);
+  const status = parseOutcome(verb, record, response, line);
+  // Flat records put a read's result into `value`.
   const result = isReadVerb(verb) && record.output === undefined ? record.value : response.value;
-  const outcome = parseOutcome(verb, record, response, line);
-  const value = response.found === false || outcome === 'missing' ? undefined : result;
+  const value = response.found === false || status === 'not-found' ? undefined : result;
   // Reading a missing key succeeds with no value. Any other operation on a missing key fails.
-  const typeIfMissing = isReadVerb(verb) ? 'ok' : 'fail';
-  table.add(
-    outcome === 'missing' ? typeIfMissing : outcome,
-    process,
-    verb,
-    key,
-    // A register always has a value, so a `read` of nothing returns `null`. A `get` returns no value.
-    verb === 'read' ? (value ?? null) : value,
-    interval.end.time,
-    line,
-    interval.end.remainder,
-  );
+  const typeIfNotFound = isReadVerb(verb) ? 'ok' : 'fail';
+  // A register always has a value, so a `read` of nothing returns `null`. A `get` returns no value.
+  return [status === 'not-found' ? typeIfNotFound : status, verb === 'read' ? (value ?? null) : value];
 }
 
-function isReadVerb(verb: string): boolean {
-  return verb === 'get' || verb === 'read';
-}
-
-/**
- * Determines how the operation ended from its status and error fields. A compare-and-set that returned false
- * failed.
- */
+/** Reads the status and error fields. An error leaves the outcome unknown, which Jepsen calls `info`. */
 function parseOutcome(
   verb: string,
   record: CanonicalFields,
@@ -90,12 +77,11 @@ function parseOutcome(
 /** Returns the fields of an input or output. A bare value is treated as `{ value }`. */
 function toFields(value: Json | undefined): CanonicalFields {
   if (value === undefined) return {};
-  if (value === null || typeof value !== 'object' || isList(value)) return { value };
-  return canonicalizeFields(value);
+  return isObject(value) ? canonicalizeFields(value) : { value };
 }
 
 function parseVerb(verbOrNumber: Json | undefined, line: number): string {
-  const verb = typeof verbOrNumber === 'number' ? porcupineVerbs[verbOrNumber] : verbOrNumber;
+  const verb = typeof verbOrNumber === 'number' ? PORCUPINE_VERBS[verbOrNumber] : verbOrNumber;
   if (typeof verb === 'string') return verb.toLowerCase();
   throw new HistoryError(
     line,

@@ -4,6 +4,8 @@ import type { EventType, ProcessName } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { eventTypes } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
+import { isReadVerb } from '../history/verb.ts';
+import { isPresent } from '../json-shapes.ts';
 import type { RawRecord } from './field-names.ts';
 import { canonicalizeFields } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
@@ -28,22 +30,21 @@ const EVENT_TYPES_BY_NAME = new Map<Json | undefined, EventType>([
  */
 export function addRecord(table: EventTable, record: RawRecord, line: number): void {
   const type = EVENT_TYPES_BY_NAME.get(record.type) ?? EVENT_TYPES_BY_NAME.get(normalizeWord(record.type));
-  if (type === undefined) {
-    const fields = canonicalizeFields(record);
-    const isOperation =
-      (fields.callTime ?? null) !== null || ((fields.time ?? null) !== null && hasDuration(fields));
-    if (isOperation) addOperation(table, fields, line);
-    else throw new HistoryError(line, describeUnknownRecord(record));
-    return;
-  }
-  // Most files use the standard field names, so resolve aliases (which is slow) only if a required field is
-  // missing.
+  if (type !== undefined) return addEvent(table, record, type, line);
+  const fields = canonicalizeFields(record);
+  const hasInterval = isPresent(fields.callTime) || (isPresent(fields.time) && hasDuration(fields));
+  if (!hasInterval) throw new HistoryError(line, describeUnknownRecord(record));
+  addOperation(table, fields, line);
+}
+
+function addEvent(table: EventTable, record: RawRecord, type: EventType, line: number): void {
+  // Most files use the standard field names, so resolve aliases (which is slow) only if one is missing.
   let { process, key, value, time } = record;
-  let operation = record.operation ?? record.f;
-  if (process === undefined || (operation === undefined && type === 'invoke')) {
+  let verbField = record.operation ?? record.f;
+  if (process === undefined || (verbField === undefined && type === 'invoke')) {
     const fields = canonicalizeFields(record);
     process ??= fields.process;
-    operation ??= fields.operation;
+    verbField ??= fields.operation;
     key ??= fields.key;
     value ??= fields.value;
     time ??= fields.time;
@@ -51,15 +52,16 @@ export function addRecord(table: EventTable, record: RawRecord, line: number): v
   // Jepsen's nemesis injects faults and is not a client.
   if (process === 'nemesis') return;
   // A compare-and-set may give `from` and `to` as fields of their own, instead of a pair.
-  if (!Array.isArray(value) && typeof operation === 'string' && isCas(operation))
+  if (!Array.isArray(value) && typeof verbField === 'string' && isCas(verbField))
     value = toCasPair(canonicalizeFields(record)) ?? value;
   requireProcess(process, value, line);
-  const verb = parseVerb(operation, type, value, line);
+  const verb = parseVerb(verbField, type, value, line);
   const eventType = type === 'ok' ? parseEndType(record, verb, line) : type;
   const parsedTime = readTime(time, line);
+  const processIndex = table.findOrAddProcess(process);
   table.add(
     eventType,
-    table.findOrAddProcess(process),
+    processIndex,
     verb,
     parseKey(key, line),
     value,
@@ -67,6 +69,7 @@ export function addRecord(table: EventTable, record: RawRecord, line: number): v
     line,
     readTimeRemainder(time),
   );
+  // Maelstrom marks the reads that it sends after all faults have healed.
   if (record['final?'] === true) table.markFinal();
 }
 
@@ -84,20 +87,17 @@ function requireProcess(
   throw new HistoryError(line, problem);
 }
 
-/**
- * Returns the real outcome of an event typed `ok`, `return` or `response`, whose other fields may report an
- * error.
- */
+/** Returns the real type of an `ok`, `return` or `response`. An error makes it `info`: outcome unknown. */
 function parseEndType(record: RawRecord, verb: string | undefined, line: number): EventType {
   // An explicit `ok` stands, unless the record has an error and no value.
   if (normalizeWord(record.type) === 'ok')
-    return isError(record['error']) && (record.value ?? null) === null ? 'info' : 'ok';
+    return isError(record['error']) && !isPresent(record.value) ? 'info' : 'ok';
   const { outcome, error } = canonicalizeFields(record);
   if (outcome === undefined) return isError(error) ? 'info' : 'ok';
   const endType = parseStatus(outcome, line);
-  if (endType !== 'missing') return endType;
+  if (endType !== 'not-found') return endType;
   // "Not found" is a valid result of a read. For any other operation, the outcome counts as unknown.
-  return verb === 'get' || verb === 'read' ? 'ok' : 'info';
+  return isReadVerb(verb) ? 'ok' : 'info';
 }
 
 function normalizeWord(word: Json | undefined): string | undefined {
@@ -111,18 +111,18 @@ function describeUnknownRecord(record: RawRecord): string {
 }
 
 function parseVerb(
-  operation: Json | undefined,
+  verbField: Json | undefined,
   type: EventType,
   value: Json | undefined,
   line: number,
 ): string | undefined {
-  if (typeof operation === 'string') return operation;
+  if (typeof verbField === 'string') return verbField;
   // A completion may omit the verb, since its call has it.
-  if (operation === undefined && type !== 'invoke') return undefined;
-  if (operation === undefined && isTransaction(value)) return 'txn';
+  if (verbField === undefined && type !== 'invoke') return undefined;
+  if (verbField === undefined && isTransaction(value)) return 'txn';
   throw new HistoryError(
     line,
-    `unknown operation ${formatShortValue(operation)}; expected a word such as read or write`,
+    `unknown operation ${formatShortValue(verbField)}; expected a word such as read or write`,
   );
 }
 

@@ -1,14 +1,10 @@
-/**
- * Interprets the status and error fields of third-party histories as success, failure or an unknown outcome.
- */
+/** Interprets the status and error fields of third-party histories: success, failure or unknown outcome. */
 import type { Json } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
-/**
- * How an operation ended: `ok`, `fail` (no effect), `info` (unknown outcome), or `missing` (key not found).
- */
-export type Status = Exclude<EventType, 'invoke'> | 'missing';
+/** How an operation ended: `ok`, `fail` (no effect), `info` (unknown outcome), or `not-found`. */
+export type Status = Exclude<EventType, 'invoke'> | 'not-found';
 
 /** The recognized spellings of each status, in lowercase and without punctuation. */
 const statusWords: Readonly<Record<Status, readonly string[]>> = {
@@ -44,21 +40,18 @@ const statusWords: Readonly<Record<Status, readonly string[]>> = {
     'noerror',
   ],
   fail: ['fail', 'failed'],
-  missing: ['notfound', 'nosuchkey', 'keynotfound'],
+  'not-found': ['notfound', 'nosuchkey', 'keynotfound'],
   // `false` and `no` say that the operation did not succeed, but not that it had no effect.
   info: ['info', 'unknown', 'false', 'no', 'n', 'maybe', 'indeterminate', 'pending', 'open'],
 };
 
 const outcomesByWord = new Map(
-  (['ok', 'fail', 'missing', 'info'] as const).flatMap((outcome) =>
+  (['ok', 'fail', 'not-found', 'info'] as const).flatMap((outcome) =>
     statusWords[outcome].map((word) => [word, outcome] as const),
   ),
 );
 
-/**
- * Matches a status that describes an error. The operation may still have taken effect, so it counts as
- * `info`.
- */
+/** Matches a status that describes an error. The operation may still have taken effect, so it is `info`. */
 const ERROR_WORDS =
   /err|fail|time|deadline|exce|reset|refus|clos|lost|unavail|cancel|abort|reject|crash|connect|interrupt|killed|conflict/;
 
@@ -89,7 +82,7 @@ export function parseStatus(status: Json | undefined, line: number): Status {
 
 function parseHttpStatus(code: number): Status {
   if (INDETERMINATE_HTTP_CODES.includes(code)) return 'info';
-  if (HTTP_MISSING_CODES.includes(code)) return 'missing';
+  if (HTTP_MISSING_CODES.includes(code)) return 'not-found';
   if (code >= 200 && code < 300) return 'ok';
   // A client error (4xx) means that the request was rejected. Any other code leaves the outcome unknown.
   return code >= 400 && code < 500 ? 'fail' : 'info';

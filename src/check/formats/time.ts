@@ -1,7 +1,4 @@
-/**
- * Parses the timestamps in history files: numbers and ISO 8601 dates. Avoids `Date`, which is banned in
- * deterministic code.
- */
+/** Parses timestamps in history files: numbers and ISO 8601 dates. Deterministic code may not use `Date`. */
 import type { Json } from '../../lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
@@ -30,9 +27,7 @@ export function readTime(value: Json | undefined, line: number): number {
   );
 }
 
-/**
- * Decimal places used to compute rounding errors. A double with 10 integer digits has at most 23 decimals.
- */
+/** Decimal places used for rounding errors. A double with 10 integer digits has at most 23 decimals. */
 const DECIMAL_PLACES = 24;
 const DECIMAL_SCALE = 1e24;
 
@@ -66,17 +61,8 @@ function parseTime(text: string): number | undefined {
   if (NUMBER.test(text)) return Number(text);
   const parts = DATE.exec(text);
   if (parts === null) return undefined;
-  const [
-    ,
-    year = '',
-    month = '',
-    day = '',
-    hour = '0',
-    minute = '0',
-    second = '0',
-    fraction = '',
-    zone = 'Z',
-  ] = parts;
+  const [year = '', month = '', day = '', hour = '0', minute = '0', second = '0'] = parts.slice(1);
+  const [fraction = '', zone = 'Z'] = parts.slice(FRACTION_GROUP);
   const minutes =
     (countDaysSinceEpoch(Number(year), Number(month), Number(day)) * 24 + Number(hour)) * 60 + Number(minute);
   const microseconds = Number(fraction.padEnd(MICROSECOND_DIGITS, '0').slice(0, MICROSECOND_DIGITS));
@@ -97,10 +83,7 @@ function parseZoneMinutes(zone: string): number {
 /** Days from March 1 of year 0 to January 1, 1970. */
 const EPOCH_DAYS = 719_468;
 
-/**
- * Returns the days since 1970 in the Gregorian calendar. Counts years from March, so that the leap day comes
- * last.
- */
+/** Returns the days since 1970. Counts Gregorian years from March, so that the leap day comes last. */
 function countDaysSinceEpoch(year: number, month: number, day: number): number {
   const yearFromMarch = month > 2 ? year : year - 1;
   const monthFromMarch = (month + 9) % 12;

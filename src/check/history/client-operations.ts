@@ -1,28 +1,28 @@
 /** Converts rows of an `EventTable` to `ClientOperation` objects, for models and reports. */
+
+import { lowerBound } from '../../lib/lower-bound.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { EventTable } from './event-table.ts';
-import { eventCode, UNNAMED } from './event-table.ts';
 import type { PairedEvents } from './pair-events.ts';
 import { NO_END, pairEvents } from './pair-events.ts';
 
 /** Returns the operation with index `id` in call order. */
 export function clientOperationAt(table: EventTable, pairs: PairedEvents, id: number): ClientOperation {
-  const callRow = pairs.call[id] ?? 0;
-  const endRow = pairs.end[id] ?? NO_END;
-  const type = endRow === NO_END ? eventCode.info : table.type[endRow];
-  const keyNumber = table.key[callRow] ?? UNNAMED;
+  const callRow = pairs.callRows[id] ?? 0;
+  const endRow = pairs.endRows[id] ?? NO_END;
+  const outcome = table.outcomeAt(endRow);
+  const key = table.keyAt(callRow);
   const input = table.valueAt(callRow);
-  const output = type === eventCode.ok ? table.valueAt(endRow) : undefined;
-  const failedOrUnknown = type === eventCode.fail ? 'failed' : 'unknown';
+  const output = outcome === 'ok' ? table.valueAt(endRow) : undefined;
   return {
-    process: table.processes[table.process[callRow] ?? 0] ?? '',
-    f: table.verbs[table.verb[callRow] ?? 0] ?? '',
-    ...(keyNumber === UNNAMED ? {} : { key: table.keys[keyNumber] ?? '' }),
+    process: table.processAt(callRow),
+    f: table.verbAt(callRow),
+    ...(key === undefined ? {} : { key }),
     ...(input === undefined ? {} : { input }),
     ...(output === undefined ? {} : { output }),
     call: callRow,
-    ...(type === eventCode.info ? {} : { return: endRow }),
-    outcome: type === eventCode.ok ? 'ok' : failedOrUnknown,
+    ...(outcome === 'unknown' ? {} : { return: endRow }),
+    outcome,
     line: table.line[callRow] ?? 0,
   };
 }
@@ -38,24 +38,16 @@ export function operationsNear(
   maxCount: number,
 ): readonly ClientOperation[] {
   const pairs = pairEvents(table);
-  const key = witness[0]?.key;
-  const keyOperations: ClientOperation[] = [];
-  let witnessIndex = 0;
-  for (let id = 0; id < pairs.size; id++) {
-    const row = pairs.call[id] ?? 0;
-    if (witness.length > 0 && table.keys[table.key[row] ?? 0] !== key) continue;
-    if (row === witness[0]?.call) witnessIndex = keyOperations.length;
-    keyOperations.push(clientOperationAt(table, pairs, id));
-    if (witness.length === 0 && keyOperations.length === maxCount) break;
-  }
+  const [first] = witness;
+  const rows =
+    first === undefined ? pairs.callRows : pairs.callRows.filter((row) => table.keyAt(row) === first.key);
   // Start a quarter of the window before the witness, clamped to the available operations.
-  const windowStart = Math.max(
-    0,
-    Math.min(witnessIndex - Math.floor(maxCount / 4), keyOperations.length - maxCount),
+  const idealStart = rows.indexOf(first?.call ?? 0) - Math.floor(maxCount / 4);
+  const start = first === undefined ? 0 : Math.max(0, Math.min(idealStart, rows.length - maxCount));
+  const contextRows = rows.subarray(start, start + maxCount);
+  const context = Array.from(contextRows, (row) =>
+    clientOperationAt(table, pairs, lowerBound(pairs.callRows, row)),
   );
-  const context = keyOperations.slice(windowStart, windowStart + maxCount);
-  const contextCalls = new Set(context.map(({ call }) => call));
-  return [...context, ...witness.filter(({ call }) => !contextCalls.has(call))].sort(
-    (a, b) => a.call - b.call,
-  );
+  const distantWitness = witness.filter(({ call }) => !contextRows.includes(call));
+  return [...context, ...distantWitness].sort((a, b) => a.call - b.call);
 }

@@ -1,7 +1,8 @@
 import type { Json } from '../../lib/json.ts';
-import { isList } from '../../lib/json.ts';
 import { growBytes, growFloats, growInts } from '../collections.ts';
+import { isPair } from '../json-shapes.ts';
 import type { EventType, ProcessName } from './event.ts';
+import type { Outcome } from './history.ts';
 import { ABSENT, ValueTable } from './value-table.ts';
 
 /** Numeric codes for the `type` column. */
@@ -17,26 +18,25 @@ const INITIAL_ROWS = 16;
 /**
  * The parsed events of a history, stored as typed-array columns with one row per event. The readers in
  * `formats/` fill the table and `judgeEvents` consumes it. Verbs (operation names), keys, processes and
- * values are interned: the columns hold indexes into `verbs`, `keys`, `processes` and `values`.
+ * values are interned: their columns hold indexes, which `verbAt`, `keyAt`, `processAt` and `valueAt`
+ * resolve.
  */
 export class EventTable {
-  readonly values = new ValueTable();
-  // Index 0 of `verbs` and `keys` is reserved for `UNNAMED`.
-  readonly verbs: string[] = [''];
-  readonly keys: (string | undefined)[] = [undefined];
+  readonly valueTable = new ValueTable();
+  // Index 0 of the verb and key names is reserved for `UNNAMED`.
+  readonly verbNames: string[] = [''];
+  readonly keyNames: (string | undefined)[] = [undefined];
   /** Process names. Names may repeat: concurrent operations of one client get separate processes. */
   readonly processes: ProcessName[] = [];
   readonly #verbNumbers = new Map<string | undefined, number>([[undefined, UNNAMED]]);
-  readonly #keyNumbers = new Map<string | undefined, number>([[undefined, UNNAMED]]);
+  readonly #keyNumbers = new Map<string, number>();
   readonly #processNumbers = new Map<ProcessName, number>();
   size = 0;
-  /** The earliest and latest timestamp, set by `freeTimes`. NaN if any event has no timestamp. */
+  /** The earliest and latest timestamp, set by `summarizeTimes`. NaN if any event has no timestamp. */
   timeSpan: readonly [number, number] = [Number.NaN, Number.NaN];
   /** True if the format orders events by timestamp rather than by row. */
   isOrderedByTime = false;
-  /**
-   * True if a `fail` echoes its call's value when refused and has no value after an error, as in Jepsen logs.
-   */
+  /** True if a refused `cas` echoes its value, as in `:fail :cas [1 2]`, unlike one that hit an error. */
   hasValuesInFailures = false;
   /** True if the file ends mid-record. The partial record is dropped. */
   isTruncated = false;
@@ -63,7 +63,10 @@ export class EventTable {
   /** 1-based line numbers in the file. */
   line = new Int32Array(INITIAL_ROWS);
 
-  /** Appends an event. `process` is a number returned by `findOrAddProcess` or `newProcess`. */
+  /**
+   * Appends an event. The fields are separate arguments so that readers need no object per event.
+   * @param process a number returned by `findOrAddProcess` or `addProcess`
+   */
   add(
     type: EventType,
     process: number,
@@ -79,7 +82,7 @@ export class EventTable {
     this.type[row] = eventCode[type];
     this.process[row] = process;
     this.verb[row] = this.#verbNumbers.get(verb) ?? this.#addVerb(verb ?? '');
-    this.key[row] = this.#keyNumbers.get(key) ?? this.findOrAddKey(key ?? '');
+    this.key[row] = key === undefined ? UNNAMED : this.findOrAddKey(key);
     this.setValue(row, value);
     this.time[row] = time;
     this.line[row] = line;
@@ -99,46 +102,55 @@ export class EventTable {
     return difference === 0 ? (this.timeRemainder[a] ?? 0) - (this.timeRemainder[b] ?? 0) : difference;
   }
 
+  verbAt(row: number): string {
+    return this.verbNames[this.verb[row] ?? UNNAMED] ?? '';
+  }
+
+  keyAt(row: number): string | undefined {
+    return this.keyNames[this.key[row] ?? UNNAMED];
+  }
+
+  processAt(row: number): ProcessName {
+    return this.processes[this.process[row] ?? 0] ?? '';
+  }
+
+  /** Returns the outcome that a completion reports: unknown for an `info`, and for a negative row. */
+  outcomeAt(row: number): Outcome {
+    const type = row < 0 ? eventCode.info : this.type[row];
+    if (type === eventCode.ok) return 'ok';
+    return type === eventCode.fail ? 'failed' : 'unknown';
+  }
+
   /** Returns the value of an event, reassembling pairs, or undefined if it has none. */
   valueAt(row: number): Json | undefined {
-    const value = this.values.at(this.value[row] ?? ABSENT);
-    const pairFirst = this.values.at(this.pairFirst[row] ?? ABSENT);
+    const value = this.valueTable.at(this.value[row] ?? ABSENT);
+    const pairFirst = this.valueTable.at(this.pairFirst[row] ?? ABSENT);
     return pairFirst === undefined || value === undefined ? value : [pairFirst, value];
   }
 
-  /**
-   * Sets the value of an event. A pair whose first element is a scalar is split across `pairFirst` and
-   * `value`.
-   */
+  /** Sets the value of an event. A pair that starts with a scalar is split across `pairFirst` and `value`. */
   setValue(row: number, value: Json | undefined): void {
-    let pairFirst: number = ABSENT;
-    let pairSecond = value;
-    if (typeof value === 'object' && value !== null && isList(value) && value.length === 2) {
-      const [firstPart, secondPart] = value;
-      if (firstPart !== undefined && (firstPart === null || typeof firstPart !== 'object')) {
-        pairFirst = this.values.intern(firstPart);
-        pairSecond = secondPart;
-      }
-    }
-    this.pairFirst[row] = pairFirst;
-    if (pairSecond === undefined) this.value[row] = ABSENT;
+    const isSplit = isPair(value) && (value[0] === null || typeof value[0] !== 'object');
+    const rest = isSplit ? value[1] : value;
+    this.pairFirst[row] = isSplit ? this.valueTable.intern(value[0]) : ABSENT;
+    if (rest === undefined) this.value[row] = ABSENT;
     // Transactions can be long and are never compared as a whole, so skip interning.
-    else if (typeof pairSecond === 'object' && this.verbs[this.verb[row] ?? 0] === 'txn')
-      this.value[row] = this.values.addUnindexed(pairSecond);
-    else this.value[row] = this.values.intern(pairSecond);
+    else if (typeof rest === 'object' && this.verbAt(row) === 'txn')
+      this.value[row] = this.valueTable.addUnindexed(rest);
+    else this.value[row] = this.valueTable.intern(rest);
   }
 
-  /** Returns the `values` number of an event's whole value, interning it first if it is a pair. */
+  /** Returns the `ValueTable` number of an event's whole value, interning it first if it is a pair. */
   valueNumberAt(row: number): number {
     if (this.pairFirst[row] === ABSENT) return this.value[row] ?? ABSENT;
-    return this.values.intern(this.valueAt(row) ?? null);
+    return this.valueTable.intern(this.valueAt(row) ?? null);
   }
 
   /** Returns the number of the process with this name, adding the process if it is new. */
   findOrAddProcess(name: ProcessName): number {
     const knownNumber = this.#processNumbers.get(name);
     if (knownNumber !== undefined) return knownNumber;
-    const number = this.newProcess(name);
+    const number = this.addProcess(name);
     this.#processNumbers.set(name, number);
     return number;
   }
@@ -149,20 +161,20 @@ export class EventTable {
   }
 
   /** Adds a process without looking up its name, and returns its number. */
-  newProcess(name: ProcessName): number {
+  addProcess(name: ProcessName): number {
     return this.processes.push(name) - 1;
   }
 
   findOrAddKey(key: string): number {
     const knownNumber = this.#keyNumbers.get(key);
     if (knownNumber !== undefined) return knownNumber;
-    const number = this.keys.push(key) - 1;
+    const number = this.keyNames.push(key) - 1;
     this.#keyNumbers.set(key, number);
     return number;
   }
 
-  /** Releases the timestamp columns, a quarter of the table's memory. Call once the row order is final. */
-  freeTimes(): void {
+  /** Reduces the timestamps, a quarter of the table's memory, to `timeSpan`. Call once the order is final. */
+  summarizeTimes(): void {
     this.timeSpan = measureTimeSpan(this.time.subarray(0, this.size));
     this.time = new Float64Array(0);
     this.timeRemainder = new Float64Array(0);
@@ -190,7 +202,7 @@ export class EventTable {
   }
 
   #addVerb(verb: string): number {
-    const number = this.verbs.push(verb) - 1;
+    const number = this.verbNames.push(verb) - 1;
     this.#verbNumbers.set(verb, number);
     return number;
   }

@@ -1,10 +1,7 @@
 import type { Json } from '../../lib/json.ts';
 import type { Verb } from './verb.ts';
 
-/**
- * `invoke` starts an operation. It ends with `ok` (succeeded), `fail` (had no effect) or `info` (outcome
- * unknown).
- */
+/** `invoke` starts an operation. It ends with `ok`, `fail` (had no effect) or `info` (outcome unknown). */
 export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 
 /** Identifies a client. A process has at most one operation in flight, and stops after an `info`. */
@@ -28,10 +25,7 @@ export interface HistoryEvent {
   readonly sloppy?: true;
 }
 
-/**
- * Serializes an event as one line of JSON, without a newline, in the field order that `fast-line.ts` parses
- * fastest.
- */
+/** Serializes an event as one line of JSON, without a newline, in the format of `fast-line.ts`. */
 export function formatHistoryEvent(event: HistoryEvent): string {
   let line = `{"type":"${event.type}","process":${JSON.stringify(event.process)},"operation":"${event.operation}"`;
   if (event.key !== undefined) line += `,"key":${JSON.stringify(event.key)}`;

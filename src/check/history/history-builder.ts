@@ -4,10 +4,7 @@ import type { History } from './history.ts';
 import { pairEvents } from './pair-events.ts';
 import { toHistory } from './to-history.ts';
 
-/**
- * Builds a `History` from in-memory events, such as those of a simulated run. Errors number the events from
- * 1.
- */
+/** Builds a `History` from in-memory events, such as those of a simulated run. Errors count events from 1. */
 export class HistoryBuilder {
   readonly #events = new EventTable();
 

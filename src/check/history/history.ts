@@ -5,9 +5,7 @@ import type { ValueTable } from './value-table.ts';
 import type { Family, Verb } from './verb.ts';
 import { verbNames } from './verb.ts';
 
-/**
- * `failed`: definitely did not take effect. `unknown`: may take effect at any time after the call, or never.
- */
+/** `failed`: definitely had no effect. `unknown`: may take effect at any time after the call, or never. */
 export type Outcome = 'ok' | 'failed' | 'unknown';
 
 /** Numeric codes for the `outcome` column. */
@@ -32,10 +30,7 @@ export interface History {
   readonly verb: Uint8Array;
   /** Index into `keys`. */
   readonly key: Int32Array;
-  /**
-   * The number in `values` of the value that a `read` or `get` returned or a `cas` expects; otherwise
-   * `ABSENT`.
-   */
+  /** The number in `values` of what a `read` or `get` returned or a `cas` expects; otherwise `ABSENT`. */
   readonly observed: Int32Array;
   /** The number in `values` of the value written or appended; otherwise `ABSENT`. */
   readonly written: Int32Array;
@@ -48,6 +43,21 @@ export interface History {
   readonly keys: readonly (string | undefined)[];
   readonly processes: readonly ProcessName[];
   readonly values: ValueTable;
+}
+
+/** Allocates the columns of a `History` with `size` operations. */
+export function createColumns(size: number) {
+  const createInts = () => new Int32Array(size);
+  return {
+    process: createInts(),
+    verb: new Uint8Array(size),
+    key: createInts(),
+    observed: createInts(),
+    written: createInts(),
+    call: createInts(),
+    return: createInts(),
+    outcome: new Uint8Array(size),
+  };
 }
 
 /** One row of a `History`, decoded into an object for witnesses and reports. */

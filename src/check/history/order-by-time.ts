@@ -3,13 +3,11 @@ import type { EventTable } from './event-table.ts';
 import { eventCode } from './event-table.ts';
 import { createErrorAt } from './pair-events.ts';
 
-/**
- * Returns the first row whose timestamp is earlier than that of a previous row, or undefined if there is
- * none.
- */
-export function findDecreasingTime(table: EventTable): number | undefined {
+/** Returns the first row whose timestamp is earlier than that of a previous row, if there is one. */
+export function findOutOfOrderRow(table: EventTable): number | undefined {
   const { size, time } = table;
   let latestRow = 0;
+  // NaN means that the event has no timestamp.
   while (latestRow < size && Number.isNaN(time[latestRow])) latestRow++;
   for (let row = latestRow + 1; row < size; row++) {
     const difference = table.compareTimes(row, latestRow);
@@ -28,10 +26,10 @@ export function orderByTime(table: EventTable): void {
   const { size, time } = table;
   for (let row = 0; row < size; row++)
     if (Number.isNaN(time[row]))
-      throw createErrorAt(table, row, 'no time; expected one on every line, to sort by');
+      throw createErrorAt(table, row, 'no time; sorting by time needs one on every line');
   const rows = Int32Array.from({ length: size }, (_, row) => row);
   // Skip the sort if the rows are already in order. Equal times keep their line order (`a - b`).
-  if (findDecreasingTime(table) !== undefined) rows.sort((a, b) => table.compareTimes(a, b) || a - b);
+  if (findOutOfOrderRow(table) !== undefined) rows.sort((a, b) => table.compareTimes(a, b) || a - b);
   for (let tieStart = 0; tieStart < size; ) {
     let tieEnd = tieStart + 1;
     while (tieEnd < size && table.compareTimes(rows[tieEnd] ?? 0, rows[tieStart] ?? 0) === 0) tieEnd++;
@@ -43,21 +41,21 @@ export function orderByTime(table: EventTable): void {
 
 /**
  * Sorts rows that share a timestamp so that calls come as early and returns as late as possible, while
- * keeping each process's own order. Rows are assigned to rounds: a process's first row is in round 0 if it is
- * a call and in round 1 if it is a return, and each further row is one round later. A process's trailing
- * return goes last.
+ * keeping each process's own order: `A returns, A calls, B calls` becomes `B calls, A returns, A calls`.
+ * A process's first row is in round 0 if it is a call and in round 1 if it is a return, and each further row
+ * is one round later. A process's trailing return goes last.
  */
 function orderConcurrentEvents({ type, process }: EventTable, rows: Int32Array): void {
   const roundByRow = new Map<number, number>();
   const lastRowByProcess = new Map<number, number>();
   for (const row of rows) {
-    const caller = process[row] ?? 0;
+    const processIndex = process[row] ?? 0;
     const isCall = type[row] === eventCode.invoke;
-    const previousRow = lastRowByProcess.get(caller);
+    const previousRow = lastRowByProcess.get(processIndex);
     const firstRound = isCall ? 0 : 1;
     const round = previousRow === undefined ? firstRound : (roundByRow.get(previousRow) ?? 0) + 1;
     roundByRow.set(row, round);
-    lastRowByProcess.set(caller, row);
+    lastRowByProcess.set(processIndex, row);
   }
   for (const row of lastRowByProcess.values())
     if (type[row] !== eventCode.invoke) roundByRow.set(row, Number.MAX_SAFE_INTEGER);

@@ -2,17 +2,15 @@ import type { EventTable } from './event-table.ts';
 import { eventCode, eventTypes, UNNAMED } from './event-table.ts';
 import { HistoryError } from './history-error.ts';
 
-/** Marks an operation that has no completion event. */
+/** The completion row of an operation that was still in flight when the history ended. */
 export const NO_END = -1;
+const NO_OPERATION = -1;
 
-/**
- * The operations of a history in call order, each as the `EventTable` rows of its call and its completion.
- */
+/** The operations of a history in call order, as the `EventTable` rows of their calls and completions. */
 export interface PairedEvents {
   readonly size: number;
-  readonly call: Int32Array<ArrayBuffer>;
-  /** `NO_END` if the operation was still in flight when the history ended. */
-  readonly end: Int32Array<ArrayBuffer>;
+  readonly callRows: Int32Array<ArrayBuffer>;
+  readonly endRows: Int32Array<ArrayBuffer>;
 }
 
 /**
@@ -23,39 +21,42 @@ export interface PairedEvents {
  */
 export function pairEvents(table: EventTable): PairedEvents {
   const { size, type, process } = table;
-  // `call` and `end` hold rows, and are indexed by operation ID.
-  const call = new Int32Array(countCalls(table));
-  const end = new Int32Array(call.length).fill(NO_END);
-  // For each process, the ID of its operation in flight, or `NO_END`.
-  const openOperations = new Int32Array(table.processes.length).fill(NO_END);
+  const callRows = new Int32Array(countCalls(table));
+  const endRows = new Int32Array(callRows.length).fill(NO_END);
+  const openIdByProcess = new Int32Array(table.processes.length).fill(NO_OPERATION);
   let operationCount = 0;
   for (let row = 0; row < size; row++) {
-    const processNumber = process[row] ?? 0;
-    const id = openOperations[processNumber] ?? NO_END;
+    const processIndex = process[row] ?? 0;
+    const openId = openIdByProcess[processIndex] ?? NO_OPERATION;
     if (type[row] === eventCode.invoke) {
-      if (id !== NO_END)
-        throw createErrorAt(
-          table,
-          row,
-          `${formatProcess(table, row)} has an open operation; expected its ok, fail or info first`,
-        );
-      openOperations[processNumber] = operationCount;
-      call[operationCount++] = row;
-      continue;
+      if (openId !== NO_OPERATION) {
+        const problem = `${formatProcess(table, row)} has an open operation; expected its ok, fail or info first`;
+        throw createErrorAt(table, row, problem);
+      }
+      openIdByProcess[processIndex] = operationCount;
+      callRows[operationCount++] = row;
+    } else if (openId !== NO_OPERATION) {
+      if (type[row] !== eventCode.info) requireSameOperation(table, callRows[openId] ?? 0, row);
+      openIdByProcess[processIndex] = NO_OPERATION;
+      endRows[openId] = row;
+    } else if (type[row] !== eventCode.info) {
+      const problem = `${formatType(table, row)} of ${formatProcess(table, row)} without an open operation; expected an invoke before it`;
+      throw createErrorAt(table, row, problem);
     }
-    const isInfo = type[row] === eventCode.info;
-    if (id === NO_END && isInfo) continue;
-    if (id === NO_END)
-      throw createErrorAt(
-        table,
-        row,
-        `${formatType(table, row)} of ${formatProcess(table, row)} without an open operation; expected an invoke before it`,
-      );
-    if (!isInfo) requireSameOperation(table, call[id] ?? 0, row);
-    openOperations[processNumber] = NO_END;
-    end[id] = row;
   }
-  return { size: operationCount, call, end };
+  return { size: operationCount, callRows, endRows };
+}
+
+/** Calls `visit` for each operation that ended with `ok`. */
+export function forEachSuccess(
+  table: EventTable,
+  { size, callRows, endRows }: PairedEvents,
+  visit: (callRow: number, endRow: number) => void,
+): void {
+  for (let id = 0; id < size; id++) {
+    const endRow = endRows[id] ?? NO_END;
+    if (table.outcomeAt(endRow) === 'ok') visit(callRows[id] ?? 0, endRow);
+  }
 }
 
 function countCalls({ size, type }: EventTable): number {
@@ -65,28 +66,24 @@ function countCalls({ size, type }: EventTable): number {
 }
 
 /** Throws if a completion names a different verb or key than its call. It may omit either. */
-function requireSameOperation(table: EventTable, call: number, end: number): void {
-  const { verb, key, verbs, keys } = table;
-  if (verb[end] !== verb[call] && verb[end] !== UNNAMED)
-    throw createErrorAt(
-      table,
-      end,
-      `${formatType(table, end)} of ${verbs[verb[end] ?? 0]}; expected ${verbs[verb[call] ?? 0]}, the open operation of its process`,
-    );
-  if (key[end] !== key[call] && key[end] !== UNNAMED)
-    throw createErrorAt(
-      table,
-      end,
-      `${formatType(table, end)} for key ${JSON.stringify(keys[key[end] ?? 0])}; expected ${JSON.stringify(keys[key[call] ?? 0])}, the key of the open operation`,
-    );
+function requireSameOperation(table: EventTable, callRow: number, endRow: number): void {
+  const { verb, key } = table;
+  if (verb[endRow] !== verb[callRow] && verb[endRow] !== UNNAMED) {
+    const problem = `${formatType(table, endRow)} of ${table.verbAt(endRow)}; expected ${table.verbAt(callRow)}, the open operation of its process`;
+    throw createErrorAt(table, endRow, problem);
+  }
+  if (key[endRow] !== key[callRow] && key[endRow] !== UNNAMED) {
+    const problem = `${formatType(table, endRow)} for key ${JSON.stringify(table.keyAt(endRow))}; expected ${JSON.stringify(table.keyAt(callRow))}, the key of the open operation`;
+    throw createErrorAt(table, endRow, problem);
+  }
 }
 
 function formatType({ type }: EventTable, row: number): string {
   return eventTypes[type[row] ?? 0] ?? '';
 }
 
-function formatProcess({ process, processes }: EventTable, row: number): string {
-  return `process ${JSON.stringify(processes[process[row] ?? 0])}`;
+function formatProcess(table: EventTable, row: number): string {
+  return `process ${JSON.stringify(table.processAt(row))}`;
 }
 
 /** Creates a `HistoryError` for the file line of the given row. */

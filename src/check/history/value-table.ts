@@ -8,13 +8,9 @@ export const ABSENT = 0;
 /** Non-negative integers below this limit are looked up in an array, which grows to at most 16 MiB. */
 const SMALL_INTEGER_LIMIT = 1 << 22;
 
-/**
- * Interns JSON values: gives each distinct value a small number, so that checkers can compare and index
- * integers.
- */
+/** Interns JSON values: gives each distinct value a small number, so that checkers can work on integers. */
 export class ValueTable {
-  // Three indexes from value to number: small integers, other scalars, and arrays and objects by canonical
-  // JSON.
+  // Three indexes from value to number: small integers, other scalars, and the rest by canonical JSON.
   #integers = new Int32Array(16);
   readonly #scalars = new Map<Json, number>();
   readonly #composites = new Map<string, number>();

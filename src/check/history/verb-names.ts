@@ -25,10 +25,7 @@ const registerSynonyms = new Map<string, Verb>([
   ['remove', 'delete'],
 ]);
 
-/**
- * Synonyms for lock, counter and set operations. Maelstrom's `broadcast` is modeled as adding to a shared
- * set.
- */
+/** Synonyms for lock, counter and set operations. Maelstrom's `broadcast` adds to a shared set. */
 const objectSynonyms = new Map([
   ['lock', 'acquire'],
   ['trylock', 'acquire'],
@@ -52,11 +49,11 @@ const storeSynonyms = new Map<string, Verb>([
 ]);
 
 /**
- * Replaces synonyms in `table.verbs` with their canonical names, in place. If any verb is specific to a
+ * Replaces synonyms in `table.verbNames` with their canonical names, in place. If any verb is specific to a
  * key-value store, `read`, `write` and `set` are mapped to `get` and `put` as well.
  */
-export function normalizeVerbs({ verbs }: EventTable, isQueue = false): void {
-  const normalized = verbs.map((verb) => {
+export function normalizeVerbs(table: EventTable, isQueue = false): void {
+  const normalized = table.verbNames.map((verb) => {
     const lowerCase = verb.toLowerCase();
     return (
       parseVerb(lowerCase) ??
@@ -68,13 +65,10 @@ export function normalizeVerbs({ verbs }: EventTable, isQueue = false): void {
   });
   const isStore = normalized.some((verb) => ['get', 'put', 'create', 'update', 'delete'].includes(verb));
   for (const [index, verb] of normalized.entries())
-    verbs[index] = (isStore ? storeSynonyms.get(verb.toLowerCase()) : undefined) ?? verb;
+    table.verbNames[index] = (isStore ? storeSynonyms.get(verb.toLowerCase()) : undefined) ?? verb;
 }
 
-/**
- * Returns the family (register or store) that all verbs share, or undefined if there is none. `cas` fits
- * either.
- */
+/** Returns the family (register or store) that all verbs share, if there is one. `cas` fits either. */
 export function commonFamily(verbs: readonly string[]): Family | undefined {
   const families = new Set(verbs.filter((name) => name !== 'cas').map(parseFamily));
   // Only `cas` was called.

@@ -7,10 +7,7 @@ export type Verb = 'read' | 'write' | 'cas' | 'get' | 'put' | 'append' | 'delete
 /** The type of object that a history operates on. */
 export type Family = 'register' | 'store';
 
-/**
- * Numeric codes for `History.verb`. The order matters: the checkers compare against `cas` and `put` with `<=`
- * and `>`.
- */
+/** Numeric codes for `History.verb`. The order matters to `getFamily` and `dependsOnUnnamedValue`. */
 export const verbCode = {
   read: 0,
   write: 1,
@@ -43,6 +40,16 @@ export const verbNames: readonly Verb[] = [
   'cas',
 ];
 
+/** Returns true if `verb` names a read of a register or of a store. */
+export function isReadVerb(verb: string | undefined): boolean {
+  return verb === 'read' || verb === 'get';
+}
+
+/** True for append, delete, create, update and `MISMATCH`: they depend on a value that they do not name. */
+export function dependsOnUnnamedValue(code: number): boolean {
+  return code > verbCode.put;
+}
+
 /** Returns true if the operation observes the state without changing it. */
 export function isReadOnly(code: number): boolean {
   return code === verbCode.read || code === verbCode.get || code === MISMATCH;
@@ -58,10 +65,7 @@ export function isBlindWrite(code: number): boolean {
   return code === verbCode.write || code === verbCode.put;
 }
 
-/**
- * Returns true if the operation overwrites the state. Unlike a blind write, it may require that the key
- * exists.
- */
+/** Returns true if the operation overwrites the state. Unlike a blind write, it may need the key to exist. */
 export function replacesState(code: number): boolean {
   return isBlindWrite(code) || code === verbCode.update || code === verbCode.delete;
 }

@@ -6,22 +6,22 @@ import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson } from '../../lib/json.ts';
 import type { History, Operation } from '../history/history.ts';
-import { operationAt, outcomeCode } from '../history/history.ts';
+import { outcomeCode } from '../history/history.ts';
 import type { PartitionedHistory } from '../history/partition.ts';
-import { groupHistory, idsOfKey, partitionByKey, rowsOfKey } from '../history/partition.ts';
+import { idsOfKey, partitionByKey, partitionHistory, rowsOfKey } from '../history/partition.ts';
 import { isReadOnly, verbCode } from '../history/verb.ts';
-import { createRegister, findInitialValue, getStartingValue } from '../specification/register.ts';
+import { createRegister } from '../specification/register.ts';
 import type { CreateSpecification, Specification } from '../specification/specification.ts';
 import { createStoreKey } from '../specification/store-key.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
-import { broken, createHistoryWitness, holds, undecided } from '../verdict.ts';
-import type { Budget, SearchResult } from './round-robin.ts';
+import { broken, createHistoryWitness } from '../verdict.ts';
+import type { Budget } from './round-robin.ts';
 import { defaultBudget, searchRoundRobin } from './round-robin.ts';
 import { findLongestOrder, shrink } from './shrink.ts';
 import type { SubHistory } from './sub-history.ts';
 import { createSubHistory, truncateAt } from './sub-history.ts';
-import { removeUnreadWrites } from './unread-writes.ts';
-import type { ZoneViolation } from './zones.ts';
+import { removeUnreadOpenWrites } from './unread-writes.ts';
+import type { RegisterViolation } from './zones.ts';
 import { ZoneChecker } from './zones.ts';
 
 export interface LinearizableOptions {
@@ -39,21 +39,21 @@ export function checkLinearizable(
   history: History,
   options: LinearizableOptions = {},
 ): Verdict<HistoryWitness> {
-  const initial = getStartingValue(history, options.initial ?? null);
-  const initialNumber = findInitialValue(history, initial);
-  const createSpecification = history.family === 'store' ? createStoreKey : createRegister(initial);
-  const partitioned = groupHistory(history);
-  const zones = new ZoneChecker(partitioned, initialNumber);
-  const keysToSearch: number[] = [];
+  const { initial = null, budget = defaultBudget } = options;
+  const partitioned = partitionHistory(history);
+  const zones = new ZoneChecker(partitioned, initial);
+  const keyIndexesToSearch: number[] = [];
   for (let keyIndex = 0; keyIndex < history.keys.length; keyIndex++) {
     const result = zones.check(keyIndex);
-    if (result === 'unsupported') keysToSearch.push(keyIndex);
+    if (result === 'unsupported') keyIndexesToSearch.push(keyIndex);
     else if (result !== 'holds')
-      return broken(
-        createZoneWitness(history, result, zones.contradiction, createRegister(initial)(history)),
-      );
+      return broken(explainViolation(history, result, createRegister(initial)(history)));
   }
-  return searchKeys(partitioned, keysToSearch, createSpecification, options.budget ?? defaultBudget);
+  return searchKeys(partitioned, keyIndexesToSearch, chooseSpecification(history, initial), budget);
+}
+
+function chooseSpecification({ family }: History, initial: Json): CreateSpecification {
+  return family === 'store' ? createStoreKey : createRegister(initial);
 }
 
 /** Checks each key against an arbitrary specification, using only the search. */
@@ -62,92 +62,77 @@ export function searchLinearizable(
   createSpecification: CreateSpecification,
   budget: Budget,
 ): Verdict<HistoryWitness> {
-  const allKeys = history.keys.map((_, key) => key);
-  return searchKeys(groupHistory(history), allKeys, createSpecification, budget);
+  return searchKeys(partitionHistory(history), [...history.keys.keys()], createSpecification, budget);
 }
 
 function searchKeys(
   { history, partition, grouped }: PartitionedHistory,
-  keys: readonly number[],
+  keyIndexes: readonly number[],
   createSpecification: CreateSpecification,
   budget: Budget,
 ): Verdict<HistoryWitness> {
-  const parts = keys.map((key) => removeUnreadWrites(createSubHistory(grouped, rowsOfKey(partition, key))));
-  const result = searchRoundRobin(parts, createSpecification(grouped), budget);
-  if (result.kind !== 'broken') return result.kind === 'holds' ? holds : undecided(result.reason);
-  // Rebuild the failing part on `history`, because a witness must use its IDs rather than rows of `grouped`.
-  const ids = idsOfKey(partition, must(keys[result.part], 'broken key'));
-  const part = removeUnreadWrites(createSubHistory(history, ids));
-  return broken(createSearchWitness(history, part, result, createSpecification(history)));
+  const subHistories = keyIndexes.map((keyIndex) =>
+    removeUnreadOpenWrites(createSubHistory(grouped, rowsOfKey(partition, keyIndex))),
+  );
+  const result = searchRoundRobin(subHistories, createSpecification(grouped), budget);
+  if (result.kind !== 'broken') return result;
+  // Rebuild the failing key on `history`, because a witness must use its IDs rather than rows of `grouped`.
+  const ids = idsOfKey(partition, must(keyIndexes[result.partIndex], 'broken key'));
+  const subHistory = removeUnreadOpenWrites(createSubHistory(history, ids));
+  const specification = createSpecification(history);
+  const witness = createSearchWitness(subHistory, result.blockingEvent, specification);
+  return broken({ ...witness, longest: findLongestOrder(subHistory, specification) });
 }
 
-type BrokenSearch = Extract<SearchResult, { kind: 'broken' }>;
-
-/** Step budget for shrinking a witness. */
+/** Budget for shrinking a witness, in operations examined. */
 const SHRINK_BUDGET = 1_000_000;
 
-/** Shrinks a key that the search rejected to a witness, and names the anomaly. */
+/** Shrinks a key that the search rejected at `blockingEvent` to a witness, and names the anomaly. */
 function createSearchWitness(
-  history: History,
-  part: SubHistory,
-  result: BrokenSearch,
+  subHistory: SubHistory,
+  blockingEvent: number,
   specification: Specification,
 ): HistoryWitness {
-  const shrunk = shrink(truncateAt(part, result.furthest), specification, SHRINK_BUDGET);
-  const longest = Array.from(findLongestOrder(part, specification), (id) => operationAt(history, id));
+  const { history, ids } = subHistory;
+  const shrunk = shrink(truncateAt(subHistory, blockingEvent), specification, SHRINK_BUDGET);
   const [firstId = 0] = shrunk.ids;
   // A lone read is a witness only if its value was written too late or never.
   if (shrunk.ids.length === 1 && isReadOnly(history.verb[firstId] ?? 0)) {
-    const source = part.ids.find((id) => history.written[id] === history.observed[firstId]);
-    const hasAppend = part.ids.some((id) => history.verb[id] === verbCode.append);
-    if (source !== undefined)
-      return { ...createZoneWitness(history, 'early', [firstId, source], specification), longest };
+    const writeId = ids.find((id) => history.written[id] === history.observed[firstId]);
+    if (writeId !== undefined)
+      return explainViolation(history, { kind: 'read-before-write', ids: [firstId, writeId] }, specification);
     // With appends, a value can be legal although no single operation wrote it.
-    if (!hasAppend) return { ...createZoneWitness(history, 'fabricated', [firstId], specification), longest };
+    if (!ids.some((id) => history.verb[id] === verbCode.append))
+      return explainViolation(history, { kind: 'never-written', ids: [firstId] }, specification);
   }
-  const witness = createHistoryWitness(
-    history,
-    'no order of these operations explains their results',
-    shrunk.ids,
-  );
-  return { ...witness, anomaly: nameAnomaly(witness.operations), longest };
+  const why = 'no order of these operations explains their results';
+  const witness = createHistoryWitness(history, why, shrunk.ids);
+  return { ...witness, anomaly: nameAnomaly(witness.operations) };
 }
 
-/** The conventional name of each violation. */
-const zoneAnomalies: Readonly<Record<ZoneViolation, string>> = {
-  fabricated: 'unexpected value',
-  early: 'read from the future',
-  torn: 'not linearizable',
-  stale: 'stale read',
+/** For each kind of violation: its conventional name, and a one-sentence explanation. */
+const DESCRIPTIONS: Readonly<Record<RegisterViolation['kind'], readonly [anomaly: string, why: string]>> = {
+  'never-written': ['unexpected value', 'a read returned a value that no write stored'],
+  'read-before-write': ['read from the future', 'a read returned before the write of its value was called'],
+  'overlapping-values': ['not linearizable', 'the register would have had to hold two values at once'],
+  'overwritten-value': ['stale read', 'a value was read after another write had replaced it'],
 };
 
-/** A one-sentence explanation of each violation. */
-const zoneReasons: Readonly<Record<ZoneViolation, string>> = {
-  fabricated: 'a read returned a value that no write stored',
-  early: 'a read returned before the write of its value was called',
-  torn: 'each of two values was there before the other came and after it had gone',
-  stale: 'a value was there, another one came in its place, and the first was there again',
-};
-
-function createZoneWitness(
+function explainViolation(
   history: History,
-  violation: ZoneViolation,
-  operations: readonly number[],
+  violation: RegisterViolation,
   specification: Specification,
 ): HistoryWitness {
-  const subHistory = createSubHistory(history, Int32Array.from(operations));
-  const ids = shrink(subHistory, specification, SHRINK_BUDGET).ids;
-  const failedWrite = violation === 'fabricated' ? findFailedWrite(history, ids[0] ?? 0) : undefined;
-  if (failedWrite === undefined)
-    return {
-      ...createHistoryWitness(history, zoneReasons[violation], ids),
-      anomaly: zoneAnomalies[violation],
-    };
+  const subHistory = createSubHistory(history, Int32Array.from(violation.ids));
+  const { ids } = shrink(subHistory, specification, SHRINK_BUDGET);
+  const failedWrite = violation.kind === 'never-written' ? findFailedWrite(history, ids[0] ?? 0) : undefined;
+  if (failedWrite === undefined) {
+    const [anomaly, why] = DESCRIPTIONS[violation.kind];
+    return { ...createHistoryWitness(history, why, ids), anomaly };
+  }
+  const why = 'a read returned the value of a write that failed';
   const operationIds = [failedWrite, ...ids].sort((a, b) => a - b);
-  return {
-    ...createHistoryWitness(history, 'a read returned the value of a write that failed', operationIds),
-    anomaly: 'aborted read',
-  };
+  return { ...createHistoryWitness(history, why, operationIds), anomaly: 'aborted read' };
 }
 
 /** Returns the ID of a failed write of the value that `read` returned, if there is one. */
@@ -160,10 +145,7 @@ function findFailedWrite(history: History, read: number): number | undefined {
   return undefined;
 }
 
-/**
- * Returns `stale read` if the last operation read a value that had definitely been overwritten, and a generic
- * name otherwise.
- */
+/** Returns `stale read` if the last operation read a definitely overwritten value, else a generic name. */
 function nameAnomaly(operations: readonly Operation[]): string {
   const lastOperation = operations.at(-1);
   if (lastOperation === undefined || (lastOperation.verb !== 'read' && lastOperation.verb !== 'get'))
@@ -187,25 +169,14 @@ function returnPosition({ return: end = Number.POSITIVE_INFINITY }: Operation): 
   return end;
 }
 
-/**
- * Fills in `witness.longest` with a short search, if it is missing. Witnesses from the `ZoneChecker` lack it.
- */
-export function addLongestOrder(
-  history: History,
-  witness: HistoryWitness,
-  initial: Json = null,
-): HistoryWitness {
+/** Fills in `witness.longest` with a short search. Witnesses from the `ZoneChecker` lack it. */
+export function addLongestOrder(history: History, witness: HistoryWitness, initial: Json): HistoryWitness {
   const [firstOperation] = witness.operations;
   if (witness.longest !== undefined || firstOperation === undefined) return witness;
-  const specification =
-    history.family === 'store' ? createStoreKey(history) : createRegister(initial)(history);
-  const key = must(history.key[firstOperation.id], 'key of an operation');
-  const subHistory = createSubHistory(history, idsOfKey(partitionByKey(history), key));
+  const keyIndex = must(history.key[firstOperation.id], 'key of an operation');
+  const subHistory = createSubHistory(history, idsOfKey(partitionByKey(history), keyIndex));
   return {
     ...witness,
-    longest: Array.from(
-      findLongestOrder(subHistory, specification),
-      (id): Operation => operationAt(history, id),
-    ),
+    longest: findLongestOrder(subHistory, chooseSpecification(history, initial)(history)),
   };
 }

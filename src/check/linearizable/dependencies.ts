@@ -1,3 +1,4 @@
+import { getOrAddNumber } from '../collections.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { isReadOnly, MISMATCH, verbCode } from '../history/verb.ts';
 import type { SubHistory } from './sub-history.ts';
@@ -16,12 +17,15 @@ export interface Dependencies {
 }
 
 /** Returns the names of the conditions that operation `id` requires or provides. */
-export type ListConditions = (id: number) => readonly string[];
+type ListConditions = (id: number) => readonly string[];
+
+/** Returns the number of a named condition on the key of operation `id`. Keys share no numbers. */
+type GetConditionNumber = (id: number, condition: string) => number;
 
 /** Computes the dependencies among operations on registers or store keys. */
-export function findDependencies(subHistory: SubHistory): Dependencies {
+export function findRegisterDependencies(subHistory: SubHistory): Dependencies {
   const getConditionNumber = createConditionNumbers(subHistory);
-  const dependencies = collectDependencies(
+  const dependencies = buildDependencies(
     subHistory,
     (id) => listRequired(subHistory, id),
     (id) => listProvided(subHistory, id),
@@ -33,53 +37,32 @@ export function findDependencies(subHistory: SubHistory): Dependencies {
 }
 
 /** Builds `Dependencies` for any model from callbacks that name each operation's conditions. */
-export function collectDependencies(
+export function buildDependencies(
   subHistory: SubHistory,
-  listRequired: ListConditions,
-  listProvided: ListConditions,
-  getConditionNumber: GetConditionNumber = createConditionNumbers(subHistory),
+  required: ListConditions,
+  provided: ListConditions,
+  getConditionNumber = createConditionNumbers(subHistory),
 ): Dependencies & { readonly provides: ReadonlyMap<number, number[]> } {
-  const requires = new Map<number, readonly number[]>();
-  const provides = new Map<number, number[]>();
-  for (const id of subHistory.ids) {
-    requires.set(
-      id,
-      listRequired(id).map((condition) => getConditionNumber(id, condition)),
-    );
-    provides.set(
-      id,
-      listProvided(id).map((condition) => getConditionNumber(id, condition)),
-    );
-  }
-  return { requires, provides };
+  const numberConditions = (list: ListConditions) =>
+    new Map(Array.from(subHistory.ids, (id) => [id, list(id).map((name) => getConditionNumber(id, name))]));
+  return { requires: numberConditions(required), provides: numberConditions(provided) };
 }
 
-/**
- * Returns a function that interns condition names. The same name gets different numbers on different keys.
- */
-function createConditionNumbers(subHistory: SubHistory): GetConditionNumber {
+function createConditionNumbers({ history }: SubHistory): GetConditionNumber {
   const numbers = new Map<string, number>();
-  return (id, condition) => {
-    const keyCondition = `${subHistory.history.key[id]} ${condition}`;
-    const knownNumber = numbers.get(keyCondition);
-    if (knownNumber !== undefined) return knownNumber;
-    numbers.set(keyCondition, numbers.size);
-    return numbers.size - 1;
-  };
+  return (id, condition) => getOrAddNumber(numbers, `${history.key[id]} ${condition}`);
 }
 
-/**
- * A condition is a value number (the key holds that value), `absent`, `present`, or `text` (an append is
- * legal).
- */
+// The conditions of a key are `absent`, `present`, `holds <value number>`, and `appendable`: the key holds a
+// string or is missing.
 function listRequired(subHistory: SubHistory, id: number): readonly string[] {
   const { verb, observed } = subHistory.history;
   switch (verb[id]) {
     case verbCode.read:
     case verbCode.get:
-      return observed[id] === ABSENT ? ['absent'] : [`${observed[id]}`];
+      return observed[id] === ABSENT ? ['absent'] : [`holds ${observed[id]}`];
     case verbCode.cas:
-      return [`${observed[id]}`];
+      return [`holds ${observed[id]}`];
     case MISMATCH:
       return [formatMismatchCondition(id)];
     case verbCode.create:
@@ -88,7 +71,7 @@ function listRequired(subHistory: SubHistory, id: number): readonly string[] {
     case verbCode.delete:
       return ['present'];
     case verbCode.append:
-      return ['text'];
+      return ['appendable'];
     default:
       return [];
   }
@@ -96,19 +79,21 @@ function listRequired(subHistory: SubHistory, id: number): readonly string[] {
 
 function listProvided(subHistory: SubHistory, id: number): readonly string[] {
   const { verb, written, values } = subHistory.history;
-  const textConditions = typeof values.at(written[id] ?? ABSENT) === 'string' ? ['text'] : [];
+  const ifString = typeof values.at(written[id] ?? ABSENT) === 'string' ? ['appendable'] : [];
   switch (verb[id]) {
     case verbCode.write:
     case verbCode.cas:
     case verbCode.update:
-      return [`${written[id]}`, ...textConditions];
+      return [`holds ${written[id]}`, ...ifString];
     case verbCode.put:
     case verbCode.create:
-      return written[id] === ABSENT ? ['absent', 'text'] : [`${written[id]}`, 'present', ...textConditions];
+      return written[id] === ABSENT
+        ? ['absent', 'appendable']
+        : [`holds ${written[id]}`, 'present', ...ifString];
     case verbCode.append:
       return ['present'];
     case verbCode.delete:
-      return ['absent', 'text'];
+      return ['absent', 'appendable'];
     default:
       return [];
   }
@@ -134,7 +119,7 @@ function addAppendDependencies(
   const knownConditions = new Set<number>();
   for (const reader of readers) {
     const text = values.at(observed[reader] ?? ABSENT);
-    const condition = getConditionNumber(reader, `${observed[reader]}`);
+    const condition = getConditionNumber(reader, `holds ${observed[reader]}`);
     if (typeof text !== 'string' || knownConditions.has(condition)) continue;
     knownConditions.add(condition);
     for (const id of subHistory.ids) {
@@ -148,9 +133,6 @@ function addAppendDependencies(
     }
   }
 }
-
-/** Returns the number of a named condition on the key of operation `id`. */
-export type GetConditionNumber = (id: number, condition: string) => number;
 
 /** Names the condition of a refused compare-and-set (`MISMATCH`): the key did not hold the expected value. */
 function formatMismatchCondition(id: number): string {
@@ -179,14 +161,14 @@ function addMismatchDependencies(
     const callTime = call[mismatch] ?? 0;
     const returnTime = history.return[mismatch] ?? 0;
     const condition = getConditionNumber(mismatch, formatMismatchCondition(mismatch));
-    // A write that returned before this call time had been overwritten when the compare-and-set was called.
-    // An append overwrites nothing.
-    let latestCall = -1;
+    // The latest call among the writes that had returned when the compare-and-set was called. Any write that
+    // returned before that call is overwritten. An append overwrites nothing.
+    let overwrittenBefore = -1;
     for (const write of writes)
       if (write.returnTime < callTime && verb[write.id] !== verbCode.append)
-        latestCall = Math.max(latestCall, write.callTime);
+        overwrittenBefore = Math.max(overwrittenBefore, write.callTime);
     for (const write of writes)
-      if (write.callTime < returnTime && write.returnTime >= latestCall)
+      if (write.callTime < returnTime && write.returnTime >= overwrittenBefore)
         provides.get(write.id)?.push(condition);
   }
 }

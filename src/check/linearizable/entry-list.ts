@@ -4,89 +4,76 @@ import type { SubHistory } from './sub-history.ts';
 
 /**
  * The calls and returns that the `Search` has yet to linearize, in time order. A circular doubly linked list
- * that can remove and restore an operation in O(1) (Knuth's dancing links). With n operations, entry i is the
- * call of operation i, entry n + i is its return, and entry 2n is the sentinel. An operation that never
- * returned has no return entry.
+ * that can remove and restore an operation in O(1) (Knuth's dancing links). A position is an operation's
+ * index in the sub-history. With n operations, entry p is the call of the operation at position p, entry n +
+ * p is its return, if it has one, and entry 2n is the sentinel.
  */
 export class EntryList {
   /** By entry: the entry that follows it. Public so that the search's inner loop can read it directly. */
   readonly next: Int32Array;
   readonly #previous: Int32Array;
-  readonly #size: number;
+  readonly #operationCount: number;
+  /** The entry that marks both ends of the list. */
+  readonly sentinel: number;
   /** By position: 1 if the operation never returned. */
   readonly #isOpen: Uint8Array;
 
-  constructor(subHistory: SubHistory) {
-    const { history, ids, returns } = subHistory;
-    const { call: callTimes } = history;
+  constructor({ history, ids, returns }: SubHistory) {
     const operationCount = ids.length;
-    const next = new Int32Array(2 * operationCount + 1);
-    const previous = new Int32Array(2 * operationCount + 1);
-    const isOpen = new Uint8Array(operationCount);
-    const byReturn = new Int32Array(operationCount);
-    const returnCount = sortPositions(returns, operationCount, byReturn);
-    let lastEntry = 2 * operationCount;
+    this.#operationCount = operationCount;
+    this.sentinel = 2 * operationCount;
+    this.next = new Int32Array(this.sentinel + 1);
+    this.#previous = new Int32Array(this.sentinel + 1);
+    this.#isOpen = new Uint8Array(operationCount);
+    const positionsByReturn = new Int32Array(operationCount);
+    const returnCount = sortPositions(returns, operationCount, positionsByReturn);
+    // Merge the calls, which are already sorted, with the sorted returns.
+    let lastEntry = this.sentinel;
     let returnIndex = 0;
-    // Merge the calls, which are already sorted, with the sorted returns. The last iteration links the
-    // sentinel.
-    for (let i = 0; i <= operationCount; i++) {
-      const callTime = i < operationCount ? (callTimes[ids[i] ?? 0] ?? 0) : NO_RETURN;
-      for (
-        ;
-        returnIndex < returnCount && (returns[byReturn[returnIndex] ?? 0] ?? NO_RETURN) < callTime;
-        returnIndex++
-      ) {
-        const entry = operationCount + (byReturn[returnIndex] ?? 0);
-        next[lastEntry] = entry;
-        previous[entry] = lastEntry;
-        lastEntry = entry;
+    for (let position = 0; position < operationCount; position++) {
+      const callTime = history.call[ids[position] ?? 0] ?? 0;
+      for (; returnIndex < returnCount; returnIndex++) {
+        const returningPosition = positionsByReturn[returnIndex] ?? 0;
+        if ((returns[returningPosition] ?? NO_RETURN) >= callTime) break;
+        lastEntry = this.#link(lastEntry, operationCount + returningPosition);
       }
-      const entry = i < operationCount ? i : 2 * operationCount;
-      if (i < operationCount && returns[i] === NO_RETURN) isOpen[i] = 1;
-      next[lastEntry] = entry;
-      previous[entry] = lastEntry;
-      lastEntry = entry;
+      lastEntry = this.#link(lastEntry, position);
+      if (returns[position] === NO_RETURN) this.#isOpen[position] = 1;
     }
-    this.#size = operationCount;
-    this.next = next;
-    this.#previous = previous;
-    this.#isOpen = isOpen;
+    for (; returnIndex < returnCount; returnIndex++)
+      lastEntry = this.#link(lastEntry, operationCount + (positionsByReturn[returnIndex] ?? 0));
+    this.#link(lastEntry, this.sentinel);
   }
 
-  /** The first entry, or `end` if the list is empty. */
+  /** The first entry, or `sentinel` if the list is empty. */
   get first(): number {
-    return this.next[this.end] ?? 0;
-  }
-
-  /** The sentinel entry. */
-  get end(): number {
-    return 2 * this.#size;
+    return this.next[this.sentinel] ?? 0;
   }
 
   /** Unlinks the call and return of the operation at `position`. Returns the entry that followed its call. */
   remove(position: number): number {
     this.#unlink(position);
-    if (this.#isOpen[position] === 0) this.#unlink(this.#size + position);
-    return this.after(position);
-  }
-
-  /** Returns the entry after a removed operation's call, skipping that operation's own return. */
-  after(position: number): number {
+    if (this.#isOpen[position] === 0) this.#unlink(this.#operationCount + position);
+    // An unlinked entry keeps its links. Skip the operation's own return.
     const next = this.next[position] ?? 0;
-    return next === this.#size + position ? (this.next[next] ?? 0) : next;
+    return next === this.#operationCount + position ? (this.next[next] ?? 0) : next;
   }
 
   /** Reverts the most recent `remove`, which must have been for the same position. */
   restore(position: number): void {
-    if (this.#isOpen[position] === 0) this.#relink(this.#size + position);
+    if (this.#isOpen[position] === 0) this.#relink(this.#operationCount + position);
     this.#relink(position);
   }
 
-  #unlink(entry: number): void {
-    const next = this.next[entry] ?? 0;
-    const previous = this.#previous[entry] ?? 0;
+  /** Makes `next` follow `previous`, and returns `next`. */
+  #link(previous: number, next: number): number {
     this.next[previous] = next;
     this.#previous[next] = previous;
+    return next;
+  }
+
+  #unlink(entry: number): void {
+    this.#link(this.#previous[entry] ?? 0, this.next[entry] ?? 0);
   }
 
   /** An unlinked entry still points to its former neighbors, so it can put itself back. */

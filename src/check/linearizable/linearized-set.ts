@@ -58,9 +58,7 @@ export class LinearizedSet {
     return this.#words.length;
   }
 
-  /**
-   * Serializes the set into `target` at `start`, as `[low, high, ...words]`. Returns the next free offset.
-   */
+  /** Serializes the set into `target` at `start`, as `[low, high, ...words]`. Returns the end offset. */
   write(target: Int32Array, start: number): number {
     const words = this.#words;
     target[start] = this.#low;
@@ -78,9 +76,8 @@ export class LinearizedSet {
     let position = start + 2;
     for (let word = this.#low; word < this.#high; word++)
       if (serialized[position++] !== words[word]) return false;
-    for (let word = this.#requiredWords; word < words.length; word++) {
+    for (let word = this.#requiredWords; word < words.length; word++)
       if (serialized[position++] !== words[word]) return false;
-    }
     return true;
   }
 }

@@ -31,10 +31,7 @@ export function sortPositions(times: Int32Array, count: number, target: Int32Arr
   return sortedCount;
 }
 
-/**
- * The fallback. Packs each entry as `time * count + index`, so that the native numeric sort needs no
- * comparator.
- */
+/** The fallback. Packs each entry as `time * count + index`, so that the native sort needs no comparator. */
 function sortAll(times: Int32Array, count: number, target: Int32Array): number {
   const packed = new Float64Array(count);
   let sortedCount = 0;

@@ -4,10 +4,7 @@ import type { Specification } from '../specification/specification.ts';
 import { Search } from './search.ts';
 import type { SubHistory } from './sub-history.ts';
 
-/**
- * Limits for one check, shared by all keys. Counts steps rather than time, so that verdicts are
- * deterministic.
- */
+/** Limits for one check, shared by all keys. Counts steps, not time, so that verdicts are deterministic. */
 export interface Budget {
   readonly steps: number;
   /** Cache memory in 32-bit words. */
@@ -22,10 +19,10 @@ export type SearchResult =
   | { readonly kind: 'holds' }
   | {
       readonly kind: 'broken';
-      /** Index of the part that is not linearizable. */
-      readonly part: number;
-      /** Index of the latest event that blocked the search. See `Search.furthest`. */
-      readonly furthest: number;
+      /** The part that is not linearizable. */
+      readonly partIndex: number;
+      /** See `Search.blockingEvent`. */
+      readonly blockingEvent: number;
     }
   | { readonly kind: 'undecided'; readonly reason: string };
 
@@ -34,7 +31,7 @@ const FIRST_TURN_STEPS = 4096;
 const MAX_TURN_STEPS = 1 << 20;
 
 interface RunningSearch {
-  readonly part: number;
+  readonly partIndex: number;
   readonly search: Search;
 }
 
@@ -48,7 +45,11 @@ export function searchRoundRobin(
   budget: Budget,
 ): SearchResult {
   // A plain number is the index of a part whose search has not started. Starting lazily saves memory.
-  let pendingParts: readonly (RunningSearch | number)[] = parts.map((_, part) => part);
+  let pendingParts: readonly (RunningSearch | number)[] = [...parts.keys()];
+  const start = (partIndex: number): RunningSearch => ({
+    partIndex,
+    search: new Search(must(parts[partIndex], 'part'), specification, { maxWords: budget.words }),
+  });
   let remainingSteps = budget.steps;
   let undecidedReason = '';
   for (
@@ -61,34 +62,20 @@ export function searchRoundRobin(
     for (const pendingPart of pendingParts) {
       if (remainingSteps <= 0)
         return { kind: 'undecided', reason: `not decided within ${budget.steps} steps` };
-      const running =
-        typeof pendingPart === 'number'
-          ? startSearch(parts, pendingPart, specification, budget)
-          : pendingPart;
+      const running = typeof pendingPart === 'number' ? start(pendingPart) : pendingPart;
+      const { search, partIndex } = running;
       const turnSteps = Math.min(remainingSteps, stepsPerTurn);
-      const state = running.search.run(turnSteps);
-      const { search, part } = running;
-      if (state === 'broken') return { kind: state, part, furthest: search.furthest };
-      if (state === 'holds') continue;
+      const status = search.run(turnSteps);
+      if (status === 'broken') return { kind: status, partIndex, blockingEvent: search.blockingEvent };
+      if (status === 'holds') continue;
       // Only unfinished turns are charged to the budget.
       remainingSteps -= turnSteps;
-      usedWords += search.words;
-      // A search that exceeds the memory limit is dropped. The others go on, since they may still find a
-      // violation.
-      if (state === 'running' && usedWords <= budget.words) unfinished.push(running);
+      usedWords += search.cacheWords;
+      // A search that exceeds the memory limit is dropped. The others may still find a violation.
+      if (status === 'running' && usedWords <= budget.words) unfinished.push(running);
       else undecidedReason = `not decided within ${budget.words} words of memory`;
     }
     pendingParts = unfinished;
   }
   return undecidedReason === '' ? { kind: 'holds' } : { kind: 'undecided', reason: undecidedReason };
-}
-
-function startSearch(
-  parts: readonly SubHistory[],
-  part: number,
-  specification: Specification,
-  budget: Budget,
-): RunningSearch {
-  const subHistory = must(parts[part], 'part of a history');
-  return { part, search: new Search(subHistory, specification, { maxWords: budget.words }) };
 }

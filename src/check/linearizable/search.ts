@@ -9,18 +9,15 @@ import { findUnreadWrites } from './unread-writes.ts';
 import { ValueSupply } from './value-supply.ts';
 import { VisitedPairs } from './visited-pairs.ts';
 
-/**
- * The status of a search. `holds`: linearizable. `broken`: not linearizable. `full`: gave up at the memory
- * limit.
- */
-export type SearchState = 'running' | 'holds' | 'broken' | 'full';
+/** `holds`: linearizable. `broken`: not linearizable. `full`: gave up at the memory limit. */
+export type SearchStatus = 'running' | 'holds' | 'broken' | 'full';
 
 export interface SearchLimits {
   /** Maximum cache size in 32-bit words. */
   readonly maxWords: number;
   /**
    * Whether to prune an order as soon as it makes a later operation impossible. Turn this off to make
-   * `longest` as long as possible. Defaults to true.
+   * `longestOrder` as long as possible. Defaults to true.
    */
   readonly looksAhead?: boolean;
 }
@@ -44,37 +41,34 @@ const NONE = -1;
  *
  * The search walks the list of remaining calls and returns in time order. At a call, it "takes" the operation
  * (appends it to the linearization) if the specification allows it. On reaching the return of an operation
- * that it has not taken, it backtracks. A "position" is an index into the sub-history, and an "open"
- * operation is one that never returned. These rules prune the search:
+ * that it has not taken, it backtracks. A "position" is an index into the sub-history. An "open" operation
+ * never returned. A "blind" write is legal in any state and overwrites it. These rules prune the search:
  *
- * - A read that is legal now is taken greedily and is not a choice point, since reads do not change the
- *   state.
+ * - A read that is legal now is taken greedily and is not a choice point, as it does not change the state.
  * - An open write is never directly followed by a blind write, since it could simply be omitted.
  * - Writes that are never read are taken together, as one choice, just before the next overwrite.
- * - Choices that make a later operation impossible are skipped: see `ValueSupply` and
- *   `Specification.unreadableState`.
+ * - Choices that make a later operation impossible are skipped: those that lose a needed value
+ *   (`ValueSupply`), or lead to a state in which no read can succeed (`Specification.unreadableState`).
  * - Identical open operations are taken in call order.
  */
 export class Search {
   readonly #subHistory: SubHistory;
+  readonly #operationCount: number;
   readonly #specification: Specification;
   readonly #maxWords: number;
   readonly #valueSupply: ValueSupply | undefined;
   readonly #looksAhead: boolean;
-  readonly #list: EntryList;
+  readonly #entries: EntryList;
   readonly #linearized: LinearizedSet;
   readonly #visited: VisitedPairs;
   readonly #flags: Uint8Array;
   /** By position: the operation's bit index in `#linearized`. */
-  readonly #bit: Int32Array;
+  readonly #bitIndexes: Int32Array;
   /** One state that stands for the result of any unread write. `NONE` if there are no unread writes. */
   #stateAfterUnread = NONE;
   /** The first unread write that can be taken now, or `NONE`. It must precede every other blind write. */
   #nextUnreadWrite = NONE;
-  /**
-   * By position: for an open operation, the previous identical open operation, or `NONE`. Undefined if no
-   * operation is open.
-   */
+  /** By position: the previous identical open operation, or `NONE`. Undefined if no operation is open. */
   readonly #previousIdenticalOpen: Int32Array | undefined;
   /** The current linearization: positions of the taken operations. */
   readonly #stack: Int32Array;
@@ -85,12 +79,12 @@ export class Search {
   #longestDepth = 0;
   /** Length of the common prefix of `#longestStack` and `#stack`, which need not be copied again. */
   #sharedDepth = 0;
-  #furthest = NONE;
+  #blockingEvent = NONE;
   #depth = 0;
   #state: number;
   /** Number of required operations not yet taken. */
   #remainingRequired = 0;
-  /** The `#list` entry to examine next. */
+  /** The `#entries` entry to examine next. */
   #entry: number;
   /** The current phase: true while taking operations greedily, false while trying choices. */
   #isGreedyPhase = true;
@@ -98,6 +92,7 @@ export class Search {
   constructor(subHistory: SubHistory, specification: Specification, limits: SearchLimits) {
     const operationCount = subHistory.ids.length;
     this.#subHistory = subHistory;
+    this.#operationCount = operationCount;
     this.#specification = specification;
     this.#maxWords = limits.maxWords;
     this.#looksAhead = limits.looksAhead !== false;
@@ -107,32 +102,32 @@ export class Search {
         : undefined;
     // The argument is only a size hint: about one pair for every two operations.
     this.#visited = new VisitedPairs(operationCount >>> 1);
-    this.#list = new EntryList(subHistory);
+    this.#entries = new EntryList(subHistory);
     this.#flags = new Uint8Array(operationCount);
-    this.#bit = new Int32Array(operationCount);
+    this.#bitIndexes = new Int32Array(operationCount);
     this.#stack = new Int32Array(operationCount);
     this.#stateStack = new Int32Array(operationCount);
     this.#linearized = this.#classifyOperations();
     this.#previousIdenticalOpen =
       this.#remainingRequired < operationCount ? findIdenticalOpenOperations(subHistory) : undefined;
     this.#state = specification.initial;
-    this.#entry = this.#list.first;
+    this.#entry = this.#entries.first;
   }
 
   /** Runs for at most `steps` more steps. Any result other than `running` is final. */
-  run(steps: number): SearchState {
+  run(steps: number): SearchStatus {
     if (this.#remainingRequired === 0) return 'holds';
-    if (this.#depth === 0 && this.#hasValueWithoutSource()) return 'broken';
+    if (this.#depth === 0 && this.#recordBlock(this.#valueSupply?.findValueWithoutSource() ?? NONE))
+      return 'broken';
     for (let step = 0; step < steps; step++) {
-      const position = this.#entry;
-      // Entries past the operation count are returns, so there are no more calls to try.
-      if (position >= this.#stack.length) {
+      const entry = this.#entry;
+      // The entry of a call equals its position. Higher entries are returns: there are no more calls to try.
+      if (entry >= this.#operationCount) {
         if (this.#isGreedyPhase) this.#startChoices();
-        else if (!this.#backtrack(position)) return 'broken';
+        else if (!this.#backtrack(entry)) return 'broken';
       } else if (this.#isGreedyPhase) {
-        if (!this.#takeGreedily(position)) continue;
-        if (this.#remainingRequired === 0) return 'holds';
-      } else if (this.#tryChoice(position)) {
+        if (this.#takeGreedily(entry) && this.#remainingRequired === 0) return 'holds';
+      } else if (this.#tryChoice(entry)) {
         if (this.#remainingRequired === 0) return 'holds';
         if (this.#visited.words > this.#maxWords) return 'full';
       }
@@ -141,32 +136,42 @@ export class Search {
   }
 
   /** The operation IDs of the longest partial linearization found so far. */
-  get longest(): Int32Array {
+  get longestOrder(): Int32Array {
     this.#saveLongest();
-    return this.#longestStack
-      .slice(0, this.#longestDepth)
-      .map((position) => this.#subHistory.ids[position] ?? 0);
+    return this.#longestStack.slice(0, this.#longestDepth).map((position) => this.#idAt(position));
   }
 
   /**
    * The index of the latest event that blocked the search. If the result is `broken`, the history truncated
    * at this event is already non-linearizable.
    */
-  get furthest(): number {
-    return this.#furthest;
+  get blockingEvent(): number {
+    return this.#blockingEvent;
   }
 
   /** Cache size in 32-bit words. */
-  get words(): number {
+  get cacheWords(): number {
     return this.#visited.words;
   }
 
-  /** Fills in `#flags` and `#bit` for every operation, and returns an empty set of the right size. */
+  #idAt(position: number): number {
+    return this.#subHistory.ids[position] ?? 0;
+  }
+
+  #verbAt(position: number): number {
+    return this.#subHistory.history.verb[this.#idAt(position)] ?? 0;
+  }
+
+  #flagsAt(position: number): number {
+    return this.#flags[position] ?? 0;
+  }
+
+  /** Fills in `#flags` and `#bitIndexes` for every operation, and returns an empty set of the right size. */
   #classifyOperations(): LinearizedSet {
     const { history, ids, returns } = this.#subHistory;
     const { verb, written } = history;
     const flags = this.#flags;
-    const bits = this.#bit;
+    const bits = this.#bitIndexes;
     let requiredCount = 0;
     for (let i = 0; i < returns.length; i++) if (returns[i] !== NO_RETURN) requiredCount++;
     const linearized = new LinearizedSet(requiredCount, ids.length - requiredCount);
@@ -201,131 +206,108 @@ export class Search {
    * follows another unread write. Returns whether it was taken.
    */
   #takeGreedily(position: number): boolean {
-    const flags = this.#flags[position] ?? 0;
+    const flags = this.#flagsAt(position);
     const isSafe =
       (flags & READ_ONLY) !== 0
-        ? this.#specification.step(this.#state, this.#subHistory.ids[position] ?? 0) !== IMPOSSIBLE
+        ? this.#specification.step(this.#state, this.#idAt(position)) !== IMPOSSIBLE
         : (flags & UNREAD) !== 0 && (this.#flagsOfLast() & UNREAD) !== 0;
     if (isSafe) {
-      this.#linearized.add(this.#bit[position] ?? 0);
+      this.#linearized.add(this.#bitIndexes[position] ?? 0);
       this.#entry = this.#push(position, this.#state);
       return true;
     }
-    this.#entry = this.#list.next[position] ?? 0;
+    this.#entry = this.#entries.next[position] ?? 0;
     return false;
   }
 
   /** Returns the flags of the most recently taken operation, or 0 if there is none. */
   #flagsOfLast(): number {
-    return this.#depth === 0 ? 0 : (this.#flags[this.#stack[this.#depth - 1] ?? 0] ?? 0);
+    return this.#depth === 0 ? 0 : this.#flagsAt(this.#stack[this.#depth - 1] ?? 0);
   }
 
   /** Ends the greedy phase and rewinds the list to try the operations that change the state. */
   #startChoices(): void {
     this.#isGreedyPhase = false;
-    this.#entry = this.#list.first;
+    this.#entry = this.#entries.first;
     this.#nextUnreadWrite = this.#findUnreadWrite();
   }
 
-  /**
-   * Returns the first unread write that can be taken now, or `NONE`. After an unread write, the greedy phase
-   * has taken them all.
-   */
+  /** Returns the first unread write that can be taken, or `NONE`. After one, all are taken greedily. */
   #findUnreadWrite(): number {
     if (this.#stateAfterUnread === NONE || (this.#flagsOfLast() & UNREAD) !== 0) return NONE;
-    const operationCount = this.#stack.length;
     for (
-      let entry = this.#list.first;
-      entry < operationCount;
-      entry = this.#list.next[entry] ?? operationCount
-    ) {
-      if (((this.#flags[entry] ?? 0) & UNREAD) !== 0) return entry;
-    }
+      let entry = this.#entries.first;
+      entry < this.#operationCount;
+      entry = this.#entries.next[entry] ?? 0
+    )
+      if ((this.#flagsAt(entry) & UNREAD) !== 0) return entry;
     return NONE;
   }
 
   /** Takes the operation if it is legal and leads to an unvisited state. Returns whether it was taken. */
   #tryChoice(position: number): boolean {
     const nextState = this.#mayTake(position) ? this.#stateAfter(position) : IMPOSSIBLE;
-    if (nextState !== IMPOSSIBLE && !this.#preventsLaterOperation(position, nextState)) {
-      const bit = this.#bit[position] ?? 0;
-      // The cache key includes DROPPABLE (as 0 or 1), because that flag restricts which operation may come
-      // next.
-      const isDroppable = ((this.#flags[position] ?? 0) & DROPPABLE) >>> 1;
+    if (nextState !== IMPOSSIBLE && !this.#recordBlock(this.#findBlockedEvent(position, nextState))) {
+      const bit = this.#bitIndexes[position] ?? 0;
+      // The cache tells apart states reached by a droppable write, because that restricts the next step.
+      const cachedState = nextState * 2 + ((this.#flagsAt(position) & DROPPABLE) === 0 ? 0 : 1);
       this.#linearized.add(bit);
-      if (this.#visited.add(this.#linearized, nextState * 2 + isDroppable)) {
+      if (this.#visited.add(this.#linearized, cachedState)) {
         this.#push(position, nextState);
         this.#isGreedyPhase = true;
-        this.#entry = this.#list.first;
+        this.#entry = this.#entries.first;
         return true;
       }
       this.#linearized.delete(bit);
     }
-    this.#entry = this.#list.next[position] ?? 0;
+    this.#entry = this.#entries.next[position] ?? 0;
     return false;
   }
 
   #stateAfter(position: number): number {
-    if (((this.#flags[position] ?? 0) & UNREAD) !== 0) return this.#stateAfterUnread;
-    return this.#specification.step(this.#state, this.#subHistory.ids[position] ?? 0);
+    if ((this.#flagsAt(position) & UNREAD) !== 0) return this.#stateAfterUnread;
+    return this.#specification.step(this.#state, this.#idAt(position));
   }
 
-  /**
-   * Applies the ordering rules from the class comment. Returns false if the operation is not worth trying
-   * now.
-   */
+  /** Applies the ordering rules from the class comment: is the operation worth trying now? */
   #mayTake(position: number): boolean {
-    const flags = this.#flags[position] ?? 0;
     // Reads are taken in the greedy phase only.
-    if ((flags & READ_ONLY) !== 0) return false;
+    if ((this.#flagsAt(position) & READ_ONLY) !== 0) return false;
     const identical = this.#previousIdenticalOpen?.[position] ?? NONE;
-    if (identical !== NONE && !this.#linearized.has(this.#bit[identical] ?? 0)) return false;
+    if (identical !== NONE && !this.#linearized.has(this.#bitIndexes[identical] ?? 0)) return false;
     if (this.#nextUnreadWrite === NONE && (this.#flagsOfLast() & DROPPABLE) === 0) return true;
-    // An unread write is waiting, or the last operation was an open write. Either way, no other blind write
-    // may come next.
-    return (
-      position === this.#nextUnreadWrite ||
-      !isBlindWrite(this.#subHistory.history.verb[this.#subHistory.ids[position] ?? 0] ?? 0)
-    );
+    // An unread write is waiting, or the last operation was an open write: no other blind write may follow.
+    return position === this.#nextUnreadWrite || !isBlindWrite(this.#verbAt(position));
   }
 
-  /** Returns true if some observed value is never written, which rules out every order. */
-  #hasValueWithoutSource(): boolean {
-    const eventPosition = this.#valueSupply?.findValueWithoutSource() ?? NONE;
-    if (eventPosition > this.#furthest) this.#furthest = eventPosition;
-    return eventPosition !== NONE;
+  /** Records that the event with this index blocks the search. Returns false if it is `NONE`. */
+  #recordBlock(eventIndex: number): boolean {
+    if (eventIndex > this.#blockingEvent) this.#blockingEvent = eventIndex;
+    return eventIndex !== NONE;
   }
 
-  /** Returns true if taking the operation would make a later operation impossible. */
-  #preventsLaterOperation(position: number, nextState: number): boolean {
-    const eventPosition = this.#valueSupply?.findLostValue(position) ?? NONE;
-    if (eventPosition > this.#furthest) this.#furthest = eventPosition;
-    return (
-      eventPosition !== NONE ||
-      (this.#looksAhead &&
-        nextState === this.#specification.unreadableState &&
-        !this.#canLeaveUnreadableState())
-    );
+  /** Returns the index of an event that taking the operation would make impossible, or `NONE`. */
+  #findBlockedEvent(position: number, nextState: number): number {
+    const eventIndex = this.#valueSupply?.findLostValue(position) ?? NONE;
+    if (eventIndex !== NONE || !this.#looksAhead) return eventIndex;
+    return nextState === this.#specification.unreadableState ? this.#findReadBeforeOverwrite() : NONE;
   }
 
-  /**
-   * Returns false if a read must return before any operation that could replace the unreadable state is
-   * called.
-   */
-  #canLeaveUnreadableState(): boolean {
-    const operationCount = this.#stack.length;
-    let entry = this.#list.first;
-    for (; entry < this.#list.end; entry = this.#list.next[entry] ?? 0) {
-      // The return of the operation at position p is entry `operationCount + p`.
-      const position = entry < operationCount ? entry : entry - operationCount;
-      const verb = this.#subHistory.history.verb[this.#subHistory.ids[position] ?? 0] ?? 0;
-      if (entry < operationCount && replacesState(verb)) return true;
+  /** Returns the return time of a read that ends before any overwrite is called, or `NONE`. */
+  #findReadBeforeOverwrite(): number {
+    for (
+      let entry = this.#entries.first;
+      entry !== this.#entries.sentinel;
+      entry = this.#entries.next[entry] ?? 0
+    ) {
+      const isCall = entry < this.#operationCount;
+      const position = isCall ? entry : entry - this.#operationCount;
+      const verb = this.#verbAt(position);
+      if (isCall && replacesState(verb)) break;
       // A refused compare-and-set is read-only too, but it is legal in the unreadable state.
-      if (entry < operationCount || !isReadOnly(verb) || verb === MISMATCH) continue;
-      this.#furthest = Math.max(this.#furthest, this.#subHistory.returns[position] ?? NONE);
-      return false;
+      if (!isCall && isReadOnly(verb) && verb !== MISMATCH) return this.#subHistory.returns[position] ?? NONE;
     }
-    return true;
+    return NONE;
   }
 
   /** Takes the operation and moves to `state`. Returns the list entry after its call. */
@@ -335,27 +317,26 @@ export class Search {
     this.#depth++;
     this.#valueSupply?.take(position);
     this.#state = state;
-    if ((this.#flags[position] ?? 0) & REQUIRED) this.#remainingRequired--;
-    return this.#list.remove(position);
+    if (this.#flagsAt(position) & REQUIRED) this.#remainingRequired--;
+    return this.#entries.remove(position);
   }
 
   /** Undoes the last choice and the greedy steps after it. Returns false if no choice is left to undo. */
   #backtrack(entry: number): boolean {
-    const blockingReturn = this.#subHistory.returns[entry - this.#stack.length] ?? NONE;
-    if (blockingReturn > this.#furthest) this.#furthest = blockingReturn;
+    this.#recordBlock(this.#subHistory.returns[entry - this.#operationCount] ?? NONE);
     this.#saveLongest();
     while (this.#depth > 0) {
       const position = this.#stack[--this.#depth] ?? 0;
-      const flags = this.#flags[position] ?? 0;
+      const flags = this.#flagsAt(position);
       this.#state = this.#stateStack[this.#depth] ?? 0;
-      this.#linearized.delete(this.#bit[position] ?? 0);
+      this.#linearized.delete(this.#bitIndexes[position] ?? 0);
       this.#valueSupply?.undo(position);
-      this.#list.restore(position);
+      this.#entries.restore(position);
       if (flags & REQUIRED) this.#remainingRequired++;
       if (this.#depth < this.#sharedDepth) this.#sharedDepth = this.#depth;
       // Greedy steps are not choice points, so keep unwinding.
       if (flags & READ_ONLY || (flags & UNREAD && this.#flagsOfLast() & UNREAD)) continue;
-      this.#entry = this.#list.next[position] ?? 0;
+      this.#entry = this.#entries.next[position] ?? 0;
       this.#nextUnreadWrite = this.#findUnreadWrite();
       return true;
     }
@@ -364,7 +345,7 @@ export class Search {
 
   #saveLongest(): void {
     if (this.#depth <= this.#longestDepth) return;
-    if (this.#longestStack.length === 0) this.#longestStack = new Int32Array(this.#stack.length);
+    if (this.#longestStack.length === 0) this.#longestStack = new Int32Array(this.#operationCount);
     this.#longestStack.set(this.#stack.subarray(this.#sharedDepth, this.#depth), this.#sharedDepth);
     this.#longestDepth = this.#depth;
     this.#sharedDepth = this.#depth;

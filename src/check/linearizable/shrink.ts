@@ -1,7 +1,9 @@
 import { must } from '../../lib/assert.ts';
+import type { Operation } from '../history/history.ts';
+import { operationAt } from '../history/history.ts';
 import type { Specification } from '../specification/specification.ts';
 import type { Dependencies } from './dependencies.ts';
-import { findDependencies } from './dependencies.ts';
+import { findRegisterDependencies } from './dependencies.ts';
 import { Search } from './search.ts';
 import type { SubHistory } from './sub-history.ts';
 import { selectOperations, truncateAt } from './sub-history.ts';
@@ -19,28 +21,28 @@ const TRIAL_COST = 64;
  * of operations, from half of them down to one, and keeps each removal after which the rest is still not
  * linearizable. Unless the budget runs out, no single operation can be removed from the result.
  * @param subHistory must be known to be non-linearizable
- * @param steps the budget; each trial costs its number of operations plus `TRIAL_COST`
+ * @param budget in operations examined; each trial costs its number of operations plus `TRIAL_COST`
  */
 export function shrink(
   subHistory: SubHistory,
   specification: Specification,
-  steps: number,
-  dependencies: Dependencies = findDependencies(subHistory),
+  budget: number,
+  dependencies: Dependencies = findRegisterDependencies(subHistory),
 ): SubHistory {
   let current = subHistory;
-  let remainingSteps = steps;
+  let remainingBudget = budget;
   for (let chunkSize = Math.max(1, subHistory.ids.length >>> 1); ; ) {
     const previousLength = current.ids.length;
-    for (let start = 0; start < current.ids.length && remainingSteps > 0; ) {
+    for (let start = 0; start < current.ids.length && remainingBudget > 0; ) {
       const trial = removeOperations(current, dependencies, start, start + chunkSize);
-      remainingSteps -= trial.ids.length + TRIAL_COST;
+      remainingBudget -= trial.ids.length + TRIAL_COST;
       const failingPart = findFailingPart(trial, specification);
       // After a successful removal, `start` already points to the next chunk.
       if (failingPart === undefined) start += chunkSize;
       else current = failingPart;
     }
     // Stop after a pass over single operations that removed nothing.
-    if (remainingSteps <= 0 || (chunkSize === 1 && current.ids.length === previousLength)) return current;
+    if (remainingBudget <= 0 || (chunkSize === 1 && current.ids.length === previousLength)) return current;
     chunkSize = Math.max(1, Math.min(chunkSize >>> 1, current.ids.length >>> 1));
   }
 }
@@ -50,10 +52,10 @@ function findFailingPart(trial: SubHistory, specification: Specification): SubHi
   if (trial.ids.length === 0) return undefined;
   const search = new Search(trial, specification, { maxWords: MAX_WORDS });
   const result = search.run(STEPS_PER_OPERATION * trial.ids.length + BASE_STEPS);
-  return result === 'broken' ? truncateAt(trial, search.furthest) : undefined;
+  return result === 'broken' ? truncateAt(trial, search.blockingEvent) : undefined;
 }
 
-/** Removes the operations at positions [from, to) and, transitively, all operations that depend on them. */
+/** Removes the positions [from, to) and, transitively, all operations that require what they provide. */
 function removeOperations(
   subHistory: SubHistory,
   dependencies: Dependencies,
@@ -73,21 +75,17 @@ function removeOperations(
   for (let previousSize = -1; previousSize !== missingConditions.size; ) {
     previousSize = missingConditions.size;
     for (let i = 0; i < ids.length; i++) {
-      if (
-        isRemoved[i] === 0 &&
-        dependencies.requires.get(ids[i] ?? -1)?.some((condition) => missingConditions.has(condition))
-      )
-        remove(i);
+      const required = isRemoved[i] === 0 ? dependencies.requires.get(ids[i] ?? -1) : undefined;
+      if (required?.some((condition) => missingConditions.has(condition))) remove(i);
     }
   }
   return selectOperations(subHistory, (i) => isRemoved[i] === 0);
 }
 
-/**
- * Returns the operation IDs of the longest legal order that a short search finds, for display with a witness.
- */
-export function findLongestOrder(subHistory: SubHistory, specification: Specification): Int32Array {
+/** Returns the longest legal order that a short search finds, to show next to a shrunk witness. */
+export function findLongestOrder(subHistory: SubHistory, specification: Specification): readonly Operation[] {
+  // Looking ahead would abandon an order while it can still be extended.
   const search = new Search(subHistory, specification, { maxWords: MAX_WORDS, looksAhead: false });
   search.run(STEPS_PER_OPERATION * subHistory.ids.length + BASE_STEPS);
-  return search.longest;
+  return Array.from(search.longestOrder, (id) => operationAt(subHistory.history, id));
 }

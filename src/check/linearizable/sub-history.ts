@@ -36,17 +36,13 @@ export function createSubHistory(history: History, ids: Int32Array): SubHistory 
  */
 export function truncateAt(subHistory: SubHistory, lastEvent: number): SubHistory {
   const { history, ids, returns } = subHistory;
-  return selectOperations(
-    {
-      history,
-      ids,
-      returns: returns.map((returnTime) => (returnTime <= lastEvent ? returnTime : NO_RETURN)),
-    },
-    (position, returnTime) =>
-      (history.call[ids[position] ?? 0] ?? 0) <= lastEvent &&
-      // A read that loses its result constrains nothing.
-      !(returnTime === NO_RETURN && isReadOnly(history.verb[ids[position] ?? 0] ?? 0)),
-  );
+  const knownReturns = returns.map((returnTime) => (returnTime <= lastEvent ? returnTime : NO_RETURN));
+  return selectOperations({ history, ids, returns: knownReturns }, (position, returnTime) => {
+    const id = ids[position] ?? 0;
+    // A read that loses its result constrains nothing.
+    if (returnTime === NO_RETURN && isReadOnly(history.verb[id] ?? 0)) return false;
+    return (history.call[id] ?? 0) <= lastEvent;
+  });
 }
 
 /** Returns the operations for which `keep(position, returnTime)` is true. */

@@ -1,6 +1,6 @@
 import { NO_RETURN } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
-import { isReadOnly, MISMATCH, verbCode } from '../history/verb.ts';
+import { dependsOnUnnamedValue, isReadOnly, MISMATCH, verbCode } from '../history/verb.ts';
 import { Numbering } from './numbering.ts';
 import type { SubHistory } from './sub-history.ts';
 
@@ -12,32 +12,30 @@ const NONE = -1;
  * need to observe it and those that can still write it. Overwriting a value that is still needed and can
  * never be written again is a dead end. Valid only if `Specification.stateIsValue`.
  *
- * Values are renumbered densely, and a "position" is an index into the sub-history.
+ * Values are renumbered densely, a "position" is an index into the sub-history, and times are event indexes.
  */
 export class ValueSupply {
   /** By position: the value that the operation writes, or `NONE`. */
-  readonly #stores: Int32Array;
+  readonly #writtenValues: Int32Array;
   /** By position: the value that a completed operation must observe, or `NONE`. */
-  readonly #requires: Int32Array;
+  readonly #requiredValues: Int32Array;
   /** By value: how many remaining operations must observe it. */
-  readonly #requiredCounts: Int32Array;
+  readonly #readerCounts: Int32Array;
   /** By value: how many remaining operations write it. */
-  readonly #storingCounts: Int32Array;
+  readonly #writerCounts: Int32Array;
   /** By value: the latest return time of an operation that must observe it. */
   readonly #lastRequiredUntil: Int32Array;
   /** By value: 1 if any operation observes it, even an operation with an unknown outcome. */
-  readonly #observed: Uint8Array;
+  readonly #isObserved: Uint8Array;
   /** True if any operation depends on whether the key exists. */
-  readonly #checksPresence: boolean;
+  readonly #dependsOnExistence: boolean;
   /** Undo stack: the current value before each `take`. */
   readonly #stack: Int32Array;
   #depth = 0;
   /** The value that the key holds at this point of the search. */
   #currentValue: number;
 
-  /**
-   * Returns undefined if the sub-history has appends, which produce values that no single operation writes.
-   */
+  /** Returns undefined if there are appends, which produce values that no single operation writes. */
   static create(subHistory: SubHistory, initial: number): ValueSupply | undefined {
     const { verb } = subHistory.history;
     // Each operation mentions one value, or two for `cas` and `create`. The initial value adds one more.
@@ -50,109 +48,100 @@ export class ValueSupply {
     return new ValueSupply(subHistory, initial, maxValueCount);
   }
 
-  /** @param valueLimit an upper bound on the number of distinct values */
   private constructor(subHistory: SubHistory, initial: number, maxValueCount: number) {
     const operationCount = subHistory.ids.length;
     const { verb: verbs, observed, written } = subHistory.history;
     const numbers = new Numbering(maxValueCount);
     this.#currentValue = numbers.findOrAdd(initial);
-    this.#stores = new Int32Array(operationCount).fill(NONE);
-    this.#requires = new Int32Array(operationCount).fill(NONE);
-    this.#requiredCounts = new Int32Array(maxValueCount);
-    this.#storingCounts = new Int32Array(maxValueCount);
+    this.#writtenValues = new Int32Array(operationCount).fill(NONE);
+    this.#requiredValues = new Int32Array(operationCount).fill(NONE);
+    this.#readerCounts = new Int32Array(maxValueCount);
+    this.#writerCounts = new Int32Array(maxValueCount);
     this.#lastRequiredUntil = new Int32Array(maxValueCount).fill(NONE);
-    this.#observed = new Uint8Array(maxValueCount);
+    this.#isObserved = new Uint8Array(maxValueCount);
     this.#stack = new Int32Array(operationCount);
-    let checksPresence = false;
+    let dependsOnExistence = false;
     for (let i = 0; i < operationCount; i++) {
       const id = subHistory.ids[i] ?? 0;
       const verb = verbs[id] ?? 0;
       const returnTime = subHistory.returns[i] ?? NO_RETURN;
-      // The verbs after `put` are delete, create, update and `MISMATCH`.
-      if (verb > verbCode.put) checksPresence = true;
+      if (dependsOnUnnamedValue(verb)) dependsOnExistence = true;
+      // A refused `cas` neither writes nor requires a particular value.
       if (verb === MISMATCH) continue;
-      // Every operation that is not a read writes a value. Reads and `cas` need one, and `create` needs
-      // `ABSENT`.
-      if (!isReadOnly(verb)) this.#addStored(i, numbers.findOrAdd(written[id] ?? ABSENT));
-      if (!isReadOnly(verb) && verb !== verbCode.cas && verb !== verbCode.create) continue;
-      const required = numbers.findOrAdd(verb === verbCode.create ? ABSENT : (observed[id] ?? ABSENT));
-      this.#observed[required] = 1;
-      if (returnTime !== NO_RETURN) this.#addRequired(i, required, returnTime);
+      if (!isReadOnly(verb)) this.#addWriter(i, numbers.findOrAdd(written[id] ?? ABSENT));
+      const requiresValue = isReadOnly(verb) || verb === verbCode.cas || verb === verbCode.create;
+      if (!requiresValue) continue;
+      const requiredValue = numbers.findOrAdd(verb === verbCode.create ? ABSENT : (observed[id] ?? ABSENT));
+      this.#isObserved[requiredValue] = 1;
+      if (returnTime !== NO_RETURN) this.#addReader(i, requiredValue, returnTime);
     }
-    this.#checksPresence = checksPresence;
+    this.#dependsOnExistence = dependsOnExistence;
   }
 
   /** Returns true if the operation writes a value that nothing observes. Equivalent to `findUnreadWrites`. */
   isUnreadWrite(position: number): boolean {
-    const stored = this.#stores[position] ?? NONE;
+    const writtenValue = this.#writtenValues[position] ?? NONE;
     return (
-      !this.#checksPresence &&
-      stored !== NONE &&
-      this.#requires[position] === NONE &&
-      this.#observed[stored] === 0
+      !this.#dependsOnExistence &&
+      writtenValue !== NONE &&
+      this.#requiredValues[position] === NONE &&
+      this.#isObserved[writtenValue] === 0
     );
   }
 
-  #addStored(position: number, value: number): void {
-    this.#stores[position] = value;
-    this.#storingCounts[value] = (this.#storingCounts[value] ?? 0) + 1;
+  #addWriter(position: number, value: number): void {
+    this.#writtenValues[position] = value;
+    this.#writerCounts[value] = (this.#writerCounts[value] ?? 0) + 1;
   }
 
-  #addRequired(position: number, value: number, returnTime: number): void {
-    this.#requires[position] = value;
-    this.#requiredCounts[value] = (this.#requiredCounts[value] ?? 0) + 1;
+  #addReader(position: number, value: number, returnTime: number): void {
+    this.#requiredValues[position] = value;
+    this.#readerCounts[value] = (this.#readerCounts[value] ?? 0) + 1;
     if (returnTime > (this.#lastRequiredUntil[value] ?? NONE)) this.#lastRequiredUntil[value] = returnTime;
   }
 
-  /**
-   * Looks for a value that must be observed but is neither current nor written by any operation.
-   * @returns the event index by which the contradiction is certain, or `NONE`
-   */
+  /** Returns the time by which a required value that nothing writes must have been observed, or `NONE`. */
   findValueWithoutSource(): number {
-    for (let value = 0; value < this.#requiredCounts.length; value++) {
-      if (
-        value === this.#currentValue ||
-        (this.#requiredCounts[value] ?? 0) === 0 ||
-        (this.#storingCounts[value] ?? 0) > 0
-      )
-        continue;
-      return this.#lastRequiredUntil[value] ?? NONE;
+    for (let value = 0; value < this.#readerCounts.length; value++) {
+      const hasSource = value === this.#currentValue || (this.#writerCounts[value] ?? 0) > 0;
+      if (!hasSource && (this.#readerCounts[value] ?? 0) > 0) return this.#lastRequiredUntil[value] ?? NONE;
     }
     return NONE;
   }
 
   /**
-   * Checks whether taking this operation would overwrite a value that is still needed and never written
-   * again.
-   * @returns the event index by which the contradiction is certain, or `NONE` if the operation is safe to
-   * take
+   * If taking this operation would overwrite a value that is still required and never written again, returns
+   * the time by which that value must have been observed. Otherwise returns `NONE`.
    */
   findLostValue(position: number): number {
     const currentValue = this.#currentValue;
     // The value is safe if this operation or a remaining one writes it again.
-    if (this.#stores[position] === currentValue || (this.#storingCounts[currentValue] ?? 0) > 0) return NONE;
+    if (this.#writtenValues[position] === currentValue || (this.#writerCounts[currentValue] ?? 0) > 0)
+      return NONE;
     const remaining =
-      (this.#requiredCounts[currentValue] ?? 0) - (this.#requires[position] === currentValue ? 1 : 0);
+      (this.#readerCounts[currentValue] ?? 0) - (this.#requiredValues[position] === currentValue ? 1 : 0);
     return remaining > 0 ? (this.#lastRequiredUntil[currentValue] ?? NONE) : NONE;
   }
 
   /** Updates the counts when the search linearizes the operation. */
   take(position: number): void {
-    const stored = this.#stores[position] ?? NONE;
-    const required = this.#requires[position] ?? NONE;
+    const writtenValue = this.#writtenValues[position] ?? NONE;
+    const requiredValue = this.#requiredValues[position] ?? NONE;
     this.#stack[this.#depth++] = this.#currentValue;
-    if (required !== NONE) this.#requiredCounts[required] = (this.#requiredCounts[required] ?? 0) - 1;
-    if (stored === NONE) return;
-    this.#storingCounts[stored] = (this.#storingCounts[stored] ?? 0) - 1;
-    this.#currentValue = stored;
+    if (requiredValue !== NONE)
+      this.#readerCounts[requiredValue] = (this.#readerCounts[requiredValue] ?? 0) - 1;
+    if (writtenValue === NONE) return;
+    this.#writerCounts[writtenValue] = (this.#writerCounts[writtenValue] ?? 0) - 1;
+    this.#currentValue = writtenValue;
   }
 
   /** Reverts the most recent `take`, which must have been for the same position. */
   undo(position: number): void {
-    const stored = this.#stores[position] ?? NONE;
-    const required = this.#requires[position] ?? NONE;
+    const writtenValue = this.#writtenValues[position] ?? NONE;
+    const requiredValue = this.#requiredValues[position] ?? NONE;
     this.#currentValue = this.#stack[--this.#depth] ?? 0;
-    if (required !== NONE) this.#requiredCounts[required] = (this.#requiredCounts[required] ?? 0) + 1;
-    if (stored !== NONE) this.#storingCounts[stored] = (this.#storingCounts[stored] ?? 0) + 1;
+    if (requiredValue !== NONE)
+      this.#readerCounts[requiredValue] = (this.#readerCounts[requiredValue] ?? 0) + 1;
+    if (writtenValue !== NONE) this.#writerCounts[writtenValue] = (this.#writerCounts[writtenValue] ?? 0) + 1;
   }
 }

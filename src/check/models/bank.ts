@@ -1,11 +1,12 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
+import type { JsonObject } from '../json-shapes.ts';
+import { isObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
-import type { JsonObject } from './expect-value.ts';
-import { createValueError, expectObject, isObject } from './expect-value.ts';
+import { createValueError, expectObject } from './expect-value.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import { createBrokenVerdict, createUnreadVerdict, judgeEach } from './verdicts.ts';
+import { createBrokenVerdict, createVacuousPass, judgeEach } from './verdicts.ts';
 
 /**
  * The `bank` model, after Jepsen's checker: transfers must neither create nor destroy money. Each read is
@@ -17,10 +18,10 @@ export const bank = {
   name: 'bank',
   claim: 'every read has the same total, and no balance below zero',
   verbs: ['transfer', 'read'],
-  initial: 'a number or an object',
-  isDefaultFor: () => true,
-  judge: (objects, options) =>
-    judgeEach(objects, (operations) => judgeReads(operations, options, 'non-negative')),
+  initialType: 'a number or an object',
+  autoDetect: 'by-verbs',
+  judge: (histories, options) =>
+    judgeEach(histories, (operations) => judgeReads(operations, options, 'non-negative')),
 } as const satisfies ObjectModel;
 
 /** Like `bank`, but balances may be negative (`:negative-balances? true` in Jepsen). */
@@ -28,8 +29,8 @@ export const overdraftBank = {
   ...bank,
   name: 'overdraft-bank',
   claim: 'every read has the same total',
-  isDefaultFor: () => false,
-  judge: (objects, options) => judgeEach(objects, (operations) => judgeReads(operations, options, 'any')),
+  autoDetect: () => false,
+  judge: (histories, options) => judgeEach(histories, (operations) => judgeReads(operations, options, 'any')),
 } as const satisfies ObjectModel;
 
 interface BankRead {
@@ -46,21 +47,17 @@ function judgeReads(
   const reads = operations.flatMap(toBankRead);
   const [firstRead] = reads;
   if (firstRead === undefined)
-    return createUnreadVerdict('no account was ever read, so nothing shows where the money went');
+    return createVacuousPass('no account was ever read, so nothing shows where the money went');
   const givenTotal = isObject(initial) ? sumBalances(initial) : initial;
   const expectedTotal = typeof givenTotal === 'number' ? givenTotal : findMostFrequentTotal(reads);
   const accounts = Object.keys(isObject(initial) ? initial : firstRead.balances);
   for (const read of reads) {
     const violation = findViolation(read, accounts, expectedTotal, allowedBalances);
     if (violation === undefined) continue;
-    const { anomaly, why } = violation;
     // A wrong total is evident only next to a read with the right one.
     const correctRead = reads.find((other) => other !== read && other.total === expectedTotal);
-    return createBrokenVerdict(
-      anomaly,
-      why,
-      anomaly === 'wrong total' ? [read.operation, correctRead?.operation] : [read.operation],
-    );
+    const comparison = violation.anomaly === 'wrong total' ? correctRead?.operation : undefined;
+    return createBrokenVerdict(violation.anomaly, violation.why, [read.operation, comparison]);
   }
   return holds;
 }
@@ -92,10 +89,7 @@ function findMostFrequentTotal(reads: readonly BankRead[]): number {
   return total;
 }
 
-/**
- * Returns the first problem with a read. Checks in the same order as Jepsen, so that both report the same
- * anomaly.
- */
+/** Returns a read's first problem. Checks in the same order as Jepsen, so that both name the same anomaly. */
 function findViolation(
   { balances, total }: BankRead,
   accounts: readonly string[],
@@ -104,19 +98,14 @@ function findViolation(
 ): { readonly anomaly: string; readonly why: string } | undefined {
   const unknownAccount = Object.keys(balances).find((account) => !accounts.includes(account));
   if (unknownAccount !== undefined)
-    return {
-      anomaly: 'unexpected account',
-      why: `a read has account ${unknownAccount}, which there was not`,
-    };
+    return { anomaly: 'unexpected account', why: `a read has the unknown account ${unknownAccount}` };
   const accountWithoutBalance = accounts.find((account) => balances[account] === null);
   if (accountWithoutBalance !== undefined)
     return { anomaly: 'missing balance', why: `account ${accountWithoutBalance} has no balance` };
   if (total !== expectedTotal)
-    return { anomaly: 'wrong total', why: `a read adds up to ${total}, others to ${expectedTotal}` };
+    return { anomaly: 'wrong total', why: `a read adds up to ${total} instead of ${expectedTotal}` };
   const overdrawnAccount = accounts.find((account) => toNumber(balances[account]) < 0);
   if (overdrawnAccount === undefined || allowedBalances === 'any') return undefined;
-  return {
-    anomaly: 'negative balance',
-    why: `account ${overdrawnAccount} has ${toNumber(balances[overdrawnAccount])}`,
-  };
+  const why = `account ${overdrawnAccount} has ${toNumber(balances[overdrawnAccount])}`;
+  return { anomaly: 'negative balance', why };
 }

@@ -2,7 +2,6 @@ import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import { expectNumber } from './expect-value.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import { collectVerbs } from './search/judge-linearizable.ts';
 import { createTimeline, returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
@@ -15,12 +14,12 @@ export const counter = {
   name: 'counter',
   claim: 'every read lies between what was certainly and what was possibly added',
   verbs: ['add', 'increment', 'decrement', 'read'],
-  initial: 'a number',
-  isDefaultFor: (operations) =>
+  initialType: 'a number',
+  autoDetect: (operations) =>
     operations.some(({ f }) => f === 'increment' || f === 'decrement') ||
-    (collectVerbs(operations).has('add') &&
+    (operations.some(({ f }) => f === 'add') &&
       operations.some(({ f, output }) => f === 'read' && typeof output === 'number')),
-  judge: (objects, options) => judgeEach(objects, (operations) => judgeReads(operations, options)),
+  judge: (histories, options) => judgeEach(histories, (operations) => judgeReadBounds(operations, options)),
 } as const satisfies ObjectModel;
 
 /** Returns the signed amount that the operation adds. `increment` and `decrement` default to a step of 1. */
@@ -50,15 +49,15 @@ interface Sums {
   readonly subtracted: number;
 }
 
-const zeroSums: Sums = { added: 0, subtracted: 0 };
+const ZERO_SUMS: Sums = { added: 0, subtracted: 0 };
 
 /** Checks that each read lies within the bounds set by earlier and concurrent adds. */
-export function judgeReads(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
+export function judgeReadBounds(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const initialValue = getInitialValue(options);
   // For each read, the totals of the operations that had returned when it was called.
   const completedSumsAtCall = new Map<ClientOperation, Sums>();
-  let completedSums = zeroSums;
-  let calledSums = zeroSums;
+  let completedSums = ZERO_SUMS;
+  let calledSums = ZERO_SUMS;
   for (const { operation, isCall } of createTimeline(operations)) {
     if (operation.f !== 'read') {
       if (isCall) calledSums = addAmount(calledSums, getAmount(operation));
@@ -68,16 +67,16 @@ export function judgeReads(operations: ObjectHistory, options: ModelOptions): Mo
     if (isCall) completedSumsAtCall.set(operation, completedSums);
     const value = isCall ? undefined : getReadValue(operation);
     if (value === undefined) continue;
-    const definiteSums = completedSumsAtCall.get(operation) ?? zeroSums;
-    // Lower bound: every pending subtraction took effect, and no pending addition did. Upper bound: the
+    const completedBeforeCall = completedSumsAtCall.get(operation) ?? ZERO_SUMS;
+    // The minimum has every pending subtraction take effect, and no pending addition. The maximum is the
     // reverse.
-    const min = initialValue + definiteSums.added + calledSums.subtracted;
-    const max = initialValue + calledSums.added + definiteSums.subtracted;
+    const min = initialValue + completedBeforeCall.added + calledSums.subtracted;
+    const max = initialValue + calledSums.added + completedBeforeCall.subtracted;
     if (value < min) return createTooLowVerdict(operations, operation, value, initialValue, min);
-    if (value > max)
-      return createBrokenVerdict('read too high', `a read returned ${value}, and there was ${max} at most`, [
-        operation,
-      ]);
+    if (value > max) {
+      const why = `a read returned ${value}, but the counter was at most ${max}`;
+      return createBrokenVerdict('read too high', why, [operation]);
+    }
   }
   return holds;
 }
@@ -89,10 +88,7 @@ function addAmount({ added, subtracted }: Sums, amount: number): Sums {
 /** Maximum number of adds to show as evidence. */
 const MAX_WITNESS_ADDS = 6;
 
-/**
- * Reports a read below its lower bound. If a few completed adds are enough to prove that, includes the fewest
- * that do.
- */
+/** Reports a read below its lower bound, with the fewest completed adds that prove it, if a few suffice. */
 function createTooLowVerdict(
   operations: ObjectHistory,
   read: ClientOperation,
@@ -100,7 +96,7 @@ function createTooLowVerdict(
   initialValue: number,
   min: number,
 ): ModelVerdict {
-  const why = `a read returned ${value}, and there was ${min} at least`;
+  const why = `a read returned ${value}, but the counter was at least ${min}`;
   const adds = operations.filter(
     (operation) => operation.f !== 'read' && returnPosition(operation) < read.call,
   );
@@ -109,6 +105,7 @@ function createTooLowVerdict(
   const addsAreProof =
     sumAmounts(largestAdds) + initialValue > value &&
     operations.every((operation) => operation.f === 'read' || getAmount(operation) >= 0);
+  // Drop the smallest add as long as the rest still exceed the value.
   while (addsAreProof && sumAmounts(largestAdds.slice(0, -1)) + initialValue > value) largestAdds.pop();
   return createBrokenVerdict('read too low', why, addsAreProof ? [...largestAdds, read] : [read]);
 }

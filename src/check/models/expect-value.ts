@@ -5,13 +5,9 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
+import type { JsonObject } from '../json-shapes.ts';
+import { isObject, isPair } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
-
-export type JsonObject = { readonly [name: string]: Json };
-
-export function isObject(value: Json | undefined): value is JsonObject {
-  return value !== null && typeof value === 'object' && !isList(value);
-}
 
 export function expectNumber(operation: ClientOperation, value: Json | undefined): number {
   if (typeof value === 'number') return value;
@@ -42,4 +38,10 @@ export function createValueError(
 ): HistoryError {
   const description = value === undefined ? 'without a value' : `of ${JSON.stringify(value)}`;
   return new HistoryError(operation.line, `${operation.f} ${description}; expected ${expected}`);
+}
+
+/** Returns the `[from, to]` of a compare-and-set. */
+export function expectCasPair(operation: ClientOperation): readonly [from: Json, to: Json] {
+  if (isPair(operation.input)) return operation.input;
+  throw createValueError(operation, operation.input, '[from, to]');
 }

@@ -1,31 +1,29 @@
 /**
- * The registry of models, the object types (register, lock, queue, ...) that `--model` can name. Infers the
+ * The registry of models, the object types (register, lock, queue, ...) that `--model` can name. Guesses the
  * model of a history and dispatches to its checker.
  */
 import { must } from '../../lib/assert.ts';
-import { addToList } from '../collections.ts';
+import { groupBy } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';
+import { isObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
 import { listAppend } from '../transactions/list-append.ts';
 import { rwRegister } from '../transactions/rw-register.ts';
 import { undecided } from '../verdict.ts';
 import { bank, overdraftBank } from './bank.ts';
 import { counter } from './counter.ts';
-import { isObject } from './expect-value.ts';
 import { fifoQueue } from './fifo-queue.ts';
 import { kv } from './kv.ts';
 import { linearizableCounter } from './linearizable-counter.ts';
 import { linearizableSet } from './linearizable-set.ts';
 import { multiRegister } from './multi-register.ts';
 import { mutex } from './mutex.ts';
-import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
+import type { ModelOptions, ModelVerdict, ObjectModel } from './object-model.ts';
 import { ownerMutex, reentrantMutex } from './owner-mutex.ts';
 import { casRegister, register } from './register.ts';
 import { gSet, set, setFull } from './set.ts';
 import { totalQueue } from './total-queue.ts';
 import { unorderedQueue } from './unordered-queue.ts';
-
-export type { ModelVerdict } from './object-model.ts';
 
 /** All models. The order matters: `guessModel` picks the first that fits. */
 const models = [
@@ -56,16 +54,17 @@ export type ModelName = (typeof models)[number]['name'];
 export const modelNames: readonly ModelName[] = models.map(({ name }) => name);
 
 /** Returns the guarantee that the model checks, as a clause such as "no element that was added is lost". */
-export function getModelClaim(model: ModelName): string {
-  return findModel(model).claim;
+export function getModelClaim(modelName: ModelName): string {
+  return findModel(modelName).claim;
 }
 
-/**
- * Infers the model from the operations. Returns undefined if none fits; `createNoModelError` explains why.
- */
+/** Guesses the model from the operations, where `f` is the verb. See `createNoModelError` if none fits. */
 export function guessModel(operations: readonly ClientOperation[]): ModelName | undefined {
-  const verbs = new Set(operations.map(({ f }) => f));
-  return models.find((model) => isDefaultModel(model, verbs, operations))?.name;
+  const verbs = [...new Set(operations.map(({ f }) => f))];
+  const fitsHistory = ({ verbs: modelVerbs, autoDetect }: ObjectModel): boolean =>
+    verbs.every((verb) => modelVerbs.includes(verb)) &&
+    (autoDetect === 'by-verbs' || autoDetect?.(operations) === true);
+  return models.find(fitsHistory)?.name;
 }
 
 /** Creates the error for a history that fits no model, pointing to the first offending operation. */
@@ -74,7 +73,7 @@ export function createNoModelError(operations: readonly ClientOperation[]): Hist
   if (transaction !== undefined)
     return new HistoryError(
       transaction.line,
-      `${transaction.f} with steps of another kind; expected appends and reads of lists, or writes and reads of registers, such as [["append", "x", 1], ["r", "y", null]]`,
+      `${transaction.f} has unsupported steps; expected appends and reads of lists, or writes and reads of registers, such as [["append", "x", 1], ["r", "y", null]]`,
     );
   const knownVerbs = new Set(models.flatMap(({ verbs }): readonly string[] => verbs));
   const unknownOperation = operations.find(({ f }) => !knownVerbs.has(f));
@@ -94,48 +93,39 @@ export function createNoModelError(operations: readonly ClientOperation[]): Hist
  * @throws HistoryError if a verb is not part of the model, or a value has the wrong type
  */
 export function judgeModel(
-  model: ModelName,
+  modelName: ModelName,
   operations: readonly ClientOperation[],
   options: ModelOptions = {},
 ): ModelVerdict {
-  const objectModel: ObjectModel = findModel(model);
-  const optionProblem = findOptionProblem(objectModel, options);
-  if (optionProblem !== undefined) return undecided(`${model} ${optionProblem}`);
-  requireKnownVerbs(objectModel, operations);
-  return objectModel.judge(groupByKey(operations), options);
+  const model = findModel(modelName);
+  const optionProblem = findOptionProblem(model, options);
+  if (optionProblem !== undefined) return undecided(`${modelName} ${optionProblem}`);
+  requireKnownVerbs(model, operations);
+  // One history per object, each in call order.
+  const sorted = operations.toSorted((a, b) => a.call - b.call);
+  return model.judge([...groupBy(sorted, ({ key }) => key).values()], options);
 }
 
 function findModel(name: ModelName): ObjectModel {
-  return must(
-    models.find((model) => model.name === name),
-    'model',
-    name,
-  );
-}
-
-function isDefaultModel(
-  model: ObjectModel,
-  verbs: ReadonlySet<string>,
-  operations: readonly ClientOperation[],
-): boolean {
-  return [...verbs].every((verb) => model.verbs.includes(verb)) && model.isDefaultFor(operations);
+  const model = models.find((candidate) => candidate.name === name);
+  return must(model, 'model', name);
 }
 
 /** Returns why an option does not apply to the model, as the end of a sentence, or undefined if all apply. */
 function findOptionProblem(
-  { initial, takesAbsent, takesIsolation }: ObjectModel,
+  { initialType, supportsAbsentOption, supportsIsolationOption }: ObjectModel,
   options: ModelOptions,
 ): string | undefined {
-  if (options.isolation !== undefined && takesIsolation !== true) return 'has no isolation levels';
-  if (options.absent !== undefined && takesAbsent !== true) return 'has no answer for nothing found';
+  if (options.isolation !== undefined && supportsIsolationOption !== true) return 'has no isolation levels';
+  if (options.absent !== undefined && supportsAbsentOption !== true) return 'takes no value for absent keys';
   const givenValue = options.initial;
   if (givenValue === undefined) return undefined;
-  if (initial === undefined) return 'takes no initial value';
+  if (initialType === undefined) return 'takes no initial value';
   const isAccepted =
-    initial === 'any value' ||
-    (typeof givenValue === 'number' && initial.includes('number')) ||
-    (isObject(givenValue) && initial.includes('object'));
-  return isAccepted ? undefined : `cannot begin with ${JSON.stringify(givenValue)}; expected ${initial}`;
+    initialType === 'any value' ||
+    (typeof givenValue === 'number' && initialType.includes('number')) ||
+    (isObject(givenValue) && initialType.includes('object'));
+  return isAccepted ? undefined : `cannot begin with ${JSON.stringify(givenValue)}; expected ${initialType}`;
 }
 
 function requireKnownVerbs({ name, verbs }: ObjectModel, operations: readonly ClientOperation[]): void {
@@ -145,14 +135,4 @@ function requireKnownVerbs({ name, verbs }: ObjectModel, operations: readonly Cl
     unknownOperation.line,
     `${JSON.stringify(unknownOperation.f)} is no operation of ${name}; expected one of ${verbs.join(', ')}`,
   );
-}
-
-/** Splits the operations into one history per object, each in call order. */
-function groupByKey(operations: readonly ClientOperation[]): readonly ObjectHistory[] {
-  const objects = new Map<string | undefined, ClientOperation[]>();
-  const isSorted = operations.every(({ call }, index) => call >= (operations[index - 1]?.call ?? 0));
-  for (const operation of isSorted ? operations : [...operations].sort((a, b) => a.call - b.call)) {
-    addToList(objects, operation.key, operation);
-  }
-  return [...objects.values()];
 }

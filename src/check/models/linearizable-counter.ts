@@ -1,47 +1,44 @@
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
-import { getAmount, getInitialValue, getReadValue, judgeReads } from './counter.ts';
+import { getAmount, getInitialValue, getReadValue, judgeReadBounds } from './counter.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import type { SearchedObject } from './search/search-objects.ts';
+import type { SearchModel } from './search/search-objects.ts';
 import { searchObjects } from './search/search-objects.ts';
 import { createTimeline, findFirstToReturn, returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
-/**
- * The `linearizable-counter` model: each read returns the exact value at some instant between its call and
- * return.
- */
+/** The `linearizable-counter` model: each read returns the exact value at some instant during its call. */
 export const linearizableCounter = {
   name: 'linearizable-counter',
   claim: 'adds to the counter and its reads are linearizable',
   verbs: ['add', 'increment', 'decrement', 'read'],
-  initial: 'a number',
-  isDefaultFor: () => false,
-  judge(objects, options) {
+  initialType: 'a number',
+  judge(histories, options) {
     // Run the cheap checks first. They also explain a violation better than the search does.
-    const boundsVerdict = judgeEach(objects, (operations) => judgeReads(operations, options));
+    const boundsVerdict = judgeEach(histories, (operations) => judgeReadBounds(operations, options));
     if (boundsVerdict.kind === 'broken') return boundsVerdict;
-    const singleAmountVerdict = judgeEach(objects.filter(hasSingleAmount), (operations) =>
+    const singleAmountVerdict = judgeEach(histories.filter(hasSingleAmount), (operations) =>
       judgeSingleAmount(operations, options),
     );
     if (singleAmountVerdict.kind === 'broken') return singleAmountVerdict;
-    const remainingObjects = objects.filter((operations) => !hasSingleAmount(operations));
-    return searchObjects(remainingObjects, createCounter(options), options.budget);
+    const remainingObjects = histories.filter((operations) => !hasSingleAmount(operations));
+    return searchObjects(remainingObjects, createSearchModel(options), options.budget);
   },
 } as const satisfies ObjectModel;
 
-function createCounter(options: ModelOptions): SearchedObject<number> {
+function createSearchModel(options: ModelOptions): SearchModel<number> {
   const isRead = ({ f }: ClientOperation): boolean => f === 'read';
   return {
     initial: getInitialValue(options),
     step(state, operation) {
       if (!isRead(operation)) return state + getAmount(operation);
-      return (getReadValue(operation) ?? state) === state ? state : undefined;
+      const value = getReadValue(operation);
+      return value === undefined || value === state ? state : undefined;
     },
     formatState: String,
     isRead,
-    describeEffect: (operation) => getAmount(operation),
-    // The value of a read depends on all adds.
+    getEffectKey: getAmount,
+    // A read depends on all adds, so shrinking a counterexample may not remove an add and keep a read.
     listRequired: (operation) => (isRead(operation) ? ['adds'] : []),
     listProvided: (operation) => (isRead(operation) ? [] : ['adds']),
   };
@@ -81,12 +78,10 @@ function judgeSingleAmount(operations: ObjectHistory, options: ModelOptions): Mo
     const value = isCall ? undefined : getReadValue(operation);
     if (value === undefined) continue;
     const requiredCount = (value - getInitialValue(options)) / amount;
-    if (!Number.isInteger(requiredCount))
-      return createBrokenVerdict(
-        'unexpected value',
-        `a read returned ${value}, and all adds are of ${amount}`,
-        [operation],
-      );
+    if (!Number.isInteger(requiredCount)) {
+      const why = `a read returned ${value}, and all adds are of ${amount}`;
+      return createBrokenVerdict('unexpected value', why, [operation]);
+    }
     if (requiredCount < (appliedCountAtCall.get(operation) ?? 0))
       return createStaleReadVerdict(operations, operation, amount);
     for (; appliedCount < requiredCount; appliedCount++) {
@@ -97,10 +92,7 @@ function judgeSingleAmount(operations: ObjectHistory, options: ModelOptions): Mo
   return holds;
 }
 
-/**
- * Reports a stale read, along with the earlier read and later adds that prove the counter had moved past its
- * value.
- */
+/** Reports a stale read, with the earlier read and later adds that prove the counter had passed its value. */
 function createStaleReadVerdict(
   operations: ObjectHistory,
   read: ClientOperation,
@@ -112,6 +104,7 @@ function createStaleReadVerdict(
   // The adds that an earlier read reflects, plus those that were called after it returned.
   const countProvenAdds = (earlierRead: ClientOperation): number =>
     (getReadValue(earlierRead) ?? 0) / amount + listAddsAfter(earlierRead).length;
+  // There is an earlier read: completed adds alone would have failed the bounds check.
   const reads = completedOperations.filter((operation) => getReadValue(operation) !== undefined);
   const highestRead = reads.reduce((a, b) => (countProvenAdds(b) > countProvenAdds(a) ? b : a));
   const why = `a read returned ${getReadValue(read)}, and the counter had already passed that value`;

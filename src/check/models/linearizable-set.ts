@@ -2,7 +2,7 @@ import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import type { SetRead } from './set-history.ts';
-import { findFirstProofs, SetHistory } from './set-history.ts';
+import { findFirstProofs, NO_ELEMENT, SetHistory } from './set-history.ts';
 import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
@@ -14,12 +14,12 @@ export const linearizableSet = {
   name: 'linearizable-set',
   claim: 'adds to the set and reads of all of it are linearizable',
   verbs: ['add', 'read'],
-  isDefaultFor: () => false,
-  judge: (objects) => judgeEach(objects, judgeSet),
+  judge: (histories) => judgeEach(histories, judgeSet),
 } as const satisfies ObjectModel;
 
 /** An element that was definitely added, and the first operation to prove it. */
 interface KnownElement {
+  /** Elements are numbered in the order of their first add. */
   readonly element: number;
   readonly provenBy: ClientOperation;
 }
@@ -41,35 +41,25 @@ function judgeSet(operations: ObjectHistory): ModelVerdict {
       provenBy === undefined ? [] : [{ element, provenBy }],
     )
     .sort((a, b) => returnPosition(a.provenBy) - returnPosition(b.provenBy));
-  // For each read, the missing element that was known to be in the set earliest.
-  const firstMissing = reads.map(({ elements }) =>
-    provenElements.find(({ element }) => !elements.has(element)),
-  );
+  // Each read with the missing element that was known to be in the set earliest.
+  const incompleteReads = reads.flatMap((read) => {
+    const missing = provenElements.find(({ element }) => !read.elements.has(element));
+    return missing === undefined ? [] : [{ read, missing, knownAt: returnPosition(missing.provenBy) }];
+  });
   // Condition 2 fails if the missing element was in the set before the read was called...
-  for (const [index, read] of reads.entries()) {
-    const missingElement = firstMissing[index];
-    if (missingElement !== undefined && returnPosition(missingElement.provenBy) < read.operation.call)
-      return createMissingVerdict(history, read, missingElement, reads);
-  }
+  for (const { read, missing, knownAt } of incompleteReads)
+    if (knownAt < read.operation.call) return createMissingVerdict(history, read, missing, reads);
   // ...or before the add of one of the read's own elements was called.
-  for (const [index, read] of reads.entries()) {
-    const missingElement = firstMissing[index];
-    const latestElement = read.elements.largest;
-    if (
-      missingElement !== undefined &&
-      latestElement >= 0 &&
-      returnPosition(missingElement.provenBy) < history.firstAdd(latestElement).call
-    )
-      return createOrderVerdict(history, read, missingElement, latestElement);
+  for (const { read, missing, knownAt } of incompleteReads) {
+    const { lastAdded } = read.elements;
+    if (lastAdded !== NO_ELEMENT && knownAt < history.firstAdd(lastAdded).call)
+      return createOrderVerdict(history, read, missing, lastAdded);
   }
-  // Condition 1.
+  // Condition 1 comes last, because its counterexamples are the hardest to read.
   return findDisagreement(history, reads) ?? holds;
 }
 
-/**
- * Reports a read that lacks an element known to be in the set: lost, stale or resurrected, depending on other
- * reads.
- */
+/** Reports a read that lacks a known element as lost, stale or resurrected, depending on the other reads. */
 function createMissingVerdict(
   history: SetHistory,
   { operation }: SetRead,
@@ -83,18 +73,11 @@ function createMissingVerdict(
     .map((read) => read.operation);
   const laterRead = readsWithElement.find(({ call }) => call > operation.call);
   const earlierRead = readsWithElement.find((read) => returnPosition(read) < operation.call);
+  const evidence = [add, provenBy, operation];
   if (laterRead === undefined)
-    return createBrokenVerdict('lost', `${name} was there, and reads no longer have it`, [
-      add,
-      provenBy,
-      operation,
-    ]);
+    return createBrokenVerdict('lost', `${name} was there, and reads no longer have it`, evidence);
   if (earlierRead === undefined)
-    return createBrokenVerdict('stale read', `${name} had been added, and a read does not have it`, [
-      add,
-      provenBy,
-      operation,
-    ]);
+    return createBrokenVerdict('stale read', `${name} had been added, and a read does not have it`, evidence);
   const why = `${name} was read, then it was missing, then it was there again`;
   return createBrokenVerdict('resurrected', why, [add, earlierRead, operation, laterRead]);
 }
@@ -119,8 +102,8 @@ function findDisagreement(history: SetHistory, reads: readonly SetRead[]): Model
   // In a chain, each read is a subset of the next larger one, so comparing neighbors suffices.
   for (const [index, read] of bySize.entries()) {
     const smallerRead = bySize[index - 1];
-    const extraElement = smallerRead?.elements.findExtra(read.elements) ?? -1;
-    if (smallerRead === undefined || extraElement < 0) continue;
+    const extraElement = smallerRead?.elements.findExtra(read.elements) ?? NO_ELEMENT;
+    if (smallerRead === undefined || extraElement === NO_ELEMENT) continue;
     const missingElement = read.elements.findExtra(smallerRead.elements);
     const why = `one read has ${history.formatElement(extraElement)} and not ${history.formatElement(missingElement)}, another the other way round`;
     const adds = [history.firstAdd(extraElement), history.firstAdd(missingElement)];

@@ -1,30 +1,19 @@
 /** Derives from acquires and releases when each client definitely held a lock. Shared by all mutex models. */
 import { canonicalJson } from '../../lib/json.ts';
-import { addToList } from '../collections.ts';
+import { groupBy } from '../collections.ts';
+import { isObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
-import { isObject } from './expect-value.ts';
-import type { ModelVerdict, ObjectHistory } from './object-model.ts';
+import type { ModelVerdict, ObjectHistory, Violation } from './object-model.ts';
 import { createBrokenVerdict } from './verdicts.ts';
 
-/**
- * A period in which a client definitely held the lock: from the return of its acquire to the call of its
- * release.
- */
+/** A client definitely held the lock from the return of its acquire to the call of its release. */
 export interface LockPeriod {
   readonly acquire: ClientOperation;
   /** Omitted if the lock was never released. */
   readonly release?: ClientOperation;
 }
 
-/** The lock periods of one owner, or a violation found in that owner's operations alone. */
-export type OwnerPeriods =
-  | { readonly kind: 'valid'; readonly periods: readonly LockPeriod[] }
-  | { readonly kind: 'broken'; readonly verdict: ModelVerdict };
-
-/**
- * Returns who an operation acts for: its argument's `client` or `owner` field if present, otherwise its
- * process.
- */
+/** Returns who an operation acts for: its argument's `client` or `owner` field, otherwise its process. */
 export function getOwner({ input, process }: ClientOperation): string {
   const explicitOwner = isObject(input) ? (input['client'] ?? input['owner']) : undefined;
   return canonicalJson(explicitOwner ?? process);
@@ -32,13 +21,8 @@ export function getOwner({ input, process }: ClientOperation): string {
 
 /** Groups operations by owner, dropping failed operations. */
 export function groupByOwner(operations: ObjectHistory): readonly ObjectHistory[] {
-  const owners = new Map<string, ClientOperation[]>();
-  for (const operation of operations) {
-    if (operation.outcome === 'failed') continue;
-    const owner = getOwner(operation);
-    addToList(owners, owner, operation);
-  }
-  return [...owners.values()];
+  const effective = operations.filter(({ outcome }) => outcome !== 'failed');
+  return [...groupBy(effective, getOwner).values()];
 }
 
 /** Returns true if each operation returned before the next was called. */
@@ -53,10 +37,13 @@ export function isSequential(operations: ObjectHistory): boolean {
 }
 
 /**
- * Replays one owner's sequential operations to find its lock periods.
- * @param maxDepth how many times the owner may hold the lock at once; 1 for a non-reentrant lock
+ * Replays one owner's sequential operations to find its lock periods, up to the first violation among them.
+ * @param maxHoldCount how many times the owner may hold the lock at once; 1 for a non-reentrant lock
  */
-export function findLockPeriods(operations: ObjectHistory, maxDepth: number): OwnerPeriods {
+export function findLockPeriods(
+  operations: ObjectHistory,
+  maxHoldCount: number,
+): { readonly periods: readonly LockPeriod[]; readonly violation?: Violation } {
   const periods: LockPeriod[] = [];
   const openAcquires: ClientOperation[] = [];
   for (const operation of operations) {
@@ -65,39 +52,21 @@ export function findLockPeriods(operations: ObjectHistory, maxDepth: number): Ow
     if (f === 'acquire') {
       // An acquire with an unknown outcome does not prove that the lock is held.
       if (outcome === 'unknown') continue;
-      if (openAcquires.length >= maxDepth)
-        return { kind: 'broken', verdict: createDoubleLockVerdict(firstAcquire, operation) };
-      openAcquires.push(operation);
-    } else if (firstAcquire !== undefined) {
-      // A release ends the period even if its outcome is unknown, because the lock is no longer certainly
-      // held.
+      if (openAcquires.push(operation) <= maxHoldCount) continue;
+      const why = 'one client acquired the lock again before it had released it';
+      return { periods, violation: createBrokenVerdict('double lock', why, [firstAcquire, operation]) };
+    }
+    if (firstAcquire !== undefined) {
+      // Even a release with an unknown outcome ends the period: the lock is no longer certainly held.
       openAcquires.pop();
       if (openAcquires.length === 0) periods.push({ acquire: firstAcquire, release: operation });
     } else if (outcome === 'ok') {
-      return { kind: 'broken', verdict: createReleaseVerdict(operation) };
+      const why = 'a client released a lock that it did not hold';
+      return { periods, violation: createBrokenVerdict('release without lock', why, [operation]) };
     }
   }
-  const [firstAcquire] = openAcquires;
-  return {
-    kind: 'valid',
-    periods: firstAcquire === undefined ? periods : [...periods, { acquire: firstAcquire }],
-  };
-}
-
-function createDoubleLockVerdict(
-  firstAcquire: ClientOperation | undefined,
-  secondAcquire: ClientOperation,
-): ModelVerdict {
-  return createBrokenVerdict('double lock', 'one client acquired the lock again before it had released it', [
-    firstAcquire,
-    secondAcquire,
-  ]);
-}
-
-function createReleaseVerdict(release: ClientOperation): ModelVerdict {
-  return createBrokenVerdict('release without lock', 'a client released a lock that it did not hold', [
-    release,
-  ]);
+  const [acquire] = openAcquires;
+  return { periods: acquire === undefined ? periods : [...periods, { acquire }] };
 }
 
 /** Returns a `double lock` verdict if any two periods overlap. O(n log n). */

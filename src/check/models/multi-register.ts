@@ -1,12 +1,13 @@
 import { canonicalJson } from '../../lib/json.ts';
+import { getOrAdd } from '../collections.ts';
+import { isObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
-import { isObject } from './expect-value.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import type { Access, GetAccesses, Registers } from './registers/accesses.ts';
-import { formatAccess, isAccessList, parseAccesses } from './registers/accesses.ts';
+import { isAccessList, parseAccesses, toAccessKey } from './registers/accesses.ts';
 import { guessInitialRegisters } from './registers/initial-registers.ts';
 import { judgeEachRegister } from './registers/single-registers.ts';
-import type { SearchedObject } from './search/search-objects.ts';
+import type { SearchModel } from './search/search-objects.ts';
 import { searchObjects } from './search/search-objects.ts';
 import { judgeEach } from './verdicts.ts';
 
@@ -14,42 +15,42 @@ import { judgeEach } from './verdicts.ts';
  * The `multi-register` model, as in Knossos: each operation atomically reads or writes several registers. Its
  * value is an object (`{"x": 1, "y": 2}`) or a list of accesses (`[["read", "x", 1], ["write", "y", 2]]`).
  *
- * A register's initial value comes from the `initial` option, or else is inferred from the first reads, or
- * else is `null`.
+ * A register's initial value is given by the `initial` option, guessed from the first reads, or `null`.
  */
 export const multiRegister = {
   name: 'multi-register',
   claim: 'operations on several registers at once are linearizable',
   verbs: ['read', 'write', 'txn'],
-  initial: 'an object',
-  isDefaultFor: (operations) => operations.every(usesSeveralRegisters) && haveDifferentRegisters(operations),
+  initialType: 'an object',
+  autoDetect: (operations) => operations.every(usesSeveralRegisters) && needsMultiRegister(operations),
   judge: judgeRegisters,
 } as const satisfies ObjectModel;
 
-/** Objects that start with the same register values, and can therefore share one search. */
+/** The histories of keys whose registers start with the same values, and can therefore share one search. */
 interface SearchGroup {
   readonly initialRegisters: Registers;
-  readonly parts: ObjectHistory[];
+  readonly histories: ObjectHistory[];
 }
 
 /** Checks each register separately, which is fast, and then searches for an order of the whole operations. */
-function judgeRegisters(objects: readonly ObjectHistory[], options: ModelOptions): ModelVerdict {
-  const accesses = new Map(objects.flat().map((operation) => [operation, parseAccesses(operation)]));
+function judgeRegisters(histories: readonly ObjectHistory[], options: ModelOptions): ModelVerdict {
+  const accesses = new Map(histories.flat().map((operation) => [operation, parseAccesses(operation)]));
   const getAccesses: GetAccesses = (operation) => accesses.get(operation) ?? [];
   const givenRegisters = isObject(options.initial) ? Object.entries(options.initial) : [];
   const groups = new Map<string, SearchGroup>();
-  for (const operations of objects) {
-    // Given values come last, so that they override inferred ones.
+  for (const operations of histories) {
+    // Given values come last, so that they override guessed ones.
     const initialRegisters = new Map([...guessInitialRegisters(operations, getAccesses), ...givenRegisters]);
     const perRegisterVerdict = judgeEachRegister(operations, getAccesses, initialRegisters, options);
     if (perRegisterVerdict.kind === 'broken') return perRegisterVerdict;
-    const groupKey = formatRegisters(initialRegisters);
-    const group = groups.get(groupKey) ?? { initialRegisters, parts: [] };
-    group.parts.push(removeUnreadWrites(operations, getAccesses));
-    groups.set(groupKey, group);
+    const group = getOrAdd(groups, formatRegisters(initialRegisters), () => ({
+      initialRegisters,
+      histories: [],
+    }));
+    group.histories.push(removeUnreadWrites(operations, getAccesses));
   }
-  const verdict = judgeEach(groups.values(), ({ initialRegisters, parts }) =>
-    searchObjects(parts, createRegisters(getAccesses, initialRegisters), options.budget),
+  const verdict = judgeEach(groups.values(), ({ initialRegisters, histories }) =>
+    searchObjects(histories, createSearchModel(getAccesses, initialRegisters), options.budget),
   );
   const isGuessed = [...groups.values()].some(
     ({ initialRegisters }) => initialRegisters.size > givenRegisters.length,
@@ -57,20 +58,20 @@ function judgeRegisters(objects: readonly ObjectHistory[], options: ModelOptions
   return isGuessed && verdict.kind === 'holds' ? { ...verdict, note: GUESSED_NOTE } : verdict;
 }
 
-/** The note for a verdict that depends on inferred initial values. */
+/** The note for a verdict that depends on guessed initial values. */
 export const GUESSED_NOTE =
-  'registers are taken to begin with what the first reads found (--initial \'{"x": 0}\' names it)';
+  'registers are assumed to start with what the first reads found; set others with --initial \'{"x": 0}\'';
 
 function formatRegisters(registers: Registers): string {
   return canonicalJson(Object.fromEntries(registers));
 }
 
-/** Creates the sequential specification for the search. */
-function createRegisters(getAccesses: GetAccesses, initial: Registers): SearchedObject<Registers> {
+function createSearchModel(getAccesses: GetAccesses, initial: Registers): SearchModel<Registers> {
+  // A read of a value depends on its writes, so shrinking a counterexample removes them together.
   const listValues = (operation: ClientOperation, kind: Access['kind']): readonly string[] =>
-    getAccesses(operation).flatMap(({ kind: accessKind, register, value }) =>
-      accessKind === kind && value !== undefined ? [`${register} ${canonicalJson(value)}`] : [],
-    );
+    getAccesses(operation)
+      .filter((access) => access.kind === kind && access.value !== undefined)
+      .map(toAccessKey);
   return {
     initial,
     step(state, operation) {
@@ -85,7 +86,7 @@ function createRegisters(getAccesses: GetAccesses, initial: Registers): Searched
     },
     formatState: formatRegisters,
     isRead: (operation) => getAccesses(operation).every(({ kind }) => kind === 'read'),
-    describeEffect: ({ f, input = null, output = null }) => [f, input, output],
+    getEffectKey: ({ f, input = null, output = null }) => [f, input, output],
     listRequired: (operation) => listValues(operation, 'read'),
     listProvided: (operation) => listValues(operation, 'write'),
   };
@@ -93,17 +94,11 @@ function createRegisters(getAccesses: GetAccesses, initial: Registers): Searched
 
 /** Drops operations with an unknown outcome whose writes were never read. This cannot change the verdict. */
 function removeUnreadWrites(operations: ObjectHistory, getAccesses: GetAccesses): ObjectHistory {
-  const readValues = new Set<string>();
-  for (const operation of operations) {
-    for (const access of getAccesses(operation))
-      if (access.kind === 'read') readValues.add(formatAccess(access));
-  }
+  const reads = operations.flatMap(getAccesses).filter(({ kind }) => kind === 'read');
+  const readValues = new Set(reads.map(toAccessKey));
+  const isObservedWrite = (access: Access) => access.kind === 'write' && readValues.has(toAccessKey(access));
   return operations.filter(
-    (operation) =>
-      operation.outcome !== 'unknown' ||
-      getAccesses(operation).some(
-        (access) => access.kind === 'write' && readValues.has(formatAccess(access)),
-      ),
+    (operation) => operation.outcome !== 'unknown' || getAccesses(operation).some(isObservedWrite),
   );
 }
 
@@ -112,7 +107,7 @@ function usesSeveralRegisters({ f, input, output }: ClientOperation): boolean {
   if (f === 'txn') {
     // The abbreviations `r` and `w` indicate an Elle test, which belongs to the `rw-register` model.
     const accesses = output ?? input;
-    return isAccessList(accesses) && accesses.every(([verb]) => verb.length > 1);
+    return isAccessList(accesses) && accesses.every(([verb]) => verb !== 'r' && verb !== 'w');
   }
   const value = f === 'write' ? input : output;
   return (
@@ -120,11 +115,8 @@ function usesSeveralRegisters({ f, input, output }: ClientOperation): boolean {
   );
 }
 
-/**
- * Returns false if all values are objects with the same keys. The plain `register` model is then equivalent
- * and faster.
- */
-function haveDifferentRegisters(operations: readonly ClientOperation[]): boolean {
+/** Returns true unless all values have the same fields, which the faster `register` model can check. */
+function needsMultiRegister(operations: readonly ClientOperation[]): boolean {
   const keySets = new Set<string>();
   for (const { f, input, output } of operations) {
     const value = f === 'write' ? input : output;

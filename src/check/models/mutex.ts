@@ -5,19 +5,17 @@ import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts
 import { createTimeline, findFirstToReturn } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
-/**
- * The `mutex` model, as in Knossos: acquires and releases must alternate. Any process may release the lock.
- */
+/** The `mutex` model, as in Knossos: acquires and releases must alternate. Anyone may release the lock. */
 export const mutex = {
   name: 'mutex',
   claim: 'the lock is held by one client at a time',
   verbs: ['acquire', 'release'],
-  isDefaultFor: () => true,
-  judge: (objects) => judgeEach(objects, judgeMutex),
+  autoDetect: 'by-verbs',
+  judge: (histories) => judgeEach(histories, judgeMutex),
 } as const satisfies ObjectModel;
 
 /** The lock is not reentrant. */
-const MAX_DEPTH = 1;
+const MAX_HOLD_COUNT = 1;
 
 function judgeMutex(operations: ObjectHistory): ModelVerdict {
   const verdict = judgeAlternation(operations);
@@ -26,25 +24,17 @@ function judgeMutex(operations: ObjectHistory): ModelVerdict {
 }
 
 /**
- * Tries to explain a violation more clearly, as two processes holding the lock at once. Returns undefined
- * unless every process is sequential and releases only its own lock.
+ * Tries to explain a violation more clearly, as two owners holding the lock at once. Returns undefined unless
+ * every owner is sequential and releases only its own lock.
  */
 function findOwnerOverlap(operations: ObjectHistory): ModelVerdict | undefined {
-  const owners = groupByOwner(operations);
-  if (!owners.every(isSequential)) return undefined;
-  const ownerResults = owners.map((owner) => findLockPeriods(owner, MAX_DEPTH));
-  const violations = ownerResults.flatMap((result) => (result.kind === 'broken' ? [result.verdict] : []));
-  // This model lets a process release another's lock, so such a release is no explanation.
-  if (
-    violations.some(
-      (violation) => violation.kind === 'broken' && violation.anomaly === 'release without lock',
-    )
-  )
-    return undefined;
-  return (
-    violations[0] ??
-    findOverlap(ownerResults.flatMap((result) => (result.kind === 'valid' ? result.periods : [])))
-  );
+  const historiesByOwner = groupByOwner(operations);
+  if (!historiesByOwner.every(isSequential)) return undefined;
+  const results = historiesByOwner.map((history) => findLockPeriods(history, MAX_HOLD_COUNT));
+  const violations = results.flatMap(({ violation }) => violation ?? []);
+  // This model lets anyone release another's lock, so such a release is no explanation.
+  if (violations.some(({ anomaly }) => anomaly === 'release without lock')) return undefined;
+  return violations[0] ?? findOverlap(results.flatMap(({ periods }) => periods));
 }
 
 /**
@@ -77,10 +67,7 @@ function judgeAlternation(operations: ObjectHistory): ModelVerdict {
   return holds;
 }
 
-/**
- * Reports an operation that cannot follow `effectiveOperations`, the operations that have taken effect so
- * far.
- */
+/** Reports an operation that cannot follow the operations that have taken effect so far. */
 function createOutOfTurnVerdict(
   effectiveOperations: readonly ClientOperation[],
   operation: ClientOperation,

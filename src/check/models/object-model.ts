@@ -1,14 +1,11 @@
-/**
- * The interface that every model implements. A model is an object type, such as a lock or a queue, plus its
- * checker.
- */
+/** The interface of all models. A model is an object type, such as a lock or a queue, plus its checker. */
 import type { Json } from '../../lib/json.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { DependencyStep } from '../transactions/anomaly.ts';
 import type { IsolationLevel } from '../transactions/isolation.ts';
 
-/** The operations on one object (one key), in call order. */
+/** The operations on one object (one key), in call order. Each operation's `f` is its verb. */
 export type ObjectHistory = readonly ClientOperation[];
 
 /** User-supplied facts about the objects under test. */
@@ -48,9 +45,6 @@ export interface Violation {
   readonly cycle?: readonly DependencyStep[];
 }
 
-/** The types of initial value that a model accepts, worded for error messages. */
-export type InitialValue = 'any value' | 'a number' | 'an object' | 'a number or an object';
-
 /** An object type and the checker for its histories. All models are listed in `judge.ts`. */
 export interface ObjectModel {
   readonly name: string;
@@ -58,17 +52,15 @@ export interface ObjectModel {
   readonly claim: string;
   /** The operation names that the model accepts. A history with any other name is rejected. */
   readonly verbs: readonly string[];
-  /** The type that the `initial` option must have. Omitted if the model does not support the option. */
-  readonly initial?: InitialValue;
-  /** Set if the model supports the `absent` option. */
-  readonly takesAbsent?: true;
-  /** Set if the model supports the `isolation` option. */
-  readonly takesIsolation?: true;
+  /** The type of the `initial` option, worded for error messages. Omitted if the model has no such option. */
+  readonly initialType?: 'any value' | 'a number' | 'an object' | 'a number or an object';
+  readonly supportsAbsentOption?: true;
+  readonly supportsIsolationOption?: true;
   /**
-   * Returns true if this model should be used when the user names none. Called only for histories whose verbs
-   * the model accepts. A model that always returns false is available by name only.
+   * When to pick this model if the user names none and it has all verbs of the history: always, or if the
+   * function agrees. Omitted if the model is available by name only.
    */
-  isDefaultFor(operations: readonly ClientOperation[]): boolean;
+  readonly autoDetect?: 'by-verbs' | ((operations: readonly ClientOperation[]) => boolean);
   /** Checks one history per object. Throws a `HistoryError` if a value has the wrong type. */
-  judge(objects: readonly ObjectHistory[], options: ModelOptions): ModelVerdict;
+  judge(histories: readonly ObjectHistory[], options: ModelOptions): ModelVerdict;
 }

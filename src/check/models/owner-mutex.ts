@@ -2,42 +2,42 @@ import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import { findLockPeriods, findOverlap, getOwner, groupByOwner, isSequential } from './lock-periods.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import type { SearchedObject } from './search/search-objects.ts';
+import type { SearchModel } from './search/search-objects.ts';
 import { searchObjects } from './search/search-objects.ts';
 import { judgeEach } from './verdicts.ts';
 
-/** The `maxDepth` of a lock that its holder cannot acquire again. */
+/** The `maxHoldCount` of a lock that its owner cannot acquire again. */
 const NOT_REENTRANT = 1;
 
 /**
- * The `owner-mutex` model: a lock that only its holder may release, like `OwnerAwareMutex` in Jepsen's
- * Hazelcast tests. See `getOwner` for how holders are identified.
+ * The `owner-mutex` model: a lock that only its owner may release, like `OwnerAwareMutex` in Jepsen's
+ * Hazelcast tests. See `getOwner` for how owners are identified.
  */
 export const ownerMutex = {
   name: 'owner-mutex',
   claim: 'the lock is held by one client at a time, which alone releases it',
   verbs: ['acquire', 'release'],
-  isDefaultFor: () => false,
-  judge: (objects, options) =>
-    judgeEach(objects, (operations) => judgeOwnerMutex(operations, NOT_REENTRANT, options)),
+  judge: (histories, options) =>
+    judgeEach(histories, (operations) => judgeOwnerMutex(operations, NOT_REENTRANT, options)),
 } as const satisfies ObjectModel;
 
 /**
  * Checks one lock. If each owner's operations are sequential, they give the periods in which it definitely
  * held the lock, and the history is linearizable exactly if no two periods overlap. Otherwise falls back to a
  * search.
- * @param maxDepth how many times an owner may hold the lock at once; 1 for a non-reentrant lock
+ * @param maxHoldCount how many times an owner may hold the lock at once
  */
 function judgeOwnerMutex(
   operations: ObjectHistory,
-  maxDepth: number,
+  maxHoldCount: number,
   { budget }: ModelOptions,
 ): ModelVerdict {
-  const owners = groupByOwner(operations);
-  if (!owners.every(isSequential)) return searchObjects([operations], createOwnedLock(maxDepth), budget);
-  const results = owners.map((owner) => findLockPeriods(owner, maxDepth));
-  for (const result of results) if (result.kind === 'broken') return result.verdict;
-  return findOverlap(results.flatMap((result) => (result.kind === 'valid' ? result.periods : []))) ?? holds;
+  const historiesByOwner = groupByOwner(operations);
+  if (!historiesByOwner.every(isSequential))
+    return searchObjects([operations], createOwnedLock(maxHoldCount), budget);
+  const results = historiesByOwner.map((history) => findLockPeriods(history, maxHoldCount));
+  const [violation] = results.flatMap((result) => result.violation ?? []);
+  return violation ?? findOverlap(results.flatMap(({ periods }) => periods)) ?? holds;
 }
 
 /** The lock's state during the search. */
@@ -47,39 +47,38 @@ interface LockState {
   readonly holdCount: number;
 }
 
-const freeLock: LockState = { owner: '', holdCount: 0 };
+const FREE_LOCK: LockState = { owner: '', holdCount: 0 };
 
-function createOwnedLock(maxDepth: number): SearchedObject<LockState> {
-  // Shrinking must keep or remove all of an owner's operations together, or it could create a false
-  // violation.
-  const listOwnerCondition = (operation: ClientOperation): readonly string[] => [getOwner(operation)];
+function createOwnedLock(maxHoldCount: number): SearchModel<LockState> {
+  // Shrinking a counterexample removes an operation together with all that require what it provides. Each
+  // operation both requires and provides its owner, since removing only some could create a false violation.
+  const listOwner = (operation: ClientOperation): readonly string[] => [getOwner(operation)];
   return {
-    initial: freeLock,
+    initial: FREE_LOCK,
     step({ owner, holdCount }, operation) {
       const requester = getOwner(operation);
       if (holdCount > 0 && requester !== owner) return undefined;
       if (operation.f === 'acquire')
-        return holdCount < maxDepth ? { owner: requester, holdCount: holdCount + 1 } : undefined;
+        return holdCount < maxHoldCount ? { owner: requester, holdCount: holdCount + 1 } : undefined;
       if (holdCount === 0) return undefined;
-      return holdCount === 1 ? freeLock : { owner, holdCount: holdCount - 1 };
+      return holdCount === 1 ? FREE_LOCK : { owner, holdCount: holdCount - 1 };
     },
     formatState: ({ owner, holdCount }) => `${holdCount} ${owner}`,
     isRead: () => false,
-    describeEffect: (operation) => [operation.f, getOwner(operation)],
-    listRequired: listOwnerCondition,
-    listProvided: listOwnerCondition,
+    getEffectKey: (operation) => [operation.f, getOwner(operation)],
+    listRequired: listOwner,
+    listProvided: listOwner,
   };
 }
 
 /**
- * The `reentrant-mutex` model: the holder may acquire the lock again, and must release it as many times. Like
+ * The `reentrant-mutex` model: the owner may acquire the lock again, and must release it as many times. Like
  * `ReentrantMutex` in Jepsen's Hazelcast tests.
  */
 export const reentrantMutex = {
   name: 'reentrant-mutex',
   claim: 'the lock is held by one client at a time, which releases it as often as it acquired it',
   verbs: ['acquire', 'release'],
-  isDefaultFor: () => false,
-  judge: (objects, options) =>
-    judgeEach(objects, (operations) => judgeOwnerMutex(operations, Number.POSITIVE_INFINITY, options)),
+  judge: (histories, options) =>
+    judgeEach(histories, (operations) => judgeOwnerMutex(operations, Number.POSITIVE_INFINITY, options)),
 } as const satisfies ObjectModel;

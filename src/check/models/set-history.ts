@@ -5,8 +5,10 @@ import { ABSENT, ValueTable } from '../history/value-table.ts';
 import type { ClientOperation } from '../operation.ts';
 import { expectInput, expectList } from './expect-value.ts';
 import type { ModelVerdict, ObjectHistory } from './object-model.ts';
-import { returnPosition } from './timeline.ts';
+import { findFirstToReturn, returnPosition } from './timeline.ts';
 import { createBrokenVerdict } from './verdicts.ts';
+
+export const NO_ELEMENT = -1;
 
 /** A successful read, with its result as a bitset of element numbers. */
 export interface SetRead {
@@ -70,23 +72,18 @@ export class SetHistory {
     return must(this.adds[element]?.[0], 'add of an element');
   }
 
-  /**
-   * Checks a read on its own. Returns a violation if it lists an element twice, or an element whose add had
-   * not been called.
-   */
+  /** Checks a read on its own: it may not list an element twice, or one whose add had not been called. */
   findViolation({ operation, elements, unexpected, duplicate }: SetRead): ModelVerdict | undefined {
     if (duplicate !== undefined)
       return createBrokenVerdict('duplicated', `a read has ${JSON.stringify(duplicate)} twice`, [operation]);
     const explain = (name: string): string => `a read has ${name}, which nobody had asked to be added`;
     if (unexpected !== undefined)
       return createBrokenVerdict('unexpected', explain(JSON.stringify(unexpected)), [operation]);
-    // Elements are numbered in the order of their adds, so only the largest can have been added too late.
-    const latestElement = elements.largest;
-    if (latestElement < 0 || this.firstAdd(latestElement).call < returnPosition(operation)) return undefined;
-    return createBrokenVerdict('unexpected', explain(this.formatElement(latestElement)), [
-      operation,
-      this.firstAdd(latestElement),
-    ]);
+    const { lastAdded } = elements;
+    if (lastAdded === NO_ELEMENT || this.firstAdd(lastAdded).call < returnPosition(operation))
+      return undefined;
+    const why = explain(this.formatElement(lastAdded));
+    return createBrokenVerdict('unexpected', why, [operation, this.firstAdd(lastAdded)]);
   }
 }
 
@@ -98,16 +95,16 @@ export function findFirstProofs(
   { adds }: SetHistory,
   reads: readonly SetRead[],
 ): readonly (ClientOperation | undefined)[] {
-  const proofs: (ClientOperation | undefined)[] = adds.map(findFirstSuccessful);
+  const proofs = adds.map((elementAdds) =>
+    findFirstToReturn(elementAdds.filter(({ outcome }) => outcome === 'ok')),
+  );
   const readElements = new ElementSet(adds.length);
   const readsByReturn = [...reads].sort((a, b) => returnPosition(a.operation) - returnPosition(b.operation));
   for (const { operation, elements } of readsByReturn) {
     // Visit only the elements that no earlier read had.
-    for (
-      let element = elements.findExtra(readElements);
-      element >= 0;
-      element = elements.findExtra(readElements)
-    ) {
+    for (;;) {
+      const element = elements.findExtra(readElements);
+      if (element === NO_ELEMENT) break;
       readElements.add(element);
       const previousProof = proofs[element];
       if (previousProof === undefined || returnPosition(operation) < returnPosition(previousProof))
@@ -115,11 +112,6 @@ export function findFirstProofs(
     }
   }
   return proofs;
-}
-
-function findFirstSuccessful(operations: readonly ClientOperation[]): ClientOperation | undefined {
-  const successfulOperations = operations.filter(({ outcome }) => outcome === 'ok');
-  return successfulOperations.sort((a, b) => returnPosition(a) - returnPosition(b))[0];
 }
 
 /** A fixed-capacity bitset of element numbers. Element n is bit `n & 31` of word `n >>> 5`. */
@@ -144,21 +136,21 @@ class ElementSet {
     return (((this.#words[element >>> 5] ?? 0) >>> (element & 31)) & 1) === 1;
   }
 
-  /** The highest element number (the element added last), or -1 if the set is empty. */
-  get largest(): number {
+  /** The highest element number, which is that of the element added last, or `NO_ELEMENT`. */
+  get lastAdded(): number {
     for (let word = this.#words.length - 1; word >= 0; word--) {
       const bits = this.#words[word] ?? 0;
       if (bits !== 0) return (word << 5) + 31 - Math.clz32(bits);
     }
-    return -1;
+    return NO_ELEMENT;
   }
 
-  /** Returns some element of this set that is not in `other`, or -1 if this set is a subset of `other`. */
+  /** Returns some element of this set that is not in `other`, or `NO_ELEMENT`. */
   findExtra(other: ElementSet): number {
     for (let word = 0; word < this.#words.length; word++) {
       const bits = (this.#words[word] ?? 0) & ~(other.#words[word] ?? 0);
       if (bits !== 0) return (word << 5) + 31 - Math.clz32(bits);
     }
-    return -1;
+    return NO_ELEMENT;
   }
 }

@@ -1,10 +1,11 @@
 /** The grow-only set models that allow stale reads but no lost elements: `set`, `set-full` and `g-set`. */
+
+import { findMax } from '../collections.ts';
 import { holds } from '../verdict.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import type { SetRead } from './set-history.ts';
 import { findFirstProofs, SetHistory } from './set-history.ts';
-import { returnPosition } from './timeline.ts';
-import { createBrokenVerdict, createUnreadVerdict, judgeEach } from './verdicts.ts';
+import { compareReturns, returnPosition } from './timeline.ts';
+import { createBrokenVerdict, createVacuousPass, judgeEach } from './verdicts.ts';
 
 /**
  * After Jepsen's `set` checker: the last read must contain every successfully added element, and no element
@@ -14,7 +15,7 @@ export const set = {
   name: 'set',
   claim: 'the last read has every element that was added, and no other',
   verbs: ['add', 'read'],
-  isDefaultFor(operations) {
+  autoDetect(operations) {
     // Fits a history that is never read, or that ends with its only read.
     const reads = operations.filter(({ f, output }) => f === 'read' && output !== undefined);
     const [read] = reads;
@@ -22,14 +23,14 @@ export const set = {
     const followsAllAdds = operations.every(({ f, call }) => f === 'read' || call < read.call);
     return reads.length === 1 && followsAllAdds && Array.isArray(read.output);
   },
-  judge: (objects) => judgeEach(objects, judgeLastRead),
+  judge: (histories) => judgeEach(histories, judgeLastRead),
 } as const satisfies ObjectModel;
 
 function judgeLastRead(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations);
-  const [lastRead] = [...history.reads].sort((a, b) => returnPosition(b) - returnPosition(a));
+  const lastRead = findMax(history.reads, compareReturns);
   if (lastRead === undefined)
-    return createUnreadVerdict('the set was never read, so nothing shows what it kept');
+    return createVacuousPass('the set was never read, so nothing shows what it kept');
   const { elements, unexpected } = history.parseRead(lastRead);
   for (const [element, adds] of history.adds.entries()) {
     const successfulAdd = adds.find(({ outcome }) => outcome === 'ok');
@@ -51,12 +52,12 @@ export const setFull = {
   name: 'set-full',
   claim: 'no element that was added is lost; reads may find it late',
   verbs: ['add', 'read'],
-  isDefaultFor: (operations) => operations.some(({ f, output }) => f === 'read' && Array.isArray(output)),
-  judge: (objects) => judgeEach(objects, judgeElements),
+  autoDetect: (operations) => operations.some(({ f, output }) => f === 'read' && Array.isArray(output)),
+  judge: (histories) => judgeEach(histories, judgeElements),
 } as const satisfies ObjectModel;
 
 /** The same checker under the name of Maelstrom's `g-set` workload. */
-export const gSet = { ...setFull, name: 'g-set', isDefaultFor: () => false } as const satisfies ObjectModel;
+export const gSet = { ...setFull, name: 'g-set', autoDetect: () => false } as const satisfies ObjectModel;
 
 function judgeElements(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations);
@@ -66,25 +67,18 @@ function judgeElements(operations: ObjectHistory): ModelVerdict {
     if (violation !== undefined) return violation;
   }
   let survivingCount = 0;
+  // `provenBy` is the first add or read that showed the element to be in the set.
   for (const [element, provenBy] of findFirstProofs(history, reads).entries()) {
     const add = history.firstAdd(element);
-    const lastRead = findLastRead(reads, add.call);
-    if (lastRead?.elements.has(element) === true) survivingCount++;
-    else if (
-      lastRead !== undefined &&
-      provenBy !== undefined &&
-      returnPosition(provenBy) < lastRead.operation.call
-    ) {
+    const lastRead = reads.findLast(({ operation }) => returnPosition(operation) > add.call);
+    if (lastRead === undefined) continue;
+    if (lastRead.elements.has(element)) survivingCount++;
+    else if (provenBy !== undefined && returnPosition(provenBy) < lastRead.operation.call) {
       const why = `${history.formatElement(element)} was there, and the last read does not have it`;
       return createBrokenVerdict('lost', why, [add, provenBy, lastRead.operation]);
     }
   }
   return survivingCount > 0
     ? holds
-    : createUnreadVerdict('no read found an element that was added, and none had to');
-}
-
-/** Returns the latest-called read among the reads that returned after event `addCall`. */
-function findLastRead(reads: readonly SetRead[], addCall: number): SetRead | undefined {
-  return reads.findLast(({ operation }) => returnPosition(operation) > addCall);
+    : createVacuousPass('no read began after a successful add, so a lost element could not show');
 }

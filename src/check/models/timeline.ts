@@ -1,4 +1,6 @@
 /** Helpers for model checkers that walk through calls and returns in time order. */
+
+import { findMax } from '../collections.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { ObjectHistory } from './object-model.ts';
 
@@ -26,20 +28,17 @@ export function createTimeline(operations: ObjectHistory): readonly TimelineEven
   return events.sort((a, b) => a.position - b.position);
 }
 
-/**
- * Returns the event index by which the operation definitely took effect: its return, or Infinity if it did
- * not succeed.
- */
+/** Returns the event index of a successful operation's return, by which it took effect. Else Infinity. */
 export function returnPosition({ outcome, return: returnedAt }: ClientOperation): number {
   return outcome === 'ok' && returnedAt !== undefined ? returnedAt : Number.POSITIVE_INFINITY;
 }
 
+/** Sort comparator: by `returnPosition`, earliest first. */
+export function compareReturns(a: ClientOperation, b: ClientOperation): number {
+  return returnPosition(a) - returnPosition(b);
+}
+
 /** Returns the operation with the earliest return, or undefined if there are no operations. */
 export function findFirstToReturn(operations: Iterable<ClientOperation>): ClientOperation | undefined {
-  let firstToReturn: ClientOperation | undefined;
-  for (const operation of operations) {
-    if (firstToReturn === undefined || returnPosition(operation) < returnPosition(firstToReturn))
-      firstToReturn = operation;
-  }
-  return firstToReturn;
+  return findMax(operations, (a, b) => compareReturns(b, a));
 }

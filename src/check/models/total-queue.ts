@@ -1,3 +1,4 @@
+import { count } from '../../lib/words.ts';
 import { holds } from '../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { classifyQueueOperations, queueVerbs } from './queue/queue-operations.ts';
@@ -13,20 +14,24 @@ export const totalQueue = {
   name: 'total-queue',
   claim: 'every element that was enqueued came out, at least once, and no other',
   verbs: queueVerbs,
-  takesAbsent: true,
-  isDefaultFor: (operations) => operations.some(({ f }) => f === 'drain'),
-  judge: (objects, options) => judgeEach(objects, (operations) => judgeTotals(operations, options)),
+  supportsAbsentOption: true,
+  autoDetect: (operations) => operations.some(({ f }) => f === 'drain'),
+  judge: (histories, options) => judgeEach(histories, (operations) => judgeTotals(operations, options)),
 } as const satisfies ObjectModel;
 
 function judgeTotals(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
-  const { enqueues, dequeued, indeterminateDequeues } = classifyQueueOperations(operations, options);
+  const {
+    enqueues: enqueuesByValue,
+    dequeued,
+    indeterminateDequeues,
+  } = classifyQueueOperations(operations, options);
   const dequeueCounts = new Map<string, number>();
   for (const { value, operation } of dequeued) {
-    if (!enqueues.has(value))
+    if (!enqueuesByValue.has(value))
       return createBrokenVerdict('unexpected', `${value} came out, which nobody had enqueued`, [operation]);
     dequeueCounts.set(value, (dequeueCounts.get(value) ?? 0) + 1);
   }
-  for (const [value, valueEnqueues] of enqueues) {
+  for (const [value, valueEnqueues] of enqueuesByValue) {
     const successfulEnqueues = valueEnqueues.filter(({ outcome }) => outcome === 'ok');
     const dequeueCount = dequeueCounts.get(value) ?? 0;
     // Each dequeue accounts for one enqueue, so any enqueue beyond the count was lost.
@@ -39,13 +44,15 @@ function judgeTotals(operations: ObjectHistory, options: ModelOptions): ModelVer
         : `${value} was enqueued ${successfulEnqueues.length} times and came out ${dequeueCount} times${caveat}`;
     return createBrokenVerdict('lost', why, [lostEnqueue]);
   }
+  // Duplicates are legal, but worth a note.
   const duplicates = [...dequeueCounts].filter(
-    ([value, dequeueCount]) => dequeueCount > (enqueues.get(value)?.length ?? 0),
+    ([value, dequeueCount]) => dequeueCount > (enqueuesByValue.get(value)?.length ?? 0),
   );
   const [example] = duplicates;
   if (example === undefined) return holds;
   const [value, dequeueCount] = example;
-  const otherElements = duplicates.length === 1 ? '' : `, and ${duplicates.length - 1} more did so`;
+  const otherElements =
+    duplicates.length === 1 ? '' : `, as did ${count(duplicates.length - 1, 'other element')}`;
   return {
     kind: 'holds',
     note: `${value} came out ${dequeueCount} times, more often than it went in${otherElements} (--model unordered-queue forbids that)`,

@@ -2,11 +2,11 @@ import { must } from '../../lib/assert.ts';
 import type { ClientOperation } from '../operation.ts';
 import { holds, undecided } from '../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import { findNeverEmpty } from './queue/never-empty.ts';
-import type { DequeuedElement } from './queue/queue-operations.ts';
+import type { QueueOperations } from './queue/queue-operations.ts';
 import { classifyQueueOperations, queueVerbs } from './queue/queue-operations.ts';
-import { hasUniqueValues, isMatchPossible, matchElements } from './queue/queued-elements.ts';
-import { returnPosition } from './timeline.ts';
+import { areEnqueuedBeforeDequeued, hasUniqueValues, matchElements } from './queue/queued-elements.ts';
+import { findWronglyEmptyDequeue } from './queue/wrongly-empty.ts';
+import { compareReturns, returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
 /**
@@ -17,34 +17,29 @@ export const unorderedQueue = {
   name: 'unordered-queue',
   claim: 'every element that came out had been enqueued, as often as it came out',
   verbs: queueVerbs,
-  takesAbsent: true,
-  isDefaultFor: () => false,
-  judge: (objects, options) => judgeEach(objects, (operations) => judgeQueue(operations, options)),
+  supportsAbsentOption: true,
+  judge: (histories, options) => judgeEach(histories, (operations) => judgeQueue(operations, options)),
 } as const satisfies ObjectModel;
 
 function judgeQueue(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const queue = classifyQueueOperations(operations, options);
-  const unmatchedVerdict = findUnmatchedDequeue(queue.dequeued, queue.enqueues);
+  const unmatchedVerdict = findUnmatchedDequeue(queue);
   if (unmatchedVerdict !== undefined || queue.emptyDequeues.length === 0) return unmatchedVerdict ?? holds;
   const elements = matchElements(queue);
-  const wronglyEmpty = findNeverEmpty(elements, queue.emptyDequeues);
+  const wronglyEmpty = findWronglyEmptyDequeue(elements, queue.emptyDequeues);
   if (hasUniqueValues(queue)) return wronglyEmpty ?? holds;
-  // With duplicates, `elements` is only one of several matchings: it can prove the history valid, but not
-  // invalid.
-  return wronglyEmpty === undefined && isMatchPossible(elements)
+  // With duplicates, `elements` is one of several matchings: it can prove the history valid, not invalid.
+  return wronglyEmpty === undefined && areEnqueuedBeforeDequeued(elements)
     ? holds
     : undecided('values were enqueued more than once, and a dequeue found the queue empty');
 }
 
 /**
  * Finds a dequeue with no enqueue to match. In the most lenient order, enqueues take effect at their call and
- * dequeues at their return. So the n-th dequeue of a value to return needs n enqueues of that value called
- * before it.
+ * dequeues at their return. So the n-th dequeue of a value to return needs the n-th enqueue of that value, in
+ * call order, to have been called before.
  */
-export function findUnmatchedDequeue(
-  dequeued: readonly DequeuedElement[],
-  enqueues: ReadonlyMap<string, readonly ClientOperation[]>,
-): ModelVerdict | undefined {
+export function findUnmatchedDequeue({ dequeued, enqueues }: QueueOperations): ModelVerdict | undefined {
   const dequeuesByValue = new Map<string, ClientOperation[]>();
   const possibleEnqueues = new Map(
     [...enqueues].map(([value, valueEnqueues]) => [
@@ -52,9 +47,7 @@ export function findUnmatchedDequeue(
       valueEnqueues.filter(({ outcome }) => outcome !== 'failed'),
     ]),
   );
-  for (const { value, operation } of [...dequeued].sort(
-    (a, b) => returnPosition(a.operation) - returnPosition(b.operation),
-  )) {
+  for (const { value, operation } of dequeued.toSorted((a, b) => compareReturns(a.operation, b.operation))) {
     const valueDequeues = dequeuesByValue.get(value) ?? [];
     const matchingEnqueue = possibleEnqueues.get(value)?.[valueDequeues.length];
     valueDequeues.push(operation);
@@ -75,7 +68,7 @@ function createUnmatchedVerdict(
   if (enqueues.length === 0)
     return createBrokenVerdict('unexpected', `${value} came out, which nobody had enqueued`, [lastDequeue]);
   if (enqueues.every(({ outcome }) => outcome === 'failed'))
-    return createBrokenVerdict('unexpected', `${value} came out, whose enqueue had failed`, operations);
+    return createBrokenVerdict('unexpected', `${value} came out although its enqueue had failed`, operations);
   if (dequeues.length > 1) {
     const enqueueCount = enqueues.filter(
       ({ call, outcome }) => outcome !== 'failed' && call < returnPosition(lastDequeue),

@@ -2,7 +2,7 @@
 import type { ClientOperation } from '../operation.ts';
 import type { DependencyStep } from '../transactions/anomaly.ts';
 import { holds } from '../verdict.ts';
-import type { ModelVerdict } from './object-model.ts';
+import type { ModelVerdict, Violation } from './object-model.ts';
 
 /**
  * Creates the verdict for a violation.
@@ -14,17 +14,14 @@ export function createBrokenVerdict(
   why: string,
   operations: Iterable<ClientOperation | undefined>,
   cycle?: readonly DependencyStep[],
-): ModelVerdict {
+): Violation {
   const uniqueOperations = [...new Set(operations)].filter((operation) => operation !== undefined);
   const sorted = uniqueOperations.sort((a, b) => a.call - b.call);
   return { kind: 'broken', anomaly, why, operations: sorted, ...(cycle === undefined ? {} : { cycle }) };
 }
 
-/**
- * Creates a passing verdict for a history in which no read could have exposed a violation. `note` tells the
- * user so.
- */
-export function createUnreadVerdict(note: string): ModelVerdict {
+/** Creates a pass for a history in which no read could have exposed a violation. `note` tells the user so. */
+export function createVacuousPass(note: string): ModelVerdict {
   return { kind: 'holds', note };
 }
 

@@ -7,17 +7,14 @@ const LAST_START_TICK = 49;
 const BASE_REMOVAL_TICKS = 25;
 const SMALL_CLUSTER_NODES = 25;
 
-/**
- * Returns how many ticks a testcase's whole schedule is postponed so that a large cluster can finish
- * starting.
- */
+/** Returns how many ticks a testcase's schedule is postponed so that a large cluster can finish starting. */
 export function getStartDelay(nodeCount: number): number {
   const lastStartTick = Math.floor((nodeCount - 1) / NODES_STARTED_PER_TICK);
   return Math.max(0, lastStartTick - LAST_START_TICK);
 }
 
 /** Returns how many ticks survivors have to remove a failed node. */
-export function removalTicks(nodeCount: number): number {
+export function getRemovalTimeLimit(nodeCount: number): number {
   return nodeCount > SMALL_CLUSTER_NODES ? BASE_REMOVAL_TICKS + ceilLog2(nodeCount) : BASE_REMOVAL_TICKS;
 }
 

@@ -1,19 +1,20 @@
 /**
- * Grades the classic membership testcases by the strict rules. Points are awarded for joins, for completeness
- * (every failed node is removed in time), and for accuracy (no live node is removed).
+ * Grades the classic membership testcases for the strict `Grader` (see docs/grading.md). Points are awarded
+ * for joins, for completeness (every failed node is removed in time), and for accuracy (no live node is
+ * removed).
  */
 import { count } from '../../lib/words.ts';
 import type { MAX_DETAILED_GROUP as LOG_WRITER_LIMIT } from '../../trace/classic/log-line.ts';
-import { removalTicks } from './deadlines.ts';
-import type { Group } from './group.ts';
-import { formatAddress } from './group.ts';
-import type { MembershipLog } from './membership-log.ts';
-import type { Finding, PointsRow } from './points-table.ts';
-import { createGradedRow, createUngradableRow } from './points-table.ts';
+import { getRemovalTimeLimit } from './deadlines.ts';
+import type { LoggedCluster } from './logged-cluster.ts';
+import { formatAddress } from './logged-cluster.ts';
+import type { FalseRemoval, MembershipLog } from './membership-log.ts';
+import type { ClaimResult, PointsRow } from './points-table.ts';
+import { createGradedRow, createUngradableRow, NO_NODES } from './points-table.ts';
 
-/** The tick at which nodes fail, before adding `getStartDelay`. */
+/** The tick at which nodes fail. Large clusters add a start delay: see `deadlines.ts`. */
 export const FAILURE_TICK = 100;
-/** The tick at which packet loss begins in lossy testcases, before adding `getStartDelay`. */
+/** The tick at which packet loss begins in lossy testcases, before the start delay. */
 export const LOSS_TICK = 50;
 /** In larger clusters only the introducer logs joins. The type keeps this equal to the log writer's limit. */
 export const MAX_DETAILED_GROUP: typeof LOG_WRITER_LIMIT = 1000;
@@ -33,9 +34,9 @@ export const LOSSY_POINTS: MembershipPoints = { join: 15, completeness: 15, accu
 
 /** What a membership testcase does, and what it is worth. */
 export interface MembershipPlan {
-  /** Returns the acceptable numbers of failed nodes for a cluster size. */
-  readonly failures: (nodeCount: number) => readonly number[];
-  /** The tick at which the nodes fail. */
+  /** The acceptable numbers of failed nodes. */
+  readonly failureCounts: readonly number[];
+  /** `FAILURE_TICK` plus the start delay. */
   readonly failTick: number;
   /**
    * Lossy testcases only: the tick at which packet loss begins. From then on live nodes may be removed, and a
@@ -47,51 +48,47 @@ export interface MembershipPlan {
 
 /** Returns one row of points per requirement. A one-node cluster cannot be graded. */
 export function gradeMembership(
-  group: Group,
-  members: MembershipLog,
+  cluster: LoggedCluster,
+  log: MembershipLog,
   plan: MembershipPlan,
 ): readonly PointsRow[] {
   const { join, completeness, accuracy } = plan.points;
-  const maxTicks = removalTicks(group.size);
+  const maxTicks = getRemovalTimeLimit(cluster.size);
   const claims = [
     {
       claim: 'join: every node saw every other one join',
       points: join,
-      judge: () => judgeJoins(group, members),
+      judge: () => judgeJoins(cluster, log),
     },
     {
       claim: `completeness: every survivor removed each failed node once, within ${maxTicks} ticks`,
       points: completeness,
       judge: () =>
-        findWrongFailures(group, plan) ??
-        findRemovalBeforeLoss(members, plan) ??
-        judgeRemovals(group, members, plan),
+        findWrongFailures(cluster, plan) ??
+        findRemovalBeforeLoss(log, plan) ??
+        judgeRemovals(cluster, log, plan),
     },
     {
       claim: 'accuracy: nobody else was removed',
       points: accuracy,
-      judge: () => findWrongFailures(group, plan) ?? judgeFalseRemovals(members),
+      judge: () => findWrongFailures(cluster, plan) ?? judgeFalseRemovals(log),
     },
   ].filter(({ points }) => points > 0);
   return claims.map(({ claim, points, judge }) => {
-    if (group.size === 1) return createUngradableRow(claim, points, 'needs 2 nodes, the group has 1');
-    return createGradedRow(
-      claim,
-      points,
-      group.size === 0 ? { violation: 'no APP line: no group' } : judge(),
-    );
+    if (cluster.size === 1) return createUngradableRow(claim, points, 'needs 2 nodes, the group has 1');
+    return createGradedRow(claim, points, cluster.size === 0 ? NO_NODES : judge());
   });
 }
 
-function judgeJoins(group: Group, members: MembershipLog): Finding {
-  const observers = group.size > MAX_DETAILED_GROUP ? [INTRODUCER] : group.nodes;
+function judgeJoins(cluster: LoggedCluster, log: MembershipLog): ClaimResult {
+  const observers = cluster.size > MAX_DETAILED_GROUP ? [INTRODUCER] : cluster.nodes;
   const missingJoins = new ViolationCounter();
   let pairCount = 0;
   for (const observer of observers) {
-    for (const member of group.nodes) {
+    for (const member of cluster.nodes) {
       if (member === observer) continue;
       pairCount += 1;
-      if (!members.find(observer, member).hasJoined)
+      if (!log.getView(observer, member).hasJoined)
         missingJoins.add(() => `${formatAddress(observer)} never saw ${formatAddress(member)} join`);
     }
   }
@@ -99,49 +96,44 @@ function judgeJoins(group: Group, members: MembershipLog): Finding {
 }
 
 /** Returns a violation unless the planned number of nodes failed, all at the planned tick. */
-function findWrongFailures(group: Group, plan: MembershipPlan): Finding | undefined {
-  const { failures, size } = group;
-  const unplannedFailure = failures.find(({ tick }) => tick !== plan.failTick);
-  if (unplannedFailure !== undefined)
+function findWrongFailures(cluster: LoggedCluster, plan: MembershipPlan): ClaimResult | undefined {
+  const { failures } = cluster;
+  const unplanned = failures.find(({ tick }) => tick !== plan.failTick);
+  if (unplanned !== undefined)
     return {
-      violation: `${formatAddress(unplannedFailure.node)} failed at ${unplannedFailure.tick}, not at ${plan.failTick}`,
+      violation: `${formatAddress(unplanned.node)} failed at ${unplanned.tick}, not at ${plan.failTick}`,
     };
-  const expectedCounts = plan.failures(size);
-  if (expectedCounts.includes(failures.length)) return undefined;
+  if (plan.failureCounts.includes(failures.length)) return undefined;
   return {
-    violation: `${count(failures.length, 'node')} failed at ${plan.failTick} instead of ${expectedCounts.join(' or ')}`,
+    violation: `${count(failures.length, 'node')} failed at ${plan.failTick} instead of ${plan.failureCounts.join(' or ')}`,
   };
 }
 
 /** Returns a violation if a live node was removed before packet loss began. */
 function findRemovalBeforeLoss(
-  members: MembershipLog,
+  log: MembershipLog,
   { lossTick = 0 }: MembershipPlan,
-): Finding | undefined {
-  const { first } = members.falseRemovals;
+): ClaimResult | undefined {
+  const { first } = log.falseRemovals;
   if (first === undefined || first.tick >= lossTick) return undefined;
-  const { observer, member, tick } = first;
-  return {
-    violation: `${formatAddress(observer)} removed ${formatAddress(member)} at ${tick}, before messages are lost at ${lossTick}`,
-  };
+  return { violation: `${formatRemoval(first)}, before messages are lost at ${lossTick}` };
 }
 
-function judgeRemovals(group: Group, members: MembershipLog, plan: MembershipPlan): Finding {
+function judgeRemovals(cluster: LoggedCluster, log: MembershipLog, plan: MembershipPlan): ClaimResult {
   const violations = new ViolationCounter();
-  const { survivors, failures } = group;
+  const { survivors, failures } = cluster;
   for (const { node: failedNode, tick } of failures) {
-    const lastRemovalTick = tick + removalTicks(group.size);
+    const lastRemovalTick = tick + getRemovalTimeLimit(cluster.size);
     for (const survivor of survivors) {
-      const { removals, isRemoved, isLate } = members.find(survivor, failedNode);
-      const describePair = (verb: string) => () =>
-        `${formatAddress(survivor)} ${verb} ${formatAddress(failedNode)}`;
-      if (removals > 1) violations.add(describePair('removed more than once'));
-      // "Took back": the survivor removed the node, and then logged it as joined again.
-      else if (!isRemoved) violations.add(describePair(removals === 0 ? 'never removed' : 'took back'));
-      else if (isLate) violations.add(describePair(`took until after tick ${lastRemovalTick} to remove`));
+      const { removalCount, isRemoved, isLate } = log.getView(survivor, failedNode);
+      const report = (verb: string, detail = '') =>
+        violations.add(() => `${formatAddress(survivor)} ${verb} ${formatAddress(failedNode)}${detail}`);
+      if (removalCount > 1) report('removed', ' more than once');
+      else if (!isRemoved && removalCount === 0) report('never removed');
+      else if (!isRemoved) report('removed', ' and then let it rejoin');
+      else if (isLate) report(`took until after tick ${lastRemovalTick} to remove`);
       // Only packet loss can excuse a removal before the failure.
-      else if (removals === 0 && plan.lossTick === undefined)
-        violations.add(describePair('removed only before the failure'));
+      else if (removalCount === 0 && plan.lossTick === undefined) report('removed', ' only before it failed');
     }
   }
   return violations.finding(
@@ -149,13 +141,20 @@ function judgeRemovals(group: Group, members: MembershipLog, plan: MembershipPla
   );
 }
 
-function judgeFalseRemovals(members: MembershipLog): Finding {
-  const { count, first } = members.falseRemovals;
-  if (first === undefined) return { seen: 'no other removal' };
-  const { observer, member, tick } = first;
-  const moreRemovals = count > 1 ? ` (and ${count - 1} more)` : '';
+function judgeFalseRemovals(log: MembershipLog): ClaimResult {
+  const { count: removalCount, first } = log.falseRemovals;
+  return first === undefined
+    ? { seen: 'no other removal' }
+    : summarizeViolations(formatRemoval(first), removalCount);
+}
+
+function formatRemoval({ observer, member, tick }: FalseRemoval): string {
+  return `${formatAddress(observer)} removed ${formatAddress(member)} at ${tick}`;
+}
+
+function summarizeViolations(firstMessage: string, violationCount: number): ClaimResult {
   return {
-    violation: `${formatAddress(observer)} removed ${formatAddress(member)} at ${tick}${moreRemovals}`,
+    violation: violationCount === 1 ? firstMessage : `${firstMessage} (and ${violationCount - 1} more)`,
   };
 }
 
@@ -169,11 +168,7 @@ class ViolationCounter {
     this.#count += 1;
   }
 
-  finding(seen: string): Finding {
-    if (this.#count === 0) return { seen };
-    return {
-      violation:
-        this.#count === 1 ? this.#firstMessage : `${this.#firstMessage} (and ${this.#count - 1} more)`,
-    };
+  finding(seen: string): ClaimResult {
+    return this.#count === 0 ? { seen } : summarizeViolations(this.#firstMessage, this.#count);
   }
 }

@@ -1,30 +1,30 @@
 /**
- * Grades the classic key-value testcases (CREATE, DELETE, READ and UPDATE) by the strict rules. Called by
- * `Grader`.
+ * Grades the classic key-value testcases (CREATE, DELETE, READ and UPDATE) for the strict `Grader`; see
+ * docs/grading.md. `grade…` returns rows of points, `judge…` the result of one claim, `find…` a violation.
  */
 import type { AnswerRecord, OperationRecord } from '../../trace/classic/log-record.ts';
 import { getStartDelay } from './deadlines.ts';
-import type { Group } from './group.ts';
-import { formatAddress } from './group.ts';
 import type { ExpectedResults } from './judge-operation.ts';
 import { judgeOperation } from './judge-operation.ts';
+import type { LoggedCluster } from './logged-cluster.ts';
+import { formatAddress } from './logged-cluster.ts';
 import type { LoggedOperation, OperationLog } from './operation-log.ts';
-import type { Finding, PointsRow } from './points-table.ts';
-import { createGradedRow } from './points-table.ts';
-import type { GradedPart, StoreClaim } from './store-plan.ts';
+import type { ClaimResult, PointsRow } from './points-table.ts';
+import { createGradedRow, NO_NODES } from './points-table.ts';
+import type { GradedStep, StoreClaim } from './store-rubric.ts';
 import {
   CREATE_CLAIM,
-  CREATED_KEYS,
+  CREATED_KEY_COUNT,
   DELETE_CLAIM,
-  DELETED_KEYS,
-  failTicks,
+  DELETED_KEY_COUNT,
+  expectFromAllReplicas,
   gradeClaim,
   INVALID_DELETE_CLAIM,
   INVALID_KEY,
-  listGradedParts,
+  listFailureTicks,
+  listGradedSteps,
   QUORUM,
-  WHOLE_GROUP,
-} from './store-plan.ts';
+} from './store-rubric.ts';
 
 /** The ticks at which clients create and delete their keys, before adding `getStartDelay`. */
 export const CREATE_TICK = 100;
@@ -34,22 +34,22 @@ const NO_END = Number.POSITIVE_INFINITY;
 
 /** The parsed contents of a `dbg.log` that these testcases need. */
 interface StoreLog {
-  readonly group: Group;
+  readonly cluster: LoggedCluster;
   readonly operations: OperationLog;
 }
 
 export function gradeCreate(log: StoreLog): readonly PointsRow[] {
   return [
-    gradeClaimIfGroupExists(CREATE_CLAIM, log, () => judgeBatch(log, 'create', CREATE_TICK, CREATED_KEYS)),
+    gradeLoggedClaim(CREATE_CLAIM, log, () => judgeBatch(log, 'create', CREATE_TICK, CREATED_KEY_COUNT)),
   ];
 }
 
 export function gradeDelete(log: StoreLog): readonly PointsRow[] {
   return [
-    gradeClaimIfGroupExists(DELETE_CLAIM, log, () => judgeBatch(log, 'delete', DELETE_TICK, DELETED_KEYS)),
-    gradeClaimIfGroupExists(INVALID_DELETE_CLAIM, log, () => {
-      const tick = DELETE_TICK + getStartDelay(log.group.size);
-      const expected = WHOLE_GROUP.fail(log.group.size);
+    gradeLoggedClaim(DELETE_CLAIM, log, () => judgeBatch(log, 'delete', DELETE_TICK, DELETED_KEY_COUNT)),
+    gradeLoggedClaim(INVALID_DELETE_CLAIM, log, () => {
+      const tick = DELETE_TICK + getStartDelay(log.cluster.size);
+      const expected = expectFromAllReplicas('fail', log.cluster.size);
       return judgeSingle(log, { verb: 'delete', tick, endTick: NO_END, isInvalidKey: true }, expected);
     }),
   ];
@@ -57,29 +57,30 @@ export function gradeDelete(log: StoreLog): readonly PointsRow[] {
 
 /** Grades READ or UPDATE, in which nodes fail between the operations. */
 export function gradeReadsOrUpdates(verb: 'read' | 'update', log: StoreLog): readonly PointsRow[] {
-  return listGradedParts(verb).map((part) =>
-    gradeClaimIfGroupExists(part, log, () => findWrongFailures(part, log) ?? judgePart(part, verb, log)),
+  return listGradedSteps(verb).map((step) =>
+    gradeLoggedClaim(step, log, () => findWrongFailures(step, log) ?? judgeStep(step, verb, log)),
   );
 }
 
 /** Returns the claim's row in the points table. If the log names no nodes, the claim fails unjudged. */
-function gradeClaimIfGroupExists(claim: StoreClaim, { group }: StoreLog, judge: () => Finding): PointsRow {
-  if (group.size > 0) return gradeClaim(claim, group.size, judge);
-  return createGradedRow(claim.claim, claim.points, { violation: 'no APP line: no group' });
+function gradeLoggedClaim(
+  requirement: StoreClaim,
+  { cluster }: StoreLog,
+  judge: () => ClaimResult,
+): PointsRow {
+  if (cluster.size > 0) return gradeClaim(requirement, cluster.size, judge);
+  return createGradedRow(requirement.claim, requirement.points, NO_NODES);
 }
 
-/**
- * Grades the batch of creates or deletes. All must be issued in one tick, on distinct keys, and succeed on
- * every replica.
- */
+/** Grades the creates or deletes: all in one tick, on distinct keys, and successful on every replica. */
 function judgeBatch(
   log: StoreLog,
   verb: 'create' | 'delete',
   baseTick: number,
   expectedKeyCount: number,
-): Finding {
-  const { group, operations } = log;
-  const tick = baseTick + getStartDelay(group.size);
+): ClaimResult {
+  const { cluster, operations } = log;
+  const tick = baseTick + getStartDelay(cluster.size);
   const batch = operations.at(tick, verb).filter(({ request }) => request.key !== INVALID_KEY);
   const keys = new Set(batch.map(({ request }) => request.key));
   if (keys.size !== expectedKeyCount || batch.length !== expectedKeyCount)
@@ -88,44 +89,41 @@ function judgeBatch(
     };
   const unmatched = findUnmatchedResult(operations, { tick, endTick: NO_END, isInvalidKey: false });
   if (unmatched !== undefined) return unmatched;
-  const expected = WHOLE_GROUP.success(group.size);
+  const expected = expectFromAllReplicas('success', cluster.size);
   const violations: string[] = [];
-  let seen = '';
+  let passSummary = '';
   for (const operation of batch) {
     const creationViolation = verb === 'delete' ? findWrongCreation(operation, log) : undefined;
-    const finding = creationViolation ?? judgeOperation(operation, expected, group);
+    const finding = creationViolation ?? judgeOperation(operation, expected, cluster);
     if ('violation' in finding) violations.push(`key ${operation.request.key}: ${finding.violation}`);
-    else seen = finding.seen;
+    else passSummary = finding.seen;
   }
   const [firstViolation] = violations;
-  if (firstViolation === undefined) return { seen: `${expectedKeyCount} × ${seen}` };
+  if (firstViolation === undefined) return { seen: `${expectedKeyCount} × ${passSummary}` };
   return {
     violation:
       violations.length === 1 ? firstViolation : `${firstViolation} (and ${violations.length - 1} more keys)`,
   };
 }
 
-/** Returns a violation unless nodes failed at exactly the planned ticks, up to the start of this part. */
-function findWrongFailures({ tick: partTick }: GradedPart, { group }: StoreLog): Finding | undefined {
-  const startDelay = getStartDelay(group.size);
-  const expectedTicks = failTicks(group.size, partTick).map((tick) => tick + startDelay);
-  const actualTicks = group.failures.map(({ tick }) => tick).filter((tick) => tick <= partTick + startDelay);
+/** Returns a violation unless nodes failed at exactly the planned ticks, up to the start of this step. */
+function findWrongFailures({ tick: stepTick }: GradedStep, { cluster }: StoreLog): ClaimResult | undefined {
+  const startDelay = getStartDelay(cluster.size);
+  const expectedTicks = listFailureTicks(cluster.size, stepTick).map((tick) => tick + startDelay);
+  const actualTicks = cluster.failures
+    .map(({ tick }) => tick)
+    .filter((tick) => tick <= stepTick + startDelay);
   if (expectedTicks.join() === actualTicks.join()) return undefined;
-  return {
-    violation: `nodes failed at ${formatTicks(actualTicks)} instead of ${formatTicks(expectedTicks)}`,
-  };
+  const format = (ticks: readonly number[]) => (ticks.length === 0 ? 'none' : ticks.join(', '));
+  return { violation: `ticks of node failures: ${format(actualTicks)} instead of ${format(expectedTicks)}` };
 }
 
-function formatTicks(ticks: readonly number[]): string {
-  return ticks.length === 0 ? 'no time' : ticks.join(', ');
-}
-
-function judgePart(part: GradedPart, verb: 'read' | 'update', log: StoreLog): Finding {
-  const { group } = log;
-  const startDelay = getStartDelay(group.size);
-  const isInvalidKey = part.key === 'invalid';
-  const query = { verb, tick: part.tick + startDelay, endTick: part.endTick + startDelay, isInvalidKey };
-  return judgeSingle(log, query, part.expect(group.size));
+function judgeStep(step: GradedStep, verb: 'read' | 'update', log: StoreLog): ClaimResult {
+  const { cluster } = log;
+  const startDelay = getStartDelay(cluster.size);
+  const isInvalidKey = step.key === 'invalid';
+  const query = { verb, tick: step.tick + startDelay, endTick: step.endTick + startDelay, isInvalidKey };
+  return judgeSingle(log, query, step.expect(cluster.size));
 }
 
 /** Identifies one scripted operation in the log. */
@@ -143,31 +141,31 @@ function judgeSingle(
   log: StoreLog,
   { verb, tick, endTick, isInvalidKey }: OperationQuery,
   expected: ExpectedResults,
-): Finding {
-  const { group, operations } = log;
+): ClaimResult {
+  const { cluster, operations } = log;
   const candidates = operations
     .at(tick, verb)
     .filter(({ request }) => (request.key === INVALID_KEY) === isInvalidKey);
   const [operation] = candidates;
   if (operation === undefined || candidates.length > 1)
-    return { violation: `${candidates.length} such operations at ${tick} instead of 1` };
+    return { violation: `${candidates.length} ${verb} operations at ${tick} instead of 1` };
   const violation =
     findUnmatchedResult(operations, { tick, endTick, isInvalidKey }) ??
     (isInvalidKey ? undefined : findWrongCreation(operation, log));
-  return violation ?? judgeOperation(operation, expected, group);
+  return violation ?? judgeOperation(operation, expected, cluster);
 }
 
-/** Returns a violation if a result in the time range belongs to no operation. `INVALID_KEY` is graded separately. */
+/** Returns a violation if a result in the range belongs to no operation. `INVALID_KEY` is graded apart. */
 function findUnmatchedResult(
   operations: OperationLog,
   query: Omit<OperationQuery, 'verb'>,
-): Finding | undefined {
+): ClaimResult | undefined {
   const unmatched = operations
     .findUnmatched(query.tick, query.endTick)
     .find(({ key }) => (key === INVALID_KEY) === query.isInvalidKey);
   if (unmatched === undefined) return undefined;
   const { kind, verb, tick, transId, key } = unmatched;
-  const rule = kind === 'server' ? ', and repairs log no server line' : '';
+  const rule = kind === 'server' ? ' (a repair must not log a server line)' : '';
   return {
     violation: `${kind} ${verb} at ${tick}, transID=${transId}, key=${key}: no such operation${rule}`,
   };
@@ -179,10 +177,10 @@ function findUnmatchedResult(
  */
 function findWrongCreation(
   { request, serverResults }: LoggedOperation,
-  { group, operations }: StoreLog,
-): Finding | undefined {
+  { cluster, operations }: StoreLog,
+): ClaimResult | undefined {
   const creation = operations
-    .at(CREATE_TICK + getStartDelay(group.size), 'create')
+    .at(CREATE_TICK + getStartDelay(cluster.size), 'create')
     .find((operation) => operation.request.key === request.key);
   if (creation === undefined) return { violation: `key ${request.key} was never created` };
   const { value } = creation.request;
@@ -192,7 +190,7 @@ function findWrongCreation(
   if (holders.size < QUORUM)
     return { violation: `key ${request.key} was created at ${holders.size} servers; a quorum is ${QUORUM}` };
   // After a failure, the key may have been re-replicated to other nodes.
-  if (group.failures.some(({ tick }) => tick <= request.tick)) return undefined;
+  if (cluster.failures.some(({ tick }) => tick <= request.tick)) return undefined;
   const otherNode = [...findSuccessfulNodes(serverResults)].find((node) => !holders.has(node));
   return otherNode === undefined
     ? undefined

@@ -1,5 +1,5 @@
 import type { LogRecord } from '../../trace/classic/log-record.ts';
-import { getStartDelay, removalTicks } from './deadlines.ts';
+import { getStartDelay } from './deadlines.ts';
 import {
   FAILURE_TICK,
   gradeMembership,
@@ -8,12 +8,12 @@ import {
   LOSSY_POINTS,
 } from './grade-membership.ts';
 import { CREATE_TICK, DELETE_TICK, gradeCreate, gradeDelete, gradeReadsOrUpdates } from './grade-store.ts';
-import { Group } from './group.ts';
+import { LoggedCluster } from './logged-cluster.ts';
 import { MembershipLog } from './membership-log.ts';
 import { OperationLog } from './operation-log.ts';
 import type { PointsRow, PointsTable } from './points-table.ts';
 import { createPointsTable } from './points-table.ts';
-import { listGradedParts } from './store-plan.ts';
+import { listGradedSteps } from './store-rubric.ts';
 import type { ClassicSubject } from './subject.ts';
 
 /**
@@ -23,9 +23,9 @@ import type { ClassicSubject } from './subject.ts';
  */
 export class Grader {
   readonly #subject: ClassicSubject;
-  readonly #group = new Group();
+  readonly #cluster = new LoggedCluster();
   readonly #operations = new OperationLog();
-  readonly #members = new MembershipLog(this.#group, removalTicks);
+  readonly #membershipLog = new MembershipLog(this.#cluster);
 
   constructor(subject: ClassicSubject) {
     this.#subject = subject;
@@ -34,7 +34,8 @@ export class Grader {
   /** Creates a grader from a complete log, whose records may be in any order. */
   static fromRecords(subject: ClassicSubject, records: Iterable<LogRecord>): Grader {
     const grader = new Grader(subject);
-    for (const record of sortByTime(records)) grader.add(record);
+    for (const record of [...records].sort((a, b) => getSortPosition(a) - getSortPosition(b)))
+      grader.add(record);
     return grader;
   }
 
@@ -42,10 +43,10 @@ export class Grader {
     switch (record.kind) {
       case 'app':
       case 'failed':
-        return this.#group.add(record);
+        return this.#cluster.add(record);
       case 'joined':
       case 'removed':
-        return this.#members.add(record);
+        return this.#membershipLog.add(record);
       case 'operation':
       case 'server':
       case 'coordinator':
@@ -60,12 +61,12 @@ export class Grader {
 
   /** The number of nodes in the log. */
   get loggedNodeCount(): number {
-    return this.#group.size;
+    return this.#cluster.size;
   }
 
   /** The tick of the testcase's last scripted action. */
   get lastActTick(): number {
-    return findLastActTick(this.#subject) + getStartDelay(this.#group.size);
+    return findLastActTick(this.#subject) + getStartDelay(this.#cluster.size);
   }
 
   table(): PointsTable {
@@ -73,9 +74,11 @@ export class Grader {
   }
 
   #rows(): readonly PointsRow[] {
-    const log = { group: this.#group, operations: this.#operations };
-    const failTick = FAILURE_TICK + getStartDelay(this.#group.size);
-    const plan = { failTick, points: LOSSLESS_POINTS };
+    const cluster = this.#cluster;
+    const startDelay = getStartDelay(cluster.size);
+    const log = { cluster, operations: this.#operations };
+    const plan = { failTick: FAILURE_TICK + startDelay, points: LOSSLESS_POINTS };
+    const half = Math.floor(cluster.size / 2);
     switch (this.#subject) {
       case 'create':
         return gradeCreate(log);
@@ -85,38 +88,22 @@ export class Grader {
       case 'update':
         return gradeReadsOrUpdates(this.#subject, log);
       case 'single-failure':
-        return gradeMembership(this.#group, this.#members, { ...plan, failures: () => [1] });
+        return gradeMembership(cluster, this.#membershipLog, { ...plan, failureCounts: [1] });
       case 'multi-failure':
-        return gradeMembership(this.#group, this.#members, {
+        return gradeMembership(cluster, this.#membershipLog, { ...plan, failureCounts: [half] });
+      case 'lossy-single-failure':
+        return gradeMembership(cluster, this.#membershipLog, {
           ...plan,
-          failures: (nodeCount) => [halve(nodeCount)],
-        });
-      case 'lossy-single-failure': {
-        // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
-        const failures = (nodeCount: number): readonly number[] => [...new Set([1, halve(nodeCount)])];
-        return gradeMembership(this.#group, this.#members, {
-          failTick,
-          lossTick: LOSS_TICK + getStartDelay(this.#group.size),
+          lossTick: LOSS_TICK + startDelay,
           points: LOSSY_POINTS,
-          failures,
+          // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
+          failureCounts: [...new Set([1, half])],
         });
-      }
     }
   }
 }
 
-function halve(nodeCount: number): number {
-  return Math.floor(nodeCount / 2);
-}
-
-/**
- * Sorts log records for `add`: `APP` records first, then by tick, with operations before their results. The
- * sort is stable.
- */
-function sortByTime(records: Iterable<LogRecord>): readonly LogRecord[] {
-  return [...records].sort((a, b) => getSortPosition(a) - getSortPosition(b));
-}
-
+/** Orders records for `add`: `APP` records first, then by tick, with operations before their results. */
 function getSortPosition({ kind, tick }: LogRecord): number {
   // Ticks start at 0, so -1 sorts first.
   if (kind === 'app') return -1;
@@ -133,7 +120,7 @@ export function findLastActTick(subject: ClassicSubject): number {
       return DELETE_TICK;
     case 'read':
     case 'update':
-      return Math.max(...listGradedParts(subject).map(({ tick }) => tick));
+      return Math.max(...listGradedSteps(subject).map(({ tick }) => tick));
     case 'single-failure':
     case 'multi-failure':
     case 'lossy-single-failure':

@@ -1,37 +1,41 @@
 import type { AnswerRecord } from '../../trace/classic/log-record.ts';
 import { RESULT_TICKS } from './deadlines.ts';
-import type { Group } from './group.ts';
-import { formatAddress } from './group.ts';
+import type { LoggedCluster } from './logged-cluster.ts';
+import { formatAddress } from './logged-cluster.ts';
 import type { LoggedOperation } from './operation-log.ts';
-import type { Finding } from './points-table.ts';
+import type { ClaimResult } from './points-table.ts';
 
-/** The result lines that a `dbg.log` must contain for one operation. */
+/** The result lines that a `dbg.log` must contain for one operation. The log calls a replica a "server". */
 export interface ExpectedResults {
-  /** The result that each replica must log. */
-  readonly replicas: 'success' | 'fail';
+  readonly replicaResult: 'success' | 'fail';
   /** The acceptable numbers of replicas that log a result. */
-  readonly counts: readonly number[];
-  /** The result that the coordinator must log, exactly once. */
-  readonly coordinator: 'success' | 'fail';
+  readonly replicaCounts: readonly number[];
+  /** The coordinator must log exactly one result. */
+  readonly coordinatorResult: 'success' | 'fail';
 }
 
 /**
  * Grades one operation by the strict rules. It must have exactly the expected results, logged by distinct
  * live nodes, within the deadline, and with the right value.
  */
-export function judgeOperation(operation: LoggedOperation, expected: ExpectedResults, group: Group): Finding {
+export function judgeOperation(
+  operation: LoggedOperation,
+  expected: ExpectedResults,
+  cluster: LoggedCluster,
+): ClaimResult {
   const { serverResults, coordinatorResults, request } = operation;
   for (const result of [...serverResults, ...coordinatorResults]) {
-    const violation = findResultViolation(result, operation, group);
+    const violation = findResultViolation(result, operation, cluster);
     if (violation !== undefined) return { violation };
   }
-  const seen = formatResults(serverResults, coordinatorResults);
-  const expectedText = `${expected.counts.join(' or ')} server ${expected.replicas} + 1 coordinator ${expected.coordinator}`;
+  const seen = `${formatCounts(serverResults, 'server')} + ${formatCounts(coordinatorResults, 'coordinator')}`;
+  const { replicaCounts, replicaResult, coordinatorResult } = expected;
+  const expectedText = `${replicaCounts.join(' or ')} server ${replicaResult} + 1 coordinator ${coordinatorResult}`;
   const hasExpectedResults =
-    expected.counts.includes(serverResults.length) &&
-    serverResults.every(({ success }) => success === (expected.replicas === 'success')) &&
+    replicaCounts.includes(serverResults.length) &&
+    serverResults.every(({ success }) => success === (replicaResult === 'success')) &&
     coordinatorResults.length === 1 &&
-    coordinatorResults.every(({ success }) => success === (expected.coordinator === 'success'));
+    coordinatorResults.every(({ success }) => success === (coordinatorResult === 'success'));
   if (!hasExpectedResults) return { violation: `${seen} instead of ${expectedText}` };
   const duplicateResult = serverResults.find(
     ({ node }, i) => serverResults.findIndex((result) => result.node === node) !== i,
@@ -40,15 +44,13 @@ export function judgeOperation(operation: LoggedOperation, expected: ExpectedRes
     return { violation: `${formatAddress(duplicateResult.node)} answered twice` };
   const wrongCoordinator = coordinatorResults.find(({ node }) => node !== request.node);
   if (wrongCoordinator !== undefined)
-    return { violation: `${formatAddress(wrongCoordinator.node)} answered as coordinator` };
+    return {
+      violation: `${formatAddress(wrongCoordinator.node)} answered as coordinator but did not get the request`,
+    };
   return { seen };
 }
 
-/** Summarizes results as, for example, `3 server success + 1 coordinator fail`. */
-function formatResults(servers: readonly AnswerRecord[], coordinators: readonly AnswerRecord[]): string {
-  return `${formatCounts(servers, 'server')} + ${formatCounts(coordinators, 'coordinator')}`;
-}
-
+/** Summarizes results as, for example, `2 server success + 1 server fail`. */
 function formatCounts(results: readonly AnswerRecord[], role: string): string {
   const successCount = results.filter(({ success }) => success).length;
   const failureCount = results.length - successCount;
@@ -61,16 +63,16 @@ function formatCounts(results: readonly AnswerRecord[], role: string): string {
 function findResultViolation(
   result: AnswerRecord,
   { request }: LoggedOperation,
-  group: Group,
+  cluster: LoggedCluster,
 ): string | undefined {
   const { node, tick, kind } = result;
   const author = `${kind} ${formatAddress(node)}`;
-  if (!group.nodes.has(node)) return `${author} is not of the group`;
-  const failedAt = group.failedAt(node);
+  if (!cluster.nodes.has(node)) return `${author} is not a member of the group`;
+  const failedAt = cluster.failedAt(node);
   if (failedAt !== undefined && tick > failedAt)
     return `${author} answered at ${tick}, having failed at ${failedAt}`;
   if (tick < request.tick || tick > request.tick + RESULT_TICKS)
-    return `${author} answered at ${tick} what was asked at ${request.tick}`;
+    return `${author} answered at ${tick}, not within ${RESULT_TICKS} ticks after the request at ${request.tick}`;
   const expectedValue = findExpectedValue(result, request.value);
   if (result.value !== expectedValue)
     return `${author} said ${formatValue(result.value)} instead of ${formatValue(expectedValue)}`;

@@ -1,4 +1,5 @@
 import type { AnswerRecord, LogRecord, OperationRecord } from '../../trace/classic/log-record.ts';
+import { getOrAdd } from '../collections.ts';
 import { RESULT_TICKS } from './deadlines.ts';
 
 /** A client operation with the results that nodes logged for it. */
@@ -44,10 +45,7 @@ export class OperationLog {
 
   /** Returns the mutable list of operations with this verb and key, newest first. */
   #findOrAddOperationList({ verb, key }: OperationRecord | AnswerRecord): OperationResults[] {
-    const verbAndKey = `${verb} ${key}`;
-    const operations = this.#byVerbAndKey.get(verbAndKey) ?? [];
-    this.#byVerbAndKey.set(verbAndKey, operations);
-    return operations;
+    return getOrAdd(this.#byVerbAndKey, `${verb} ${key}`, () => []);
   }
 
   /**

@@ -2,13 +2,12 @@
 
 /** One requirement and its points. Most requirements are all or nothing. */
 export interface PointsRow {
+  /** The requirement, as a sentence. */
   readonly claim: string;
+  /** The most that can be earned. */
   readonly points: number;
   readonly earned: number;
-  /**
-   * False if the cluster is too small to test the requirement. Its points then count as neither earned nor
-   * missed.
-   */
+  /** False if the cluster is too small for the test. The points are then neither earned nor missed. */
   readonly gradable: boolean;
   /** What the log showed, such as `90 joins`, or why points were not earned. */
   readonly seen: string;
@@ -23,31 +22,23 @@ export interface PointsTable {
   readonly gradable: number;
 }
 
-/**
- * The result of checking one requirement: a summary if it was met, or a violation with optional partial
- * credit.
- */
-export type Finding =
+/** The result of checking one requirement: what the log showed if it was met, or else a violation. */
+export type ClaimResult =
   | { readonly seen: string }
-  | { readonly violation: string; readonly share?: CorrectShare };
+  | {
+      readonly violation: string;
+      /** Partial credit: `correct` out of `total` nodes met the requirement. */
+      readonly share?: { readonly correct: number; readonly total: number };
+    };
 
-/** Partial credit: `correct` out of `total` nodes met the requirement. */
-export interface CorrectShare {
-  readonly correct: number;
-  readonly total: number;
-}
+export const NO_NODES: ClaimResult = { violation: 'the log has no APP line, so it names no nodes' };
 
 /** Creates the row for a requirement that was checked. Partial credit is rounded down. */
-export function createGradedRow(claim: string, points: number, finding: Finding): PointsRow {
+export function createGradedRow(claim: string, points: number, finding: ClaimResult): PointsRow {
   if ('seen' in finding) return { claim, points, earned: points, gradable: true, seen: finding.seen };
   const { violation, share = { correct: 0, total: 1 } } = finding;
-  return {
-    claim,
-    points,
-    earned: Math.floor((points * share.correct) / share.total),
-    gradable: true,
-    seen: violation,
-  };
+  const earned = Math.floor((points * share.correct) / share.total);
+  return { claim, points, earned, gradable: true, seen: violation };
 }
 
 /** Creates the row for a requirement that the cluster is too small to test. */

@@ -1,6 +1,6 @@
 /**
- * Identifies one of the seven classic testcases: the course assignment's `*.conf` runs, which are graded in
- * points.
+ * Identifies one of the seven classic testcases: the `*.conf` runs of the assignments of the course Cloud
+ * Computing Concepts, which are graded in points.
  */
 export type ClassicSubject =
   | 'create'
@@ -11,7 +11,7 @@ export type ClassicSubject =
   | 'multi-failure'
   | 'lossy-single-failure';
 
-/** Maps each classic testcase's file name, without the extension, to its subject. */
+/** Keyed by the testcase's file name, without the extension. */
 export const SUBJECTS: Readonly<Record<string, ClassicSubject>> = {
   create: 'create',
   read: 'read',
@@ -22,7 +22,7 @@ export const SUBJECTS: Readonly<Record<string, ClassicSubject>> = {
   msgdropsinglefailure: 'lossy-single-failure',
 };
 
-/** Returns the subject with this testcase name, or undefined if there is none. */
+/** Returns the testcase with this file name, if there is one. */
 export function findSubject(name: string): ClassicSubject | undefined {
   return Object.hasOwn(SUBJECTS, name) ? SUBJECTS[name] : undefined;
 }

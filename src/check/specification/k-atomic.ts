@@ -1,44 +1,35 @@
 import { assert, must } from '../../lib/assert.ts';
-import type { Json } from '../../lib/json.ts';
+import { getOrAddNumber } from '../collections.ts';
 import type { History } from '../history/history.ts';
 import { isBlindWrite, isReadOnly } from '../history/verb.ts';
-import { findInitialValue } from './register.ts';
-import type { CreateSpecification, Specification } from './specification.ts';
+import type { Specification } from './specification.ts';
 import { IMPOSSIBLE } from './specification.ts';
 
 /**
  * Returns the sequential specification of a k-atomic register, whose reads may return any of the last k
  * values written. With k = 1 this is an ordinary register. Supports only reads and writes. Each state stands
- * for a tuple of the last k values, newest first.
+ * for a tuple of the last k values, newest first, as numbers in `history.values`.
  * Source: Aiyer, Alvisi, Bazzi, On the availability of non-strict quorum systems, DISC 2005.
  */
-export function createKAtomicRegister(k: number, initial: Json | undefined): CreateSpecification {
-  return (history) => createKAtomicFrom(history, k, findInitialValue(history, initial));
-}
-
-/** Like `createKAtomicRegister`, but for a given history, and `initial` is a number in `history.values`. */
-export function createKAtomicFrom(history: History, k: number, initial: number): Specification {
-  assert(Number.isInteger(k) && k > 0, 'k counts values');
+export function createKAtomicRegister(history: History, k: number, initialNumber: number): Specification {
+  assert(Number.isInteger(k) && k > 0, 'k must be a positive integer');
   const tuples: (readonly number[])[] = [];
   const stateByTuple = new Map<string, number>();
   const findOrAddState = (tuple: readonly number[]): number => {
-    const tupleKey = tuple.join(' ');
-    const knownState = stateByTuple.get(tupleKey);
-    if (knownState !== undefined) return knownState;
-    const state = tuples.push(tuple) - 1;
-    stateByTuple.set(tupleKey, state);
+    const state = getOrAddNumber(stateByTuple, tuple.join(' '));
+    tuples[state] ??= tuple;
     return state;
   };
   return {
-    initial: findOrAddState([initial]),
+    initial: findOrAddState([initialNumber]),
     writesReplaceState: false,
     stateIsValue: false,
-    step(state, id) {
+    step(state, operationId) {
       const tuple = must(tuples[state], 'state of a k-atomic register');
-      const verb = history.verb[id] ?? 0;
-      if (isReadOnly(verb)) return tuple.includes(history.observed[id] ?? 0) ? state : IMPOSSIBLE;
+      const verb = history.verb[operationId] ?? 0;
+      if (isReadOnly(verb)) return tuple.includes(history.observed[operationId] ?? 0) ? state : IMPOSSIBLE;
       assert(isBlindWrite(verb), 'k-atomicity is only defined for reads and writes');
-      return findOrAddState([history.written[id] ?? 0, ...tuple].slice(0, k));
+      return findOrAddState([history.written[operationId] ?? 0, ...tuple].slice(0, k));
     },
   };
 }

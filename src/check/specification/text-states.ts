@@ -5,10 +5,10 @@ import { comparesValue } from '../history/verb.ts';
 import { IMPOSSIBLE } from './specification.ts';
 
 /**
- * Numbers the strings that appends produce, as states for `createStoreKey`. A string that is not a prefix of
- * any string that a get or cas observes on its key can never be observed, whatever is appended later. All such
- * strings collapse into `unreadableState`, which saves the search from trying append orders that no operation
- * can tell apart.
+ * Gives `createStoreKey` an integer state for each string that appends produce: appending "b" in the state of
+ * "a" leads to the state of "ab". A string that is not a prefix of any string observed on its key can never
+ * be observed, whatever is appended later. All such strings collapse into `unreadableState`, which saves the
+ * search from trying append orders that no operation can tell apart.
  */
 export class TextStates {
   readonly #history: History;
@@ -30,28 +30,25 @@ export class TextStates {
     this.#texts.push('');
   }
 
-  /**
-   * Returns the state of the key after appending the value numbered `suffix`, or `IMPOSSIBLE` if either is not
-   * a string.
-   */
-  append(keyIndex: number, state: number, suffix: number): number {
+  /** Returns the state after appending a value, or `IMPOSSIBLE` unless both stand for strings. */
+  append(keyIndex: number, state: number, suffixNumber: number): number {
     if (state === this.unreadableState) return state;
     let transitions = this.#transitions.get(keyIndex);
     if (transitions === undefined) {
       transitions = new Map();
       this.#transitions.set(keyIndex, transitions);
     }
-    const cacheKey = state * this.#valueCount + suffix;
+    const cacheKey = state * this.#valueCount + suffixNumber;
     const cachedState = transitions.get(cacheKey);
     if (cachedState !== undefined) return cachedState;
-    const nextState = this.#computeAppend(keyIndex, state, suffix);
+    const nextState = this.#computeAppend(keyIndex, state, suffixNumber);
     transitions.set(cacheKey, nextState);
     return nextState;
   }
 
-  #computeAppend(keyIndex: number, state: number, suffix: number): number {
+  #computeAppend(keyIndex: number, state: number, suffixNumber: number): number {
     const previousText = this.#getText(state);
-    const appendedText = this.#getText(suffix);
+    const appendedText = this.#getText(suffixNumber);
     if (previousText === undefined || appendedText === undefined) return IMPOSSIBLE;
     const text = previousText + appendedText;
     return this.#isObservedPrefix(keyIndex, text) ? this.#findOrAddState(text) : this.unreadableState;
@@ -70,7 +67,8 @@ export class TextStates {
     if (historyValue !== ABSENT) return historyValue;
     const knownState = this.#stateByText.get(text);
     if (knownState !== undefined) return knownState;
-    const state = this.#valueCount + this.#texts.push(text) - 1;
+    const state = this.#valueCount + this.#texts.length;
+    this.#texts.push(text);
     this.#stateByText.set(text, state);
     return state;
   }

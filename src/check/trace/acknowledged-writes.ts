@@ -1,11 +1,11 @@
-import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { count } from '../../lib/words.ts';
+import { findMax, groupBy } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided, vacuous } from '../verdict.ts';
-import type { Copy } from './survey.ts';
-import { findCopiesByKey, findNewestCopy, toSurveyEvent } from './survey.ts';
-import { Tombstones } from './tombstones.ts';
+import type { FinalCopy } from './final-copies.ts';
+import { findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';
+import { PurgedTombstones } from './purged-tombstones.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import type { AcknowledgedWrite } from './writes.ts';
@@ -25,31 +25,35 @@ import {
  * - If the versions are equal, so are the values.
  * - It does not come from a write that was acknowledged before another acknowledged write was even requested.
  *
- * Needs the versions in the coordinators' notes, and the final survey of each live node's records. Records on
+ * Needs the versions that coordinators record in the trace, and each live node's final records. Records on
  * nodes that are not replicas of the key do not count, since no read would find them.
  */
 export function checkAcknowledgedWrites(trace: TraceIndex): Judgement {
   const { writes, unversionedCount } = findAcknowledgedWrites(trace);
   const seen = count(writes.length + unversionedCount, 'acknowledged write');
-  return { verdict: judge(trace, writes, unversionedCount), seen };
+  return { verdict: checkEachKey(trace, writes, unversionedCount), seen };
 }
 
-function judge(
+function checkEachKey(
   trace: TraceIndex,
   writes: readonly AcknowledgedWrite[],
   unversionedCount: number,
 ): Verdict<TraceWitness> {
   if (writes.length + unversionedCount === 0) return vacuous('no write was acknowledged');
-  if (trace.surveys.length === 0) return undecided('no live node was surveyed at the end');
+  if (trace.surveys.length === 0) return undecided('no live node reported its state at the end');
   const copies = findCopiesByKey(trace);
-  const tombstones = new Tombstones(trace);
+  const tombstones = new PurgedTombstones(trace);
   const requestsByVersion = new RequestsByVersion(trace);
-  const lastRequestedWrites = lastRequestedByKey(writes);
+  const writesByKey = groupBy(writes, ({ key }) => key);
   for (const [key, newestWrite] of newestWriteByKey(writes)) {
-    const finalCopy = findNewestCopy((copies.get(key) ?? []).filter(({ isReplica }) => isReplica));
+    const finalCopy = findNewestReplicaCopy(copies.get(key));
+    const lastRequested = findMax(
+      writesByKey.get(key) ?? [],
+      (a, b) => a.requested.position - b.requested.position,
+    );
     const witness =
-      findLoss(newestWrite, finalCopy, tombstones.newest(key)) ??
-      findOverwrite(lastRequestedWrites.get(key), finalCopy, requestsByVersion);
+      findLoss(newestWrite, finalCopy, tombstones.findNewest(key)) ??
+      findOverwrite(lastRequested, finalCopy, requestsByVersion);
     if (witness !== undefined) return broken(witness);
   }
   return unversionedCount === 0
@@ -57,27 +61,13 @@ function judge(
     : undecided(`the trace lacks the versions of ${count(unversionedCount, 'acknowledged write')}`);
 }
 
-/** Returns, for each key, the acknowledged write that was requested last. */
-function lastRequestedByKey(writes: readonly AcknowledgedWrite[]): ReadonlyMap<Key, AcknowledgedWrite> {
-  const lastRequestedWrites = new Map<Key, AcknowledgedWrite>();
-  for (const write of writes) {
-    const latestWrite = lastRequestedWrites.get(write.key);
-    if (latestWrite === undefined || write.requested.position > latestWrite.requested.position)
-      lastRequestedWrites.set(write.key, write);
-  }
-  return lastRequestedWrites;
-}
-
-/**
- * Returns a witness if the key's final record is missing, older than `write`, or has its version with another
- * value.
- */
+/** Returns a witness if the final record is missing, older than `write`, or differs only in its value. */
 function findLoss(
   write: AcknowledgedWrite,
-  finalCopy: Copy | undefined,
+  finalCopy: FinalCopy | undefined,
   purgedTombstone: Version | undefined,
 ): TraceWitness | undefined {
-  const events = [write.requested.event, write.decided.event, write.replied.event];
+  const events = [write.requested.event, write.decision.event, write.replied.event];
   const writeText = formatWrite(write);
   if (finalCopy === undefined) {
     // A missing key is fine after a delete, because replicas eventually purge tombstones.
@@ -89,27 +79,19 @@ function findLoss(
   const { version, value } = finalCopy.record;
   const order = compareVersions(version, write.version);
   const copyText = `${value === null ? 'a deletion' : `'${value}'`} as ${formatVersion(version)} at node ${finalCopy.node}`;
-  if (order < 0)
-    return {
-      kind: 'lost',
-      why: `${writeText}, and at the end the newest that a live replica holds is ${copyText}`,
-      events: [...events, toSurveyEvent(finalCopy)],
-    };
-  if (order > 0 || value === write.value) return undefined;
+  if (order > 0 || (order === 0 && value === write.value)) return undefined;
+  const finalText = order < 0 ? 'the newest that a live replica holds' : 'the same version';
   return {
-    kind: 'changed',
-    why: `${writeText}, and at the end the same version is ${copyText}`,
-    events: [...events, toSurveyEvent(finalCopy)],
+    kind: order < 0 ? 'lost' : 'changed',
+    why: `${writeText}, and at the end ${finalText} is ${copyText}`,
+    events: [...events, toFinalStateEvent(finalCopy)],
   };
 }
 
-/**
- * Returns a witness if the final record comes from a write that was acknowledged before `lastRequested` was
- * requested.
- */
+/** Returns a witness if the final record's write was acknowledged before `lastRequested` was requested. */
 function findOverwrite(
   lastRequested: AcknowledgedWrite | undefined,
-  finalCopy: Copy | undefined,
+  finalCopy: FinalCopy | undefined,
   requestsByVersion: RequestsByVersion,
 ): TraceWitness | undefined {
   if (lastRequested === undefined || finalCopy === undefined) return undefined;
@@ -128,9 +110,9 @@ function findOverwrite(
     events: [
       writerReply.event,
       lastRequested.requested.event,
-      lastRequested.decided.event,
+      lastRequested.decision.event,
       lastRequested.replied.event,
-      toSurveyEvent(finalCopy),
+      toFinalStateEvent(finalCopy),
     ],
   };
 }

@@ -1,7 +1,6 @@
 import type { NodeId } from '../../core/ids.ts';
 import { count } from '../../lib/words.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import { addToList } from '../collections.ts';
+import { findMax, groupBy } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { AgreementOptions } from './ring-agreement.ts';
@@ -25,11 +24,7 @@ export function checkAgreedRing(
   trace: TraceIndex,
   { clusterOf = () => '' }: AgreementOptions = {},
 ): Judgement {
-  const adoptionsByCluster = new Map<string, AdoptedEpoch[]>();
-  for (const adoption of trace.adoptedEpochs) {
-    const cluster = clusterOf(adoption.event.node);
-    addToList(adoptionsByCluster, cluster, adoption);
-  }
+  const adoptionsByCluster = groupBy(trace.adoptedEpochs, ({ event }) => clusterOf(event.node));
   let verdict: Verdict<TraceWitness> =
     adoptionsByCluster.size === 0 ? vacuous('no ring was agreed on') : holds;
   let epochCount = 0;
@@ -102,15 +97,11 @@ function findUnannouncedOwners(firstAdoptions: ReadonlyMap<number, AdoptedEpoch>
 }
 
 /** Returns a witness if the run ends with a pending change, or with live owners in different epochs. */
-function findUnsettledEnd(
-  adoptions: readonly AdoptedEpoch[],
-  { surveys }: TraceIndex,
-): TraceWitness | undefined {
-  const latestAdoptions = new Map<number, AdoptedEpoch>();
-  for (const adoption of adoptions) latestAdoptions.set(adoption.event.node, adoption);
-  // Only live nodes are surveyed.
-  const finalAdoptions = surveys.flatMap(({ node }) => latestAdoptions.get(node) ?? []);
-  const [newestAdoption] = [...finalAdoptions].sort((a, b) => b.note.epoch - a.note.epoch);
+function findUnsettledEnd(adoptions: readonly AdoptedEpoch[], trace: TraceIndex): TraceWitness | undefined {
+  const latestAdoptions = new Map(adoptions.map((adoption) => [adoption.event.node, adoption]));
+  // Only live nodes report a final state.
+  const finalAdoptions = trace.surveys.flatMap(({ node }) => latestAdoptions.get(node) ?? []);
+  const newestAdoption = findMax(finalAdoptions, (a, b) => a.note.epoch - b.note.epoch);
   if (newestAdoption === undefined) return undefined;
   if (newestAdoption.note.target !== undefined)
     return createWitness('a change that is pending at the end', newestAdoption);
@@ -131,6 +122,5 @@ function createWitness(kind: string, ...adoptions: readonly AdoptedEpoch[]): Tra
   const texts = adoptions.map(
     (adoption) => `node ${adoption.event.node} is in epoch ${adoption.note.epoch} of ${formatRing(adoption)}`,
   );
-  const events: readonly RareEvent[] = adoptions.map(({ event }) => event);
-  return { kind, why: texts.join(', then '), events };
+  return { kind, why: texts.join(', then '), events: adoptions.map(({ event }) => event) };
 }

@@ -6,13 +6,14 @@ import type { Judgement, TraceWitness } from './witness.ts';
 
 /**
  * Checks consensus safety for custom protocols: all nodes, across restarts, decide the same outcome for the
- * same matter. A matter is whatever the protocol decides on, such as the leader of a term or the entry at a
- * log index.
+ * same question, such as the leader of a term or the entry at a log index. A protocol names the question in
+ * the field `matter` of its `decided` note.
  * Source: Lamport, "The part-time parliament", 1998.
  */
-export function checkAgreement({ decisions }: TraceIndex): Judgement {
+export function checkAgreement({ protocolDecisions: decisions }: TraceIndex): Judgement {
   const firstDecisions = new Map<string, IndexedNote<'decided'>>();
   let verdict: Verdict<TraceWitness> = decisions.length === 0 ? vacuous('no node decided anything') : holds;
+  // Keep the first violation, but go on counting for the summary.
   for (const decision of decisions) {
     const { matter, outcome } = decision.note;
     const firstDecision = firstDecisions.get(matter);
@@ -20,7 +21,7 @@ export function checkAgreement({ decisions }: TraceIndex): Judgement {
     else if (firstDecision.note.outcome !== outcome && verdict.kind !== 'broken')
       verdict = broken({
         kind: 'two outcomes of one matter',
-        why: `${matter}: node ${firstDecision.event.node} decided ${firstDecision.note.outcome}, node ${decision.event.node} ${outcome}`,
+        why: `${matter}: node ${firstDecision.event.node} decided ${firstDecision.note.outcome}, but node ${decision.event.node} decided ${outcome}`,
         events: [firstDecision.event, decision.event],
       });
   }

@@ -2,6 +2,7 @@ import type { Ratio } from '../../lib/ratio.ts';
 import { count } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
+import { isDefiniteAnswer, listRequestAndReply } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
 
 export interface AvailabilityOptions {
@@ -12,29 +13,27 @@ export interface AvailabilityOptions {
 }
 
 /**
- * Checks that enough client operations complete. An operation completes if it succeeds or is refused because
- * its condition is false. `unavailable` errors, unknown outcomes and timeouts do not count.
+ * Checks that enough client operations are answered: they succeed, or are refused because their condition is
+ * false. `unavailable` errors, unknown outcomes and timeouts do not count.
  */
 export function checkAvailability(trace: TraceIndex, options: AvailabilityOptions): Judgement {
   const { minShare, hasIntactMajority } = options;
   // Skip requests that appear only in notes, without a `requested` event.
   const requests = [...trace.requests.values()].filter(({ requested }) => requested.length > 0);
-  const completedRequests = requests.filter(isCompleted);
-  const firstIncomplete = requests.find((request) => !isCompleted(request));
-  const seen = `${completedRequests.length} of ${count(requests.length, 'operation')} answered`;
+  const answeredRequests = requests.filter(isAnswered);
+  const firstUnanswered = requests.find((request) => !isAnswered(request));
+  const seen = `${answeredRequests.length} of ${count(requests.length, 'operation')} answered`;
   if (!hasIntactMajority)
     return { verdict: vacuous('faults touched a majority of some key’s replicas'), seen };
   // Cross-multiply to compare the fractions exactly.
   const meetsMinShare =
-    completedRequests.length * minShare.denominator >= minShare.numerator * requests.length;
-  if (firstIncomplete === undefined || meetsMinShare) return { verdict: holds, seen };
-  const events = [...firstIncomplete.requested, ...firstIncomplete.replied].map(({ event }) => event);
+    answeredRequests.length * minShare.denominator >= minShare.numerator * requests.length;
+  if (firstUnanswered === undefined || meetsMinShare) return { verdict: holds, seen };
+  const events = listRequestAndReply(firstUnanswered);
   return { verdict: broken({ kind: 'too few operations are answered', why: seen, events }), seen };
 }
 
-function isCompleted({ replied, gaveUp }: RequestEvents): boolean {
-  const outcome = replied[0]?.event.outcome;
-  const gaveUpBeforeReply = (gaveUp[0]?.position ?? Infinity) < (replied[0]?.position ?? 0);
-  if (outcome === undefined || gaveUpBeforeReply) return false;
-  return outcome.kind === 'ok' || (outcome.kind === 'failed' && outcome.reason !== 'unavailable');
+function isAnswered({ replied: [reply], gaveUp: [timeout] }: RequestEvents): boolean {
+  if (reply === undefined || (timeout !== undefined && timeout.position < reply.position)) return false;
+  return isDefiniteAnswer(reply.event.outcome);
 }

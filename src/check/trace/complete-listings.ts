@@ -13,10 +13,7 @@ type ListRequestEvent = Extract<RareEvent, { readonly kind: 'keys-requested' }>;
 type ListReplyEvent = Extract<RareEvent, { readonly kind: 'keys-replied' }>;
 
 export interface ListingOptions {
-  /**
-   * Pages must be complete starting this many ticks after all faults heal. In a run that never heals, they
-   * always must.
-   */
+  /** Pages must be complete from this many ticks after all faults heal, or always if they never do. */
   readonly settleTicks: number;
 }
 

@@ -1,11 +1,10 @@
 import type { Key, NodeId } from '../../core/ids.ts';
 import { count } from '../../lib/words.ts';
-import type { Verdict } from '../verdict.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
+import type { FinalCopy } from './final-copies.ts';
+import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import { PurgedTombstones } from './purged-tombstones.ts';
 import { checkRingAgreement } from './ring-agreement.ts';
-import type { Copy } from './survey.ts';
-import { findCopiesByKey, toSurveyEvent } from './survey.ts';
-import { Tombstones } from './tombstones.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions, formatVersion } from './writes.ts';
@@ -16,83 +15,83 @@ import { compareVersions, formatVersion } from './writes.ts';
  * tombstone that it has already purged. `checkExactReplicas` also checks the number of replicas.
  */
 export function checkConvergence(trace: TraceIndex): Judgement {
-  const copies = findCopiesByKey(trace);
-  const seen = count(copies.size, 'key');
-  const ringVerdict = checkRingAgreement(trace).verdict;
-  if (ringVerdict.kind !== 'holds') return { verdict: ringVerdict, seen };
-  if (copies.size === 0) return { verdict: vacuous('no live node holds any key'), seen };
-  const runningNodes = new Set(trace.surveys.map(({ node }) => node));
-  return { verdict: judge(copies, runningNodes, new Tombstones(trace)), seen };
+  const liveNodes = new Set(trace.surveys.map(({ node }) => node));
+  return checkEachFinalKey(trace, (key, copies, tombstones) => {
+    // Each copy lists the nodes that its holder takes for the key's replicas.
+    const liveReplicas = copies
+      .flatMap(({ record }) => record.replicas)
+      .filter((node) => liveNodes.has(node));
+    return (
+      findSurplusCopy(key, copies) ??
+      findMissingCopy(key, copies, liveReplicas, tombstones) ??
+      findDifferingCopies(key, copies)
+    );
+  });
 }
 
-function judge(
-  copiesByKey: ReadonlyMap<Key, readonly Copy[]>,
-  runningNodes: ReadonlySet<NodeId>,
-  tombstones: Tombstones,
-): Verdict<TraceWitness> {
+/** Checks that the live nodes agree on the ring at the end, and then their copies of each key. */
+export function checkEachFinalKey(
+  trace: TraceIndex,
+  findViolation: (
+    key: Key,
+    copies: readonly FinalCopy[],
+    tombstones: PurgedTombstones,
+  ) => TraceWitness | undefined,
+): Judgement {
+  const copiesByKey = findCopiesByKey(trace);
+  const seen = count(copiesByKey.size, 'key');
+  const ringVerdict = checkRingAgreement(trace).verdict;
+  if (ringVerdict.kind !== 'holds') return { verdict: ringVerdict, seen };
+  if (copiesByKey.size === 0) return { verdict: vacuous('no live node holds any key'), seen };
+  const tombstones = new PurgedTombstones(trace);
   for (const [key, copies] of copiesByKey) {
-    // Each copy lists the nodes that its holder takes for the key's replicas.
-    const listedNodes = copies.flatMap(({ record }) => record.replicas);
-    const runningReplicas = listedNodes.filter((node) => runningNodes.has(node));
-    const witness =
-      findSurplusCopy(key, copies) ??
-      findMissingCopy(key, copies, runningReplicas, tombstones) ??
-      findDifferingCopies(key, copies);
-    if (witness !== undefined) return broken(witness);
+    const witness = findViolation(key, copies, tombstones);
+    if (witness !== undefined) return { verdict: broken(witness), seen };
   }
-  return holds;
+  return { verdict: holds, seen };
 }
 
 /** Returns a witness if a node stores the key without being one of its replicas. */
-export function findSurplusCopy(key: Key, copies: readonly Copy[]): TraceWitness | undefined {
+export function findSurplusCopy(key: Key, copies: readonly FinalCopy[]): TraceWitness | undefined {
   const surplusCopy = copies.find(({ isReplica }) => !isReplica);
-  return (
-    surplusCopy &&
-    createCopyWitness(
-      'a surplus copy',
-      `node ${surplusCopy.node} is no replica of ${key} and holds it`,
-      copies,
-    )
-  );
+  if (surplusCopy === undefined) return undefined;
+  const why = `node ${surplusCopy.node} holds ${key} but is not one of its replicas`;
+  return createCopyWitness('a surplus copy', why, copies);
 }
 
 /** Returns a witness if one of `replicas` lacks the key, and a purged tombstone does not explain that. */
 export function findMissingCopy(
   key: Key,
-  copies: readonly Copy[],
+  copies: readonly FinalCopy[],
   replicas: readonly NodeId[],
-  tombstones: Tombstones,
+  tombstones: PurgedTombstones,
 ): TraceWitness | undefined {
   const replica = replicas.find(
-    (node) => !copies.some((copy) => copy.node === node) && !tombstones.werePurged(key, node, copies),
+    (node) => !copies.some((copy) => copy.node === node) && !tombstones.explainsMissingKey(key, node, copies),
   );
   if (replica === undefined) return undefined;
-  return createCopyWitness(
-    'a missing copy',
-    `node ${replica} is a replica of ${key} and does not hold it`,
-    copies,
-  );
+  const why = `node ${replica} is a replica of ${key} and does not hold it`;
+  return createCopyWitness('a missing copy', why, copies);
 }
 
 /** Returns a witness if two copies differ in version or value. */
-export function findDifferingCopies(key: Key, copies: readonly Copy[]): TraceWitness | undefined {
+export function findDifferingCopies(key: Key, copies: readonly FinalCopy[]): TraceWitness | undefined {
   const [firstCopy] = copies;
-  const otherCopy = copies.find(
-    ({ record }) => firstCopy !== undefined && !isSameRecord(firstCopy.record, record),
-  );
-  if (firstCopy === undefined || otherCopy === undefined) return undefined;
+  if (firstCopy === undefined) return undefined;
+  const otherCopy = copies.find(({ record }) => !isSameRecord(firstCopy.record, record));
+  if (otherCopy === undefined) return undefined;
   const texts = [firstCopy, otherCopy].map(
     ({ node, record }) => `node ${node} holds ${formatVersion(record.version)}`,
   );
   const order = compareVersions(firstCopy.record.version, otherCopy.record.version);
   const kind = order === 0 ? 'one version with different values' : 'replicas with different versions';
-  return createCopyWitness(kind, `of ${key} ${texts.join(', ')}`, [firstCopy, otherCopy]);
+  return createCopyWitness(kind, `for key ${key}, ${texts.join(' and ')}`, [firstCopy, otherCopy]);
 }
 
-export function createCopyWitness(kind: string, why: string, copies: readonly Copy[]): TraceWitness {
-  return { kind, why, events: copies.map(toSurveyEvent) };
+export function createCopyWitness(kind: string, why: string, copies: readonly FinalCopy[]): TraceWitness {
+  return { kind, why, events: copies.map(toFinalStateEvent) };
 }
 
-function isSameRecord(a: Copy['record'], b: Copy['record']): boolean {
+function isSameRecord(a: FinalCopy['record'], b: FinalCopy['record']): boolean {
   return compareVersions(a.version, b.version) === 0 && a.value === b.value;
 }

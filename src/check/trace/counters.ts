@@ -1,10 +1,12 @@
 import type { Key } from '../../core/ids.ts';
 import { count } from '../../lib/words.ts';
+import { findMax, getOrAdd } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided, vacuous } from '../verdict.ts';
-import type { Copy } from './survey.ts';
-import { findCopiesByKey, findNewestCopy, toSurveyEvent } from './survey.ts';
+import type { FinalCopy } from './final-copies.ts';
+import { findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
+import { listRequestAndReply } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 /** The increments of one key that succeeded, and those with an unknown outcome. */
@@ -25,17 +27,20 @@ export function checkCounters(trace: TraceIndex): Judgement {
   const okCount = allIncrements.reduce((sum, { ok }) => sum + ok.length, 0);
   const unknownCount = allIncrements.reduce((sum, { unknown }) => sum + unknown.length, 0);
   return {
-    verdict: judge(trace, incrementsByKey),
+    verdict: checkEachCounter(trace, incrementsByKey),
     seen: `${count(okCount, 'increment')}, ${unknownCount} unknown`,
   };
 }
 
-function judge(trace: TraceIndex, incrementsByKey: ReadonlyMap<Key, Increments>): Verdict<TraceWitness> {
+function checkEachCounter(
+  trace: TraceIndex,
+  incrementsByKey: ReadonlyMap<Key, Increments>,
+): Verdict<TraceWitness> {
   if (incrementsByKey.size === 0) return vacuous('no client incremented a counter');
-  if (trace.surveys.length === 0) return undecided('no live node was surveyed at the end');
+  if (trace.surveys.length === 0) return undecided('no live node reported its state at the end');
   const copies = findCopiesByKey(trace);
   for (const [key, increments] of incrementsByKey) {
-    const finalCopy = findNewestCopy((copies.get(key) ?? []).filter(({ isReplica }) => isReplica));
+    const finalCopy = findNewestReplicaCopy(copies.get(key));
     const witness = findDuplicate(increments) ?? findMiscount(key, increments, finalCopy);
     if (witness !== undefined) return broken(witness);
   }
@@ -48,8 +53,7 @@ function collectIncrements(trace: TraceIndex): ReadonlyMap<Key, Increments> {
     const operation = request.requested[0]?.event.operation;
     if (operation?.kind !== 'cas' || Number(operation.value) !== Number(operation.expected ?? '0') + 1)
       continue;
-    const increments = incrementsByKey.get(operation.key) ?? { ok: [], unknown: [] };
-    incrementsByKey.set(operation.key, increments);
+    const increments = getOrAdd(incrementsByKey, operation.key, () => ({ ok: [], unknown: [] }));
     const outcome = request.replied[0]?.event.outcome.kind;
     if (outcome === 'ok') increments.ok.push(request);
     // No reply at all also counts as unknown.
@@ -59,14 +63,18 @@ function collectIncrements(trace: TraceIndex): ReadonlyMap<Key, Increments> {
 }
 
 function findDuplicate({ ok }: Increments): TraceWitness | undefined {
-  const requestsByNumber = new Map<string | null, RequestEvents>();
+  const requestsByNewValue = new Map<string | null, RequestEvents>();
   for (const request of ok) {
     const value = getNewValue(request);
-    const previousRequest = requestsByNumber.get(value);
-    requestsByNumber.set(value, request);
+    const previousRequest = requestsByNewValue.get(value);
+    requestsByNewValue.set(value, request);
     if (previousRequest === undefined) continue;
     const kind = 'two increments to the same number';
-    return { kind, why: `${kind}, ${value}`, events: [previousRequest, request].flatMap(eventsOf) };
+    return {
+      kind,
+      why: `${kind}, ${value}`,
+      events: [previousRequest, request].flatMap(listRequestAndReply),
+    };
   }
   return undefined;
 }
@@ -74,7 +82,7 @@ function findDuplicate({ ok }: Increments): TraceWitness | undefined {
 function findMiscount(
   key: Key,
   { ok, unknown }: Increments,
-  finalCopy: Copy | undefined,
+  finalCopy: FinalCopy | undefined,
 ): TraceWitness | undefined {
   const total = Number(finalCopy?.record.value ?? '0');
   const maxTotal = ok.length + unknown.length;
@@ -84,19 +92,13 @@ function findMiscount(
     ? 'an increment that was answered with ok is lost'
     : 'more increments than were asked for';
   const why = `${key} was incremented ${ok.length} times for certain and at most ${maxTotal}, and holds ${total}`;
-  // As evidence, show the increment that stored the highest number.
-  const highestNumber = ok.reduce((highest, request) => Math.max(highest, Number(getNewValue(request))), 0);
-  const lastIncrement = ok.find((request) => Number(getNewValue(request)) === highestNumber);
-  const events = lastIncrement === undefined ? [] : eventsOf(lastIncrement);
-  return { kind, why, events: finalCopy === undefined ? events : [...events, toSurveyEvent(finalCopy)] };
+  const highestIncrement = findMax(ok, (a, b) => Number(getNewValue(a)) - Number(getNewValue(b)));
+  const events = highestIncrement === undefined ? [] : listRequestAndReply(highestIncrement);
+  return { kind, why, events: finalCopy === undefined ? events : [...events, toFinalStateEvent(finalCopy)] };
 }
 
 /** Returns the value that the increment tries to store. */
 function getNewValue({ requested }: RequestEvents): string | null {
   const operation = requested[0]?.event.operation;
   return operation?.kind === 'cas' ? operation.value : null;
-}
-
-function eventsOf({ requested, replied }: RequestEvents) {
-  return [...requested, ...replied].map(({ event }) => event);
 }

@@ -106,9 +106,7 @@ class MembershipHistory {
     takeSnapshotsBefore(Infinity);
   }
 
-  /**
-   * Returns the observer's latest note about `node` as of `tick`, which must be one of the selected ticks.
-   */
+  /** Returns the observer's latest note about `node` as of `tick`, which must be a selected tick. */
   find(observer: NodeId, node: NodeId, tick: number): MembershipNote | undefined {
     return this.#snapshots.get(tick)?.get(observer)?.get(node);
   }

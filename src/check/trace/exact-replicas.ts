@@ -1,12 +1,12 @@
 import type { Key } from '../../core/ids.ts';
-import { count } from '../../lib/words.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, vacuous } from '../verdict.ts';
-import { createCopyWitness, findDifferingCopies, findMissingCopy, findSurplusCopy } from './convergence.ts';
-import { checkRingAgreement } from './ring-agreement.ts';
-import type { Copy } from './survey.ts';
-import { findCopiesByKey } from './survey.ts';
-import { Tombstones } from './tombstones.ts';
+import {
+  checkEachFinalKey,
+  createCopyWitness,
+  findDifferingCopies,
+  findMissingCopy,
+  findSurplusCopy,
+} from './convergence.ts';
+import type { FinalCopy } from './final-copies.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
@@ -22,53 +22,31 @@ export interface ReplicaOptions {
  * replicas.
  */
 export function checkExactReplicas(trace: TraceIndex, { replicas }: ReplicaOptions): Judgement {
-  const copies = findCopiesByKey(trace);
-  const ringVerdict = checkRingAgreement(trace).verdict;
-  const seen = count(copies.size, 'key');
-  if (ringVerdict.kind !== 'holds') return { verdict: ringVerdict, seen };
-  if (copies.size === 0) return { verdict: vacuous('no live node holds any key'), seen };
-  // All nodes agree on the members at this point, so any survey will do.
+  // Used only once all nodes are known to agree on the members, so any node's list will do.
   const expectedCount = Math.min(replicas, trace.surveys[0]?.members.length ?? 0);
-  return { verdict: judge(copies, expectedCount, new Tombstones(trace)), seen };
-}
-
-function judge(
-  copiesByKey: ReadonlyMap<Key, readonly Copy[]>,
-  expectedCount: number,
-  tombstones: Tombstones,
-): Verdict<TraceWitness> {
-  for (const [key, copies] of copiesByKey) {
-    const witness =
+  return checkEachFinalKey(
+    trace,
+    (key, copies, tombstones) =>
       findSurplusCopy(key, copies) ??
-      findWrongPreferenceList(key, copies, expectedCount) ??
+      findWrongReplicaList(key, copies, expectedCount) ??
       // The copies agree on the replicas at this point, so the first list stands for all.
       findMissingCopy(key, copies, copies[0]?.record.replicas ?? [], tombstones) ??
-      findDifferingCopies(key, copies);
-    if (witness !== undefined) return broken(witness);
-  }
-  return holds;
+      findDifferingCopies(key, copies),
+  );
 }
 
-/**
- * Returns a witness if the nodes that store a key disagree on its replicas, or list the wrong number of
- * replicas.
- */
-function findWrongPreferenceList(
+/** Returns a witness if the nodes that store a key disagree on its replicas, or list too many or too few. */
+function findWrongReplicaList(
   key: Key,
-  copies: readonly Copy[],
+  copies: readonly FinalCopy[],
   expectedCount: number,
 ): TraceWitness | undefined {
-  if (new Set(copies.map(({ record }) => record.replicas.join())).size > 1)
-    return createCopyWitness(
-      'preference lists that differ',
-      `the holders of ${key} disagree on its replicas`,
-      copies,
-    );
+  if (new Set(copies.map(({ record }) => record.replicas.join())).size > 1) {
+    const why = `the holders of ${key} disagree on its replicas`;
+    return createCopyWitness('preference lists that differ', why, copies);
+  }
   const { length } = copies[0]?.record.replicas ?? [];
   if (length === expectedCount) return undefined;
-  return createCopyWitness(
-    'a list of the wrong length',
-    `${key} has ${length} of ${expectedCount} replicas`,
-    copies,
-  );
+  const why = `${key} has ${length} of ${expectedCount} replicas`;
+  return createCopyWitness('a list of the wrong length', why, copies);
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
+import { addToList } from '../collections.ts';
 import type { TraceIndex } from './trace-index.ts';
 
 /** An inclusive range of ticks in which a node is faulty. */
@@ -26,7 +27,7 @@ export interface LinkFaultInterval {
 
 /** Pseudo fault ID for packet loss on all links, which is a setting rather than an installed fault. */
 const GLOBAL_LOSS = -1;
-/** The pseudo fault that repairs a clock. */
+/** The name under which a `clock-changed` event reports that the clock is repaired. */
 const CLOCK_REPAIR = 'sound';
 /** Clock faults that are instantaneous: the clock jumps, then runs at normal speed. */
 const INSTANT_CLOCK_FAULTS = ['offset', 'step'];
@@ -37,10 +38,9 @@ const INSTANT_CLOCK_FAULTS = ['offset', 'step'];
  */
 export class FaultTimeline {
   readonly linkFaults: readonly LinkFaultInterval[];
-  /** Faults by node. Open faults are added at the end of the constructor. */
-  readonly #faults = new Map<NodeId, FaultInterval[]>();
+  readonly #faultsByNode = new Map<NodeId, FaultInterval[]>();
   /** Faults that have not ended yet, keyed by node and kind, as in `3 paused`. */
-  readonly #openFaults = new Map<string, FaultInterval>();
+  readonly #openFaults = new Map<string, { readonly node: NodeId; readonly fault: FaultInterval }>();
   readonly #openLinkFaults = new Map<number, LinkFaultInterval>();
   readonly #closedLinkFaults: LinkFaultInterval[] = [];
   /** Nodes whose clock has had a fault and has not been repaired. */
@@ -48,24 +48,22 @@ export class FaultTimeline {
 
   constructor(trace: TraceIndex) {
     for (const { event } of trace.faultAndMemberEvents) this.#apply(event);
-    // Each key starts with the node ID.
-    for (const [nodeAndKind, fault] of this.#openFaults)
-      this.#findOrAddFaultList(Number.parseInt(nodeAndKind, 10)).push(fault);
+    // These faults last until the end of the run.
+    for (const { node, fault } of this.#openFaults.values()) addToList(this.#faultsByNode, node, fault);
     this.linkFaults = [...this.#closedLinkFaults, ...this.#openLinkFaults.values()];
   }
 
   /** All nodes that ever started. */
   get nodes(): readonly NodeId[] {
-    return [...this.#faults.keys()];
+    return [...this.#faultsByNode.keys()];
   }
 
   faultsOf(node: NodeId): readonly FaultInterval[] {
-    return this.#faults.get(node) ?? [];
+    return this.#faultsByNode.get(node) ?? [];
   }
 
   /**
-   * Returns a fault of the node that overlaps the ticks [from, to], if any. A node that never started counts
-   * as down.
+   * Returns a fault of the node that overlaps the ticks [from, to]. A node that never started is down.
    * @param kinds restricts the search to these kinds
    */
   findFault(
@@ -74,7 +72,7 @@ export class FaultTimeline {
     to: number,
     kinds?: readonly FaultInterval['kind'][],
   ): FaultInterval | undefined {
-    const faults = this.#faults.get(node) ?? [{ kind: 'down', from: 0, to: Infinity }];
+    const faults = this.#faultsByNode.get(node) ?? [{ kind: 'down', from: 0, to: Infinity }];
     return faults.find(
       (fault) => fault.from <= to && fault.to >= from && (kinds?.includes(fault.kind) ?? true),
     );
@@ -90,8 +88,8 @@ export class FaultTimeline {
     switch (event.kind) {
       case 'host-started':
         // A node counts as down until its first start.
-        if (!this.#faults.has(event.node))
-          this.#findOrAddFaultList(event.node).push({ kind: 'down', from: 0, to: tick });
+        if (!this.#faultsByNode.has(event.node))
+          this.#faultsByNode.set(event.node, [{ kind: 'down', from: 0, to: tick }]);
         return this.#close(event.node, 'down', tick);
       case 'host-crashed':
         // A crash ends a pause.
@@ -120,8 +118,8 @@ export class FaultTimeline {
         this.#openLinkFaults.set(GLOBAL_LOSS, { fault: GLOBAL_LOSS, name: 'loss', from: tick, to: Infinity });
         return;
       case 'healed':
-        for (const fault of [...this.#openLinkFaults.keys()]) this.#closeLinkFault(fault, tick);
-        for (const node of this.#faults.keys()) this.#close(node, 'slow', tick);
+        for (const faultId of [...this.#openLinkFaults.keys()]) this.#closeLinkFault(faultId, tick);
+        for (const node of this.#faultsByNode.keys()) this.#close(node, 'slow', tick);
         return;
       default:
         return;
@@ -142,27 +140,21 @@ export class FaultTimeline {
   #open(node: NodeId, kind: FaultInterval['kind'], cause: RareEvent): void {
     const nodeAndKind = `${node} ${kind}`;
     if (!this.#openFaults.has(nodeAndKind))
-      this.#openFaults.set(nodeAndKind, { kind, from: cause.tick, to: Infinity, cause });
+      this.#openFaults.set(nodeAndKind, { node, fault: { kind, from: cause.tick, to: Infinity, cause } });
   }
 
   #close(node: NodeId, kind: FaultInterval['kind'], tick: number): void {
     const nodeAndKind = `${node} ${kind}`;
-    const fault = this.#openFaults.get(nodeAndKind);
+    const fault = this.#openFaults.get(nodeAndKind)?.fault;
     if (fault === undefined) return;
     this.#openFaults.delete(nodeAndKind);
-    this.#findOrAddFaultList(node).push({ ...fault, to: tick });
+    addToList(this.#faultsByNode, node, { ...fault, to: tick });
   }
 
-  #closeLinkFault(faultNumber: number, tick: number): void {
-    const fault = this.#openLinkFaults.get(faultNumber);
+  #closeLinkFault(faultId: number, tick: number): void {
+    const fault = this.#openLinkFaults.get(faultId);
     if (fault === undefined) return;
-    this.#openLinkFaults.delete(faultNumber);
+    this.#openLinkFaults.delete(faultId);
     this.#closedLinkFaults.push({ ...fault, to: tick });
-  }
-
-  #findOrAddFaultList(node: number): FaultInterval[] {
-    const nodeFaults = this.#faults.get(node as NodeId) ?? [];
-    this.#faults.set(node as NodeId, nodeFaults);
-    return nodeFaults;
   }
 }

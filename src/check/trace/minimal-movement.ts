@@ -1,20 +1,17 @@
 import { count } from '../../lib/words.ts';
-import type { Verdict } from '../verdict.ts';
+import { findMax } from '../collections.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
-import type { PreferenceLists } from './movement-needs.ts';
-import { MovementNeeds } from './movement-needs.ts';
-import type { IndexedEvent, TraceIndex } from './trace-index.ts';
-import type { Judgement, TraceWitness } from './witness.ts';
+import { countMissedWrites, countNewReplicas } from './movement-needs.ts';
+import type { CreatePreferenceLists } from './preference-lists.ts';
+import type { TraceIndex } from './trace-index.ts';
+import type { Judgement } from './witness.ts';
 
 export interface MovementOptions {
-  /** Given a ring's sorted members, returns the function that maps each key to its replicas. */
-  readonly createPreferenceLists: (members: readonly number[]) => PreferenceLists;
+  readonly createPreferenceLists: CreatePreferenceLists;
 }
 
-/**
- * Allowed transfers as a percentage of the minimum. The slack covers two replicas sending the same record.
- */
-const MAX_PERCENT = 105;
+/** Allowed transfers as a percentage of the minimum. The slack covers two replicas sending one record. */
+const MAX_SENT_PERCENT = 105;
 
 /**
  * Checks that rebalancing sends little more than the minimum number of records. The minimum is one record
@@ -25,29 +22,15 @@ const MAX_PERCENT = 105;
  * ring. Records that a restarted node still has on disk are not deducted from the minimum.
  */
 export function checkMinimalMovement(trace: TraceIndex, options: MovementOptions): Judgement {
-  const minimum = new MovementNeeds(trace, options.createPreferenceLists).count();
-  const necessaryCount = minimum.newReplicas + minimum.missedWrites;
-  const sends = trace.faultAndMemberEvents.filter(({ event }) => countSentRecords(event) > 0);
-  const sentCount = sends.reduce((total, { event }) => total + countSentRecords(event), 0);
-  const seen = `${count(sentCount, 'record')} sent, ${minimum.newReplicas} for new replicas and ${minimum.missedWrites} for missed writes`;
-  return { verdict: judge(sentCount, necessaryCount, sends), seen };
-}
-
-function judge(
-  sentCount: number,
-  necessaryCount: number,
-  sends: readonly IndexedEvent[],
-): Verdict<TraceWitness> {
-  if (sentCount === 0 && necessaryCount === 0) return vacuous('no record had to move');
-  if (sentCount * 100 <= necessaryCount * MAX_PERCENT) return holds;
-  const [largestSend] = [...sends].sort((a, b) => countSentRecords(b.event) - countSentRecords(a.event));
-  return broken({
-    kind: 'more records sent than needed',
-    why: `stabilization sent ${count(sentCount, 'record')} where ${necessaryCount} were needed`,
-    events: largestSend === undefined ? [] : [largestSend.event],
-  });
-}
-
-function countSentRecords(event: IndexedEvent['event']): number {
-  return event.kind === 'noted' && event.note.kind === 'records-sent' ? event.note.records : 0;
+  const newReplicaCount = countNewReplicas(trace, options.createPreferenceLists);
+  const missedWriteCount = countMissedWrites(trace);
+  const necessaryCount = newReplicaCount + missedWriteCount;
+  const sentCount = trace.transfers.reduce((total, { note }) => total + note.records, 0);
+  const seen = `${count(sentCount, 'record')} sent, ${newReplicaCount} for new replicas and ${missedWriteCount} for missed writes`;
+  if (sentCount === 0 && necessaryCount === 0) return { verdict: vacuous('no record had to move'), seen };
+  if (sentCount * 100 <= necessaryCount * MAX_SENT_PERCENT) return { verdict: holds, seen };
+  const largestTransfer = findMax(trace.transfers, (a, b) => a.note.records - b.note.records);
+  const why = `rebalancing sent ${count(sentCount, 'record')} where ${necessaryCount} were needed`;
+  const events = largestTransfer === undefined ? [] : [largestTransfer.event];
+  return { verdict: broken({ kind: 'more records sent than needed', why, events }), seen };
 }

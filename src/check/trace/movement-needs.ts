@@ -1,91 +1,100 @@
+/** Counts the records that rebalancing has to send, by reason, for `checkMinimalMovement`. */
 import type { Key, NodeId } from '../../core/ids.ts';
-import { addToList } from '../collections.ts';
-import type { IndexedEvent, TraceIndex } from './trace-index.ts';
+import type { RareEvent } from '../../trace/event.ts';
+import { groupBy } from '../collections.ts';
+import type { CreatePreferenceLists } from './preference-lists.ts';
+import { cacheByRing } from './preference-lists.ts';
+import type { TraceIndex } from './trace-index.ts';
 
-/** Returns a key's preference list: the nodes that replicate the key in one particular ring. */
-export type PreferenceLists = (key: Key) => readonly number[];
+/**
+ * Counts the (write, replica) pairs in which the replica missed the write. Includes writes that were still in
+ * flight to a replica when it was sent records, since the sender could not know about them.
+ */
+export function countMissedWrites({ requests, transfers }: TraceIndex): number {
+  const transfersByTarget = groupBy(transfers, ({ note }) => note.target);
+  let missedCount = 0;
+  for (const { requested, replicaResults, decided } of requests.values()) {
+    const decision = decided[0]?.note;
+    const appliedWrites = replicaResults.filter(({ note }) => note.success && note.verb !== 'read');
+    if (appliedWrites.length === 0 || decision?.verb === 'read') continue;
+    const requestedAt = requested[0]?.position ?? 0;
+    // If the trace lacks the replicas, only those that applied the write are known.
+    for (const node of decision?.replicas ?? appliedWrites.map(({ event }) => event.node)) {
+      const appliedAt = appliedWrites.find(({ event }) => event.node === node)?.position;
+      const isMissed =
+        appliedAt === undefined ||
+        transfersByTarget.get(node)?.some(({ position }) => requestedAt < position && position < appliedAt);
+      if (isMissed) missedCount += 1;
+    }
+  }
+  return missedCount;
+}
 
-/** The number of records that rebalancing has to send, by reason. */
-interface NecessaryRecords {
-  /** How many times a node became a replica of an existing key, in any node's view. */
-  readonly newReplicas: number;
-  /**
-   * The number of (write, replica) pairs where the replica missed the write. Includes writes that were still
-   * in flight to a replica when it was sent records, since the sender could not know about them.
-   */
-  readonly missedWrites: number;
+/**
+ * Replays each live node's member list tick by tick, and counts the times that a node becomes a replica of an
+ * existing key without already being one in another node's view.
+ */
+export function countNewReplicas(trace: TraceIndex, createPreferenceLists: CreatePreferenceLists): number {
+  const views = new RingViews(createPreferenceLists);
+  const replicaResults = [...trace.requests.values()].flatMap((request) => request.replicaResults);
+  const events = [...trace.faultAndMemberEvents, ...replicaResults].sort((a, b) => a.position - b.position);
+  let tick = 0;
+  for (const { event } of events) {
+    // Update views only between ticks, so that all changes within one tick count as one.
+    if (event.tick !== tick) views.updateChanged();
+    tick = event.tick;
+    views.apply(event);
+  }
+  views.updateChanged();
+  return views.newReplicaCount;
 }
 
 /** One node's view of the ring. */
 interface RingView {
   readonly members: Set<number>;
   /** Each key's preference list as of the last update. */
-  lists: Map<Key, readonly number[]>;
+  readonly lists: Map<Key, readonly number[]>;
 }
 
-/**
- * Computes the minimum number of records that rebalancing must send, for `checkMinimalMovement`. Replays each
- * live node's membership view tick by tick, and counts each time a node enters a key's preference list
- * without already being on it in another node's view.
- */
-export class MovementNeeds {
-  readonly #trace: TraceIndex;
-  readonly #createPreferenceLists: (members: readonly number[]) => PreferenceLists;
-  /** Cache, keyed by the ring's members, as in `1,2,5`. */
-  readonly #preferenceListsByRing = new Map<string, PreferenceLists>();
+class RingViews {
+  newReplicaCount = 0;
+  readonly #createPreferenceLists: CreatePreferenceLists;
   readonly #views = new Map<NodeId, RingView>();
   /** Nodes whose member list changed in the current tick. */
   readonly #changedNodes = new Set<NodeId>();
   /** For each `"node key"` pair, the number of views that have the node on the key's preference list. */
   readonly #viewCounts = new Map<string, number>();
   readonly #keys = new Set<Key>();
-  #newReplicas = 0;
 
-  constructor(trace: TraceIndex, createPreferenceLists: (members: readonly number[]) => PreferenceLists) {
-    this.#trace = trace;
-    this.#createPreferenceLists = createPreferenceLists;
+  constructor(createPreferenceLists: CreatePreferenceLists) {
+    this.#createPreferenceLists = cacheByRing(createPreferenceLists);
   }
 
-  /** Replays the trace and returns the totals. Call only once. */
-  count(): NecessaryRecords {
-    let tick = 0;
-    for (const { event } of this.#eventsInOrder()) {
-      // Update views only between ticks, so that all changes within one tick count as one.
-      if (event.tick !== tick) this.#updateChangedViews();
-      tick = event.tick;
-      if (event.kind === 'host-started')
-        this.#views.set(event.node, { members: new Set([event.node]), lists: new Map() });
-      if (event.kind === 'host-crashed') this.#removeView(event.node);
-      if (event.kind !== 'noted') continue;
-      const { note, node } = event;
-      if (note.kind === 'member-joined') this.#views.get(node)?.members.add(note.member);
-      if (note.kind === 'member-removed') this.#views.get(node)?.members.delete(note.member);
-      if (note.kind === 'member-joined' || note.kind === 'member-removed') this.#changedNodes.add(node);
-      if (note.kind === 'operation-judged' && note.success && note.verb !== 'read') this.#addKey(note.key);
-    }
-    this.#updateChangedViews();
-    return { newReplicas: this.#newReplicas, missedWrites: this.#countMissedWrites() };
+  apply(event: RareEvent): void {
+    if (event.kind === 'host-started')
+      this.#views.set(event.node, { members: new Set([event.node]), lists: new Map() });
+    if (event.kind === 'host-crashed') this.#removeView(event.node);
+    if (event.kind !== 'noted') return;
+    const { note, node } = event;
+    if (note.kind === 'member-joined') this.#views.get(node)?.members.add(note.member);
+    if (note.kind === 'member-removed') this.#views.get(node)?.members.delete(note.member);
+    if (note.kind === 'member-joined' || note.kind === 'member-removed') this.#changedNodes.add(node);
+    // A replica applied a write.
+    if (note.kind === 'operation-judged' && note.success && note.verb !== 'read') this.#addKey(note.key);
   }
 
-  #eventsInOrder(): readonly IndexedEvent[] {
-    const writes = [...this.#trace.requests.values()].flatMap(({ judged }) => judged);
-    return [...this.#trace.faultAndMemberEvents, ...writes].sort((a, b) => a.position - b.position);
-  }
-
-  /**
-   * Starts tracking a key. Its first replicas get it from the coordinator, which does not count as movement.
-   */
+  /** Starts tracking a key. Its first replicas get it from the coordinator, which is not movement. */
   #addKey(key: Key): void {
     if (this.#keys.has(key)) return;
     // Apply pending membership changes first, so that they do not count as moving the new key.
-    this.#updateChangedViews();
+    this.updateChanged();
     this.#keys.add(key);
     for (const view of this.#views.values())
       this.#updateList(view, key, this.#findPreferenceLists(view)(key), 'coordinator');
   }
 
   /** Recomputes the preference lists of the nodes whose member list changed. */
-  #updateChangedViews(): void {
+  updateChanged(): void {
     for (const node of this.#changedNodes) {
       const view = this.#views.get(node);
       // A node that knows only itself has not joined the cluster yet.
@@ -96,9 +105,7 @@ export class MovementNeeds {
     this.#changedNodes.clear();
   }
 
-  /**
-   * Replaces a key's preference list in one view. `source` is where newly listed nodes get the record from.
-   */
+  /** Replaces a key's preference list in one view. Newly listed nodes get the record from `source`. */
   #updateList(view: RingView, key: Key, list: readonly number[], source: 'coordinator' | 'replica'): void {
     const previousList = view.lists.get(key) ?? [];
     view.lists.set(key, list);
@@ -106,7 +113,7 @@ export class MovementNeeds {
       if (previousList.includes(node)) continue;
       const viewCount = this.#changeViewCount(key, node, 1);
       // Only the first view that lists the node calls for a transfer.
-      if (viewCount === 1 && source === 'replica') this.#newReplicas += 1;
+      if (viewCount === 1 && source === 'replica') this.newReplicaCount += 1;
     }
     for (const node of previousList) if (!list.includes(node)) this.#changeViewCount(key, node, -1);
   }
@@ -126,45 +133,7 @@ export class MovementNeeds {
     return viewCount;
   }
 
-  #findPreferenceLists({ members }: RingView): PreferenceLists {
-    const sorted = [...members].sort((a, b) => a - b);
-    const membersText = sorted.join();
-    const knownLists = this.#preferenceListsByRing.get(membersText);
-    if (knownLists !== undefined) return knownLists;
-    const preferenceLists = this.#createPreferenceLists(sorted);
-    this.#preferenceListsByRing.set(membersText, preferenceLists);
-    return preferenceLists;
-  }
-
-  #countMissedWrites(): number {
-    const sends = this.#sendsByTarget();
-    let missedCount = 0;
-    for (const { requested, judged, decided } of this.#trace.requests.values()) {
-      const note = decided[0]?.note;
-      const appliedResults = judged.filter(
-        (judgement) => judgement.note.success && judgement.note.verb !== 'read',
-      );
-      if (appliedResults.length === 0 || note?.verb === 'read') continue;
-      const requestedAt = requested[0]?.position ?? 0;
-      // If the trace lacks the replicas, only those that applied the write are known.
-      for (const node of note?.replicas ?? appliedResults.map(({ event }) => event.node)) {
-        const appliedAt = appliedResults.find(({ event }) => event.node === node)?.position ?? Infinity;
-        const wasSentMeanwhile = (sends.get(node) ?? []).some(
-          (sentAt) => requestedAt < sentAt && sentAt < appliedAt,
-        );
-        if (appliedAt === Infinity || wasSentMeanwhile) missedCount += 1;
-      }
-    }
-    return missedCount;
-  }
-
-  /** Returns, for each node, the trace positions at which records were sent to it. */
-  #sendsByTarget(): ReadonlyMap<number, readonly number[]> {
-    const sends = new Map<number, number[]>();
-    for (const { position, event } of this.#trace.faultAndMemberEvents) {
-      if (event.kind !== 'noted' || event.note.kind !== 'records-sent') continue;
-      addToList(sends, event.note.target, position);
-    }
-    return sends;
+  #findPreferenceLists({ members }: RingView) {
+    return this.#createPreferenceLists([...members].sort((a, b) => a - b));
   }
 }

@@ -4,8 +4,8 @@ import { count } from '../../lib/words.ts';
 import type { RareEvent, SurveyedRecord } from '../../trace/event.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided, vacuous } from '../verdict.ts';
-import type { Copy } from './survey.ts';
-import { findCopiesByKey, toSurveyEvent } from './survey.ts';
+import type { FinalCopy } from './final-copies.ts';
+import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import type { AcknowledgedWrite } from './writes.ts';
@@ -21,8 +21,8 @@ import { compareVersions, findAcknowledgedWrites, formatVersion, newestWriteByKe
  * requested.
  */
 export function checkNoResurrection(trace: TraceIndex): Judgement {
-  const deletions = findDeletedKeys(trace);
-  return { verdict: judge(trace, deletions), seen: count(deletions.size, 'deleted key') };
+  const deletions = findDeletions(trace);
+  return { verdict: checkDeletions(trace, deletions), seen: count(deletions.size, 'deleted key') };
 }
 
 /** A delete or expiry, after which no older version of the key may survive. */
@@ -37,8 +37,8 @@ interface Deletion {
   readonly readableUntilPosition: number;
 }
 
-function judge(trace: TraceIndex, deletions: ReadonlyMap<Key, Deletion>): Verdict<TraceWitness> {
-  if (trace.surveys.length === 0) return undecided('no live node was surveyed at the end');
+function checkDeletions(trace: TraceIndex, deletions: ReadonlyMap<Key, Deletion>): Verdict<TraceWitness> {
+  if (trace.surveys.length === 0) return undecided('no live node reported its state at the end');
   if (deletions.size === 0) return vacuous('no key was deleted for good');
   const copies = findCopiesByKey(trace);
   for (const [key, deletion] of deletions) {
@@ -46,20 +46,20 @@ function judge(trace: TraceIndex, deletions: ReadonlyMap<Key, Deletion>): Verdic
     if (copy !== undefined) return broken(createCopyWitness(deletion, copy));
   }
   for (const request of trace.requests.values()) {
-    const witness = findReadWitness(trace, deletions, request);
+    const witness = findResurrectedRead(trace, deletions, request);
     if (witness !== undefined) return broken(witness);
   }
   return holds;
 }
 
 /** Returns the keys that must stay deleted, each with its deletion. */
-function findDeletedKeys(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
+function findDeletions(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
   const newestWrites = newestWriteByKey(findAcknowledgedWrites(trace).writes);
   const deletions = new Map<Key, Deletion>();
   for (const [key, write] of newestWrites) if (write.isDeletion) deletions.set(key, toDeletion(write));
-  for (const [key, expiry] of [...findReadExpiries(trace), ...findNotedExpiries(trace)]) {
-    const latestWrite = deletions.get(key) ?? newestWrites.get(key);
-    if (latestWrite === undefined || compareVersions(expiry.version, latestWrite.version) > 0)
+  for (const [key, expiry] of [...findReadExpiries(trace), ...findReplicaExpiries(trace)]) {
+    const latestChange = deletions.get(key) ?? newestWrites.get(key);
+    if (latestChange === undefined || compareVersions(expiry.version, latestChange.version) > 0)
       deletions.set(key, expiry);
   }
   dropRewrittenKeys(deletions, trace);
@@ -69,7 +69,7 @@ function findDeletedKeys(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
 
 /** Drops the keys that any replica overwrote with a newer version. */
 function dropRewrittenKeys(deletions: Map<Key, Deletion>, { requests }: TraceIndex): void {
-  for (const { judged: replicaResults } of requests.values()) {
+  for (const { replicaResults } of requests.values()) {
     for (const { note } of replicaResults) {
       const deletion = deletions.get(note.key);
       if (deletion === undefined || note.verb === 'read' || !note.success || note.version === undefined)
@@ -84,30 +84,29 @@ function dropKeysWithNewerCopy(deletions: Map<Key, Deletion>, trace: TraceIndex)
   for (const [key, copies] of findCopiesByKey(trace)) {
     const deletion = deletions.get(key);
     if (deletion === undefined) continue;
-    const isNewer = ({ record }: Copy) =>
-      compareVersions(record.version, deletion.version) > 0 && !predatesDeletion(trace, record, deletion);
+    const isNewer = ({ record }: FinalCopy) =>
+      compareVersions(record.version, deletion.version) > 0 && !isOldValue(trace, record, deletion);
     if (copies.some(isNewer)) deletions.delete(key);
   }
 }
 
-/** Returns true if every write of this value finished before the delete was requested. */
-function predatesDeletion(
+/** Returns true if every write of the record's value finished before the delete was requested. */
+function isOldValue(
   { requests }: TraceIndex,
   { key, value }: SurveyedRecord,
   { requestedPosition }: Deletion,
 ): boolean {
   if (value === null || requestedPosition === undefined) return false;
-  const writers = [...requests.values()].filter(({ requested: [requested] }) => {
-    if (requested === undefined) return false;
+  const writers = [...requests.values()].filter(({ requested }) => {
+    const event = requested[0]?.event;
     // For a write, the event's `expected` field holds the value to be written.
-    const { operation, expected: writtenValue } = requested.event;
-    return operation.kind !== 'read' && operation.key === key && writtenValue === value;
+    return event?.operation.key === key && event.operation.kind !== 'read' && event.expected === value;
   });
-  // A sloppy write never counts as finished, because its hint may reach a replica at any later time. A write
-  // with an unknown outcome may also still take effect.
-  const hasEnded = ({ requested: [requested], replied: [reply] }: RequestEvents) =>
+  // A sloppy-quorum write never counts as finished, because a node that stood in for a replica may deliver it
+  // at any later time. A write with an unknown outcome may also still take effect.
+  const hasEnded = ({ requested, replied: [reply] }: RequestEvents) =>
     reply !== undefined &&
-    requested?.event.operation.sloppy !== true &&
+    requested[0]?.event.operation.sloppy !== true &&
     reply.event.outcome.kind !== 'unknown' &&
     reply.position < requestedPosition;
   return writers.length > 0 && writers.every(hasEnded);
@@ -124,8 +123,8 @@ function toDeletion(write: AcknowledgedWrite): Deletion {
   };
 }
 
-/** Returns the expiries that primary replicas recorded in their notes. */
-function findNotedExpiries({ expiredRecords }: TraceIndex): readonly (readonly [Key, Deletion])[] {
+/** Returns the expiries that primary replicas recorded in the trace. */
+function findReplicaExpiries({ expiredRecords }: TraceIndex): readonly (readonly [Key, Deletion])[] {
   return expiredRecords.map(({ event, note: { key, version } }) => [
     key,
     {
@@ -161,35 +160,31 @@ function findReadExpiries({ requests }: TraceIndex): readonly (readonly [Key, De
   return expiries;
 }
 
-function createCopyWitness(deletion: Deletion, copy: Copy): TraceWitness {
+function createCopyWitness(deletion: Deletion, copy: FinalCopy): TraceWitness {
   const { value, version } = copy.record;
   return {
     kind: 'a deleted key alive at the end',
     why: `${deletion.description}, and at the end node ${copy.node} holds '${value}' as ${formatVersion(version)}`,
-    events: [...deletion.events, toSurveyEvent(copy)],
+    events: [...deletion.events, toFinalStateEvent(copy)],
   };
 }
 
 /** Returns a witness if this request is a read that returned a value for a deleted key. */
-function findReadWitness(
+function findResurrectedRead(
   { healed }: TraceIndex,
   deletions: ReadonlyMap<Key, Deletion>,
-  { requested: [requested], decided: [decision], replied: [reply] }: RequestEvents,
+  { requested: [request], decided: [decision], replied: [reply] }: RequestEvents,
 ): TraceWitness | undefined {
-  if (healed === undefined || requested === undefined || reply?.event.outcome.kind !== 'ok') return undefined;
-  const { operation } = requested.event;
-  const deletion = deletions.get(operation.key);
-  if (operation.kind !== 'read' || deletion === undefined || reply.event.outcome.value === null)
-    return undefined;
-  if (requested.position < Math.max(healed.position, deletion.readableUntilPosition)) return undefined;
+  if (request?.event.operation.kind !== 'read' || reply?.event.outcome.kind !== 'ok') return undefined;
+  const { value } = reply.event.outcome;
+  const deletion = deletions.get(request.event.operation.key);
+  if (value === null || deletion === undefined || healed === undefined) return undefined;
+  // The old value is allowed until faults have healed and the deletion is acknowledged.
+  if (request.position < Math.max(healed.position, deletion.readableUntilPosition)) return undefined;
+  const readEvents = [healed, request, decision, reply].flatMap((indexed) => indexed?.event ?? []);
   return {
     kind: 'a read of a deleted key',
-    why: `${deletion.description}, and a read at tick ${requested.event.tick} returned '${reply.event.outcome.value}'`,
-    events: [
-      ...deletion.events,
-      ...[healed, requested].map(({ event }) => event),
-      ...(decision === undefined ? [] : [decision.event]),
-      reply.event,
-    ],
+    why: `${deletion.description}, and a read at tick ${request.event.tick} returned '${value}'`,
+    events: [...deletion.events, ...readEvents],
   };
 }

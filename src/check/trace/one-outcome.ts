@@ -1,5 +1,4 @@
 import { count } from '../../lib/words.ts';
-import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
 import type { IndexedEvent, IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
@@ -11,21 +10,18 @@ import { compareVersions } from './writes.ts';
  * not applied by any replica. A client never times out after its reply. Having no reply at all is allowed.
  */
 export function checkOneOutcome(trace: TraceIndex): Judgement {
-  return { verdict: judge(trace), seen: count(trace.requests.size, 'operation') };
-}
-
-function judge(trace: TraceIndex): Verdict<TraceWitness> {
+  const seen = count(trace.requests.size, 'operation');
   for (const request of trace.requests.values()) {
     const violation = findViolation(request);
-    if (violation !== undefined) return broken(createWitness(request, violation.kind, violation.events));
+    if (violation !== undefined) return { verdict: broken(createWitness(request, violation)), seen };
   }
-  return holds;
+  return { verdict: holds, seen };
 }
 
 type ReplicaResult = IndexedNote<'operation-judged'>;
 
 interface Violation {
-  /** Completes the sentence "the operation was …". */
+  /** Becomes the witness's `kind`, and completes the sentence "the operation was …". */
   readonly kind: string;
   readonly events: readonly (IndexedEvent | undefined)[];
 }
@@ -34,9 +30,8 @@ function findViolation(request: RequestEvents): Violation | undefined {
   const { requested, replied, decided, gaveUp } = request;
   const [reply, secondReply] = replied;
   if (requested.length > 1) return { kind: 'asked twice under one number', events: requested };
-  // A reply without any request also counts.
-  if (reply !== undefined && (requested[0]?.position ?? reply.position) >= reply.position)
-    return { kind: 'answered before it was asked', events: [reply] };
+  const isUnsolicited = reply !== undefined && !requested.some(({ position }) => position < reply.position);
+  if (isUnsolicited) return { kind: 'answered before it was asked', events: [reply] };
   if (secondReply !== undefined) return { kind: 'answered twice', events: [reply, secondReply] };
   if (decided.length > 1) return { kind: 'decided twice', events: decided };
   if (reply !== undefined && reply.event.node !== requested[0]?.event.node)
@@ -47,7 +42,12 @@ function findViolation(request: RequestEvents): Violation | undefined {
   return findContradiction(request);
 }
 
-function findContradiction({ requested, replied, decided, judged }: RequestEvents): Violation | undefined {
+function findContradiction({
+  requested,
+  replied,
+  decided,
+  replicaResults,
+}: RequestEvents): Violation | undefined {
   const [reply] = replied;
   const [decision] = decided;
   if (reply === undefined) return undefined;
@@ -55,22 +55,19 @@ function findContradiction({ requested, replied, decided, judged }: RequestEvent
   if (decision !== undefined && decision.note.success !== (outcome.kind === 'ok'))
     return { kind: 'decided one way and answered another', events: [decision, reply] };
   const isWrite = requested[0]?.event.operation.kind !== 'read';
-  const appliedWrite = judged.find(
-    (result) => result.note.success && result.note.verb !== 'read' && !isSuperseded(result, judged),
+  const appliedWrite = replicaResults.find(
+    (result) => result.note.success && result.note.verb !== 'read' && !isSuperseded(result, replicaResults),
   );
   if (isWrite && outcome.kind === 'failed' && appliedWrite !== undefined)
     return { kind: 'answered as failed, yet a replica took it', events: [appliedWrite, reply] };
   return undefined;
 }
 
-/**
- * Returns true if another replica reported a newer version, so that the version applied here never became the
- * value.
- */
-function isSuperseded({ note }: ReplicaResult, judged: readonly ReplicaResult[]): boolean {
+/** Returns true if another replica reported a newer version, so that this one never became the value. */
+function isSuperseded({ note }: ReplicaResult, replicaResults: readonly ReplicaResult[]): boolean {
   const { version } = note;
   if (version === undefined) return false;
-  return judged.some(
+  return replicaResults.some(
     (otherResult) =>
       // A replica that was only read reports the version that it holds.
       otherResult.note.verb === 'read' &&
@@ -82,8 +79,7 @@ function isSuperseded({ note }: ReplicaResult, judged: readonly ReplicaResult[])
 
 function createWitness(
   { id, requested }: RequestEvents,
-  kind: string,
-  evidence: Violation['events'],
+  { kind, events: evidence }: Violation,
 ): TraceWitness {
   const byPosition = new Map(
     [requested[0], ...evidence].flatMap((event) =>

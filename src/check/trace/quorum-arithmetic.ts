@@ -2,20 +2,20 @@ import type { Operation } from '../../core/operation.ts';
 import { count } from '../../lib/words.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
-import type { PreferenceLists } from './movement-needs.ts';
-import type { Quorum } from './request-rings.ts';
-import { RequestRings } from './request-rings.ts';
-import type { IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
+import type { CreatePreferenceLists } from './preference-lists.ts';
+import type { Quorum } from './required-replicas.ts';
+import { RequiredReplicas } from './required-replicas.ts';
+import type { Decision, IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
+import { listRequestAndReply } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
-import { compareVersions, formatVersion } from './writes.ts';
+import { compareVersions } from './writes.ts';
 
 export interface QuorumOptions {
   /** Returns how many distinct replicas must reply before the coordinator may report success. */
   readonly requiredReplies: (operation: Operation | undefined) => number;
   /** Returns true if one replica suffices even during a ring change, as at level `one`. Defaults to false. */
   readonly usesSingleReplica?: (operation: Operation | undefined) => boolean;
-  /** Given a ring's sorted members, returns the function that maps each key to its replicas. */
-  readonly createPreferenceLists: (members: readonly number[]) => PreferenceLists;
+  readonly createPreferenceLists: CreatePreferenceLists;
 }
 
 /**
@@ -26,16 +26,16 @@ export interface QuorumOptions {
  * - Every voter is a replica of the key in a ring that the coordinator used during the operation.
  * - While a ring change is pending, the voters form a quorum in both the current and the target ring.
  *
- * Sloppy writes and cached reads promise no quorum and are skipped. Relies on each replica writing its note
- * to the trace before it replies.
+ * Sloppy-quorum writes and cached reads promise no quorum and are skipped. Relies on each replica recording
+ * its result in the trace before it replies.
  */
 export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions): Judgement {
   const { requiredReplies, usesSingleReplica = () => false, createPreferenceLists } = options;
-  const rings = new RequestRings(trace.adoptedEpochs, createPreferenceLists);
+  const required = new RequiredReplicas(trace.adoptedEpochs, createPreferenceLists);
   const findQuorums = (decision: Decision, operation: Operation | undefined): readonly Quorum[] =>
     usesSingleReplica(operation)
       ? [{ replicas: decision.note.replicas, needed: 1 }]
-      : rings.findQuorums(decision, requiredReplies(operation));
+      : required.findQuorums(decision, requiredReplies(operation));
   let successCount = 0;
   let verdict: Verdict<TraceWitness> = holds;
   for (const request of trace.requests.values()) {
@@ -49,30 +49,26 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
     const witness =
       decision === undefined
         ? createMissingDecisionWitness(request)
-        : findViolation(request, decision, findQuorums(decision, operation), rings);
+        : findViolation(request, decision, findQuorums(decision, operation), required);
     if (witness !== undefined) verdict = broken(witness);
   }
   return { verdict, seen: count(successCount, 'success', 'successes') };
 }
 
-type Decision = IndexedNote<'operation-decided'>;
-
-function createMissingDecisionWitness({ id, requested, replied }: RequestEvents): TraceWitness {
-  return {
-    kind: 'ok without a decision',
-    why: `operation ${id} was answered with ok, and no coordinator noted a decision`,
-    events: [...requested, ...replied].map(({ event }) => event),
-  };
+function createMissingDecisionWitness(request: RequestEvents): TraceWitness {
+  const why = `operation ${request.id} was answered with ok, and no coordinator noted a decision`;
+  return { kind: 'ok without a decision', why, events: listRequestAndReply(request) };
 }
 
+/** Checks that all voters are replicas, that each quorum has enough, and that one had the value read. */
 function findViolation(
   request: RequestEvents,
   decision: Decision,
   quorums: readonly Quorum[],
-  rings: RequestRings,
+  required: RequiredReplicas,
 ): TraceWitness | undefined {
   const { note, position } = decision;
-  const votes = request.judged.filter(
+  const votes = request.replicaResults.filter(
     (replicaResult) => replicaResult.position < position && isVote(replicaResult, decision),
   );
   const voters = [...new Set(votes.map(({ event }) => event.node))];
@@ -81,22 +77,25 @@ function findViolation(
     why: `operation ${request.id} (${note.verb} of ${note.key}) ${why}`,
     events: [...request.requested, ...votes, decision].map(({ event }) => event),
   });
-  const contactedReplicas = rings.findContactedReplicas(decision, request.requested[0]?.position ?? 0);
-  // The replicas are undefined if the trace does not record them. Every voter is then accepted, here and
-  // below.
-  const outsider = voters.find((node) => contactedReplicas?.includes(node) === false);
+  const contactedReplicas = required.findContactedReplicas(decision, request.requested[0]?.position ?? 0);
+  const outsider = voters.find((node) => !mayInclude(contactedReplicas, node));
   if (outsider !== undefined) {
     const why = `counted node ${outsider}, which is none of the replicas ${contactedReplicas?.join(', ')}`;
     return createWitness('a vote of a node that is no replica', why);
   }
   for (const { replicas, needed } of quorums) {
-    const voteCount = voters.filter((node) => replicas?.includes(node) !== false).length;
+    const voteCount = voters.filter((node) => mayInclude(replicas, node)).length;
     if (voteCount >= needed) continue;
     const kind = `a ${note.verb === 'read' ? 'read' : 'write'} without a quorum`;
-    return createWitness(kind, `succeeded with ${count(voteCount, 'replica')} of ${needed}`);
+    return createWitness(kind, `succeeded with ${count(voteCount, 'replica')} of ${needed} required`);
   }
   if (note.verb !== 'read' || votes.some((vote) => vote.note.value === note.value)) return undefined;
   return createWitness('a read value that no replica had', `returned '${note.value}', which no replica had`);
+}
+
+/** The replicas are undefined if the trace does not record them. Any node may then be one. */
+function mayInclude(replicas: Quorum['replicas'], node: number): boolean {
+  return replicas === undefined || replicas.includes(node);
 }
 
 /** Returns true if a replica's result counts toward the quorum of the decision. */
@@ -104,14 +103,9 @@ function isVote(replicaResult: IndexedNote<'operation-judged'>, { note }: Decisi
   if (note.verb === 'read') return true;
   if (!replicaResult.note.success) return false;
   const { version } = replicaResult.note;
-  // A replica that only read the key confirms a write only if it has a newer version, which includes that
-  // write.
+  // A replica that only read the key confirms a write only by a newer version, which includes that write.
   if (replicaResult.note.verb === 'read')
     return version !== undefined && note.version !== undefined && compareVersions(version, note.version) > 0;
   // If either note lacks a version, there is nothing to compare, so the vote counts.
-  return (
-    version === undefined ||
-    note.version === undefined ||
-    formatVersion(version) === formatVersion(note.version)
-  );
+  return version === undefined || note.version === undefined || compareVersions(version, note.version) === 0;
 }

@@ -1,17 +1,14 @@
+import { must } from '../../lib/assert.ts';
 import { count } from '../../lib/words.ts';
-import { addToList } from '../collections.ts';
-import type { Verdict } from '../verdict.ts';
+import { groupBy } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
-import type { TraceIndex } from './trace-index.ts';
+import type { FinalState, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 export interface AgreementOptions {
   /** Returns the name of a node's cluster. By default all nodes are in one cluster. */
   readonly clusterOf?: (node: number) => string;
 }
-
-/** A live node's report of its member list and records at the end of the run. */
-type Survey = TraceIndex['surveys'][number];
 
 /**
  * Checks that at the end of the run, all live nodes of a cluster have the same member list. That list must
@@ -20,45 +17,39 @@ type Survey = TraceIndex['surveys'][number];
  * removed.
  */
 export function checkRingAgreement(
-  { surveys }: TraceIndex,
+  trace: TraceIndex,
   { clusterOf = () => '' }: AgreementOptions = {},
 ): Judgement {
-  const clusters = new Map<string, Survey[]>();
-  for (const survey of surveys) addToList(clusters, clusterOf(survey.node), survey);
-  let verdict: Verdict<TraceWitness> =
-    surveys.length === 0 ? undecided('no live node was surveyed at the end') : holds;
-  for (const [cluster, clusterSurveys] of clusters) {
-    const clusterVerdict = judge(clusterSurveys, (node) => clusterOf(node) === cluster);
-    if (verdict.kind === 'holds') verdict = clusterVerdict;
+  const seen = count(trace.surveys.length, 'ring view');
+  if (trace.surveys.length === 0)
+    return { verdict: undecided('no live node reported its state at the end'), seen };
+  // A witness needs only the member lists.
+  const views = trace.surveys.map((state) => ({ ...state, records: [] }));
+  for (const [cluster, clusterViews] of groupBy(views, ({ node }) => clusterOf(node))) {
+    const witness = findViolation(clusterViews, (node) => clusterOf(node) === cluster);
+    if (witness !== undefined) return { verdict: broken(witness), seen };
   }
-  return { verdict, seen: count(surveys.length, 'ring view') };
+  return { verdict: holds, seen };
 }
 
-function judge(surveys: readonly Survey[], isInCluster: (node: number) => boolean): Verdict<TraceWitness> {
-  const [firstSurvey, ...otherSurveys] = surveys;
-  if (firstSurvey === undefined) return holds;
-  // A witness needs only the member lists.
-  const withoutRecords = (survey: Survey) => ({ ...survey, records: [] });
-  for (const otherSurvey of otherSurveys) {
-    if (otherSurvey.members.join() === firstSurvey.members.join()) continue;
-    return broken({
-      kind: 'live nodes see different rings',
-      why: `node ${firstSurvey.node} sees the members ${firstSurvey.members.join(', ')}, node ${otherSurvey.node} ${otherSurvey.members.join(', ')}`,
-      events: [withoutRecords(firstSurvey), withoutRecords(otherSurvey)],
-    });
+function findViolation(
+  views: readonly FinalState[],
+  isInCluster: (node: number) => boolean,
+): TraceWitness | undefined {
+  const firstView = must(views[0], 'node of a cluster');
+  const members = firstView.members.join(', ');
+  const otherView = views.find((view) => view.members.join(', ') !== members);
+  if (otherView !== undefined) {
+    const why = `node ${firstView.node} sees the members [${members}], but node ${otherView.node} sees [${otherView.members.join(', ')}]`;
+    return { kind: 'live nodes see different rings', why, events: [firstView, otherView] };
   }
-  const foreignNode = firstSurvey.members.find((member) => !isInCluster(member));
-  if (foreignNode !== undefined)
-    return broken({
-      kind: 'a node of another cluster is in the ring',
-      why: `node ${foreignNode} is of another cluster, and the members are ${firstSurvey.members.join(', ')}`,
-      events: [withoutRecords(firstSurvey)],
-    });
-  const unlistedSurvey = surveys.find(({ node }) => !firstSurvey.members.includes(node));
-  if (unlistedSurvey === undefined) return holds;
-  return broken({
-    kind: 'a live node is in no ring',
-    why: `node ${unlistedSurvey.node} is up, and the members are ${firstSurvey.members.join(', ')}`,
-    events: [withoutRecords(firstSurvey), withoutRecords(unlistedSurvey)],
-  });
+  const foreignNode = firstView.members.find((member) => !isInCluster(member));
+  if (foreignNode !== undefined) {
+    const why = `node ${foreignNode} is of another cluster, and the members are ${members}`;
+    return { kind: 'a node of another cluster is in the ring', why, events: [firstView] };
+  }
+  const unlistedView = views.find(({ node }) => !firstView.members.includes(node));
+  if (unlistedView === undefined) return undefined;
+  const why = `node ${unlistedView.node} is up, and the members are ${members}`;
+  return { kind: 'a live node is in no ring', why, events: [firstView, unlistedView] };
 }

@@ -1,17 +1,15 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { count } from '../../lib/words.ts';
-import { addToList } from '../collections.ts';
+import { addToList, findMax } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
-import type { RequestEvents, TraceIndex } from './trace-index.ts';
+import type { Decision, RequestEvents, TraceIndex } from './trace-index.ts';
 import { getReadValue } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions } from './writes.ts';
 
 export interface StalenessOptions {
-  /**
-   * How many ticks out of date a returned value may be when the read is requested. 0 forbids all stale reads.
-   */
+  /** How many ticks out of date a value may be when its read is requested. 0 forbids all stale reads. */
   readonly maxAgeTicks: number;
 }
 
@@ -37,24 +35,20 @@ interface StaleRead {
 /**
  * Checks bounded staleness. A read is stale if it returns an older version than a write that was acknowledged
  * before the read was requested. Its age is the time from the first such acknowledgment to the request.
- * Finding no value is not stale if the key may have been deleted or may have expired.
+ * ClaimResult no value is not stale if the key may have been deleted or may have expired.
  *
- * Needs the versions in the coordinators' notes.
+ * Needs the versions that coordinators record with their decisions.
  */
 export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOptions): Judgement {
   const { reads: readCount, stale: staleReads } = measureStaleness(trace);
   if (readCount === 0) return { verdict: undecided('no read was answered'), seen: '' };
-  const oldestRead = staleReads.reduce<StaleRead | undefined>(
-    (oldest, staleRead) =>
-      oldest === undefined || staleRead.ageTicks > oldest.ageTicks ? staleRead : oldest,
-    undefined,
-  );
-  const oldestText = oldestRead === undefined ? '' : `, the oldest by ${count(oldestRead.ageTicks, 'tick')}`;
+  const stalestRead = findMax(staleReads, (a, b) => a.ageTicks - b.ageTicks);
+  const oldestText =
+    stalestRead === undefined ? '' : `, the oldest by ${count(stalestRead.ageTicks, 'tick')}`;
   const seen = `${count(readCount, 'read')}, ${staleReads.length} stale${oldestText}`;
-  // A stale read requested in the same tick as the write's acknowledgment has age 0, so the limit 0 needs a
-  // case of its own.
-  const isTooOld = oldestRead !== undefined && (maxAgeTicks === 0 || oldestRead.ageTicks > maxAgeTicks);
-  return { verdict: isTooOld ? broken(createWitness(oldestRead)) : holds, seen };
+  // A read requested in the tick of the write's acknowledgment has age 0, so the limit 0 is a special case.
+  const isTooOld = stalestRead !== undefined && (maxAgeTicks === 0 || stalestRead.ageTicks > maxAgeTicks);
+  return { verdict: isTooOld ? broken(createWitness(stalestRead)) : holds, seen };
 }
 
 /** Returns the number of answered reads, and the stale reads among them. */
@@ -70,7 +64,7 @@ export function measureStaleness(trace: TraceIndex): {
     const outcome = read.replied[0]?.event.outcome;
     if (outcome === undefined || getReadValue(outcome) === undefined) continue;
     reads += 1;
-    const staleRead = findStaleRead(read, writes, trace);
+    const staleRead = measureRead(read, writes, trace);
     if (staleRead !== undefined) stale.push(staleRead);
   }
   return { reads, stale };
@@ -100,16 +94,16 @@ function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly CompletedWr
 }
 
 /** Returns the details if `read` is stale, and undefined if it is fresh or the trace cannot tell. */
-function findStaleRead(
+function measureRead(
   read: RequestEvents,
   writes: ReadonlyMap<Key, readonly CompletedWrite[]>,
-  { purgedTombstones }: TraceIndex,
+  trace: TraceIndex,
 ): StaleRead | undefined {
   const [requested] = read.requested;
-  // The coordinator's last note on the request says which value and version the read returned.
-  const decided = read.decided.at(-1);
-  if (requested === undefined || decided === undefined) return undefined;
-  const { note: readNote, position: readNotePosition } = decided;
+  // The coordinator's last decision says which value and version the read returned.
+  const decision = read.decided.at(-1);
+  if (requested === undefined || decision === undefined) return undefined;
+  const readNote = decision.note;
   const keyWrites = writes.get(readNote.key) ?? [];
   // If the note has no version, identify the write by its value.
   const version = readNote.version ?? keyWrites.find(({ value }) => value === readNote.value)?.version;
@@ -120,26 +114,22 @@ function findStaleRead(
       write.replyPosition < requested.position &&
       (version === undefined || compareVersions(write.version, version) > 0),
   );
-  const newestWrite = newerWrites.reduce<CompletedWrite | undefined>(
-    (newest, write) =>
-      newest === undefined || compareVersions(write.version, newest.version) > 0 ? write : newest,
-    undefined,
+  const newestWrite = findMax(newerWrites, (a, b) => compareVersions(a.version, b.version));
+  const firstAcknowledged = findMax(newerWrites, (a, b) => b.replyPosition - a.replyPosition);
+  if (newestWrite === undefined || firstAcknowledged === undefined) return undefined;
+  if (readNote.value === null && mayBeMissing(trace, newestWrite, decision)) return undefined;
+  return { read, write: firstAcknowledged, ageTicks: requested.event.tick - firstAcknowledged.replyTick };
+}
+
+/** A read may find nothing after a delete, an expiry, or the purge of a tombstone newer than `write`. */
+function mayBeMissing({ purgedTombstones }: TraceIndex, write: CompletedWrite, read: Decision): boolean {
+  if (write.value === null || write.expires) return true;
+  return purgedTombstones.some(
+    ({ position, note }) =>
+      position < read.position &&
+      note.key === read.note.key &&
+      compareVersions(note.version, write.version) > 0,
   );
-  if (newestWrite === undefined) return undefined;
-  // The read found nothing. That is correct after a delete, an expiry, or the purge of a newer tombstone.
-  if (readNote.value === null) {
-    const wasPurged = purgedTombstones.some(
-      ({ position, note }) =>
-        position < readNotePosition &&
-        note.key === readNote.key &&
-        compareVersions(note.version, newestWrite.version) > 0,
-    );
-    if (newestWrite.value === null || newestWrite.expires || wasPurged) return undefined;
-  }
-  const outdatingWrite = newerWrites.reduce((earliestWrite, nextWrite) =>
-    nextWrite.replyPosition < earliestWrite.replyPosition ? nextWrite : earliestWrite,
-  );
-  return { read, write: outdatingWrite, ageTicks: requested.event.tick - outdatingWrite.replyTick };
 }
 
 function createWitness({ read, write, ageTicks }: StaleRead): TraceWitness {

@@ -23,17 +23,21 @@ export interface IndexedNote<Kind extends AnyNote['kind']> {
   readonly note: Extract<AnyNote, { readonly kind: Kind }>;
 }
 
+/** A coordinator's decision on the result of a request. */
+export type Decision = IndexedNote<'operation-decided'>;
+
+/** A live node's member list and records at the end of the run. */
+export type FinalState = EventOf<'surveyed'>;
+
 /**
- * All events of one client request, in order. In a correct run, every list except `judged` has at most one
- * entry.
+ * All events of one client request, in order. They are lists so that `checkOneOutcome` can find duplicates.
+ * In a correct run, only `replicaResults` has more than one entry, so other checkers take the first.
  */
 export interface RequestEvents {
   readonly id: RequestId;
   readonly requested: IndexedEvent<EventOf<'requested'>>[];
-  /** Each replica's result for the operation. */
-  readonly judged: IndexedNote<'operation-judged'>[];
-  /** The coordinator's decision on the result. */
-  readonly decided: IndexedNote<'operation-decided'>[];
+  readonly replicaResults: IndexedNote<'operation-judged'>[];
+  readonly decided: Decision[];
   readonly replied: IndexedEvent<EventOf<'replied'>>[];
   /** The client stopped waiting for a reply. */
   readonly gaveUp: IndexedEvent<EventOf<'gave-up'>>[];
@@ -46,42 +50,21 @@ export interface Call {
   returned: IndexedEvent<EventOf<'returned'>> | undefined;
 }
 
-/** A host event, a network event, or a note about membership or rebalancing. */
-export type FaultOrMemberEvent = Exclude<
-  RareEvent,
-  EventOf<
-    | 'requested'
-    | 'replied'
-    | 'gave-up'
-    | 'keys-requested'
-    | 'keys-replied'
-    | 'watch-opened'
-    | 'watch-told'
-    | 'watch-closed'
-    | 'surveyed'
-    | 'called'
-    | 'returned'
-    | 'disk-changed'
-    | 'disk-damaged'
-    | 'node-copied'
-    | 'act-skipped'
-  >
->;
-
 /** Collects the rare events of one run through `add`. Checkers read the fields after the run. */
 export class TraceIndex {
   /** Key-value requests by ID. */
   readonly requests = new Map<RequestId, RequestEvents>();
-  /** Each live node's member list and records at the end of the run. */
-  readonly surveys: EventOf<'surveyed'>[] = [];
-  /** Host and network events, plus the `member-joined`, `member-removed` and `records-sent` notes. */
-  readonly faultAndMemberEvents: IndexedEvent<FaultOrMemberEvent>[] = [];
+  readonly surveys: FinalState[] = [];
+  /** Host and network events, plus the `member-joined` and `member-removed` notes. */
+  readonly faultAndMemberEvents: IndexedEvent[] = [];
+  /** The batches of records that nodes sent each other to rebalance. */
+  readonly transfers: IndexedNote<'records-sent'>[] = [];
   readonly expiredRecords: IndexedNote<'record-expired'>[] = [];
   readonly purgedTombstones: IndexedNote<'tombstone-purged'>[] = [];
   /** Each node's adoption of each epoch, a numbered configuration of the ring. */
   readonly adoptedEpochs: IndexedNote<'epoch-adopted'>[] = [];
   /** Final decisions reported by custom protocols. */
-  readonly decisions: IndexedNote<'decided'>[] = [];
+  readonly protocolDecisions: IndexedNote<'decided'>[] = [];
   /** Names of the `always` assertions that were reached and passed. */
   readonly passedAssertions = new Set<string>();
   /** The `always` assertions that failed. */
@@ -99,16 +82,12 @@ export class TraceIndex {
   /** The tick of the latest event. */
   lastTick = 0 as Tick;
   #nextPosition = 0;
-  /**
-   * Maps a host that runs a duplicate of another node to that original node, to which its notes are
-   * attributed.
-   */
+  /** For a host that runs a duplicate of another node: that node, to which its notes are attributed. */
   readonly #originalNodes = new Map<NodeId, NodeId>();
 
   /** Adds the next event of the run. */
   add(event: RareEvent): void {
-    const position = this.#nextPosition;
-    this.#nextPosition += 1;
+    const position = this.#nextPosition++;
     this.lastTick = event.tick;
     switch (event.kind) {
       case 'requested':
@@ -153,17 +132,12 @@ export class TraceIndex {
       case 'disk-changed':
       case 'act-skipped':
         return;
-      case 'healed':
-        this.healed ??= { position, event };
-        break;
-      case 'host-crashed':
-        this.#originalNodes.delete(event.node);
-        break;
       default:
-        break;
+        if (event.kind === 'healed') this.healed ??= { position, event };
+        // A crash ends the duplicate that the host ran, if any.
+        if (event.kind === 'host-crashed') this.#originalNodes.delete(event.node);
+        this.faultAndMemberEvents.push({ position, event });
     }
-    // Every case that ends in `break` is a host or network event.
-    this.faultAndMemberEvents.push({ position, event });
   }
 
   #attributeToOriginal(event: EventOf<'noted'>): EventOf<'noted'> {
@@ -175,7 +149,7 @@ export class TraceIndex {
     const { note } = event;
     switch (note.kind) {
       case 'operation-judged':
-        this.#findOrAddRequest(note.request).judged.push({ position, event, note });
+        this.#findOrAddRequest(note.request).replicaResults.push({ position, event, note });
         return;
       case 'operation-decided':
         this.#findOrAddRequest(note.request).decided.push({ position, event, note });
@@ -190,7 +164,7 @@ export class TraceIndex {
         this.adoptedEpochs.push({ position, event, note });
         return;
       case 'decided':
-        this.decisions.push({ position, event, note });
+        this.protocolDecisions.push({ position, event, note });
         return;
       case 'claim-held':
         this.passedAssertions.add(note.claim);
@@ -198,9 +172,11 @@ export class TraceIndex {
       case 'claim-failed':
         this.failedAssertions.push({ position, event, note });
         return;
+      case 'records-sent':
+        this.transfers.push({ position, event, note });
+        return;
       case 'member-joined':
       case 'member-removed':
-      case 'records-sent':
         this.faultAndMemberEvents.push({ position, event });
         return;
       default:
@@ -211,15 +187,30 @@ export class TraceIndex {
   #findOrAddRequest(id: RequestId): RequestEvents {
     const knownRequest = this.requests.get(id);
     if (knownRequest !== undefined) return knownRequest;
-    const request: RequestEvents = { id, requested: [], judged: [], decided: [], replied: [], gaveUp: [] };
+    const request: RequestEvents = {
+      id,
+      requested: [],
+      replicaResults: [],
+      decided: [],
+      replied: [],
+      gaveUp: [],
+    };
     this.requests.set(id, request);
     return request;
   }
 }
 
-/**
- * Returns the value from a read's result: null if the key was missing, undefined if the read gave no answer.
- */
+/** Returns the events that the client saw, as evidence for a violation. */
+export function listRequestAndReply({ requested, replied }: RequestEvents): readonly RareEvent[] {
+  return [...requested, ...replied].map(({ event }) => event);
+}
+
+/** Returns true for a success, or a refusal such as `not-found`. */
+export function isDefiniteAnswer(outcome: OperationResult): boolean {
+  return outcome.kind === 'ok' || (outcome.kind === 'failed' && outcome.reason !== 'unavailable');
+}
+
+/** Returns the value of a read: null if the key was missing, undefined if the read gave no answer. */
 export function getReadValue(outcome: OperationResult): string | null | undefined {
   if (outcome.kind === 'ok') return outcome.value;
   return outcome.kind === 'failed' && outcome.reason === 'not-found' ? null : undefined;

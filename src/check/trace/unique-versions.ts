@@ -1,12 +1,12 @@
-import type { Key, NodeId } from '../../core/ids.ts';
+import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
+import { must } from '../../lib/assert.ts';
 import { count } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
-import { addToList } from '../collections.ts';
-import type { Verdict } from '../verdict.ts';
+import { getOrAdd, groupBy } from '../collections.ts';
 import { broken, holds } from '../verdict.ts';
-import { findCopiesByKey, toSurveyEvent } from './survey.ts';
-import type { IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
+import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import type { Decision, RequestEvents, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions, formatVersion } from './writes.ts';
 
@@ -18,146 +18,97 @@ import { compareVersions, formatVersion } from './writes.ts';
  * - Between restarts, a coordinator's versions for a key increase: a write requested after another write was
  *   decided gets a higher version.
  *
- * Writes whose notes carry no version are ignored.
+ * Writes for which the trace records no version are ignored.
  */
 export function checkUniqueVersions(trace: TraceIndex): Judgement {
-  const firstUses = new Map<string, VersionUse>();
-  const verdict = judge(trace, firstUses);
-  return { verdict, seen: count(firstUses.size, 'version') };
+  const { versionCount, reuse } = findReusedVersion(trace);
+  const decisions = listDecidedWrites(trace);
+  const witness = reuse ?? findWrongWriter(decisions) ?? findDecreasingVersion(decisions);
+  return { verdict: witness === undefined ? holds : broken(witness), seen: count(versionCount, 'version') };
 }
 
-/** The first appearance in the trace of one version of one key. */
+/** One appearance of a version of a key. */
 interface VersionUse {
-  /** Undefined if the version appears only in the final survey of a node's records. */
-  readonly request: RequestEvents | undefined;
-  readonly value: string | null;
+  readonly record: { readonly key: Key; readonly version: Version; readonly value: string | null };
+  /** Undefined for a node's final record. */
+  readonly request?: RequestEvents;
   readonly event: RareEvent;
 }
 
-/** Applies all rules. Fills `firstUses`, keyed by version and key, as a side effect. */
-function judge(trace: TraceIndex, firstUses: Map<string, VersionUse>): Verdict<TraceWitness> {
-  for (const request of trace.requests.values()) {
-    for (const { note, event } of [...request.judged, ...request.decided]) {
-      if (note.verb === 'read' || note.version === undefined) continue;
-      const { key, version, value } = note;
-      const versionAndKey = `${formatVersion(version)} ${key}`;
-      const firstUse = firstUses.get(versionAndKey);
-      if (firstUse === undefined) firstUses.set(versionAndKey, { request, value, event });
-      else if (firstUse.request !== request)
-        return broken(createReuseWitness('two writes under one version', versionAndKey, firstUse, event));
-      else if (firstUse.value !== value)
-        return broken(createReuseWitness('two values under one version', versionAndKey, firstUse, event));
+/** Lists the versions that replicas and coordinators reported for writes, and then those of final records. */
+function* listVersionUses(trace: TraceIndex): Iterable<VersionUse> {
+  for (const request of trace.requests.values())
+    for (const { note, event } of [...request.replicaResults, ...request.decided]) {
+      const { verb, key, version, value } = note;
+      if (verb !== 'read' && version !== undefined) yield { record: { key, version, value }, request, event };
     }
+  for (const copies of findCopiesByKey(trace).values())
+    for (const copy of copies) yield { record: copy.record, event: toFinalStateEvent(copy) };
+}
+
+/** Counts distinct versions, up to the first one that two writes or two values share. */
+function findReusedVersion(trace: TraceIndex): {
+  readonly versionCount: number;
+  readonly reuse?: TraceWitness;
+} {
+  const firstUses = new Map<string, VersionUse>();
+  for (const use of listVersionUses(trace)) {
+    const versionAndKey = `${formatVersion(use.record.version)} ${use.record.key}`;
+    const firstUse = getOrAdd(firstUses, versionAndKey, () => use);
+    const isOtherWrite = use.request !== undefined && use.request !== firstUse.request;
+    if (!isOtherWrite && use.record.value === firstUse.record.value) continue;
+    const kind = isOtherWrite ? 'two writes under one version' : 'two values under one version';
+    const reuse = { kind, why: `${kind}: ${versionAndKey}`, events: [firstUse.event, use.event] };
+    return { versionCount: firstUses.size, reuse };
   }
-  return (
-    findReuseInSurveys(trace, firstUses) ?? findForeignVersion(trace) ?? findDecreasingVersion(trace) ?? holds
-  );
+  return { versionCount: firstUses.size };
 }
 
-/** Finds a final record whose version first appeared with another value. Adds new versions to `firstUses`. */
-function findReuseInSurveys(
-  trace: TraceIndex,
-  firstUses: Map<string, VersionUse>,
-): Verdict<TraceWitness> | undefined {
-  for (const [key, copies] of findCopiesByKey(trace)) {
-    for (const copy of copies) {
-      const { version, value } = copy.record;
-      const versionAndKey = `${formatVersion(version)} ${key}`;
-      const firstUse = firstUses.get(versionAndKey);
-      if (firstUse === undefined)
-        firstUses.set(versionAndKey, { request: undefined, value, event: toSurveyEvent(copy) });
-      else if (firstUse.value !== value)
-        return broken(
-          createReuseWitness('two values under one version', versionAndKey, firstUse, toSurveyEvent(copy)),
-        );
-    }
-  }
-  return undefined;
-}
-
-function createReuseWitness(
-  kind: string,
-  versionAndKey: string,
-  firstUse: VersionUse,
-  event: RareEvent,
-): TraceWitness {
-  return { kind, why: `${kind}: ${versionAndKey}`, events: [firstUse.event, event] };
-}
-
-/** Finds a version whose `writer` is not the coordinator that chose it. */
-function findForeignVersion(trace: TraceIndex): Verdict<TraceWitness> | undefined {
-  for (const { event, note } of findDecidedWrites(trace)) {
-    if (note.version.writer === event.node) continue;
-    const kind = 'a version in the name of another node';
-    return broken({ kind, why: `node ${event.node} chose ${formatVersion(note.version)}`, events: [event] });
-  }
-  return undefined;
-}
-
-type Decision = IndexedNote<'operation-decided'> & {
-  readonly note: { readonly version: Version };
-  readonly requestPosition: number;
-};
+type DecidedWrite = Decision & { readonly version: Version; readonly requestPosition: number };
 
 /** Returns the coordinators' decisions on writes, in trace order. */
-function findDecidedWrites(trace: TraceIndex): readonly Decision[] {
-  const decisions: Decision[] = [];
+function listDecidedWrites(trace: TraceIndex): readonly DecidedWrite[] {
+  const writes: DecidedWrite[] = [];
   for (const { requested, decided } of trace.requests.values()) {
     const requestPosition = requested[0]?.position;
     if (requestPosition === undefined) continue;
-    for (const { position, event, note } of decided) {
-      const { version } = note;
-      if (note.verb !== 'read' && version !== undefined)
-        decisions.push({ position, event, note: { ...note, version }, requestPosition });
-    }
+    for (const { position, event, note } of decided)
+      if (note.verb !== 'read' && note.version !== undefined)
+        writes.push({ position, event, note, version: note.version, requestPosition });
   }
-  return decisions.sort((a, b) => a.position - b.position);
+  return writes.sort((a, b) => a.position - b.position);
 }
 
-/**
- * Finds a write whose version is no higher than a version that its coordinator had already decided for the
- * same key.
- */
-function findDecreasingVersion(trace: TraceIndex): Verdict<TraceWitness> | undefined {
-  const groups = new Map<string, Decision[]>();
-  for (const decision of findDecidedWrites(trace)) {
-    const { event, note } = decision;
-    addToList(groups, formatGroupKey(event.node, note.version.incarnation, note.key), decision);
-  }
-  for (const decisions of groups.values()) {
-    const byRequest = [...decisions].sort((a, b) => a.requestPosition - b.requestPosition);
+/** Finds a version whose `writer` is not the coordinator that chose it. */
+function findWrongWriter(writes: readonly DecidedWrite[]): TraceWitness | undefined {
+  const write = writes.find(({ version, event }) => version.writer !== event.node);
+  if (write === undefined) return undefined;
+  const why = `node ${write.event.node} chose ${formatVersion(write.version)}`;
+  return { kind: 'a version in the name of another node', why, events: [write.event] };
+}
+
+/** Finds a write whose version is no higher than one that its coordinator had already decided for the key. */
+function findDecreasingVersion(allWrites: readonly DecidedWrite[]): TraceWitness | undefined {
+  const groups = groupBy(
+    allWrites,
+    ({ event, version, note }) => `${event.node}.${version.incarnation} ${note.key}`,
+  );
+  for (const writes of groups.values()) {
     // Sweep the writes in request order, tracking the highest version decided before each request.
-    let precedingCount = 0;
-    let newestBefore: Decision | undefined;
-    for (const decision of byRequest) {
-      for (
-        let next = decisions[precedingCount];
-        next !== undefined && next.position < decision.requestPosition;
-        next = decisions[precedingCount]
-      ) {
-        if (newestBefore === undefined || compareVersions(next.note.version, newestBefore.note.version) > 0)
-          newestBefore = next;
-        precedingCount += 1;
+    let earlierIndex = 0;
+    let newest: DecidedWrite | undefined;
+    for (const write of writes.toSorted((a, b) => a.requestPosition - b.requestPosition)) {
+      while ((writes[earlierIndex]?.position ?? Infinity) < write.requestPosition) {
+        const earlier = must(writes[earlierIndex++], 'write');
+        if (newest === undefined || compareVersions(earlier.version, newest.version) > 0) newest = earlier;
       }
-      if (newestBefore === undefined || compareVersions(decision.note.version, newestBefore.note.version) > 0)
-        continue;
-      return broken(createOrderWitness(newestBefore, decision));
+      if (newest === undefined || compareVersions(write.version, newest.version) > 0) continue;
+      return {
+        kind: 'versions of one coordinator that do not grow',
+        why: `node ${write.event.node} chose ${formatVersion(write.version)} for ${write.note.key} after ${formatVersion(newest.version)}`,
+        events: [newest.event, write.event],
+      };
     }
   }
   return undefined;
-}
-
-function formatGroupKey(node: NodeId, incarnation: number, key: Key): string {
-  return `${node}.${incarnation} ${key}`;
-}
-
-function createOrderWitness(earlierDecision: Decision, laterDecision: Decision): TraceWitness {
-  const [earlierVersion, laterVersion] = [earlierDecision, laterDecision].map(({ note }) =>
-    formatVersion(note.version),
-  );
-  return {
-    kind: 'versions of one coordinator that do not grow',
-    why: `node ${laterDecision.event.node} chose ${laterVersion} for ${laterDecision.note.key} after ${earlierVersion}`,
-    events: [earlierDecision.event, laterDecision.event],
-  };
 }

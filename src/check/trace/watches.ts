@@ -2,11 +2,13 @@ import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { count } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
+import { addToList, getOrAdd } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided } from '../verdict.ts';
-import type { Copy } from './survey.ts';
-import { findCopiesByKey, findNewestCopy, toSurveyEvent } from './survey.ts';
+import type { FinalCopy } from './final-copies.ts';
+import { findCopiesByKey, findNewestCopy, toFinalStateEvent } from './final-copies.ts';
 import type { TraceIndex } from './trace-index.ts';
+import { listRequestAndReply } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions, formatVersion } from './writes.ts';
 import { WrittenValues } from './written-values.ts';
@@ -32,7 +34,7 @@ interface Watcher {
  * Checks the change notifications that watching clients receive. For each watcher and key:
  *
  * - The key matches the watcher's selection.
- * - A delete without a version follows a value.
+ * - A node that has no record of the key reports a delete without a version. That must follow a value.
  * - Versions never decrease, and come from writes that did not fail.
  * - No received change is lost: at the end of the run, some node has that version or a newer version.
  * - If the run healed all faults, the last change received is the newest version on any node.
@@ -42,7 +44,7 @@ export function checkWatches(trace: TraceIndex): Judgement {
   const changes = [...watchers.values()].flatMap(({ received }) => [...received.values()].flat());
   const seen = `${count(changes.length, 'change')} sent to ${count(watchers.size, 'watcher')}`;
   if (changes.length === 0) return { verdict: undecided('no watcher received a change'), seen };
-  return { verdict: judge(trace, [...watchers.values()]), seen };
+  return { verdict: checkEachWatcher(trace, [...watchers.values()]), seen };
 }
 
 function collectWatchers(trace: TraceIndex): ReadonlyMap<number, Watcher> {
@@ -50,19 +52,17 @@ function collectWatchers(trace: TraceIndex): ReadonlyMap<number, Watcher> {
   const watcherByWatch = new Map<number, Watcher>();
   for (const { event } of trace.watches) {
     if (event.kind === 'watch-opened') {
-      const watcher = watchers.get(event.client) ?? { opened: event, received: new Map() };
-      watchers.set(event.client, watcher);
+      const watcher = getOrAdd(watchers, event.client, () => ({ opened: event, received: new Map() }));
       watcherByWatch.set(event.watch, watcher);
     }
     if (event.kind !== 'watch-told' || event.told.kind !== 'changed') continue;
     const received = watcherByWatch.get(event.watch)?.received;
-    const { key } = event.told;
-    received?.set(key, [...(received.get(key) ?? []), { event, change: event.told }]);
+    if (received !== undefined) addToList(received, event.told.key, { event, change: event.told });
   }
   return watchers;
 }
 
-function judge(trace: TraceIndex, watchers: readonly Watcher[]): Verdict<TraceWitness> {
+function checkEachWatcher(trace: TraceIndex, watchers: readonly Watcher[]): Verdict<TraceWitness> {
   const writtenValues = new WrittenValues(trace);
   const copies = findCopiesByKey(trace);
   for (const watcher of watchers) {
@@ -72,13 +72,13 @@ function judge(trace: TraceIndex, watchers: readonly Watcher[]): Verdict<TraceWi
         findPhantomDeletion(key, received) ??
         findDecreasingVersion(key, received) ??
         findFabrication(writtenValues, key, received) ??
-        findLostChange(key, received, copies.get(key) ?? []);
+        findUndurableChange(key, received, copies.get(key) ?? []);
       if (violation !== undefined) return broken(violation);
     }
     // Without healing, a change may never reach the watched node.
     if (trace.healed === undefined) continue;
     for (const [key, keyCopies] of copies) {
-      const missedChange = findMissedChange(watcher, key, findNewestCopy(keyCopies));
+      const missedChange = findUndeliveredChange(watcher, key, findNewestCopy(keyCopies));
       if (missedChange !== undefined) return broken(missedChange);
     }
   }
@@ -91,50 +91,36 @@ function findUnselectedKey(
   [firstChange]: readonly ReceivedChange[],
 ): TraceWitness | undefined {
   if (firstChange === undefined || isSelected(key, opened.selection)) return undefined;
-  return createWitness('a key that is not watched', `the watcher did not select ${key}`, [
-    opened,
-    firstChange.event,
-  ]);
+  const why = `the watcher did not select ${key}`;
+  return { kind: 'a key that is not watched', why, events: [opened, firstChange.event] };
 }
 
-/**
- * A node reports a delete without a version if it has no record of the key. That is legal only right after a
- * value.
- */
+/** Finds a delete without a version that does not follow a value. */
 function findPhantomDeletion(key: Key, received: readonly ReceivedChange[]): TraceWitness | undefined {
-  let previousChange: ReceivedChange | undefined;
-  for (const receivedChange of received) {
-    if (receivedChange.change.version === undefined && (previousChange?.change.value ?? null) === null) {
-      const events =
-        previousChange === undefined ? [receivedChange.event] : [previousChange.event, receivedChange.event];
-      return createWitness(
-        'a deletion of nothing',
-        `the watcher had received no value of ${key} before`,
-        events,
-      );
-    }
-    previousChange = receivedChange;
+  for (const [index, { event, change }] of received.entries()) {
+    const previous = received[index - 1];
+    const followsValue = previous !== undefined && previous.change.value !== null;
+    if (change.version !== undefined || followsValue) continue;
+    const why = `the watcher had received no value of ${key} before`;
+    return {
+      kind: 'a deletion of nothing',
+      why,
+      events: previous === undefined ? [event] : [previous.event, event],
+    };
   }
   return undefined;
 }
 
 function findDecreasingVersion(key: Key, received: readonly ReceivedChange[]): TraceWitness | undefined {
-  let previousChange: ReceivedChange | undefined;
-  for (const receivedChange of received) {
-    const { version } = receivedChange.change;
+  let previous: { readonly event: Notification; readonly version: Version } | undefined;
+  for (const { event, change } of received) {
+    const { version } = change;
     if (version === undefined) continue;
-    const previousVersion = previousChange?.change.version;
-    if (
-      previousChange !== undefined &&
-      previousVersion !== undefined &&
-      compareVersions(version, previousVersion) < 0
-    )
-      return createWitness(
-        'versions out of order',
-        `${formatReceived(key, version)} after ${formatVersion(previousVersion)}`,
-        [previousChange.event, receivedChange.event],
-      );
-    previousChange = receivedChange;
+    if (previous !== undefined && compareVersions(version, previous.version) < 0) {
+      const why = `${formatReceived(key, version)} after ${formatVersion(previous.version)}`;
+      return { kind: 'versions out of order', why, events: [previous.event, event] };
+    }
+    previous = { event, version };
   }
   return undefined;
 }
@@ -146,15 +132,13 @@ function findFabrication(
 ): TraceWitness | undefined {
   for (const { event, change } of received) {
     const { version, value } = change;
-    const fabrication =
-      version === undefined ? undefined : writtenValues.findFabrication(key, version, value);
-    if (version === undefined || fabrication === undefined) continue;
+    if (version === undefined) continue;
+    const fabrication = writtenValues.findFabrication(key, version, value);
+    if (fabrication === undefined) continue;
     const why = formatReceived(key, version);
     if (fabrication.kind === 'never-written')
-      return createWitness('a change that nobody wrote', why, [event]);
-    const { requested, replied } = fabrication.request;
-    const writeEvents = [...requested, ...replied].map((writeEvent) => writeEvent.event);
-    return createWitness('a write that failed', why, [...writeEvents, event]);
+      return { kind: 'a change that nobody wrote', why, events: [event] };
+    return { kind: 'a write that failed', why, events: [...listRequestAndReply(fabrication.request), event] };
   }
   return undefined;
 }
@@ -163,56 +147,48 @@ function findFabrication(
  * Finds a received change that is newer than every node's final record. Keys without any record are skipped,
  * since they may have been deleted and purged.
  */
-function findLostChange(
+function findUndurableChange(
   key: Key,
   received: readonly ReceivedChange[],
-  copies: readonly Copy[],
+  copies: readonly FinalCopy[],
 ): TraceWitness | undefined {
   const newestCopy = findNewestCopy(copies);
-  const lostChange = received.find(
-    ({ change: { version } }) =>
-      version !== undefined &&
-      newestCopy !== undefined &&
-      compareVersions(version, newestCopy.record.version) > 0,
-  );
-  if (lostChange?.change.version === undefined || newestCopy === undefined) return undefined;
-  const why = `${formatReceived(key, lostChange.change.version)}, and no live node holds that or a newer version`;
-  return createWitness('a received change was lost', why, [lostChange.event, toSurveyEvent(newestCopy)]);
+  if (newestCopy === undefined) return undefined;
+  for (const { event, change } of received) {
+    if (change.version === undefined || compareVersions(change.version, newestCopy.record.version) <= 0)
+      continue;
+    const why = `${formatReceived(key, change.version)}, and no live node holds that or a newer version`;
+    return { kind: 'a received change was lost', why, events: [event, toFinalStateEvent(newestCopy)] };
+  }
+  return undefined;
 }
 
 /** Returns a witness if the watcher never received the final version of a key that it watches. */
-function findMissedChange(
+function findUndeliveredChange(
   { opened, received }: Watcher,
   key: Key,
-  newestCopy: Copy | undefined,
+  newestCopy: FinalCopy | undefined,
 ): TraceWitness | undefined {
   if (newestCopy === undefined || !isSelected(key, opened.selection)) return undefined;
   const lastChange = received.get(key)?.at(-1);
   const version = lastChange?.change.version;
   if (version !== undefined && compareVersions(version, newestCopy.record.version) === 0) return undefined;
   // Any delete will do, because the watched node may have purged the tombstone and lost its version.
-  if (newestCopy.record.value === null && lastChange !== undefined && lastChange.change.value === null)
-    return undefined;
+  if (newestCopy.record.value === null && lastChange?.change.value === null) return undefined;
   const why = `watcher ${opened.client} never received ${key} as ${formatVersion(newestCopy.record.version)}`;
-  return createWitness('a newest version that was not sent', why, [
+  const events = [
     opened,
     ...(lastChange === undefined ? [] : [lastChange.event]),
-    toSurveyEvent(newestCopy),
-  ]);
+    toFinalStateEvent(newestCopy),
+  ];
+  return { kind: 'a newest version that was not sent', why, events };
 }
 
-/**
- * Returns true if the watch covers the key. Duplicates the store's logic on purpose, to keep the checker
- * independent.
- */
+/** Returns true if the watch covers the key. Repeats the store's logic, to keep the checker independent. */
 function isSelected(key: Key, { prefix, isSingleKey }: WatchOpened['selection']): boolean {
   return isSingleKey === true ? key === prefix : key.startsWith(prefix);
 }
 
 function formatReceived(key: Key, version: Version): string {
   return `the watcher received ${key} as ${formatVersion(version)}`;
-}
-
-function createWitness(kind: string, why: string, events: readonly RareEvent[]): TraceWitness {
-  return { kind, why, events };
 }

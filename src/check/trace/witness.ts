@@ -3,10 +3,7 @@ import type { Verdict } from '../verdict.ts';
 
 /** The evidence that a simulated run failed a check. */
 export interface TraceWitness {
-  /**
-   * A short label for the violation. Has no ticks, keys or nodes, so that runs that fail the same way share
-   * it.
-   */
+  /** A short label for the violation, without ticks, keys or nodes, so that equal failures share it. */
   readonly kind: string;
   /** A one-sentence explanation. */
   readonly why: string;

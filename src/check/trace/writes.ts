@@ -1,27 +1,23 @@
 /** Helpers for trace checkers: extract client writes from a trace, and compare and format their versions. */
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
-import type { IndexedEvent, IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
+import type { Decision, IndexedEvent, RequestEvents, TraceIndex } from './trace-index.ts';
 
-/**
- * A write that was acknowledged to its client. Excludes sloppy-quorum writes, which promise no durability.
- */
+/** A write that was acknowledged to its client. Excludes sloppy-quorum writes, which are not durable. */
 export interface AcknowledgedWrite {
   readonly key: Key;
   readonly version: Version;
   /** Null for a deletion. */
   readonly value: string | null;
   readonly isDeletion: boolean;
+  /** All events of the request. The next three are those that make it an acknowledged write. */
   readonly request: RequestEvents;
   readonly requested: IndexedEvent;
-  readonly decided: IndexedNote<'operation-decided'>;
+  readonly decision: Decision;
   readonly replied: IndexedEvent;
 }
 
-/**
- * Returns the acknowledged writes in reply order, and the count of those left out because the trace lacks
- * their version.
- */
+/** Returns the acknowledged writes in reply order, and the count of those left out for lack of a version. */
 export function findAcknowledgedWrites(trace: TraceIndex): {
   readonly writes: readonly AcknowledgedWrite[];
   readonly unversionedCount: number;
@@ -34,14 +30,14 @@ export function findAcknowledgedWrites(trace: TraceIndex): {
     if (requested === undefined || replied?.event.outcome.kind !== 'ok') continue;
     const { operation } = requested.event;
     if (operation.kind === 'read' || operation.sloppy === true) continue;
-    const decided = request.decided.find(({ note }) => note.success && note.version !== undefined);
-    if (decided?.note.version === undefined) {
+    const decision = request.decided.find(({ note }) => note.success && note.version !== undefined);
+    if (decision?.note.version === undefined) {
       unversionedCount += 1;
       continue;
     }
-    const { version, value } = decided.note;
+    const { version, value } = decision.note;
     const isDeletion = value === null;
-    writes.push({ key: operation.key, version, value, isDeletion, request, requested, decided, replied });
+    writes.push({ key: operation.key, version, value, isDeletion, request, requested, decision, replied });
   }
   writes.sort((a, b) => a.replied.position - b.replied.position);
   return { writes, unversionedCount };
@@ -58,36 +54,30 @@ export function newestWriteByKey(writes: readonly AcknowledgedWrite[]): Readonly
   return newest;
 }
 
-/**
- * Maps each version of a key to the request that wrote it, according to the notes of coordinators and
- * replicas.
- */
+/** Maps each version of a key to the request that wrote it, as coordinators and replicas recorded it. */
 export class RequestsByVersion {
   readonly #requests = new Map<string, RequestEvents>();
 
   constructor(trace: TraceIndex) {
     for (const request of trace.requests.values()) {
-      for (const { note } of [...request.judged, ...request.decided]) {
+      for (const { note } of [...request.replicaResults, ...request.decided]) {
         if (note.verb === 'read' || note.version === undefined) continue;
-        const id = formatWriteKey(note.key, note.version);
+        const id = toMapKey(note.key, note.version);
         if (!this.#requests.has(id)) this.#requests.set(id, request);
       }
     }
   }
 
   find(key: Key, version: Version): RequestEvents | undefined {
-    return this.#requests.get(formatWriteKey(key, version));
+    return this.#requests.get(toMapKey(key, version));
   }
 }
 
-function formatWriteKey(key: Key, version: Version): string {
+function toMapKey(key: Key, version: Version): string {
   return `${formatVersion(version)} ${key}`;
 }
 
-/**
- * Sort comparator for versions, oldest first. Duplicates the store's logic on purpose, to keep the checkers
- * independent.
- */
+/** Sort comparator, oldest version first. Repeats the store's logic, to keep the checkers independent. */
 export function compareVersions(a: Version, b: Version): number {
   return (
     a.counter - b.counter ||

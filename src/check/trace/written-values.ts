@@ -5,7 +5,7 @@ import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import { RequestsByVersion } from './writes.ts';
 
 /** Why a record should not exist: no client wrote its value, or every write of that value failed. */
-export type FabricatedRecord =
+export type Fabrication =
   | {
       readonly kind: 'never-written';
       /** The request that produced the record's version, if the trace shows it. */
@@ -19,8 +19,8 @@ export type FabricatedRecord =
  */
 export class WrittenValues {
   readonly #requestsByVersion: RequestsByVersion;
-  /** Write requests by `valueId`. Writes with a TTL are also listed under `expiryId`. */
-  readonly #requests = new Map<string, RequestEvents[]>();
+  /** Writes with a TTL are listed twice, under `toValueKey` and under `toExpiryKey`. */
+  readonly #writes = new Map<string, RequestEvents[]>();
 
   constructor(trace: TraceIndex) {
     this.#requestsByVersion = new RequestsByVersion(trace);
@@ -28,9 +28,13 @@ export class WrittenValues {
       const event = request.requested[0]?.event;
       if (event === undefined || event.operation.kind === 'read') continue;
       const { operation } = event;
-      const mapKeys = [valueId(operation.key, operation.kind === 'delete' ? null : operation.value)];
-      if ('ttl' in operation && operation.ttl !== undefined) mapKeys.push(expiryId(operation.key));
-      for (const id of mapKeys) addToList(this.#requests, id, request);
+      addToList(
+        this.#writes,
+        toValueKey(operation.key, operation.kind === 'delete' ? null : operation.value),
+        request,
+      );
+      if ('ttl' in operation && operation.ttl !== undefined)
+        addToList(this.#writes, toExpiryKey(operation.key), request);
     }
   }
 
@@ -38,18 +42,16 @@ export class WrittenValues {
    * Returns why the record is illegitimate, or undefined if it is fine. If the trace shows which request
    * produced the version, only that request counts as a source.
    */
-  findFabrication(key: Key, version: Version, value: string | null): FabricatedRecord | undefined {
+  findFabrication(key: Key, version: Version, value: string | null): Fabrication | undefined {
     // The tombstone of an expired value has the version of the original write, plus the `expired` flag.
     const { expired, ...originalVersion } = version;
-    const expiringWrites = value === null ? (this.#requests.get(expiryId(key)) ?? []) : [];
-    // A compare-and-set round that finds such a tombstone proposes it again under a new version, without the
-    // flag.
-    const candidates =
-      expired === true
-        ? expiringWrites
-        : [...(this.#requests.get(valueId(key, value)) ?? []), ...expiringWrites];
+    const writesOfValue = expired === true ? [] : (this.#writes.get(toValueKey(key, value)) ?? []);
+    // Any tombstone may be an expiry: a compare-and-set that finds one proposes it again without the flag.
+    const writesWithTtl = value === null ? (this.#writes.get(toExpiryKey(key)) ?? []) : [];
     const writer = this.#requestsByVersion.find(key, originalVersion);
-    const sources = writer === undefined ? candidates : candidates.filter((request) => request === writer);
+    const sources = [...writesOfValue, ...writesWithTtl].filter(
+      (write) => writer === undefined || write === writer,
+    );
     const [firstSource] = sources;
     if (firstSource === undefined) return { kind: 'never-written', writer };
     return sources.every(hasFailed) ? { kind: 'failed', request: firstSource } : undefined;
@@ -60,12 +62,12 @@ function hasFailed({ replied }: RequestEvents): boolean {
   return replied[0]?.event.outcome.kind === 'failed';
 }
 
-/** Map key for the expiry of `key`. The prefix keeps it distinct from every `valueId`. */
-function expiryId(key: string): string {
+/** Map key for the expiry of `key`. The prefix keeps it distinct from every `toValueKey`. */
+function toExpiryKey(key: string): string {
   return `~ ${key}`;
 }
 
 /** Map key for a key and value. Includes the key's length, because both may contain spaces. */
-function valueId(key: string, value: string | null): string {
+function toValueKey(key: string, value: string | null): string {
   return value === null ? `- ${key}` : `+ ${key.length} ${key} ${value}`;
 }

@@ -23,6 +23,19 @@ export interface Anomaly {
   readonly cycle?: readonly DependencyStep[];
 }
 
+/** By an anomaly's conventional name (G1a and G1b are Adya's): the weakest level that forbids it. */
+const FORBIDDEN_BY = {
+  internal: 'read-uncommitted',
+  'duplicate element': 'read-uncommitted',
+  'fabricated element': 'read-uncommitted',
+  'fabricated value': 'read-uncommitted',
+  'incompatible order': 'read-committed',
+  'G1a aborted read': 'read-committed',
+  'G1b intermediate read': 'read-committed',
+  'non-repeatable read': 'snapshot-isolation',
+  'lost update': 'snapshot-isolation',
+} as const satisfies Readonly<Record<string, IsolationLevel>>;
+
 /** Collects anomalies that involve one or two transactions, keeping only the first example of each name. */
 export class AnomalyList {
   readonly #transactions: readonly Transaction[];
@@ -34,26 +47,20 @@ export class AnomalyList {
 
   /**
    * Records an anomaly, unless one with this name is already recorded.
-   * @param explain builds the explanation from the labels (T1 or T2) of the first and second transaction
-   * @param firstTransaction an index into the transactions
-   * @param secondTransaction another index, if two transactions are involved
+   * @param transactionIds the indexes of the one or two transactions involved
+   * @param explain builds the explanation from their labels, which are T1 and T2 in call order
    */
   add(
-    name: string,
-    forbiddenBy: IsolationLevel,
-    explain: (firstName: string, secondName: string) => string,
-    firstTransaction: number,
-    secondTransaction = firstTransaction,
+    name: keyof typeof FORBIDDEN_BY,
+    transactionIds: readonly number[],
+    explain: (firstLabel: string, secondLabel: string) => string,
   ): void {
     if (this.#anomaliesByName.has(name)) return;
-    const [firstName, secondName] = firstTransaction <= secondTransaction ? ['T1', 'T2'] : ['T2', 'T1'];
-    const transactionIds = [...new Set([firstTransaction, secondTransaction])].sort((a, b) => a - b);
-    this.#anomaliesByName.set(name, {
-      name,
-      forbiddenBy,
-      why: explain(firstName, secondName),
-      operations: transactionIds.flatMap((id) => this.#transactions[id]?.operation ?? []),
-    });
+    const [firstId = 0, secondId = firstId] = transactionIds;
+    const why = firstId <= secondId ? explain('T1', 'T2') : explain('T2', 'T1');
+    const sortedIds = [...new Set(transactionIds)].sort((a, b) => a - b);
+    const operations = sortedIds.flatMap((id) => this.#transactions[id]?.operation ?? []);
+    this.#anomaliesByName.set(name, { name, forbiddenBy: FORBIDDEN_BY[name], why, operations });
   }
 
   all(): readonly Anomaly[] {

@@ -1,19 +1,20 @@
 import type { Json } from '../../lib/json.ts';
+import { addToList } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { getReadList } from './list-reads.ts';
 import type { Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, valueId } from './transaction.ts';
+import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
 
 /** One append step in a `list-append` history. */
 export interface Append {
   /** The index of the appending transaction. */
-  readonly transaction: number;
+  readonly transactionId: number;
   readonly key: Json;
   readonly element: Json;
   /** False if the same transaction appended to this list again. */
   isFinal: boolean;
   /** True if the element appears in the longest read of the list. */
-  isRead: boolean;
+  isObserved: boolean;
 }
 
 /**
@@ -23,10 +24,9 @@ export interface Append {
 export class AppendedList {
   readonly key: Json;
   /** By list length: the transactions that read the list at that length before appending to it themselves. */
-  readonly readers = new Map<number, number[]>();
-  /** The longest value that was read. */
-  longest: readonly Json[] = [];
-  /** The index of the transaction that read `longest`. */
+  readonly readersByLength = new Map<number, number[]>();
+  longestRead: readonly Json[] = [];
+  /** The index of the transaction that made `longestRead`. */
   longestReader = 0;
   readonly #appends = new Map<string | number, Append>();
 
@@ -40,27 +40,33 @@ export class AppendedList {
 
   /** An arrow function, so that callers can destructure it. */
   readonly findAppend = (element: Json | undefined): Append | undefined =>
-    element === undefined ? undefined : this.#appends.get(valueId(element));
+    element === undefined ? undefined : this.#appends.get(toMapKey(element));
 
-  /** Records an append. Returns false if the element was already appended. */
-  append(transaction: number, element: Json): boolean {
-    const elementId = valueId(element);
-    if (this.#appends.has(elementId)) return false;
-    this.#appends.set(elementId, { transaction, key: this.key, element, isFinal: true, isRead: false });
-    return true;
+  /** Records an append and returns it, or undefined if the element was already appended. */
+  addAppend(transactionId: number, element: Json): Append | undefined {
+    const elementId = toMapKey(element);
+    if (this.#appends.has(elementId)) return undefined;
+    const append = { transactionId, key: this.key, element, isFinal: true, isObserved: false };
+    this.#appends.set(elementId, append);
+    return append;
   }
 
-  addReader(length: number, transaction: number): void {
-    const readers = this.readers.get(length);
-    if (readers === undefined) this.readers.set(length, [transaction]);
-    else if (readers.at(-1) !== transaction) readers.push(transaction);
+  addRead(transactionId: number, elements: readonly Json[]): void {
+    if (elements.length <= this.longestRead.length) return;
+    this.longestRead = elements;
+    this.longestReader = transactionId;
+  }
+
+  addReader(length: number, transactionId: number): void {
+    if (this.readersByLength.get(length)?.at(-1) !== transactionId)
+      addToList(this.readersByLength, length, transactionId);
   }
 }
 
 export type Lists = ReadonlyMap<string | number, AppendedList>;
 
 /**
- * Indexes the appends and the longest read of every list, keyed by `valueId`.
+ * Indexes the appends and the longest read of every list, keyed by `toMapKey`.
  * @throws HistoryError if an element is appended twice, which would make reads ambiguous
  */
 export function collectLists(transactions: readonly Transaction[]): Lists {
@@ -70,32 +76,27 @@ export function collectLists(transactions: readonly Transaction[]): Lists {
     const latestAppends = new Map<AppendedList, Append>();
     for (const step of transaction.steps) {
       const [, key, value] = step;
-      const keyId = valueId(key);
+      const keyId = toMapKey(key);
       const list = lists.get(keyId) ?? new AppendedList(key);
       lists.set(keyId, list);
       if (isRead(step)) {
-        if (!hasKnownReads(transaction)) continue;
-        const readList = getReadList(transaction, step);
-        if (readList.length <= list.longest.length) continue;
-        list.longest = readList;
-        list.longestReader = transactionId;
+        if (hasKnownReads(transaction)) list.addRead(transactionId, getReadList(transaction, step));
         continue;
       }
-      if (!list.append(transactionId, value))
-        throw new HistoryError(
-          transaction.operation.line,
-          `${JSON.stringify(value)} is appended to ${JSON.stringify(key)} a second time; expected each element once`,
-        );
+      const append = list.addAppend(transactionId, value);
+      if (append === undefined) {
+        const problem = `${JSON.stringify(value)} is appended to ${JSON.stringify(key)} a second time; expected each element once`;
+        throw new HistoryError(transaction.operation.line, problem);
+      }
       const previousAppend = latestAppends.get(list);
       if (previousAppend !== undefined) previousAppend.isFinal = false;
-      const append = list.findAppend(value);
-      if (append !== undefined) latestAppends.set(list, append);
+      latestAppends.set(list, append);
     }
   }
   for (const list of lists.values())
-    for (const element of list.longest) {
+    for (const element of list.longestRead) {
       const append = list.findAppend(element);
-      if (append !== undefined) append.isRead = true;
+      if (append !== undefined) append.isObserved = true;
     }
   return lists;
 }

@@ -1,17 +1,23 @@
 import { NO_EDGE } from './dependency-graph.ts';
-import type { Walk } from './walk.ts';
+import type { FilteredGraph } from './filtered-graph.ts';
+import { FILTERED_OUT } from './filtered-graph.ts';
 
+/** The component of a state that is on no cycle. */
+export const NO_COMPONENT = 0;
 /** The `visitOrder` of a state that has not been visited. */
 const UNVISITED = 0;
 
 /**
- * Finds the strongly connected components of a dependency graph with an iterative form of Tarjan's algorithm
- * (1972). Cycle searches use them to skip everything that is not on a cycle.
- * @returns the number of components with more than one state, and each state's component: 1-based, or 0 if on
- * no cycle
+ * Finds the strongly connected components of a filtered dependency graph with an iterative form of Tarjan's
+ * algorithm (1972). Cycle searches use them to skip everything that is not on a cycle. A state is a node of
+ * the filtered graph.
+ * @returns the number of components with more than one state, and each state's component, counted from 1
  */
-export function findComponents(walk: Walk): { readonly count: number; readonly componentOf: Int32Array } {
-  const { stateCount, graph } = walk;
+export function findComponents(view: FilteredGraph): {
+  readonly componentCount: number;
+  readonly componentOf: Int32Array;
+} {
+  const { stateCount, graph } = view;
   const componentOf = new Int32Array(stateCount);
   // Tarjan's "index": the 1-based order in which states are first visited.
   const visitOrder = new Int32Array(stateCount);
@@ -23,14 +29,14 @@ export function findComponents(walk: Walk): { readonly count: number; readonly c
   // The current depth-first path, in place of the call stack.
   const path: number[] = [];
   let visitedCount = 0;
-  let count = 0;
+  let componentCount = 0;
 
   const enter = (state: number): void => {
     visitedCount++;
     visitOrder[state] = visitedCount;
     earliestReachable[state] = visitedCount;
     isOnStack[state] = 1;
-    nextEdge[state] = graph.firstEdge(walk.getNode(state));
+    nextEdge[state] = graph.firstEdge(view.getNode(state));
     stack.push(state);
     path.push(state);
   };
@@ -43,10 +49,10 @@ export function findComponents(walk: Walk): { readonly count: number; readonly c
     if (earliestReachable[state] !== visitOrder[state]) return;
     // The graph has no self-loops, so a component of one state is not a cycle.
     const isCycle = stack.at(-1) !== state;
-    if (isCycle) count++;
+    if (isCycle) componentCount++;
     for (let member = stack.pop(); member !== undefined; member = stack.pop()) {
       isOnStack[member] = 0;
-      componentOf[member] = isCycle ? count : 0;
+      componentOf[member] = isCycle ? componentCount : NO_COMPONENT;
       if (member === state) break;
     }
   };
@@ -61,12 +67,12 @@ export function findComponents(walk: Walk): { readonly count: number; readonly c
         continue;
       }
       nextEdge[state] = graph.nextEdge(edge);
-      const nextState = walk.follow(state, edge);
-      if (nextState === NO_EDGE) continue;
+      const nextState = view.follow(state, edge);
+      if (nextState === FILTERED_OUT) continue;
       if (visitOrder[nextState] === UNVISITED) enter(nextState);
       else if (isOnStack[nextState] === 1)
         earliestReachable[state] = Math.min(earliestReachable[state] ?? 0, visitOrder[nextState] ?? 0);
     }
   }
-  return { count, componentOf };
+  return { componentCount, componentOf };
 }

@@ -1,19 +1,17 @@
 import { must } from '../../lib/assert.ts';
 import type { Anomaly } from './anomaly.ts';
-import type { Cycle } from './cycles.ts';
+import type { Path } from './cycles.ts';
 import { findCycle, findSingleReadWriteCycle } from './cycles.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { DEPENDENCY } from './dependency-graph.ts';
+import { FilteredGraph } from './filtered-graph.ts';
 import type { IsolationLevel } from './isolation.ts';
 import type { Transaction } from './transaction.ts';
-import { Walk } from './walk.ts';
 
 const { writeWrite, writeRead, readWrite, realTime, readUpdate } = DEPENDENCY;
 const ANY_DEPENDENCY = writeWrite | writeRead | readWrite | readUpdate;
 
-/**
- * Model-specific callbacks for describing a cycle. `writeIndex` identifies the write that an edge concerns.
- */
+/** Model-specific callbacks for describing a cycle. `writeIndex` identifies the write behind an edge. */
 export interface DependencyExplainer {
   /** Describes an edge in one sentence. `from` and `to` are the labels of its transactions, such as T1. */
   explain(kind: number, writeIndex: number, from: string, to: string): string;
@@ -21,32 +19,37 @@ export interface DependencyExplainer {
   findLaterWrite(writeIndex: number, transaction: number): number | undefined;
 }
 
+export interface ExplainedGraph {
+  readonly graph: DependencyGraph;
+  readonly explainer: DependencyExplainer;
+}
+
 /**
  * Finds the isolation anomalies that show up as cycles in the dependency graph. Each isolation level forbids
  * cycles made of certain kinds of edges. Returns at most one anomaly per level, weakest level first.
  */
-export function findCycles(
+export function findCycleAnomalies(
   graph: DependencyGraph,
   transactions: readonly Transaction[],
   explainer: DependencyExplainer,
 ): readonly Anomaly[] {
   graph.indexEdges();
   // Most histories have no cycle at all, which one search shows.
-  const anyCycle = findCycle(new Walk(graph, ANY_DEPENDENCY | realTime));
+  const anyCycle = findCycle(new FilteredGraph(graph, ANY_DEPENDENCY | realTime));
   if (anyCycle === undefined) return [];
-  const searchesByLevel: readonly (readonly [IsolationLevel, () => Cycle | undefined])[] = [
-    ['read-uncommitted', () => findCycle(new Walk(graph, writeWrite))],
-    ['read-committed', () => findCycle(new Walk(graph, writeWrite | writeRead))],
+  const searchesByLevel: readonly (readonly [IsolationLevel, () => Path | undefined])[] = [
+    ['read-uncommitted', () => findCycle(new FilteredGraph(graph, writeWrite))],
+    ['read-committed', () => findCycle(new FilteredGraph(graph, writeWrite | writeRead))],
     [
       'snapshot-isolation',
       () => {
-        // Snapshot isolation allows cycles with two consecutive `readWrite` edges, so keep those `apart`.
+        // Snapshot isolation allows cycles with two consecutive `readWrite` edges, so leave those out.
         // Prefer a cycle with a single such edge, which is easier to understand.
-        const cycle = findCycle(new Walk(graph, ANY_DEPENDENCY, 'apart'));
+        const cycle = findCycle(new FilteredGraph(graph, ANY_DEPENDENCY, 'never-consecutive'));
         return cycle && (findSingleReadWriteCycle(graph, writeWrite | writeRead | readUpdate) ?? cycle);
       },
     ],
-    ['serializable', () => findCycle(new Walk(graph, ANY_DEPENDENCY))],
+    ['serializable', () => findCycle(new FilteredGraph(graph, ANY_DEPENDENCY))],
     [
       'strict-serializable',
       () => findSingleReadWriteCycle(graph, writeWrite | writeRead | realTime) ?? anyCycle,
@@ -62,7 +65,7 @@ export function findCycles(
 function createAnomaly(
   graph: DependencyGraph,
   transactions: readonly Transaction[],
-  cycle: Cycle,
+  cycle: Path,
   forbiddenBy: IsolationLevel,
   explainer: DependencyExplainer,
 ): Anomaly {
@@ -97,11 +100,8 @@ interface Link {
   readonly writeIndex: number;
 }
 
-/**
- * Converts a cycle's edges to links. A path through helper nodes collapses into one link with the kind of its
- * first edge.
- */
-function toLinks(graph: DependencyGraph, cycle: Cycle, transactionCount: number): readonly Link[] {
+/** Converts a cycle to links. A path through helper nodes becomes one link, of its first edge's kind. */
+function toLinks(graph: DependencyGraph, cycle: Path, transactionCount: number): readonly Link[] {
   // Start at a transaction. Helper nodes are numbered from `transactionCount` up.
   const start = cycle.findIndex((edge) => graph.from(edge) < transactionCount);
   const links: Link[] = [];
@@ -132,7 +132,8 @@ function skipIntermediateWrites(
   for (let index = 0; index < links.length; index++) {
     let link = links[index];
     if (link === undefined) break;
-    // Only the other kinds of link end at a write.
+    // The other kinds of link point at a write of their target, so any later write of the key will do as
+    // well.
     if (link.kind !== writeRead && link.kind !== realTime) {
       const { writeIndex } = link;
       const targetIndex = links.findLastIndex(

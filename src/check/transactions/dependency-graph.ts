@@ -1,8 +1,8 @@
 import { growInts } from '../collections.ts';
 
 /**
- * The kinds of edge from a first transaction to a second (Elle's ww, wr, rw, ...), as bits so that they can
- * be masked.
+ * The kinds of edge from a first transaction to a second, as bits so that they can be masked. The first three
+ * are the ww, wr and rw of Kingsbury and Alvaro, "Elle", VLDB 2020.
  */
 export const DEPENDENCY = {
   /** Both wrote the same key, in this order. */
@@ -13,10 +13,7 @@ export const DEPENDENCY = {
   readWrite: 4,
   /** The first returned before the second was called. */
   realTime: 8,
-  /**
-   * Like `readWrite`, but the first also wrote the key. Unless an update was lost, its write came before the
-   * second's.
-   */
+  /** Like `readWrite`, but the first also wrote the key: before the second, unless an update was lost. */
   readUpdate: 16,
 } as const;
 
@@ -39,9 +36,9 @@ export class DependencyGraph {
   #to = new Int32Array(INITIAL_EDGE_CAPACITY);
   #kind = new Int32Array(INITIAL_EDGE_CAPACITY);
   #writeIndex = new Int32Array(INITIAL_EDGE_CAPACITY);
-  /** Adjacency lists, built by `indexEdges`: each node's first outgoing edge, and each edge's next sibling. */
-  #first = new Int32Array(0);
-  #next = new Int32Array(0);
+  // Adjacency lists, built by `indexEdges`.
+  #firstEdgeByNode = new Int32Array(0);
+  #nextSiblingByEdge = new Int32Array(0);
 
   constructor(transactionCount: number) {
     this.#nodeCount = transactionCount;
@@ -52,13 +49,15 @@ export class DependencyGraph {
   }
 
   /** Adds a helper node and returns its number. */
-  addNode(): number {
-    this.#nodeCount++;
-    return this.#nodeCount - 1;
+  addHelperNode(): number {
+    return this.#nodeCount++;
   }
 
-  /** Adds an edge, unless it is a self-loop. `writeIndex` identifies the write involved, for explanations. */
-  add(from: number, to: number, kind: number, writeIndex = 0): void {
+  /**
+   * Adds an edge, unless it is a self-loop. `writeIndex` points into the model's list of writes, for
+   * explanations. Real-time edges and edges into a helper node need none.
+   */
+  addEdge(from: number, to: number, kind: number, writeIndex = 0): void {
     if (from === to) return;
     const edge = this.#edgeCount++;
     if (edge === this.#from.length) {
@@ -75,26 +74,26 @@ export class DependencyGraph {
 
   /** Adds an edge that leaves a helper node. Every search follows such edges, whatever its mask. */
   addContinuation(from: number, to: number, writeIndex = 0): void {
-    this.add(from, to, CONTINUATION, writeIndex);
+    this.addEdge(from, to, CONTINUATION, writeIndex);
   }
 
   /** Builds the adjacency lists for `firstEdge` and `nextEdge`. Call after adding all edges. */
   indexEdges(): void {
-    this.#first = new Int32Array(this.#nodeCount).fill(NO_EDGE);
-    this.#next = new Int32Array(this.#edgeCount);
+    this.#firstEdgeByNode = new Int32Array(this.#nodeCount).fill(NO_EDGE);
+    this.#nextSiblingByEdge = new Int32Array(this.#edgeCount);
     for (let edge = this.#edgeCount - 1; edge >= 0; edge--) {
       const from = this.#from[edge] ?? 0;
-      this.#next[edge] = this.#first[from] ?? NO_EDGE;
-      this.#first[from] = edge;
+      this.#nextSiblingByEdge[edge] = this.#firstEdgeByNode[from] ?? NO_EDGE;
+      this.#firstEdgeByNode[from] = edge;
     }
   }
 
   firstEdge(node: number): number {
-    return this.#first[node] ?? NO_EDGE;
+    return this.#firstEdgeByNode[node] ?? NO_EDGE;
   }
 
   nextEdge(edge: number): number {
-    return this.#next[edge] ?? NO_EDGE;
+    return this.#nextSiblingByEdge[edge] ?? NO_EDGE;
   }
 
   from(edge: number): number {
@@ -117,8 +116,8 @@ export class DependencyGraph {
     return this.#kind[edge] === CONTINUATION;
   }
 
-  /** Returns true if the edge's kind is in the mask `kinds`, or the edge is a continuation. */
-  hasKind(edge: number, kinds: number): boolean {
-    return (this.kind(edge) & (kinds | CONTINUATION)) !== 0;
+  /** Returns true if the edge's kind is in the mask, or the edge is a continuation. */
+  hasKind(edge: number, kindMask: number): boolean {
+    return (this.kind(edge) & (kindMask | CONTINUATION)) !== 0;
   }
 }

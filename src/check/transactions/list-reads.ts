@@ -1,12 +1,13 @@
 /**
- * Checks the reads within a single `list-append` transaction against each other and against its own appends.
+ * Checks the reads of one `list-append` transaction against each other and against its own appends. A step is
+ * `[verb, key, value]`, such as `["append", "x", 3]` or `["r", "x", [1, 2]]`.
  */
 import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson, isList } from '../../lib/json.ts';
 import { createValueError } from '../models/expect-value.ts';
 import type { Step, Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, valueId } from './transaction.ts';
+import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
 
 /** Returns the list that a read step returned. `null` counts as an empty list. */
 export function getReadList({ operation }: Transaction, [, , value]: Step): readonly Json[] {
@@ -17,18 +18,18 @@ export function getReadList({ operation }: Transaction, [, , value]: Step): read
 
 /**
  * Returns `own append missing` if a read lacks an element that the same transaction appended earlier, and
- * `changed` if a read shows that another transaction modified the list in the meantime.
+ * `non-repeatable read` if a read shows that another transaction modified the list in the meantime.
  */
 export function findInternalContradiction(
   transaction: Transaction,
-): 'own append missing' | 'changed' | undefined {
+): 'own append missing' | 'non-repeatable read' | undefined {
   if (!hasKnownReads(transaction)) return undefined;
   const { steps } = transaction;
-  let contradiction: 'changed' | undefined;
+  let contradiction: 'non-repeatable read' | undefined;
   for (const [index, step] of steps.entries()) {
     // The first step has nothing to contradict.
     if (index === 0 || !isRead(step)) continue;
-    const { previousRead, ownAppends } = findEarlierSteps(steps, index, step);
+    const { previousRead, ownAppends } = findEarlierSteps(steps, index);
     const list = getReadList(transaction, step);
     if (ownAppends.some((element) => !includes(list, element))) return 'own append missing';
     // Without a previous read, only the end of the list is known.
@@ -36,7 +37,7 @@ export function findInternalContradiction(
       previousRead === undefined ? ownAppends : [...getReadList(transaction, previousRead), ...ownAppends];
     const hasExtraElements = previousRead !== undefined && list.length !== expectedEnd.length;
     // Keep looking, because a missing append is the more serious anomaly.
-    if (hasExtraElements || !endsWith(list, expectedEnd)) contradiction = 'changed';
+    if (hasExtraElements || !endsWith(list, expectedEnd)) contradiction = 'non-repeatable read';
   }
   return contradiction;
 }
@@ -45,13 +46,13 @@ export function findInternalContradiction(
 function findEarlierSteps(
   steps: readonly Step[],
   readIndex: number,
-  [, readKey]: Step,
 ): { readonly previousRead?: Step; readonly ownAppends: readonly Json[] } {
+  const [, readKey] = must(steps[readIndex], 'step');
   const ownAppends: Json[] = [];
   for (let index = readIndex - 1; index >= 0; index--) {
     const step = must(steps[index], 'step');
     const [, key, element] = step;
-    if (valueId(key) !== valueId(readKey)) continue;
+    if (toMapKey(key) !== toMapKey(readKey)) continue;
     if (isRead(step)) return { previousRead: step, ownAppends };
     ownAppends.unshift(element);
   }
@@ -59,16 +60,16 @@ function findEarlierSteps(
 }
 
 function includes(list: readonly Json[], element: Json): boolean {
-  return list.some((listElement) => isSame(listElement, element));
+  return list.some((listElement) => isSameJson(listElement, element));
 }
 
 function endsWith(list: readonly Json[], suffix: readonly Json[]): boolean {
   const start = list.length - suffix.length;
-  return start >= 0 && suffix.every((element, index) => isSame(list[start + index], element));
+  return start >= 0 && suffix.every((element, index) => isSameJson(list[start + index], element));
 }
 
 /** Deep equality for JSON values. */
-export function isSame(a: Json | undefined, b: Json | undefined): boolean {
+export function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true;
   if (a === undefined || b === undefined || a === null || b === null) return false;
   return typeof a === 'object' && typeof b === 'object' && canonicalJson(a) === canonicalJson(b);

@@ -10,7 +10,7 @@ import type { Transaction } from './transaction.ts';
  * transaction is linked from the last return before its call.
  * @param transactions in call order
  */
-export function addRealTime(graph: DependencyGraph, transactions: readonly Transaction[]): void {
+export function addRealTimeEdges(graph: DependencyGraph, transactions: readonly Transaction[]): void {
   const getReturn = (id: number): number => returnPosition(must(transactions[id], 'transaction').operation);
   const idsByReturn = [...transactions.keys()]
     .filter((id) => getReturn(id) < Number.POSITIVE_INFINITY)
@@ -18,16 +18,14 @@ export function addRealTime(graph: DependencyGraph, transactions: readonly Trans
   let returnedCount = 0;
   let latestReturnNode: number | undefined;
   for (const [id, { operation }] of transactions.entries()) {
-    for (
-      let earlierId = idsByReturn[returnedCount];
-      earlierId !== undefined;
-      earlierId = idsByReturn[++returnedCount]
-    ) {
+    while (returnedCount < idsByReturn.length) {
+      const earlierId = idsByReturn[returnedCount] ?? 0;
       if (getReturn(earlierId) > operation.call) break;
-      const returnNode = graph.addNode();
+      returnedCount++;
+      const returnNode = graph.addHelperNode();
       // Only this edge into the chain has a kind. A continuation is an edge that extends the dependency by
       // which a path entered the helper node, so the whole path counts as one real-time dependency.
-      graph.add(earlierId, returnNode, DEPENDENCY.realTime);
+      graph.addEdge(earlierId, returnNode, DEPENDENCY.realTime);
       if (latestReturnNode !== undefined) graph.addContinuation(latestReturnNode, returnNode);
       latestReturnNode = returnNode;
     }

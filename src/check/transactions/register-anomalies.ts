@@ -4,10 +4,7 @@ import { AnomalyList } from './anomaly.ts';
 import type { Registers, Version } from './register-history.ts';
 import { findVersion } from './register-history.ts';
 import type { Step, Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, valueId } from './transaction.ts';
-
-/** The anomaly name for a read of a value that was never written. */
-export const FABRICATED = 'fabricated value';
+import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
 
 /**
  * Finds the `rw-register` anomalies that need no dependency graph: internal inconsistencies, non-repeatable,
@@ -23,21 +20,23 @@ export function findRegisterAnomalies(
     const lastAccessByKey = new Map<string | number, LastAccess>();
     for (const step of transaction.steps) {
       const [, key, value] = step;
-      const lastAccess = lastAccessByKey.get(valueId(key));
+      const lastAccess = lastAccessByKey.get(toMapKey(key));
       const hasWritten = !isRead(step) || lastAccess?.hasWritten === true;
-      lastAccessByKey.set(valueId(key), { value, hasWritten });
+      lastAccessByKey.set(toMapKey(key), { value, hasWritten });
       if (!isRead(step)) continue;
-      if (lastAccess !== undefined) findInternalAnomalies(step, lastAccess, transactionId, anomalies);
+      if (lastAccess !== undefined) reportInternalAnomaly(step, lastAccess, transactionId, anomalies);
       const version = findVersion(registers, key, value);
-      if (version === undefined) {
-        const explain = () =>
-          `T1 reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which nobody wrote`;
-        anomalies.add(FABRICATED, 'read-uncommitted', explain, transactionId);
-      } else findReadAnomalies(version, transactionId, transactions, anomalies);
+      if (version !== undefined) reportDirtyRead(version, transactionId, transactions, anomalies);
+      else
+        anomalies.add(
+          'fabricated value',
+          [transactionId],
+          (reader) => `${reader} ${formatRead(key, value)}, which nobody wrote`,
+        );
     }
   }
   for (const { initial, versions } of registers.values())
-    for (const version of [initial, ...versions.values()]) findLostUpdates(version, transactions, anomalies);
+    for (const version of [initial, ...versions.values()]) reportLostUpdate(version, transactions, anomalies);
   return anomalies.all();
 }
 
@@ -48,66 +47,60 @@ interface LastAccess {
 }
 
 /** Reports a read that differs from what its own transaction last read or wrote. */
-function findInternalAnomalies(
+function reportInternalAnomaly(
   [, key, value]: Step,
   lastAccess: LastAccess,
   reader: number,
   anomalies: AnomalyList,
 ): void {
-  if (valueId(lastAccess.value) === valueId(value)) return;
-  if (lastAccess.hasWritten) {
-    anomalies.add('internal', 'read-uncommitted', () => 'T1 does not read what it wrote itself', reader);
-    return;
+  if (toMapKey(lastAccess.value) === toMapKey(value)) return;
+  if (lastAccess.hasWritten)
+    anomalies.add('internal', [reader], (name) => `${name} does not read what it wrote itself`);
+  else {
+    const explain = (name: string) =>
+      `${name} reads ${JSON.stringify(key)} twice, and others changed it meanwhile`;
+    anomalies.add('non-repeatable read', [reader], explain);
   }
-  const explain = () => `T1 reads ${JSON.stringify(key)} twice, and others changed it meanwhile`;
-  anomalies.add('non-repeatable read', 'snapshot-isolation', explain, reader);
 }
 
-/** Reports a read of a version that was aborted (G1a) or that its own transaction overwrote (G1b). */
-function findReadAnomalies(
+/** Reports a read of a version that was aborted or that its own transaction overwrote. */
+function reportDirtyRead(
   { key, value, writer, isFinal }: Version,
   reader: number,
   transactions: readonly Transaction[],
   anomalies: AnomalyList,
 ): void {
   if (writer === undefined || writer === reader) return;
-  if (transactions[writer]?.operation.outcome === 'failed')
-    anomalies.add(
-      'G1a aborted read',
-      'read-committed',
-      (writerName, readerName) =>
-        `${readerName} reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, and ${writerName}, which wrote it, failed`,
-      writer,
-      reader,
-    );
-  else if (!isFinal)
-    anomalies.add(
-      'G1b intermediate read',
-      'read-committed',
-      (writerName, readerName) =>
-        `${readerName} reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which ${writerName} replaced itself`,
-      writer,
-      reader,
-    );
+  const hasFailed = transactions[writer]?.operation.outcome === 'failed';
+  if (!hasFailed && isFinal) return;
+  anomalies.add(
+    hasFailed ? 'G1a aborted read' : 'G1b intermediate read',
+    [writer, reader],
+    (writerName, readerName) => {
+      const problem = hasFailed
+        ? `and ${writerName}, which wrote it, failed`
+        : `which ${writerName} replaced itself`;
+      return `${readerName} ${formatRead(key, value)}, ${problem}`;
+    },
+  );
 }
 
 /** Reports two committed transactions that both read this version and then overwrote it. */
-function findLostUpdates(
-  { key, value, readers, next }: Version,
+function reportLostUpdate(
+  { key, value, readers, successors }: Version,
   transactions: readonly Transaction[],
   anomalies: AnomalyList,
 ): void {
-  const writers = new Set(next.map(({ writer }) => writer));
-  const [firstUpdater, secondUpdater] = readers.filter(
+  const writers = new Set(successors.map(({ writer }) => writer));
+  const updaters = readers.filter(
     (reader) => writers.has(reader) && transactions[reader]?.operation.outcome === 'ok',
   );
-  if (firstUpdater !== undefined && secondUpdater !== undefined)
-    anomalies.add(
-      'lost update',
-      'snapshot-isolation',
-      () =>
-        `T1 and T2 both read ${JSON.stringify(value)} from ${JSON.stringify(key)}, and both wrote it then`,
-      firstUpdater,
-      secondUpdater,
-    );
+  if (updaters.length < 2) return;
+  const explain = (first: string, second: string) =>
+    `${first} and ${second} both read ${JSON.stringify(value)} from ${JSON.stringify(key)}, and then both wrote it`;
+  anomalies.add('lost update', updaters.slice(0, 2), explain);
+}
+
+function formatRead(key: Json, value: Json): string {
+  return `reads ${JSON.stringify(value)} from ${JSON.stringify(key)}`;
 }

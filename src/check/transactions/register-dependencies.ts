@@ -1,7 +1,7 @@
 /** Builds the dependency graph for the `rw-register` model, and explains its edges. */
-import type { DependencyExplainer } from './cycle-anomaly.ts';
+import type { DependencyExplainer, ExplainedGraph } from './cycle-anomaly.ts';
 import { DEPENDENCY, DependencyGraph } from './dependency-graph.ts';
-import { addRealTime } from './real-time.ts';
+import { addRealTimeEdges } from './real-time.ts';
 import type { Register, Registers, Version } from './register-history.ts';
 import type { Transaction } from './transaction.ts';
 
@@ -12,16 +12,16 @@ const MAX_OVERWRITERS = 4;
 
 /**
  * Builds a graph of the dependencies that are certain. Registers do not reveal their full write order: a
- * write is only known to follow the initial value and the version that its transaction read. Each edge's
- * `writeIndex` refers to an entry of the returned `writes`.
+ * write is only known to follow the initial value and the version that its transaction read.
  */
 export function buildRegisterGraph(
   registers: Registers,
   transactions: readonly Transaction[],
-): { readonly graph: DependencyGraph; readonly writes: readonly Version[] } {
+): ExplainedGraph {
   const graph = new DependencyGraph(transactions.length);
-  const writes: Version[] = [];
-  const addWrite = (version: Version): number => writes.push(version) - 1;
+  const versions: Version[] = [];
+  // Returns the `writeIndex` for the edges that concern this version.
+  const addWrite = (version: Version): number => versions.push(version) - 1;
   // A write with an unknown outcome counts as committed if somebody read it.
   const hasCommitted = ({ writer, readers }: Version): boolean =>
     writer !== undefined && (transactions[writer]?.operation.outcome === 'ok' || readers.length > 0);
@@ -29,23 +29,24 @@ export function buildRegisterGraph(
     for (const version of [register.initial, ...register.versions.values()]) {
       const writeIndex = addWrite(version);
       if (version.writer !== undefined)
-        for (const reader of version.readers) graph.add(version.writer, reader, writeRead, writeIndex);
-      for (const nextVersion of version.next.filter(hasCommitted).slice(0, MAX_OVERWRITERS)) {
+        for (const reader of version.readers) graph.addEdge(version.writer, reader, writeRead, writeIndex);
+      // Whoever overwrote the version comes after both its writer and its readers.
+      for (const nextVersion of version.successors.filter(hasCommitted).slice(0, MAX_OVERWRITERS)) {
         if (nextVersion.writer === undefined) continue;
         const nextIndex = addWrite(nextVersion);
         if (version.writer !== undefined)
-          graph.add(version.writer, nextVersion.writer, writeWrite, nextIndex);
-        for (const reader of version.readers) graph.add(reader, nextVersion.writer, readWrite, nextIndex);
+          graph.addEdge(version.writer, nextVersion.writer, writeWrite, nextIndex);
+        for (const reader of version.readers) graph.addEdge(reader, nextVersion.writer, readWrite, nextIndex);
       }
     }
-    linkInitial(graph, register, [...register.versions.values()].filter(hasCommitted), addWrite);
+    addInitialReadEdges(graph, register, [...register.versions.values()].filter(hasCommitted), addWrite);
   }
-  addRealTime(graph, transactions);
-  return { graph, writes };
+  addRealTimeEdges(graph, transactions);
+  return { graph, explainer: createExplainer(versions) };
 }
 
 /** Adds edges from the readers of a register's initial value to all of its writers. */
-function linkInitial(
+function addInitialReadEdges(
   graph: DependencyGraph,
   { initial: { readers } }: Register,
   committedVersions: readonly Version[],
@@ -53,21 +54,20 @@ function linkInitial(
 ): void {
   if (readers.length === 0) return;
   const writers = new Set(committedVersions.map(({ writer }) => writer));
-  // Going through a helper node avoids an edge for every pair of reader and writer.
-  const helperNode = graph.addNode();
+  // A helper node, whose outgoing edges are called continuations, avoids an edge per reader and writer.
+  const helperNode = graph.addHelperNode();
   // A reader that also wrote needs direct edges, or the helper node would lead back to itself.
-  const updaters = readers.filter((reader) => writers.has(reader)).slice(0, MAX_OVERWRITERS);
-  for (const reader of readers) if (!writers.has(reader)) graph.add(reader, helperNode, readWrite);
+  const writingReaders = readers.filter((reader) => writers.has(reader)).slice(0, MAX_OVERWRITERS);
+  for (const reader of readers) if (!writers.has(reader)) graph.addEdge(reader, helperNode, readWrite);
   for (const version of committedVersions) {
     if (version.writer === undefined) continue;
     const writeIndex = addWrite(version);
     graph.addContinuation(helperNode, version.writer, writeIndex);
-    for (const reader of updaters) graph.add(reader, version.writer, readWrite, writeIndex);
+    for (const reader of writingReaders) graph.addEdge(reader, version.writer, readWrite, writeIndex);
   }
 }
 
-/** Creates the explainer for the graph. `versions` is the `writes` array from `buildRegisterGraph`. */
-export function createExplainer(versions: readonly Version[]): DependencyExplainer {
+function createExplainer(versions: readonly Version[]): DependencyExplainer {
   return {
     explain(kind, writeIndex, from, to) {
       const { key, value } = versions[writeIndex] ?? { key: null, value: null };

@@ -5,7 +5,7 @@
 import type { Json } from '../../lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, valueId } from './transaction.ts';
+import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
 
 /** One value of a register. Each value may be written to a register only once. */
 export interface Version {
@@ -18,7 +18,7 @@ export interface Version {
   /** The committed transactions whose first access to the register read this value. */
   readonly readers: number[];
   /** Versions known to come later, because their transaction read or wrote this version first. */
-  readonly next: Version[];
+  readonly successors: Version[];
 }
 
 /** All versions of one register. */
@@ -31,7 +31,7 @@ export interface Register {
 export type Registers = ReadonlyMap<string | number, Register>;
 
 /**
- * Builds the index of all registers, keyed by `valueId`.
+ * Builds the index of all registers, keyed by `toMapKey`.
  * @param getInitial returns the initial value of a register
  * @throws HistoryError if a value is written twice, which would make reads ambiguous
  */
@@ -42,16 +42,16 @@ export function collectRegisters(
   const registers = new Map<string | number, Register>();
   for (const [transactionId, { operation, steps }] of transactions.entries())
     for (const [verb, key, value] of steps) {
-      const keyId = valueId(key);
+      const keyId = toMapKey(key);
       const register = registers.get(keyId) ?? newRegister(key, getInitial(key));
       registers.set(keyId, register);
       if (isRead([verb, key, value])) continue;
-      if (register.versions.has(valueId(value)) || isInitialValue(register, value))
+      if (register.versions.has(toMapKey(value)) || isInitialValue(register, value))
         throw new HistoryError(
           operation.line,
           `${JSON.stringify(value)} is written to ${JSON.stringify(key)} a second time; expected each value once, or --model multi-register`,
         );
-      register.versions.set(valueId(value), newVersion(key, value, transactionId));
+      register.versions.set(toMapKey(value), newVersion(key, value, transactionId));
     }
   for (const [transactionId, transaction] of transactions.entries())
     orderVersions(registers, transaction, transactionId);
@@ -60,7 +60,7 @@ export function collectRegisters(
 
 /** Returns true if `value` equals the register's initial value, unless that is `null` (empty). */
 function isInitialValue({ initial }: Register, value: Json): boolean {
-  return initial.value !== null && valueId(initial.value) === valueId(value);
+  return initial.value !== null && toMapKey(initial.value) === toMapKey(value);
 }
 
 function newRegister(key: Json, initial: Json): Register {
@@ -68,38 +68,35 @@ function newRegister(key: Json, initial: Json): Register {
 }
 
 function newVersion(key: Json, value: Json, writer: number | undefined): Version {
-  return { key, value, writer, isFinal: true, readers: [], next: [] };
+  return { key, value, writer, isFinal: true, readers: [], successors: [] };
 }
 
 /** Returns the version with this value, or undefined if it was never written and is not the initial value. */
 export function findVersion(registers: Registers, key: Json, value: Json): Version | undefined {
-  const register = registers.get(valueId(key));
-  const idOfValue = valueId(value);
-  const writtenVersion = register?.versions.get(idOfValue);
-  return (
-    writtenVersion ??
-    (register !== undefined && valueId(register.initial.value) === idOfValue ? register.initial : undefined)
-  );
+  const register = registers.get(toMapKey(key));
+  if (register === undefined) return undefined;
+  const { versions, initial } = register;
+  return versions.get(toMapKey(value)) ?? (toMapKey(initial.value) === toMapKey(value) ? initial : undefined);
 }
 
-/** Fills in `readers`, `next` and `isFinal` from the steps of one transaction. */
+/** Fills in `readers`, `successors` and `isFinal` from the steps of one transaction. */
 function orderVersions(registers: Registers, transaction: Transaction, transactionId: number): void {
   const latestVersions = new Map<string | number, Version>();
   for (const step of transaction.steps) {
     const [, key, value] = step;
-    const previousVersion = latestVersions.get(valueId(key));
+    const previousVersion = latestVersions.get(toMapKey(key));
     const isReading = isRead(step);
     if (isReading && !hasKnownReads(transaction)) continue;
     const version = findVersion(registers, key, value);
     // A value that nobody wrote. `findRegisterAnomalies` reports it.
     if (version === undefined) continue;
-    latestVersions.set(valueId(key), version);
+    latestVersions.set(toMapKey(key), version);
     if (isReading) {
       if (previousVersion === undefined) version.readers.push(transactionId);
       continue;
     }
     if (previousVersion === undefined) continue;
-    previousVersion.next.push(version);
+    previousVersion.successors.push(version);
     if (previousVersion.writer === transactionId) previousVersion.isFinal = false;
   }
 }

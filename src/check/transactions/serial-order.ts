@@ -15,18 +15,17 @@ const ATTEMPTS_PER_TRANSACTION = 10;
  * @param registers must have no reads of unwritten values
  * @returns true if an order was found; false is inconclusive
  */
-export function findSerialOrder(registers: Registers, transactions: readonly Transaction[]): boolean {
-  const candidates = transactions.map(({ operation }): Candidate => {
-    const { call, outcome } = operation;
-    return {
-      callTime: call,
+export function hasSerialOrder(registers: Registers, transactions: readonly Transaction[]): boolean {
+  const candidates = transactions.map(
+    ({ operation }): Candidate => ({
+      callTime: operation.call,
       returnTime: returnPosition(operation),
-      isNeeded: outcome === 'ok',
+      isNeeded: operation.outcome === 'ok',
       reads: [],
       writes: [],
-    };
-  });
-  for (const register of registers.values()) addPeriods(register, transactions, candidates);
+    }),
+  );
+  for (const register of registers.values()) addLifetimes(register, transactions, candidates);
   return new OrderSearch(candidates.filter(({ isNeeded }) => isNeeded)).run();
 }
 
@@ -34,17 +33,15 @@ export function findSerialOrder(registers: Registers, transactions: readonly Tra
 interface Candidate {
   readonly callTime: number;
   readonly returnTime: number;
-  /**
-   * False if the transaction can be omitted: it failed, or its outcome is unknown and nobody read its writes.
-   */
+  /** False if the transaction failed, or its outcome is unknown and nobody read its writes. */
   isNeeded: boolean;
-  readonly reads: Period[];
-  readonly writes: Period[];
+  readonly reads: Lifetime[];
+  readonly writes: Lifetime[];
 }
 
-/** The lifetime of one version of a register, from its write to the next write. */
-interface Period {
-  readonly register: RegisterPeriods;
+/** One version of a register, from its write to the next write. */
+interface Lifetime {
+  readonly register: RegisterState;
   pendingReaderCount: number;
   /** The earliest return among the version's writer and readers. */
   readonly firstReturn: number;
@@ -52,52 +49,52 @@ interface Period {
   readonly lastCall: number;
   /** True once the writer has been placed. */
   hasBegun: boolean;
-  /** Index in `register.periods`. */
-  position: number;
+  /** Index in `register.lifetimes`. */
+  index: number;
 }
 
 /** The search state of one register. */
-interface RegisterPeriods {
-  current: Period | undefined;
+interface RegisterState {
+  current: Lifetime | undefined;
   /** Sorted by `firstReturn`. */
-  periods: readonly Period[];
-  /** All periods before this index have begun. Lets `findFirstPendingReturn` skip them. */
+  lifetimes: readonly Lifetime[];
+  /** All lifetimes before this index have begun. Lets `findFirstPendingReturn` skip them. */
   firstPendingIndex: number;
 }
 
-/** Creates a period for each visible version of the register, and links it to its writer and readers. */
-function addPeriods(
+/** Creates a lifetime for each visible version of the register, and links it to its writer and readers. */
+function addLifetimes(
   { initial, versions }: Register,
   transactions: readonly Transaction[],
   candidates: readonly Candidate[],
 ): void {
-  const register: RegisterPeriods = { current: undefined, periods: [], firstPendingIndex: 0 };
-  const periods: Period[] = [];
+  const register: RegisterState = { current: undefined, lifetimes: [], firstPendingIndex: 0 };
+  const lifetimes: Lifetime[] = [];
   for (const version of versions.values()) {
     // Only the initial version has no writer, and it is not among `versions`.
     const { writer = 0, isFinal, readers } = version;
     const outcome = transactions[writer]?.operation.outcome;
     // A write that somebody read did take effect.
     if (outcome === 'unknown' && readers.length > 0) must(candidates[writer], 'transaction').isNeeded = true;
-    // No other transaction can see a version that failed or that its own writer replaced.
+    // No other transaction can see a version that failed, or that is not its writer's final one.
     if (!isFinal || outcome === 'failed') continue;
-    const period = createPeriod(register, version, candidates);
-    candidates[writer]?.writes.push(period);
-    periods.push(period);
+    const lifetime = createLifetime(register, version, candidates);
+    candidates[writer]?.writes.push(lifetime);
+    lifetimes.push(lifetime);
   }
-  register.current = createPeriod(register, initial, candidates);
-  register.periods = periods.sort((a, b) => a.firstReturn - b.firstReturn);
-  for (const [position, period] of register.periods.entries()) period.position = position;
+  register.current = createLifetime(register, initial, candidates);
+  register.lifetimes = lifetimes.sort((a, b) => a.firstReturn - b.firstReturn);
+  for (const [index, lifetime] of register.lifetimes.entries()) lifetime.index = index;
 }
 
-function createPeriod(
-  register: RegisterPeriods,
+function createLifetime(
+  register: RegisterState,
   { writer, readers }: Version,
   candidates: readonly Candidate[],
-): Period {
+): Lifetime {
   const accessorIds = writer === undefined ? readers : [writer, ...readers];
   const accessors = accessorIds.map((id) => must(candidates[id], 'candidate'));
-  const period: Period = {
+  const lifetime: Lifetime = {
     register,
     pendingReaderCount: readers.length,
     firstReturn: accessors.reduce(
@@ -106,25 +103,22 @@ function createPeriod(
     ),
     lastCall: accessors.reduce((lastCall, { callTime }) => Math.max(lastCall, callTime), 0),
     hasBegun: false,
-    position: 0, // set by `addPeriods` after sorting
+    index: 0, // set by `addLifetimes` after sorting
   };
-  for (const reader of readers) candidates[reader]?.reads.push(period);
-  return period;
+  for (const reader of readers) candidates[reader]?.reads.push(lifetime);
+  return lifetime;
 }
 
 /** An entry of the search's undo stack. */
 interface TakenCandidate {
   readonly position: number;
-  /** For each of the candidate's writes, the period that it replaced. */
-  readonly replaced: readonly (Period | undefined)[];
+  /** For each of the candidate's writes, the lifetime that it ended. */
+  readonly replaced: readonly (Lifetime | undefined)[];
   /** True if backtracking must try alternatives to this candidate. */
-  readonly isChoice: boolean;
+  readonly isChoicePoint: boolean;
 }
 
-/**
- * The backtracking search. To "take" a candidate is to append it to the order. A position is an index into
- * `candidates`.
- */
+/** The backtracking search. "Taking" a candidate appends it to the order. Positions index `candidates`. */
 class OrderSearch {
   readonly #candidates: readonly Candidate[];
   /** By position: the candidate's priority. Lower ranks are tried first. */
@@ -147,11 +141,8 @@ class OrderSearch {
     const { length } = this.#candidates;
     // After backtracking: the rank of the undone choice, so that only later ones are tried. Otherwise -1.
     let triedRank = -1;
-    for (
-      let attemptsLeft = MIN_ATTEMPTS + ATTEMPTS_PER_TRANSACTION * length;
-      attemptsLeft > 0;
-      attemptsLeft--
-    ) {
+    const maxAttempts = MIN_ATTEMPTS + ATTEMPTS_PER_TRANSACTION * length;
+    for (let attempt = 0; attempt < maxAttempts; attempt++) {
       if (this.#taken.length === length) return true;
       const position = this.#findNext(triedRank);
       if (position === undefined) {
@@ -166,10 +157,7 @@ class OrderSearch {
     return false;
   }
 
-  /**
-   * Picks a candidate that is legal now: one that is always safe if possible, otherwise the lowest rank above
-   * `triedRank`.
-   */
+  /** Picks a legal candidate: a safe one if possible, otherwise the lowest rank above `triedRank`. */
   #findNext(triedRank: number): number | undefined {
     const sentinel = this.#candidates.length;
     let firstReturn = Number.POSITIVE_INFINITY;
@@ -185,8 +173,8 @@ class OrderSearch {
       if (candidate.callTime > firstReturn) break;
       firstReturn = Math.min(firstReturn, candidate.returnTime);
       const rank = this.#rank[position] ?? 0;
-      if (rank <= triedRank || rank >= bestRank || !isPossible(candidate)) continue;
-      if (!isChoice(candidate)) return position;
+      if (rank <= triedRank || rank >= bestRank || !canComeNext(candidate)) continue;
+      if (!mayBePremature(candidate)) return position;
       bestPosition = position;
       bestRank = rank;
     }
@@ -194,49 +182,41 @@ class OrderSearch {
   }
 
   #take(position: number): void {
-    const { reads, writes } = must(this.#candidates[position], 'candidate');
-    for (const period of reads) period.pendingReaderCount--;
+    const candidate = must(this.#candidates[position], 'candidate');
+    const { reads, writes } = candidate;
+    for (const lifetime of reads) lifetime.pendingReaderCount--;
     const replaced = writes.map(({ register }) => register.current);
-    for (const period of writes) {
-      period.hasBegun = true;
-      period.register.current = period;
+    for (const lifetime of writes) {
+      lifetime.hasBegun = true;
+      lifetime.register.current = lifetime;
     }
     // Unlink the candidate. It keeps its own links, so that `#backtrack` can put it back.
     const [next = 0, previous = 0] = [this.#next[position], this.#previous[position]];
     this.#next[previous] = next;
     this.#previous[next] = previous;
-    this.#taken.push({
-      position,
-      replaced,
-      isChoice: isChoice(must(this.#candidates[position], 'candidate')),
-    });
+    this.#taken.push({ position, replaced, isChoicePoint: mayBePremature(candidate) });
   }
 
-  /**
-   * Undoes the last choice and everything after it. Returns the choice's position, or undefined if there is
-   * none.
-   */
+  /** Undoes the last choice and everything after it. Returns the choice's position, if there is one. */
   #backtrack(): number | undefined {
-    for (let candidate = this.#taken.pop(); candidate !== undefined; candidate = this.#taken.pop()) {
-      const { position, replaced, isChoice } = candidate;
+    for (let taken = this.#taken.pop(); taken !== undefined; taken = this.#taken.pop()) {
+      const { position, replaced, isChoicePoint } = taken;
       const { reads, writes } = must(this.#candidates[position], 'candidate');
-      for (const [writeIndex, period] of writes.entries()) {
-        period.hasBegun = false;
-        period.register.current = replaced[writeIndex];
-        period.register.firstPendingIndex = Math.min(period.register.firstPendingIndex, period.position);
+      for (const [writeIndex, lifetime] of writes.entries()) {
+        lifetime.hasBegun = false;
+        lifetime.register.current = replaced[writeIndex];
+        lifetime.register.firstPendingIndex = Math.min(lifetime.register.firstPendingIndex, lifetime.index);
       }
-      for (const period of reads) period.pendingReaderCount++;
+      for (const lifetime of reads) lifetime.pendingReaderCount++;
       this.#next[this.#previous[position] ?? 0] = position;
       this.#previous[this.#next[position] ?? 0] = position;
-      if (isChoice) return position;
+      if (isChoicePoint) return position;
     }
     return undefined;
   }
 }
 
-/**
- * Ranks candidates by urgency: the earliest return among the candidate itself and the readers of its writes.
- */
+/** Ranks candidates by urgency: the earliest return of the candidate itself and the readers of its writes. */
 function rankCandidates(candidates: readonly Candidate[]): Int32Array {
   const deadlines = Float64Array.from(candidates, ({ returnTime, writes }) =>
     writes.reduce((deadline, { firstReturn }) => Math.min(deadline, firstReturn), returnTime),
@@ -253,31 +233,31 @@ function rankCandidates(candidates: readonly Candidate[]): Int32Array {
  * Returns true if taking the candidate now could be premature, because other transactions read its writes.
  * Otherwise taking it as soon as it is legal is always safe.
  */
-function isChoice({ writes }: Candidate): boolean {
+function mayBePremature({ writes }: Candidate): boolean {
   return writes.some(({ pendingReaderCount }) => pendingReaderCount > 0);
 }
 
 /**
- * Returns true if the candidate can come next: it reads only current versions, overwrites no version that
- * still has other readers, and starts no period that real time puts after another pending period.
+ * Returns true if the candidate reads only current versions, overwrites no version that still has other
+ * readers, and starts no lifetime that real time puts after another pending one.
  */
-function isPossible({ reads, writes }: Candidate): boolean {
-  if (reads.some((period) => period.register.current !== period)) return false;
-  return writes.every((period) => {
-    const { register, lastCall } = period;
+function canComeNext({ reads, writes }: Candidate): boolean {
+  if (reads.some((lifetime) => lifetime.register.current !== lifetime)) return false;
+  return writes.every((lifetime) => {
+    const { register, lastCall } = lifetime;
     const pendingReaders = register.current?.pendingReaderCount ?? 0;
-    const ownReads = reads.some((readPeriod) => readPeriod === register.current) ? 1 : 0;
+    const ownReads = reads.some((read) => read === register.current) ? 1 : 0;
     if (pendingReaders > ownReads) return false;
-    return findFirstPendingReturn(register, period) >= lastCall;
+    return findFirstPendingReturn(register, lifetime) >= lastCall;
   });
 }
 
-/** Returns the earliest `firstReturn` among the periods that have not begun, other than `except`. */
-function findFirstPendingReturn(register: RegisterPeriods, except: Period): number {
-  while (register.periods[register.firstPendingIndex]?.hasBegun === true) register.firstPendingIndex++;
-  for (let position = register.firstPendingIndex; position < register.periods.length; position++) {
-    const period = register.periods[position];
-    if (period !== undefined && !period.hasBegun && period !== except) return period.firstReturn;
+/** Returns the earliest `firstReturn` among the lifetimes that have not begun, other than `except`. */
+function findFirstPendingReturn(register: RegisterState, except: Lifetime): number {
+  while (register.lifetimes[register.firstPendingIndex]?.hasBegun === true) register.firstPendingIndex++;
+  for (let index = register.firstPendingIndex; index < register.lifetimes.length; index++) {
+    const lifetime = register.lifetimes[index];
+    if (lifetime !== undefined && !lifetime.hasBegun && lifetime !== except) return lifetime.firstReturn;
   }
   return Number.POSITIVE_INFINITY;
 }

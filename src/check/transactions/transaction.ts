@@ -9,10 +9,7 @@ export type Step = readonly [verb: string, key: Json, value: Json];
 
 export interface Transaction {
   readonly operation: ClientOperation;
-  /**
-   * The steps from the result, including the values read, if the transaction committed. Otherwise the
-   * requested steps.
-   */
+  /** The steps of the result, with the values read, if the transaction committed. Otherwise as requested. */
   readonly steps: readonly Step[];
 }
 
@@ -56,7 +53,7 @@ export function hasKnownReads({ operation: { outcome, output } }: Transaction): 
  * Returns a `Map` key that is equal exactly for equal JSON values. Numbers and ordinary strings are their own
  * keys. Everything else is serialized behind a NUL prefix, so that `null` and `"null"` differ.
  */
-export function valueId(value: Json): string | number {
+export function toMapKey(value: Json): string | number {
   if (typeof value === 'number') return value;
   return typeof value === 'string' && !value.startsWith('\0') ? value : `\0${canonicalJson(value)}`;
 }

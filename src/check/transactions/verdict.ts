@@ -1,10 +1,12 @@
+import { findMax } from '../collections.ts';
 import type { ModelVerdict } from '../models/object-model.ts';
 import { createBrokenVerdict } from '../models/verdicts.ts';
+import { holds } from '../verdict.ts';
 import type { Anomaly } from './anomaly.ts';
 import type { IsolationLevel } from './isolation.ts';
-import { ISOLATION_LEVELS, isWeaker, levelBelow } from './isolation.ts';
+import { isWeaker, levelBelow } from './isolation.ts';
 
-const STRONGEST: IsolationLevel = 'strict-serializable';
+const STRONGEST_LEVEL: IsolationLevel = 'strict-serializable';
 
 /**
  * Turns a history's anomalies into a verdict. The history passes if the `promised` isolation level allows all
@@ -13,29 +15,18 @@ const STRONGEST: IsolationLevel = 'strict-serializable';
  */
 export function createIsolationVerdict(
   anomalies: readonly Anomaly[],
-  promised: IsolationLevel = STRONGEST,
+  promised: IsolationLevel = STRONGEST_LEVEL,
 ): ModelVerdict {
-  const weakestAnomaly = ISOLATION_LEVELS.flatMap((level) =>
-    anomalies.filter(({ forbiddenBy }) => forbiddenBy === level),
-  )[0];
-  if (weakestAnomaly === undefined) return { kind: 'holds', ...describeStrongest(STRONGEST, promised) };
-  const strongest = levelBelow(weakestAnomaly.forbiddenBy);
-  if (isWeaker(promised, weakestAnomaly.forbiddenBy))
-    return {
-      kind: 'holds',
-      note: `strongest isolation level that held: ${strongest}; then ${weakestAnomaly.name}: ${weakestAnomaly.why}`,
-    };
+  // The worst anomaly is the one that the weakest level already forbids.
+  const worst = findMax(anomalies, (a, b) => (isWeaker(a.forbiddenBy, b.forbiddenBy) ? 1 : 0));
+  const satisfiedLevel = worst === undefined ? STRONGEST_LEVEL : levelBelow(worst.forbiddenBy);
   const levelText =
-    strongest === undefined ? 'no isolation level held' : `strongest isolation level that held: ${strongest}`;
-  return createBrokenVerdict(
-    weakestAnomaly.name,
-    `${weakestAnomaly.name}: ${weakestAnomaly.why}; ${levelText}`,
-    weakestAnomaly.operations,
-    weakestAnomaly.cycle,
-  );
-}
-
-/** Names the level that the history satisfies, if it is stronger than the promised one. */
-function describeStrongest(strongest: IsolationLevel, promised: IsolationLevel): { readonly note?: string } {
-  return strongest === promised ? {} : { note: `strongest isolation level that held: ${strongest}` };
+    satisfiedLevel === undefined
+      ? 'no isolation level held'
+      : `strongest isolation level that held: ${satisfiedLevel}`;
+  if (worst === undefined) return promised === STRONGEST_LEVEL ? holds : { kind: 'holds', note: levelText };
+  const anomalyText = `${worst.name}: ${worst.why}`;
+  if (isWeaker(promised, worst.forbiddenBy))
+    return { kind: 'holds', note: `${levelText}; the next level forbids ${anomalyText}` };
+  return createBrokenVerdict(worst.name, `${anomalyText}; ${levelText}`, worst.operations, worst.cycle);
 }

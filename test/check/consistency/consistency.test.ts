@@ -145,7 +145,6 @@ test('convergence is undecided without reads at the end', (t) => {
   const of = onlyKey(readHistory(formatRegisterHistory('b r ok 0', 'a w1 ok')));
   if (of === undefined) return t.fail('no register');
   t.is(checkConvergent(of).kind, 'undecided');
-  t.is(checkConvergent(of, 0).kind, 'undecided');
 });
 
 test('a write without a result may take effect between the last reads, but not be undone', (t) => {

@@ -15,7 +15,7 @@ function judge(text: string): JudgedEvents {
   return judgeEvents(reader.table);
 }
 
-const UNREAD = ['nothing was read, so nothing shows what the writes left'];
+const UNREAD = ['nothing was read, so the writes cannot be checked'];
 
 /** Files with the expected model, numbers of operations and keys, and assumptions. */
 const cases: readonly (readonly [string, string, number, number, readonly string[]])[] = [
@@ -31,10 +31,10 @@ const cases: readonly (readonly [string, string, number, number, readonly string
     'register',
     2,
     1,
-    ['every key is taken to begin with 0, which the first reads found (--initial null: with nothing)'],
+    ['every key is assumed to start as 0, which the first reads found (--initial null starts them empty)'],
   ],
-  ['get-found-null.ndjson', 'kv', 2, 1, ['null from a get is taken for nothing found']],
-  ['get-found-empty-text.ndjson', 'kv', 2, 1, ['"" from a get is taken for nothing found']],
+  ['get-found-null.ndjson', 'kv', 2, 1, ['null from a get is assumed to mean a missing key']],
+  ['get-found-empty-text.ndjson', 'kv', 2, 1, ['"" from a get is assumed to mean a missing key']],
 ];
 
 for (const [file, model, operations, keys, notes] of cases) {

@@ -126,9 +126,9 @@ for (const staleAt of [undefined, 60]) {
 }
 
 const mistakes: readonly (readonly [string, string, number, RegExp])[] = [
-  ['HTML', '<html>\n<body>', 1, /^HTML or XML \(<html>\); expected a JSON object a line/],
+  ['HTML', '<html>\n<body>', 1, /^HTML or XML \(<html>\); expected JSON Lines/],
   ['a testcase', '\nMAX_NNB: 10\n', 1, /^a testcase or YAML \(MAX_NNB: 10\)/],
-  ['a dbg.log', '131\n 1.0.0.0:0 [0] APP\n', 1, /^a dbg\.log, which the command grade reads/],
+  ['a dbg.log', '131\n 1.0.0.0:0 [0] APP\n', 1, /^a dbg\.log, which is for orrery grade/],
   ['prose as long as a book', `${'word '.repeat(1e5)}`, 1, /^no known format \(.{1,70}…\)/],
   ['another JSON document', '{"name":"x","version":"1.0.0"}', 1, /has neither a type nor a time of its call/],
   ['EDN that ends within its first value', '{:type :invoke, :process 0,', 1, /ends within this value/],
@@ -160,7 +160,7 @@ const mistakes: readonly (readonly [string, string, number, RegExp])[] = [
     'a transaction with steps of another kind',
     '{:process 0, :type :invoke, :f :txn, :value [[:incr 1 2]]}',
     1,
-    /^txn with steps of another kind/,
+    /^txn has unsupported steps/,
   ],
   [
     'a broken line among good ones',

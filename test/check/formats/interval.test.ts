@@ -38,21 +38,21 @@ ${start(7)},b,get,x,1,${latency}
 `;
     const { verdict, notes } = judgeText(history(4));
     t.is(verdict.kind, 'broken');
-    t.regex(notes.join(), /is taken for that of its call/);
+    t.regex(notes.join(), /is assumed to be its start/);
     t.is(judgeText(history(8)).verdict.kind, 'holds');
   });
 
 test('a duration with an unknown unit is rejected', (t) => {
   t.regex(
     refusal('start,client,op,value,latency_ms\n5,a,write,1,5\n'),
-    /^2: a duration beside the start 5; expected/,
+    /^2: cannot add the duration to the start 5: a unit is unknown/,
   );
 });
 
-test('a dict of Python is named in the error, and the list of records in a JSON document is found', (t) => {
+test('a Python dict is named in the error, and the list of records in a JSON document is found', (t) => {
   t.regex(
     refusal("{'type': 'invoke', 'process': 0, 'f': 'write', 'value': 1}\n"),
-    /^1: a dict of Python, which json/,
+    /^1: a Python dict, which json/,
   );
   const document = `{"nodes":[{"id":1},{"id":2}],"operations":[
 {"client":"a","op":"put","key":"x","value":"1","start":100,"end":110},

@@ -20,7 +20,7 @@ test('a status code of HTTP determines the outcome of an operation', (t) => {
   const outcomes = [200, 202, 302, 400, 404, 408, 409, '412 Precondition Failed', 500, 503].map((code) =>
     parseStatus(code, 1),
   );
-  t.deepEqual(outcomes, ['ok', 'info', 'info', 'fail', 'missing', 'info', 'fail', 'fail', 'info', 'info']);
+  t.deepEqual(outcomes, ['ok', 'info', 'info', 'fail', 'not-found', 'info', 'fail', 'fail', 'info', 'info']);
 });
 
 test('the outcome of an operation with an error is unknown', (t) => {

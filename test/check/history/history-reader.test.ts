@@ -95,7 +95,7 @@ test('whole numbers name keys as well as text does', (t) => {
 const read = '{"type":"invoke","process":0,"operation":"read"}\n';
 const mistakes: readonly { mistake: string; text: string; line: number; says: RegExp }[] = [
   { mistake: 'bad JSON', text: `${read}{"type":"ok",}`, line: 2, says: /bad JSON; expected one object/ },
-  { mistake: 'a line that is no object', text: '[1]', line: 1, says: /\(\[1\]\); expected a JSON object/ },
+  { mistake: 'a line that is no object', text: '[1]', line: 1, says: /\(\[1\]\); expected JSON Lines/ },
   {
     mistake: 'an unknown type',
     text: '{"type":"done","process":0}',
@@ -172,7 +172,7 @@ const mistakes: readonly { mistake: string; text: string; line: number; says: Re
     mistake: 'a key among none',
     text: `${read}{"type":"invoke","process":1,"operation":"read","key":"a"}`,
     line: 2,
-    says: /a key; the lines before have none/,
+    says: /unexpected key; earlier lines have none/,
   },
   {
     mistake: 'a write of nothing',
@@ -184,7 +184,7 @@ const mistakes: readonly { mistake: string; text: string; line: number; says: Re
     mistake: 'a read of nothing',
     text: `${read}{"type":"ok","process":0}`,
     line: 2,
-    says: /ok of read has no value/,
+    says: /a successful read has no value/,
   },
   {
     mistake: 'a cas of one value',

@@ -161,7 +161,7 @@ test('the verdict names the failed cas, and the option by which it proves nothin
     why: 'a compare-and-set failed, though the value that it expected was there',
   });
   t.deepEqual(verdict.kind === 'broken' && verdict.operations.map(({ line }) => line), [1, 3]);
-  t.regex(notes.join(), /--no-strict-cas: it proves nothing/);
+  t.regex(notes.join(), /--no-strict-cas ignores failed ones/);
 });
 
 test('a cas that failed because of an error proves nothing', (t) => {

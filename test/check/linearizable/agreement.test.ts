@@ -1,11 +1,11 @@
 import test from 'ava';
-import { groupHistory, partitionByKey } from '../../../src/check/history/partition.ts';
+import { partitionByKey, partitionHistory } from '../../../src/check/history/partition.ts';
 import { checkLinearizable } from '../../../src/check/linearizable/check.ts';
 import { defaultBudget, searchRoundRobin } from '../../../src/check/linearizable/round-robin.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
 import { ZoneChecker } from '../../../src/check/linearizable/zones.ts';
 import { createKAtomicRegister } from '../../../src/check/specification/k-atomic.ts';
-import { createRegister, findInitialValue } from '../../../src/check/specification/register.ts';
+import { createRegister, findInitialNumber } from '../../../src/check/specification/register.ts';
 import { createStoreKey } from '../../../src/check/specification/store-key.ts';
 import { bruteForce } from '../brute-force.ts';
 import type { Kind } from '../small-history.ts';
@@ -17,11 +17,11 @@ test('zones and search agree on 100 000 small random histories of unique values'
   for (let seed = 0; seed < 100_000; seed++) {
     const history = createRandomHistory(createRandom(seed), 'unique register');
     const partition = partitionByKey(history);
-    const zones = new ZoneChecker(groupHistory(history), findInitialValue(history, 0)).check(0);
+    const zones = new ZoneChecker(partitionHistory(history), 0).check(0);
     const part = createSubHistory(history, partition.ids);
     const search = searchRoundRobin([part], createRegister(0)(history), defaultBudget).kind;
     if ((zones === 'holds') !== (search === 'holds') || zones === 'unsupported') {
-      return t.fail(`seed ${seed}: ${zones}, ${search}`);
+      return t.fail(`seed ${seed}: ${JSON.stringify(zones)}, ${search}`);
     }
     if (search === 'broken') brokenOnes++;
   }
@@ -51,7 +51,8 @@ test('the optimised search agrees with a plain one on 2 000 histories of up to 8
     const kind = seed % 2 === 0 ? 'register' : 'unique register';
     const history = createRandomHistory(createRandom(seed), kind, { processes: 8, operations: 18 });
     const part = createSubHistory(history, partitionByKey(history).ids);
-    const plain = searchRoundRobin([part], createKAtomicRegister(1, 0)(history), defaultBudget).kind;
+    const oneAtomic = createKAtomicRegister(history, 1, findInitialNumber(history, 0));
+    const plain = searchRoundRobin([part], oneAtomic, defaultBudget).kind;
     const short = searchRoundRobin([part], createRegister(0)(history), defaultBudget).kind;
     if (plain !== short) return t.fail(`seed ${seed}: ${plain}, ${short}`);
   }

@@ -29,6 +29,6 @@ test('a violation is found although the search of another key takes exponential 
   };
   const budget = { steps: 200_000, words: 1 << 24 };
   const answer = searchRoundRobin(parts, model, budget);
-  t.like(answer, { kind: 'broken', part: 1 });
+  t.like(answer, { kind: 'broken', partIndex: 1 });
   t.is(searchRoundRobin(parts.slice(0, 1), model, budget).kind, 'undecided');
 });

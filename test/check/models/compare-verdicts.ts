@@ -1,7 +1,7 @@
 import type { ExecutionContext } from 'ava';
-import type { ModelName, ModelVerdict } from '../../../src/check/models/judge.ts';
+import type { ModelName } from '../../../src/check/models/judge.ts';
 import { judgeModel } from '../../../src/check/models/judge.ts';
-import type { ModelOptions } from '../../../src/check/models/object-model.ts';
+import type { ModelOptions, ModelVerdict } from '../../../src/check/models/object-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import type { SmallObject } from './small-operations.ts';
 import { createRandomOperations } from './small-operations.ts';

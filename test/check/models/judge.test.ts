@@ -42,7 +42,7 @@ for (const [model, lines] of guesses) {
 
 test('the error for transactions with unknown steps names them', (t) => {
   const error = createNoModelError(parseOperations(['a txn [["incr","x",1]]']));
-  t.regex(error.message, /^history line 1: txn with steps of another kind; expected appends and reads/);
+  t.regex(error.message, /^history line 1: txn has unsupported steps; expected appends and reads/);
 });
 
 test('the error for an unknown verb names it and its line', (t) => {
@@ -85,7 +85,7 @@ test('an option that a model does not support makes the verdict undecided', (t) 
   };
   t.is(reasonOf('mutex', { initial: 1 }), 'mutex takes no initial value');
   t.is(reasonOf('counter', { initial: 'x' }), 'counter cannot begin with "x"; expected a number');
-  t.is(reasonOf('bank', { absent: 0 }), 'bank has no answer for nothing found');
+  t.is(reasonOf('bank', { absent: 0 }), 'bank takes no value for absent keys');
 });
 
 test('a budget that is too small leaves the verdict undecided', (t) => {

@@ -38,7 +38,7 @@ test('an initial value of 0 is guessed from the first reads, with a note, but no
   });
   const read = (value: Json) => [txn(0, [['read', 'x', value]]), txn(2, [['write', 'y', 1]])];
   const found = judgeModel('multi-register', read(0));
-  t.regex((found.kind === 'holds' && found.note) || '', /taken to begin with what the first reads found/);
+  t.regex((found.kind === 'holds' && found.note) || '', /assumed to start with what the first reads found/);
   t.is(judgeModel('multi-register', read(3)).kind, 'broken');
   t.deepEqual(judgeModel('multi-register', read(3), { initial: { x: 3 } }), { kind: 'holds' });
 });

@@ -28,7 +28,7 @@ const [JOIN, COMPLETENESS, ACCURACY] = [0, 1, 2];
 const FAULTS: readonly (readonly [string, Fault, readonly number[], string])[] = [
   ['a join is missing', without('Node 7.0.0.0:0 joined', 2), [JOIN], '3.0.0.0:0 never saw 7.0.0.0:0 join'],
   ['a removal is missing', without(REMOVED), [COMPLETENESS], '4.0.0.0:0 never removed 7.0.0.0:0'],
-  ['a removal is logged twice', twice(REMOVED), [COMPLETENESS], '4.0.0.0:0 removed more than once 7.0.0.0:0'],
+  ['a removal is logged twice', twice(REMOVED), [COMPLETENESS], '4.0.0.0:0 removed 7.0.0.0:0 more than once'],
   [
     'a removal is late',
     change(REMOVED, '121', '126'),
@@ -39,7 +39,7 @@ const FAULTS: readonly (readonly [string, Fault, readonly number[], string])[] =
     'the failed node is taken back',
     atEnd(joining(4, 7, 130)),
     [COMPLETENESS],
-    '4.0.0.0:0 took back 7.0.0.0:0',
+    '4.0.0.0:0 removed 7.0.0.0:0 and then let it rejoin',
   ],
   ['a live node is removed', atEnd(removal(4, 5, 200)), [ACCURACY], '4.0.0.0:0 removed 5.0.0.0:0 at 200'],
   [

@@ -259,6 +259,6 @@ test('what was seen is said in a few words', (t) => {
   t.is(grade('read', logWithFailures('read')).rows[TWO_DOWN]?.seen, '1 server success + 1 coordinator fail');
   t.is(
     grade('read', before('[275]', COPY)(logWithFailures('read'))).rows[TWO_DOWN]?.seen,
-    'server create at 250, transID=200, key=key00: no such operation, and repairs log no server line',
+    'server create at 250, transID=200, key=key00: no such operation (a repair must not log a server line)',
   );
 });

@@ -2,7 +2,7 @@ import type { History } from '../../../src/check/history/history.ts';
 import type { SearchResult } from '../../../src/check/linearizable/round-robin.ts';
 import { defaultBudget, searchRoundRobin } from '../../../src/check/linearizable/round-robin.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
-import { removeUnreadWrites } from '../../../src/check/linearizable/unread-writes.ts';
+import { removeUnreadOpenWrites } from '../../../src/check/linearizable/unread-writes.ts';
 import type { CreateSpecification, Specification } from '../../../src/check/specification/specification.ts';
 import { IMPOSSIBLE } from '../../../src/check/specification/specification.ts';
 import { must } from '../../../src/lib/assert.ts';
@@ -14,7 +14,7 @@ import { must } from '../../../src/lib/assert.ts';
  */
 export function searchWholeStore(history: History, createKey: CreateSpecification): SearchResult {
   const allIds = Int32Array.from({ length: history.size }, (_, id) => id);
-  const part = removeUnreadWrites(createSubHistory(history, allIds));
+  const part = removeUnreadOpenWrites(createSubHistory(history, allIds));
   return searchRoundRobin([part], combineKeys(history, createKey(history)), defaultBudget);
 }
 

@@ -1,11 +1,12 @@
-import { addToList } from '../../collections.ts';
+import { must } from '../../../lib/assert.ts';
+import { groupBy } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
-import { findNeverEmpty } from './never-empty.ts';
 import type { QueuedElement } from './queued-elements.ts';
-import { findEarliestDequeue, findLatestDequeue } from './queued-elements.ts';
+import { earliestDequeueTime, latestDequeueTime } from './queued-elements.ts';
+import { findWronglyEmptyDequeue } from './wrongly-empty.ts';
 
 /**
  * Finds a FIFO violation in O(n log n), given each element's enqueue and dequeue. The queue is linearizable
@@ -14,11 +15,15 @@ import { findEarliestDequeue, findLatestDequeue } from './queued-elements.ts';
  *
  * Source: Henzinger, Sezgin, Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013.
  */
-export function findDisorder(
+export function findFifoViolation(
   elements: readonly QueuedElement[],
   emptyDequeues: readonly ClientOperation[],
 ): ModelVerdict | undefined {
-  return findOvertaken(elements) ?? findDisorderedDrain(elements) ?? findNeverEmpty(elements, emptyDequeues);
+  return (
+    findOvertaken(elements) ??
+    findDisorderedDrain(elements) ??
+    findWronglyEmptyDequeue(elements, emptyDequeues)
+  );
 }
 
 /** Finds an element that was still in the queue when an element enqueued after it was dequeued. */
@@ -29,12 +34,14 @@ function findOvertaken(elements: readonly QueuedElement[]): ModelVerdict | undef
   // Among the elements enqueued strictly before the current element, the last to leave the queue.
   let lastDequeued: QueuedElement | undefined;
   for (const element of byCall) {
-    for (let candidate = byReturn[nextIndex]; candidate !== undefined; candidate = byReturn[++nextIndex]) {
+    while (nextIndex < byReturn.length) {
+      const candidate = must(byReturn[nextIndex], 'element');
       if (returnPosition(candidate.enqueue) > element.enqueue.call) break;
-      if (lastDequeued === undefined || findEarliestDequeue(candidate) > findEarliestDequeue(lastDequeued))
+      nextIndex++;
+      if (lastDequeued === undefined || earliestDequeueTime(candidate) > earliestDequeueTime(lastDequeued))
         lastDequeued = candidate;
     }
-    if (lastDequeued !== undefined && findEarliestDequeue(lastDequeued) > findLatestDequeue(element))
+    if (lastDequeued !== undefined && earliestDequeueTime(lastDequeued) > latestDequeueTime(element))
       return createOvertakenVerdict(lastDequeued, element);
   }
   return undefined;
@@ -45,27 +52,20 @@ function createOvertakenVerdict(overtaken: QueuedElement, overtaking: QueuedElem
   const order = `${overtaken.value} was enqueued before ${overtaking.value}`;
   return overtaken.dequeue?.outcome === 'ok'
     ? createBrokenVerdict('reordered', `${order} and came out after it`, operations)
-    : createBrokenVerdict('lost', `${order}, which came out, and never came out itself`, operations);
+    : createBrokenVerdict('lost', `${order}, but only ${overtaking.value} came out`, operations);
 }
 
-/** Finds a drain whose result lists two elements in the opposite order of their enqueues. */
+/** Finds a drain (a dequeue of all elements) that lists two in the opposite order of their enqueues. */
 function findDisorderedDrain(elements: readonly QueuedElement[]): ModelVerdict | undefined {
-  const drains = new Map<ClientOperation, QueuedElement[]>();
-  for (const element of elements) {
-    if (element.dequeue?.f !== 'drain' || element.dequeue.outcome !== 'ok') continue;
-    addToList(drains, element.dequeue, element);
-  }
-  for (const drainedElements of drains.values()) {
+  const drained = elements.filter(({ dequeue }) => dequeue?.f === 'drain' && dequeue.outcome === 'ok');
+  for (const drainedElements of groupBy(drained, ({ dequeue }) => dequeue).values()) {
     let oldestBehind: QueuedElement | undefined;
     // Walk the result backward. `oldestBehind` is the first to be enqueued among the elements listed later.
     for (const element of drainedElements.sort((a, b) => b.positionInDrain - a.positionInDrain)) {
-      if (oldestBehind !== undefined && returnPosition(oldestBehind.enqueue) < element.enqueue.call)
+      const oldestReturn = oldestBehind === undefined ? Infinity : returnPosition(oldestBehind.enqueue);
+      if (oldestBehind !== undefined && oldestReturn < element.enqueue.call)
         return createOvertakenVerdict(oldestBehind, element);
-      if (
-        oldestBehind === undefined ||
-        returnPosition(element.enqueue) < returnPosition(oldestBehind.enqueue)
-      )
-        oldestBehind = element;
+      if (returnPosition(element.enqueue) < oldestReturn) oldestBehind = element;
     }
   }
   return undefined;

@@ -1,7 +1,7 @@
 /** Classifies the operations in a queue history by their effect. Shared by all queue models. */
 import type { Json } from '../../../lib/json.ts';
 import { canonicalJson } from '../../../lib/json.ts';
-import { addToList } from '../../collections.ts';
+import { groupBy } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { expectInput, expectList } from '../expect-value.ts';
 import type { ModelOptions, ObjectHistory } from '../object-model.ts';
@@ -37,12 +37,10 @@ export function classifyQueueOperations(
   operations: ObjectHistory,
   { absent }: ModelOptions,
 ): QueueOperations {
-  const enqueues = new Map<string, ClientOperation[]>();
-  for (const operation of operations) {
-    if (operation.f !== 'enqueue') continue;
-    const value = canonicalJson(expectInput(operation));
-    addToList(enqueues, value, operation);
-  }
+  const enqueues = groupBy(
+    operations.filter(({ f }) => f === 'enqueue'),
+    (enqueue) => canonicalJson(expectInput(enqueue)),
+  );
   const absentText = canonicalJson(absent ?? null);
   const isEmpty = (output: Json | undefined): boolean =>
     output === undefined ||

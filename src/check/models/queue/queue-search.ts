@@ -3,14 +3,14 @@ import { canonicalJson } from '../../../lib/json.ts';
 import type { Budget } from '../../linearizable/round-robin.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict, ObjectHistory } from '../object-model.ts';
-import type { SearchedObject } from '../search/search-objects.ts';
+import type { SearchModel } from '../search/search-objects.ts';
 import { searchObjects } from '../search/search-objects.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
 import type { QueueOperations } from './queue-operations.ts';
 
 /**
- * One atomic effect on the queue. A drain is split into one step per element. `dequeue something` is a
- * dequeue with an unknown outcome, which removes whatever is at the head.
+ * One atomic effect on the queue. A drain, which dequeues all elements, is split into one step per element.
+ * `dequeue something` is a dequeue with an unknown outcome, which removes whatever is at the head.
  */
 type Step =
   | { readonly kind: 'enqueue'; readonly value: string }
@@ -69,35 +69,36 @@ export function searchQueue(
     for (let count = 0; count < maxRemoved; count++) addStep(operation, { kind: 'dequeue something' });
   }
   const stepOperations = [...steps.keys()].sort((a, b) => a.call - b.call);
-  const verdict = searchObjects([stepOperations], createQueue(steps, drains.length), budget);
+  const verdict = searchObjects([stepOperations], createSearchModel(steps, drains.length), budget);
   if (verdict.kind !== 'broken') return verdict;
   const origins = verdict.operations.map((operation) => steps.get(operation)?.origin);
   return createBrokenVerdict(verdict.anomaly, verdict.why, origins);
 }
 
-function createQueue(
+function createSearchModel(
   steps: ReadonlyMap<ClientOperation, StepWithOrigin>,
   drainCount: number,
-): SearchedObject<QueueState> {
+): SearchModel<QueueState> {
   const findStep = (operation: ClientOperation): Step => must(steps.get(operation), 'step of a queue').step;
-  // Shrinking must keep or remove all operations on a value together, or a different element would end up at
-  // the head. Every step depends on the dequeues with an unknown outcome, through the condition `any`.
-  const listConditions = (operation: ClientOperation): readonly string[] => {
+  // Shrinking a counterexample removes a step together with all steps that require what it provides. The
+  // steps on one value must go together, or a different element would end up at the head. And every step
+  // requires the dequeues with an unknown outcome.
+  const listProvided = (operation: ClientOperation): readonly string[] => {
     const step = findStep(operation);
     if (step.kind === 'find empty') return [];
-    return step.kind === 'dequeue something' ? ['any'] : [step.value];
+    return [step.kind === 'dequeue something' ? step.kind : step.value];
   };
   return {
     initial: { elements: '', nextDrainPositions: Array.from({ length: drainCount }, () => 0) },
     step: (state, operation) => applyStep(state, findStep(operation)),
     formatState: ({ elements, nextDrainPositions }) => `${nextDrainPositions.join()}\n${elements}`,
     isRead: (operation) => findStep(operation).kind === 'find empty',
-    describeEffect: (operation) => {
+    getEffectKey: (operation) => {
       const step = findStep(operation);
       return step.kind === 'enqueue' ? ['enqueue', step.value] : [step.kind];
     },
-    listRequired: (operation) => ['any', ...listConditions(operation)],
-    listProvided: listConditions,
+    listRequired: (operation) => ['dequeue something', ...listProvided(operation)],
+    listProvided,
   };
 }
 

@@ -1,11 +1,9 @@
-/**
- * Pairs each enqueue with the dequeue that returned its element, which bounds when the element was in the
- * queue.
- */
-import { addToList } from '../../collections.ts';
+/** Pairs each enqueue with the dequeue of its element, which bounds when the element was in the queue. */
+
+import { groupBy } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
-import { returnPosition } from '../timeline.ts';
-import type { DequeuedElement, QueueOperations } from './queue-operations.ts';
+import { compareReturns, returnPosition } from '../timeline.ts';
+import type { QueueOperations } from './queue-operations.ts';
 
 /** An element with the operations that enqueued and dequeued it. */
 export interface QueuedElement {
@@ -33,18 +31,14 @@ export function matchElements({
   dequeued,
   indeterminateDequeues,
 }: QueueOperations): readonly QueuedElement[] {
-  const dequeuedByValue = new Map<string, DequeuedElement[]>();
-  for (const element of [...dequeued].sort(
-    (a, b) => returnPosition(a.operation) - returnPosition(b.operation),
-  )) {
-    addToList(dequeuedByValue, element.value, element);
-  }
+  const dequeuedByValue = groupBy(
+    dequeued.toSorted((a, b) => compareReturns(a.operation, b.operation)),
+    ({ value }) => value,
+  );
   const elements: QueuedElement[] = [];
   const remainingElements: QueuedElement[] = [];
   for (const [value, valueEnqueues] of enqueues) {
-    const possibleEnqueues = valueEnqueues
-      .filter(({ outcome }) => outcome !== 'failed')
-      .sort((a, b) => returnPosition(a) - returnPosition(b));
+    const possibleEnqueues = valueEnqueues.filter(({ outcome }) => outcome !== 'failed').sort(compareReturns);
     for (const [rank, enqueue] of possibleEnqueues.entries()) {
       const match = dequeuedByValue.get(value)?.[rank];
       if (match !== undefined)
@@ -73,21 +67,16 @@ function matchIndeterminateDequeues(
 }
 
 /** Returns true unless the matching has an element dequeued before its enqueue was called. */
-export function isMatchPossible(elements: readonly QueuedElement[]): boolean {
-  return elements.every((element) => element.enqueue.call < findLatestDequeue(element));
+export function areEnqueuedBeforeDequeued(elements: readonly QueuedElement[]): boolean {
+  return elements.every((element) => element.enqueue.call < latestDequeueTime(element));
 }
 
-/**
- * Returns the earliest event index at which the element could have left the queue, or Infinity if it never
- * did.
- */
-export function findEarliestDequeue({ dequeue }: QueuedElement): number {
+/** Returns the earliest event index at which the element could have left the queue, or Infinity. */
+export function earliestDequeueTime({ dequeue }: QueuedElement): number {
   return dequeue?.call ?? Number.POSITIVE_INFINITY;
 }
 
-/**
- * Returns the event index by which the element had definitely left the queue, or Infinity if there is none.
- */
-export function findLatestDequeue({ dequeue }: QueuedElement): number {
+/** Returns the event index by which the element had definitely left the queue, or Infinity. */
+export function latestDequeueTime({ dequeue }: QueuedElement): number {
   return dequeue === undefined ? Number.POSITIVE_INFINITY : returnPosition(dequeue);
 }

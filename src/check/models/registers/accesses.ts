@@ -1,6 +1,7 @@
 /** Parses a multi-register operation into its individual reads and writes, called accesses. */
 import type { Json } from '../../../lib/json.ts';
 import { canonicalJson, isList } from '../../../lib/json.ts';
+import { isPresent } from '../../json-shapes.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { createValueError, expectObject } from '../expect-value.ts';
 
@@ -11,6 +12,7 @@ export interface Access {
   readonly value: Json | undefined;
 }
 
+/** Returns the result of `parseAccesses`, possibly from a cache. */
 export type GetAccesses = (operation: ClientOperation) => readonly Access[];
 
 /** Register values by name. A register without an entry holds `null`. */
@@ -21,18 +23,20 @@ export type Registers = ReadonlyMap<string, Json>;
  * @throws HistoryError if the value has neither form
  */
 export function parseAccesses(operation: ClientOperation): readonly Access[] {
-  const { f, input, output } = operation;
-  const value = f === 'write' ? input : output;
-  if (f !== 'txn' && !isAccessList(value)) {
-    if (f === 'read' && (value === undefined || value === null)) return [];
-    return Object.entries(expectObject(operation, value)).map(([register, accessValue]) => ({
-      kind: f === 'read' ? 'read' : 'write',
-      register,
-      value: accessValue,
-    }));
-  }
-  // An operation without a result still has the accesses that it requested.
-  const accessList = value ?? input;
+  const { f: verb, input, output } = operation;
+  const value = verb === 'write' ? input : output;
+  // A transaction without a result still has the accesses that it requested.
+  if (verb === 'txn' || isAccessList(value)) return parseListForm(operation, value ?? input);
+  if (verb === 'read' && !isPresent(value)) return [];
+  const kind = verb === 'read' ? 'read' : 'write';
+  return Object.entries(expectObject(operation, value)).map(([register, value]) => ({
+    kind,
+    register,
+    value,
+  }));
+}
+
+function parseListForm(operation: ClientOperation, accessList: Json | undefined): readonly Access[] {
   if (!isAccessList(accessList))
     throw createValueError(operation, accessList, '[["read", "x", 1], ["write", "y", 2]]');
   return accessList.map(([verb, register, accessValue]) => {
@@ -62,7 +66,7 @@ export function formatRegisterName(register: Json): string {
   return typeof register === 'string' ? register : canonicalJson(register);
 }
 
-/** Formats an access's register and value as one string, for use as a map key. */
-export function formatAccess({ register, value = null }: Access): string {
+/** Combines an access's register and value into one string, for use as a map key. */
+export function toAccessKey({ register, value = null }: Access): string {
   return `${register} ${canonicalJson(value)}`;
 }

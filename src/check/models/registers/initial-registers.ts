@@ -3,7 +3,7 @@ import { isCommonInitialValue } from '../../history/initial-values.ts';
 import type { ObjectHistory } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';
 import type { GetAccesses, Registers } from './accesses.ts';
-import { formatAccess } from './accesses.ts';
+import { toAccessKey } from './accesses.ts';
 
 /**
  * Infers the initial register values for the `multi-register` model. A read shows an initial value if it was
@@ -19,7 +19,7 @@ export function guessInitialRegisters(operations: ObjectHistory, getAccesses: Ge
     if (operation.outcome === 'failed') continue;
     for (const access of getAccesses(operation)) {
       if (access.kind === 'read') continue;
-      const accessKey = formatAccess(access);
+      const accessKey = toAccessKey(access);
       const earliestCall = firstWriteCalls.get(accessKey) ?? Number.POSITIVE_INFINITY;
       firstWriteCalls.set(accessKey, Math.min(earliestCall, operation.call));
       const earliestReturn = firstWriteReturns.get(access.register) ?? Number.POSITIVE_INFINITY;
@@ -32,7 +32,7 @@ export function guessInitialRegisters(operations: ObjectHistory, getAccesses: Ge
     for (const access of getAccesses(operation)) {
       const { kind, register, value } = access;
       if (kind === 'write' || !isCommonInitialValue(value) || initialValues.has(register)) continue;
-      const firstCallOfSameWrite = firstWriteCalls.get(formatAccess(access)) ?? Number.POSITIVE_INFINITY;
+      const firstCallOfSameWrite = firstWriteCalls.get(toAccessKey(access)) ?? Number.POSITIVE_INFINITY;
       const firstReturnOfAnyWrite = firstWriteReturns.get(register) ?? Number.POSITIVE_INFINITY;
       const mayHaveReadWrite = firstCallOfSameWrite < returnPosition(operation);
       const mayPrecedeAllWrites = operation.call < firstReturnOfAnyWrite;

@@ -1,6 +1,7 @@
 import type { Json } from '../../../lib/json.ts';
+import { getOrAddNumber } from '../../collections.ts';
 import type { History, Outcome } from '../../history/history.ts';
-import { NO_RETURN, outcomeCode } from '../../history/history.ts';
+import { createColumns, NO_RETURN, outcomeCode } from '../../history/history.ts';
 import { ABSENT, ValueTable } from '../../history/value-table.ts';
 import type { Family, Verb } from '../../history/verb.ts';
 import { verbCode } from '../../history/verb.ts';
@@ -17,8 +18,7 @@ export interface OperationRow {
 }
 
 /**
- * Converts operation objects to the columnar `History` that the linearizability search takes. Row i is
- * operation i.
+ * Converts operation objects to the columnar `History` of the linearizability search, row by row.
  * @param operations in call order within each key
  */
 export function toColumns(
@@ -27,26 +27,15 @@ export function toColumns(
   toRow: (operation: ClientOperation) => OperationRow,
 ): History {
   const size = operations.length;
-  const createInts = (): Int32Array => new Int32Array(size);
-  const createBytes = (): Uint8Array => new Uint8Array(size);
   const processes = new Map<number | string, number>();
   const keys = new Map<string | undefined, number>();
   const values = new ValueTable();
-  const columns = {
-    process: createInts(),
-    verb: createBytes(),
-    key: createInts(),
-    observed: createInts(),
-    written: createInts(),
-    call: createInts(),
-    return: createInts(),
-    outcome: createBytes(),
-  };
+  const columns = createColumns(size);
   for (const [id, operation] of operations.entries()) {
     const row = toRow(operation);
     const outcome = row.outcome ?? operation.outcome;
-    columns.process[id] = findOrAddNumber(processes, operation.process);
-    columns.key[id] = findOrAddNumber(keys, operation.key);
+    columns.process[id] = getOrAddNumber(processes, operation.process);
+    columns.key[id] = getOrAddNumber(keys, operation.key);
     columns.verb[id] = verbCode[row.verb];
     columns.observed[id] = row.observed === undefined ? ABSENT : values.intern(row.observed);
     columns.written[id] = row.written === undefined ? ABSENT : values.intern(row.written);
@@ -63,11 +52,4 @@ export function toColumns(
     processes: [...processes.keys()],
     values,
   };
-}
-
-function findOrAddNumber<Name>(numbers: Map<Name, number>, name: Name): number {
-  const knownNumber = numbers.get(name);
-  if (knownNumber !== undefined) return knownNumber;
-  numbers.set(name, numbers.size);
-  return numbers.size - 1;
 }

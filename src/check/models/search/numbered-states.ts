@@ -4,9 +4,7 @@ import type { Specification } from '../../specification/specification.ts';
 import { IMPOSSIBLE } from '../../specification/specification.ts';
 import type { ObjectHistory } from '../object-model.ts';
 
-/**
- * How an object behaves when operations run one at a time. Unlike `Specification`, states may have any type.
- */
+/** How an object behaves when operations run one at a time. A `Specification` with states of any type. */
 export interface SequentialObject<State> {
   readonly initial: State;
   /** Returns the next state, or undefined if the operation's result is impossible in this state. */

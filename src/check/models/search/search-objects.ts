@@ -1,6 +1,6 @@
 import { must } from '../../../lib/assert.ts';
 import type { Json } from '../../../lib/json.ts';
-import { collectDependencies } from '../../linearizable/dependencies.ts';
+import { buildDependencies } from '../../linearizable/dependencies.ts';
 import type { Budget } from '../../linearizable/round-robin.ts';
 import { searchRoundRobin } from '../../linearizable/round-robin.ts';
 import { shrink } from '../../linearizable/shrink.ts';
@@ -14,21 +14,18 @@ import type { SequentialObject } from './numbered-states.ts';
 import { NumberedStates } from './numbered-states.ts';
 
 /** A sequential specification, plus the hints that `searchObjects` needs for pruning and shrinking. */
-export interface SearchedObject<State> extends SequentialObject<State> {
-  /**
-   * Returns true if the operation never changes the state. Such an operation is ignored if its outcome is
-   * unknown.
-   */
+export interface SearchModel<State> extends SequentialObject<State> {
+  /** Returns true if the operation never changes the state. It is then ignored if its outcome is unknown. */
   isRead(operation: ClientOperation): boolean;
   /** Returns a value that is equal for interchangeable operations, whichever process called them. */
-  describeEffect(operation: ClientOperation): Json;
-  /** Names the conditions that the operation depends on. See `Dependencies`. */
+  getEffectKey(operation: ClientOperation): Json;
+  /** Names what the operation depends on. Shrinking removes it with any operation that provides that. */
   listRequired(operation: ClientOperation): readonly string[];
   /** Names the conditions that the operation may establish. */
   listProvided(operation: ClientOperation): readonly string[];
 }
 
-/** A few seconds of search. Smaller than the default budget, because each step may allocate a new state. */
+/** A few seconds and 64 MiB. Smaller than the default budget, because each step may allocate a new state. */
 const SEARCH_BUDGET: Budget = { steps: 5_000_000, words: 1 << 24 };
 
 /** Budget for shrinking a counterexample, in operations examined. */
@@ -36,37 +33,35 @@ const SHRINK_BUDGET = 200_000;
 
 /**
  * Checks linearizability for models with arbitrary state, by adapting them to the search in `linearizable/`.
- * @param objects one history per object; all of them share the budget
- * @param specification how each object behaves
+ * @param histories one history per object; all of them share the budget
  */
 export function searchObjects<State>(
-  objects: readonly ObjectHistory[],
-  specification: SearchedObject<State>,
+  histories: readonly ObjectHistory[],
+  model: SearchModel<State>,
   budget: Budget = SEARCH_BUDGET,
 ): ModelVerdict {
-  const operations = objects.flat();
+  const operations = histories.flat();
   // The search needs only to tell reads from other operations, so encode all others as `cas`.
   const history = toColumns(operations, 'register', (operation) =>
-    specification.isRead(operation)
-      ? { verb: 'read' }
-      : { verb: 'cas', written: specification.describeEffect(operation) },
+    model.isRead(operation) ? { verb: 'read' } : { verb: 'cas', written: model.getEffectKey(operation) },
   );
   let firstId = 0;
-  const parts = objects.map(({ length }) => {
+  const subHistories = histories.map(({ length }) => {
     const ids = Int32Array.from({ length }, (_, index) => firstId + index);
     firstId += length;
     return createSubHistory(history, ids);
   });
-  const states = new NumberedStates(specification, operations);
-  const result = searchRoundRobin(parts, states, budget);
+  const states = new NumberedStates(model, operations);
+  const result = searchRoundRobin(subHistories, states, budget);
   if (result.kind !== 'broken') return result;
+  // A full table rejects new states, which the search mistakes for illegal steps.
   if (states.isFull) return undecided('not decided: the object has too many states to keep');
-  const part = truncateAt(must(parts[result.part], 'broken object'), result.furthest);
+  const part = truncateAt(must(subHistories[result.partIndex], 'broken object'), result.blockingEvent);
   const getOperation = (id: number): ClientOperation => must(operations[id], 'operation');
-  const dependencies = collectDependencies(
+  const dependencies = buildDependencies(
     part,
-    (id) => specification.listRequired(getOperation(id)),
-    (id) => specification.listProvided(getOperation(id)),
+    (id) => model.listRequired(getOperation(id)),
+    (id) => model.listProvided(getOperation(id)),
   );
   const shrunk = shrink(part, states, SHRINK_BUDGET, dependencies);
   const why = 'no order of these operations explains their results';

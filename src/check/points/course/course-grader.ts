@@ -5,15 +5,15 @@ import { findLastActTick } from '../grader.ts';
 import type { PointsRow, PointsTable } from '../points-table.ts';
 import { createPointsTable } from '../points-table.ts';
 import type { ClassicSubject } from '../subject.ts';
-import { countMembership } from './count-membership.ts';
-import { countCreates, countDeletes, countParts } from './count-results.ts';
+import { gradeMembershipLines } from './count-membership.ts';
+import { gradeCreateLines, gradeDeleteLines, gradeStepLines } from './count-results.ts';
 import { MemberLines } from './member-lines.ts';
 import { StoreLines } from './store-lines.ts';
 
 /**
- * Grades a `dbg.log` the way the original course's shell scripts do, by counting lines that contain certain
- * words. More lenient than `Grader`, and used for logs of other programs. Call `addLine` for every line and
- * `add` for every parsed record, in any order, then call `table`.
+ * Grades a `dbg.log` as the shell scripts of the course Cloud Computing Concepts do, by counting lines that
+ * contain certain words. More lenient than `Grader`, and used for logs of other programs. Call `addLine` for
+ * every line and `add` for every parsed record, in any order, then call `table`.
  */
 export class CourseGrader {
   readonly #subject: ClassicSubject;
@@ -22,8 +22,8 @@ export class CourseGrader {
   readonly #startedNodes = new Set<number>();
   /** Nodes with any record. Differs from `#startedNodes` if the start of the log is missing. */
   readonly #loggedNodes = new Set<number>();
-  readonly #members = new MemberLines();
-  readonly #store = new StoreLines();
+  readonly #memberLines = new MemberLines();
+  readonly #storeLines = new StoreLines();
 
   /** @param assignedNodeCount the cluster size that the assignment requires */
   constructor(subject: ClassicSubject, assignedNodeCount: number) {
@@ -37,8 +37,8 @@ export class CourseGrader {
   }
 
   addLine(line: string): void {
-    this.#members.addLine(line);
-    this.#store.addLine(line);
+    this.#memberLines.addLine(line);
+    this.#storeLines.addLine(line);
   }
 
   get loggedNodeCount(): number {
@@ -62,20 +62,28 @@ export class CourseGrader {
     const sizes = { loggedNodeCount, requiredNodeCount };
     switch (this.#subject) {
       case 'create':
-        return countCreates(this.#store, loggedNodeCount);
+        return gradeCreateLines(this.#storeLines, loggedNodeCount);
       case 'delete':
-        return countDeletes(this.#store, loggedNodeCount);
+        return gradeDeleteLines(this.#storeLines, loggedNodeCount);
       case 'read':
       case 'update':
-        return countParts(this.#subject, this.#store, loggedNodeCount);
+        return gradeStepLines(this.#subject, this.#storeLines, loggedNodeCount);
       case 'single-failure':
-        return countMembership(this.#members, { ...sizes, failureCount: 1, points: LOSSLESS_POINTS });
+        return gradeMembershipLines(this.#memberLines, {
+          ...sizes,
+          failureCount: 1,
+          points: LOSSLESS_POINTS,
+        });
       case 'multi-failure':
-        return countMembership(this.#members, { ...sizes, failureCount: half, points: LOSSLESS_POINTS });
+        return gradeMembershipLines(this.#memberLines, {
+          ...sizes,
+          failureCount: half,
+          points: LOSSLESS_POINTS,
+        });
       case 'lossy-single-failure': {
         // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
-        const failureCount = this.#members.failed.length === half ? half : 1;
-        return countMembership(this.#members, { ...sizes, failureCount, points: LOSSY_POINTS });
+        const failureCount = this.#memberLines.failedAddresses.length === half ? half : 1;
+        return gradeMembershipLines(this.#memberLines, { ...sizes, failureCount, points: LOSSY_POINTS });
       }
     }
   }

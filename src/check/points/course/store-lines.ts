@@ -3,9 +3,7 @@ import { addToList } from '../../collections.ts';
 
 export type LoggedResult = 'success' | 'fail';
 
-/**
- * Selects result lines, such as `read success`, in the ticks [from, before) that contain all of `substrings`.
- */
+/** Selects result lines, such as `read success`, in the ticks [from, before) that have all `substrings`. */
 export interface ResultQuery {
   readonly verb: OperationKind;
   readonly result: LoggedResult;
@@ -31,10 +29,7 @@ const RESULT = /(create|read|update|delete) (success|fail)/i;
 const TICK = /\[(\d+)\]/;
 const KEY = /key=(.*?)(?:, value=|$)/;
 
-/**
- * Collects the operation and result lines of a `dbg.log` for the `CourseGrader`. Matches loosely, like the
- * course's scripts.
- */
+/** Collects the operation and result lines of a `dbg.log`. Matches loosely, like the course's scripts. */
 export class StoreLines {
   readonly #operations = new Map<string, OperationLine[]>();
   /** Keyed by the lowercase verb and result, such as `read success`. */

@@ -1,14 +1,11 @@
-/**
- * The grading rubric for the classic key-value testcases. Shared by the strict `Grader` and the
- * `CourseGrader`.
- */
+/** The grading rubric for the classic key-value testcases. Shared by `Grader` and `CourseGrader`. */
 import type { ExpectedResults } from './judge-operation.ts';
-import type { Finding, PointsRow } from './points-table.ts';
+import type { ClaimResult, PointsRow } from './points-table.ts';
 import { createGradedRow, createUngradableRow } from './points-table.ts';
 
-/** One graded requirement. */
+/** One graded requirement, called a claim. */
 export interface StoreClaim {
-  /** The requirement as it is shown in the points table. */
+  /** The text in the points table. */
   readonly claim: string;
   readonly points: number;
   /** Returns true if a cluster of this size is large enough to test the requirement. */
@@ -18,14 +15,17 @@ export interface StoreClaim {
 }
 
 /** One graded step of the READ or UPDATE testcase: a single operation and its expected results. */
-export interface GradedPart extends StoreClaim {
+export interface GradedStep extends StoreClaim {
   /** The tick of the operation, before adding `getStartDelay`. */
   readonly tick: number;
-  /** The tick at which the next part starts. Stray results before then count against this part. */
+  /** The tick at which the next step starts. Stray results before then count against this step. */
   readonly endTick: number;
   /** Whether the operation targets a key that was created earlier, or `INVALID_KEY`. */
   readonly key: 'created' | 'invalid';
+  /** For `Grader`. */
   readonly expect: (nodeCount: number) => ExpectedResults;
+  /** For `CourseGrader`: how many lines, the coordinator's included, must report which result. */
+  readonly courseLines: { readonly result: 'success' | 'fail'; readonly counts: readonly number[] };
 }
 
 /** Number of replicas of each key. */
@@ -35,32 +35,28 @@ export const QUORUM = 2;
 
 /** Expects the coordinator, and any of these numbers of replicas, to log the same result. */
 function expectAll(replicaCounts: readonly number[], result: 'success' | 'fail'): ExpectedResults {
-  return { replicas: result, counts: replicaCounts, coordinator: result };
+  return { replicaResult: result, replicaCounts, coordinatorResult: result };
 }
 
-function requireNodes(nodeCount: number): Pick<GradedPart, 'gradable' | 'needs'> {
+/** Expects this result from every replica, as when all nodes are up. */
+export function expectFromAllReplicas(result: 'success' | 'fail', nodeCount: number): ExpectedResults {
+  return expectAll([Math.min(REPLICAS, nodeCount)], result);
+}
+
+function needsNodes(nodeCount: number): Pick<StoreClaim, 'gradable' | 'needs'> {
   return { gradable: (size) => size >= nodeCount, needs: `${nodeCount} nodes` };
 }
 
-/** Expectations for an operation while all nodes are up: every replica logs a result. */
-export const WHOLE_GROUP = {
-  ...requireNodes(2),
-  success: (nodeCount: number): ExpectedResults => expectAll([Math.min(REPLICAS, nodeCount)], 'success'),
-  fail: (nodeCount: number): ExpectedResults => expectAll([Math.min(REPLICAS, nodeCount)], 'fail'),
-} as const;
-
-const LAST_FAILURE_TICK = 285;
-const LAST_FAILURE_MIN_NODES = 7;
-
-/** The failure schedule of READ and UPDATE. A step is skipped in clusters smaller than `minNodes`. */
-const FAILURES = [
-  { tick: 175, count: 1, minNodes: 3 },
-  { tick: 225, count: 2, minNodes: 4 },
-  { tick: LAST_FAILURE_TICK, count: 1, minNodes: LAST_FAILURE_MIN_NODES },
-] as const;
+// The failure schedule of READ and UPDATE. A failure is skipped in clusters smaller than `minNodes`.
+const ONE_REPLICA = { tick: 175, count: 1, minNodes: 3 } as const;
+const TWO_REPLICAS = { tick: 225, count: 2, minNodes: 4 } as const;
+const NON_REPLICA = { tick: 285, count: 1, minNodes: 7 } as const;
+const FAILURES = [ONE_REPLICA, TWO_REPLICAS, NON_REPLICA];
+/** The tick of the operation that expects the lost copies to be restored. */
+const RESTORED_TICK = 275;
 
 /** Returns the scheduled failure tick of each node that has failed by `tick`, in a cluster of `nodeCount`. */
-export function failTicks(nodeCount: number, tick: number): readonly number[] {
+export function listFailureTicks(nodeCount: number, tick: number): readonly number[] {
   return FAILURES.filter((failure) => failure.tick <= tick && nodeCount >= failure.minNodes).flatMap(
     (failure) => Array.from({ length: failure.count }, () => failure.tick),
   );
@@ -68,7 +64,7 @@ export function failTicks(nodeCount: number, tick: number): readonly number[] {
 
 /** Returns the number of nodes that are still up after all failures. */
 function countLiveAtEnd(nodeCount: number): number {
-  return nodeCount - failTicks(nodeCount, LAST_FAILURE_TICK).length;
+  return nodeCount - listFailureTicks(nodeCount, NON_REPLICA.tick).length;
 }
 
 /**
@@ -77,97 +73,101 @@ function countLiveAtEnd(nodeCount: number): number {
  */
 function expectInvalid(nodeCount: number): ExpectedResults {
   const replicaCounts =
-    nodeCount >= LAST_FAILURE_MIN_NODES ? [2, REPLICAS] : [Math.min(REPLICAS, countLiveAtEnd(nodeCount))];
+    nodeCount >= NON_REPLICA.minNodes ? [2, REPLICAS] : [Math.min(REPLICAS, countLiveAtEnd(nodeCount))];
   return expectAll(replicaCounts, 'fail');
 }
 
-/**
- * Returns the six graded parts of READ or UPDATE, worth 40 points in total. See the table in docs/grading.md.
- */
-export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] {
+/** Returns the six graded steps of READ or UPDATE, worth 40 points in total. See docs/grading.md. */
+export function listGradedSteps(verb: 'read' | 'update'): readonly GradedStep[] {
   const operationName = verb === 'read' ? 'a read' : 'an update';
-  const onCreatedKey = { key: 'created' } as const;
+  // The course's scripts accept a quorum of replicas as well as all three.
+  const quorumOrAll = [QUORUM + 1, REPLICAS + 1];
   return [
     {
-      ...onCreatedKey,
-      ...WHOLE_GROUP,
       claim: `in the whole group ${operationName} succeeds at every replica`,
       points: 3,
+      ...needsNodes(2),
+      key: 'created',
       tick: 150,
-      endTick: 175,
-      expect: WHOLE_GROUP.success,
+      endTick: ONE_REPLICA.tick,
+      expect: (nodeCount) => expectFromAllReplicas('success', nodeCount),
+      courseLines: { result: 'success', counts: quorumOrAll },
     },
     {
-      ...onCreatedKey,
-      ...requireNodes(3),
       // TERTIARY is the assignment's name for the third replica of a key.
       claim: `with the TERTIARY failed ${operationName} succeeds at the other two replicas`,
       points: 9,
-      tick: 175,
-      endTick: 225,
+      ...needsNodes(ONE_REPLICA.minNodes),
+      key: 'created',
+      tick: ONE_REPLICA.tick,
+      endTick: TWO_REPLICAS.tick,
       expect: () => expectAll([2], 'success'),
+      courseLines: { result: 'success', counts: [3] },
     },
     {
-      ...onCreatedKey,
-      ...requireNodes(4),
       claim: `with two of three replicas failed ${operationName} fails, and says so once`,
       points: 9,
-      tick: 225,
-      endTick: 275,
-      expect: () => ({ replicas: 'success', counts: [1], coordinator: 'fail' }),
+      ...needsNodes(TWO_REPLICAS.minNodes),
+      key: 'created',
+      tick: TWO_REPLICAS.tick,
+      endTick: RESTORED_TICK,
+      expect: () => ({ replicaResult: 'success', replicaCounts: [1], coordinatorResult: 'fail' }),
+      courseLines: { result: 'fail', counts: [1] },
     },
     {
-      ...onCreatedKey,
-      ...requireNodes(5),
       claim: `once the copies are restored ${operationName} succeeds again`,
       points: 10,
-      tick: 275,
-      endTick: 285,
+      ...needsNodes(5),
+      key: 'created',
+      tick: RESTORED_TICK,
+      endTick: NON_REPLICA.tick,
       // Three nodes have failed by now.
-      expect: (nodeCount) => expectAll([Math.min(REPLICAS, nodeCount - 3)], 'success'),
+      expect: (nodeCount) => expectFromAllReplicas('success', nodeCount - 3),
+      courseLines: { result: 'success', counts: quorumOrAll },
     },
     {
-      ...onCreatedKey,
-      ...requireNodes(7),
       claim: `with a node failed that is no replica ${operationName} succeeds at every replica`,
       points: 6,
-      tick: 285,
+      ...needsNodes(NON_REPLICA.minNodes),
+      key: 'created',
+      tick: NON_REPLICA.tick,
       endTick: Number.POSITIVE_INFINITY,
       expect: () => expectAll([REPLICAS], 'success'),
+      courseLines: { result: 'success', counts: quorumOrAll },
     },
     {
       claim: `${operationName} of a key that was never created fails`,
       points: 3,
-      tick: 285,
-      endTick: Number.POSITIVE_INFINITY,
-      key: 'invalid',
       gradable: (nodeCount) => countLiveAtEnd(nodeCount) >= 2,
       needs: '2 live nodes at the end',
+      key: 'invalid',
+      tick: NON_REPLICA.tick,
+      endTick: Number.POSITIVE_INFINITY,
       expect: expectInvalid,
+      courseLines: { result: 'fail', counts: quorumOrAll },
     },
   ];
 }
 
 /** The key that the testcases use without ever creating it. */
 export const INVALID_KEY = 'invalidKey';
-/** Number of keys that CREATE creates, and DELETE deletes. */
-export const CREATED_KEYS = 100;
-export const DELETED_KEYS = 50;
+export const CREATED_KEY_COUNT = 100;
+export const DELETED_KEY_COUNT = 50;
 
 export const CREATE_CLAIM: StoreClaim = {
-  ...WHOLE_GROUP,
-  claim: `each of ${CREATED_KEYS} keys is created at every replica`,
+  ...needsNodes(2),
+  claim: `each of ${CREATED_KEY_COUNT} keys is created at every replica`,
   points: 3,
 };
 
 export const DELETE_CLAIM: StoreClaim = {
-  ...WHOLE_GROUP,
-  claim: `each of ${DELETED_KEYS} keys is deleted at every replica`,
+  ...needsNodes(2),
+  claim: `each of ${DELETED_KEY_COUNT} keys is deleted at every replica`,
   points: 3,
 };
 
 export const INVALID_DELETE_CLAIM: StoreClaim = {
-  ...WHOLE_GROUP,
+  ...needsNodes(2),
   claim: 'a delete of a key that was never created fails',
   points: 4,
 };
@@ -176,7 +176,7 @@ export const INVALID_DELETE_CLAIM: StoreClaim = {
 export function gradeClaim(
   { claim, points, gradable, needs }: StoreClaim,
   nodeCount: number,
-  judge: () => Finding,
+  judge: () => ClaimResult,
 ): PointsRow {
   if (gradable(nodeCount)) return createGradedRow(claim, points, judge());
   return createUngradableRow(claim, points, `needs ${needs}, the group has ${nodeCount}`);

@@ -3,20 +3,20 @@ import type { ModelVerdict } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
 import type { QueuedElement } from './queued-elements.ts';
-import { findEarliestDequeue } from './queued-elements.ts';
+import { earliestDequeueTime } from './queued-elements.ts';
 
 /**
  * Finds a dequeue that reported an empty queue even though, at every instant between its call and return,
  * some element was definitely in the queue. Used by the FIFO and unordered queue models.
  * @param emptyDequeues in call order
  */
-export function findNeverEmpty(
+export function findWronglyEmptyDequeue(
   elements: readonly QueuedElement[],
   emptyDequeues: readonly ClientOperation[],
 ): ModelVerdict | undefined {
   // An element is definitely in the queue from the return of its enqueue to the call of its dequeue.
   const residentElements = elements
-    .filter((element) => returnPosition(element.enqueue) < findEarliestDequeue(element))
+    .filter((element) => returnPosition(element.enqueue) < earliestDequeueTime(element))
     .sort((a, b) => returnPosition(a.enqueue) - returnPosition(b.enqueue));
   const nonEmptyPeriods = findNonEmptyPeriods(residentElements);
   let periodIndex = 0;
@@ -25,12 +25,11 @@ export function findNeverEmpty(
     while ((nonEmptyPeriods[periodIndex]?.until ?? Number.POSITIVE_INFINITY) < emptyDequeue.call)
       periodIndex++;
     const period = nonEmptyPeriods[periodIndex];
-    if (
-      period === undefined ||
-      period.from > emptyDequeue.call ||
-      period.until < returnPosition(emptyDequeue)
-    )
-      continue;
+    const isCovered =
+      period !== undefined &&
+      period.from <= emptyDequeue.call &&
+      period.until >= returnPosition(emptyDequeue);
+    if (!isCovered) continue;
     const coveringElements = findCoveringElements(residentElements, emptyDequeue);
     const why = 'a dequeue found the queue empty, and there was always an element inside';
     const operations = coveringElements.flatMap(({ enqueue, dequeue }) => [enqueue, dequeue]);
@@ -47,25 +46,20 @@ interface NonEmptyPeriod {
   until: number;
 }
 
-/**
- * Merges the elements' stays in the queue into disjoint periods. The input must be sorted by enqueue return.
- */
+/** Merges the elements' stays in the queue into disjoint periods. They must be sorted by enqueue return. */
 function findNonEmptyPeriods(residentElements: readonly QueuedElement[]): readonly NonEmptyPeriod[] {
   const periods: NonEmptyPeriod[] = [];
   for (const element of residentElements) {
     const from = returnPosition(element.enqueue);
     const previousPeriod = periods.at(-1);
     if (previousPeriod === undefined || previousPeriod.until < from)
-      periods.push({ from, until: findEarliestDequeue(element) });
-    else previousPeriod.until = Math.max(previousPeriod.until, findEarliestDequeue(element));
+      periods.push({ from, until: earliestDequeueTime(element) });
+    else previousPeriod.until = Math.max(previousPeriod.until, earliestDequeueTime(element));
   }
   return periods;
 }
 
-/**
- * Greedily picks the fewest elements whose stays in the queue cover the whole operation, to report as
- * evidence.
- */
+/** Greedily picks the fewest elements whose stays in the queue cover the whole operation, as evidence. */
 function findCoveringElements(
   residentElements: readonly QueuedElement[],
   operation: ClientOperation,
@@ -74,10 +68,10 @@ function findCoveringElements(
   for (let coveredUntil = operation.call; coveredUntil < returnPosition(operation); ) {
     const presentElements = residentElements.filter(({ enqueue }) => returnPosition(enqueue) < coveredUntil);
     const lastToLeave = presentElements.reduce((a, b) =>
-      findEarliestDequeue(b) > findEarliestDequeue(a) ? b : a,
+      earliestDequeueTime(b) > earliestDequeueTime(a) ? b : a,
     );
     coveringElements.push(lastToLeave);
-    coveredUntil = findEarliestDequeue(lastToLeave);
+    coveredUntil = earliestDequeueTime(lastToLeave);
   }
   return coveringElements;
 }

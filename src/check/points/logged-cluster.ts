@@ -7,10 +7,10 @@ export interface NodeFailure {
 }
 
 /**
- * The cluster as a `dbg.log` describes it: which nodes exist and which of them failed. Used by the strict
- * `Grader`.
+ * The cluster as a `dbg.log` (the log that all nodes of a classic testcase share) describes it: which nodes
+ * exist and which of them failed. Each node announces itself with an `APP` record. Used by `Grader`.
  */
-export class Group {
+export class LoggedCluster {
   readonly #nodes = new Set<number>();
   readonly #failures = new Map<number, NodeFailure>();
 
@@ -19,7 +19,6 @@ export class Group {
     if (record.kind === 'failed' && !this.#failures.has(record.node)) this.#failures.set(record.node, record);
   }
 
-  /** The number of nodes that announced themselves with an `APP` record. */
   get size(): number {
     return this.#nodes.size;
   }

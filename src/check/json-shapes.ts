@@ -1,0 +1,18 @@
+/** Type guards for the values in a history. */
+import type { Json } from '../lib/json.ts';
+
+export type JsonObject = { readonly [name: string]: Json };
+
+export function isObject(value: Json | undefined): value is JsonObject {
+  return value !== null && typeof value === 'object' && !Array.isArray(value);
+}
+
+/** Returns true for a two-element array, such as the `[from, to]` of a compare-and-set. */
+export function isPair(value: Json | undefined): value is readonly [Json, Json] {
+  return Array.isArray(value) && value.length === 2;
+}
+
+/** Returns false for both a missing value and `null`. */
+export function isPresent(value: Json | undefined): boolean {
+  return value !== undefined && value !== null;
+}
