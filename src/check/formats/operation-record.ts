@@ -27,9 +27,9 @@ export function addOperation(table: EventTable, record: CanonicalFields, line: n
   const verb = parseVerb(request.operation ?? record.operation, line);
   // Each operation gets a process of its own, because a client's operations may overlap in these formats.
   // A record without a process name is named after its line.
-  const process = table.addProcess(isProcess(record.process) ? record.process : line);
+  const processIndex = table.addProcess(isProcess(record.process) ? record.process : line);
   const addEvent = (type: EventType, value: Json | undefined, { time, remainder }: Instant): void =>
-    table.add(type, process, verb, key, value, time, line, remainder);
+    table.add(type, processIndex, verb, key, value, time, line, remainder);
 
   const casPair = isCas(verb) ? (toCasPair(request) ?? toCasPair(record)) : undefined;
   addEvent('invoke', isReadVerb(verb) ? undefined : (casPair ?? request.value ?? record.value), start);

@@ -35,7 +35,7 @@ interface StaleRead {
 /**
  * Checks bounded staleness. A read is stale if it returns an older version than a write that was acknowledged
  * before the read was requested. Its age is the time from the first such acknowledgment to the request.
- * ClaimResult no value is not stale if the key may have been deleted or may have expired.
+ * Finding no value is not stale if the key may have been deleted or may have expired.
  *
  * Needs the versions that coordinators record with their decisions.
  */

@@ -70,9 +70,9 @@ test('the verdict on a linearizable set agrees with trying every order', (t) => 
         const { f, input = null, outcome } = operation;
         if (f === 'add') return [elements.includes(input) ? elements : [...elements, input]];
         const listed = found(operation);
-        const isSameJson =
+        const isSame =
           elements.length === listed.length && elements.every((element) => listed.includes(element));
-        return outcome === 'unknown' || isSameJson ? [elements] : [];
+        return outcome === 'unknown' || isSame ? [elements] : [];
       },
     }),
   );
