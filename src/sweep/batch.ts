@@ -81,12 +81,10 @@ export class BatchTally {
     if (verdict === 'passed') return;
     for (const fingerprint of new Set(failures)) {
       const key = `${verdict} ${fingerprint}`;
-      const group = this.#failures.get(key);
-      if (group === undefined) this.#failures.set(key, [verdict, fingerprint, [seed]]);
-      else {
-        const [, , seeds] = group;
-        seeds.push(seed);
-      }
+      const group = this.#failures.get(key) ?? [verdict, fingerprint, []];
+      const [, , seeds] = group;
+      seeds.push(seed);
+      this.#failures.set(key, group);
     }
   }
 

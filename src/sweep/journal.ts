@@ -1,4 +1,4 @@
-import { closeSync, fsyncSync, ftruncateSync, openSync, readFileSync, renameSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readFileSync, renameSync, truncateSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BatchResult } from './batch.ts';
 import type { SeedRange } from './seed-range.ts';
@@ -59,14 +59,9 @@ export class Journal {
     return journal;
   }
 
-  /**
-   * Reopens a journal for appending, dropping a torn last line. Appends a new header if the seeds or queue
-   * changed.
-   */
+  /** Reopens a journal for appending, without a torn last line. Adds a header if the seeds or queue changed. */
   static resume(folder: string, stored: StoredJournal, header: JournalHeader): Journal {
-    const fd = openSync(journalPath(folder), 'r+');
-    ftruncateSync(fd, stored.validBytes);
-    closeSync(fd);
+    truncateSync(journalPath(folder), stored.validBytes);
     const journal = new Journal(openSync(journalPath(folder), 'a'));
     const { seeds, queue } = stored.header;
     if (header.seeds.from !== seeds.from || header.seeds.to !== seeds.to || header.queue !== queue)
@@ -104,7 +99,7 @@ export function readJournal(folder: string): StoredJournal | undefined {
   const header = entries.findLast((line): line is JournalHeader => 'journal' in line);
   if (header === undefined) {
     if (entries.length === 0) return undefined;
-    throw new JournalError(`${journalPath(folder)}:1: the head is missing`);
+    throw new JournalError(`${journalPath(folder)}:1: the header line is missing`);
   }
   return { header, results: entries.filter((line): line is BatchResult => !('journal' in line)), validBytes };
 }

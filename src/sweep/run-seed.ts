@@ -1,3 +1,7 @@
+/**
+ * Runs one seed of a sweep and reduces it to an outcome. Each failure becomes a fingerprint, a text that is
+ * equal for runs that fail in the same way. A check is vacuous if the run gave it nothing to judge.
+ */
 import type { PointsRow } from '../check/points/points-table.ts';
 import { isMissed } from '../check/points/points-table.ts';
 import { runAndJudge } from '../explore/explain/recording.ts';
@@ -11,10 +15,7 @@ import { Recorder } from '../trace/recorder.ts';
 import type { SeedOutcome } from './batch.ts';
 import { crashedOutcome, NO_DIGEST } from './batch.ts';
 
-/**
- * A testcase as a sweep needs it. A classic one is graded by points; a scenario is judged by its
- * expectations.
- */
+/** A classic testcase is graded by points; a scenario is judged by its expectations. */
 export interface SweptTestcase {
   readonly kind: 'classic' | 'scenario';
   readonly build: (seed: number) => Scenario;
@@ -38,38 +39,42 @@ export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutco
 /** Runs a classic testcase, which passes unless its log misses points. */
 function runClassic(scenario: Scenario): SeedOutcome {
   const { grading } = scenario;
-  if (grading === undefined) throw new Error('a classic testcase without a subject');
+  if (grading === undefined) throw new Error('a classic testcase must have a grading');
   const grader = new RunGrader(grading);
   const recorder = new Recorder({ onRareEvent: (event) => grader.add(event) });
   simulate(scenario, recorder);
-  const { rows, gradable: gradablePoints } = grader.end();
+  const { rows, gradable } = grader.end();
   const missedRows = rows.filter(isMissed);
   return {
     verdict: missedRows.length === 0 ? 'passed' : 'broken',
-    failures: missedRows.map(fingerprintPoints),
+    failures: missedRows.map(identifyPointsRow),
     // If no points at all could be graded, every criterion was vacuous.
-    vacuous: gradablePoints === 0 ? rows.map(fingerprintPoints) : [],
+    vacuous: gradable === 0 ? rows.map(identifyPointsRow) : [],
     digest: `${recorder.digest}`,
   };
 }
 
-function fingerprintPoints({ claim }: PointsRow): string {
+function identifyPointsRow({ claim }: PointsRow): string {
   return formatFingerprint({ checker: 'points', reason: claim });
 }
 
 /** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
 function runScenario(scenario: Scenario): SeedOutcome {
   const { judged, points, digest, unreachedGoals } = runAndJudge(scenario);
-  const { rows } = judged;
+  const { rows: checks } = judged;
   const missedPoints = points?.rows.filter(isMissed) ?? [];
-  const vacuous = [...rows.filter((row) => row.vacuous).map(({ checker }) => checker), ...unreachedGoals];
-  const undecidedRows = rows.filter((row) => row.verdict === 'undecided' && !row.vacuous);
-  const unmetRows = rows.filter((row) => !row.met && row.verdict !== 'undecided');
-  const failures = [...unmetRows.map(fingerprint), ...missedPoints.map(fingerprintPoints)];
+  const vacuous = [
+    ...checks.filter((check) => check.vacuous).map(({ checker }) => checker),
+    ...unreachedGoals,
+  ];
+  const unmetChecks = checks.filter((check) => !check.met && check.verdict !== 'undecided');
+  const failures = [...unmetChecks.map(fingerprint), ...missedPoints.map(identifyPointsRow)];
   if (failures.length > 0) return { verdict: 'broken', failures, vacuous, digest };
-  if (undecidedRows.length > 0)
-    return { verdict: 'undecided', failures: undecidedRows.map(fingerprint), vacuous, digest };
-  return { verdict: 'passed', failures: [], vacuous, digest };
+  // A check that could not decide counts as a milder kind of failure.
+  const undecided = checks
+    .filter((check) => check.verdict === 'undecided' && !check.vacuous)
+    .map(fingerprint);
+  return { verdict: undecided.length > 0 ? 'undecided' : 'passed', failures: undecided, vacuous, digest };
 }
 
 /** Error messages are truncated to keep the journal small. Their beginnings are enough to tell them apart. */

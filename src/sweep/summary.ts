@@ -14,19 +14,22 @@ export interface FailureGroup {
   readonly seeds: readonly number[];
 }
 
-/** The results for one testcase. They do not depend on the number of workers or on interruptions. */
+/** The results for one testcase, named as in the JSON output. Workers and interruptions do not affect them. */
 export interface TestcaseSummary {
   readonly runs: number;
-  /** Number of runs that passed. The name is fixed by the JSON output. */
+  /** Runs that passed. */
   readonly held: number;
+  /** Runs in which a check failed. */
   readonly broken: number;
+  /** Runs in which no check failed, but one could not reach a verdict. */
   readonly undecided: number;
+  /** Runs in which the simulator itself failed. */
   readonly crashed: number;
   /** The order-independent digest of all runs; see `DigestSum`. */
   readonly digest: string;
   /** Sorted by severity, then by frequency. */
   readonly groups: readonly FailureGroup[];
-  /** Checks that had nothing to judge under some seeds, with the number of those seeds. Sorted by name. */
+  /** Checks (by their `claim`) that had nothing to judge under some seeds, and how many. Sorted by name. */
   readonly vacuous: readonly { readonly claim: string; readonly count: number }[];
   /** Checks that had nothing to judge under any seed, and so were never really tested. */
   readonly unjudged: readonly string[];
@@ -34,59 +37,42 @@ export interface TestcaseSummary {
 
 const MAX_SEEDS_PER_GROUP = 10;
 
-interface MutableFailureGroup {
-  readonly kind: FailureKind;
-  readonly failure: string;
-  count: number;
-  seeds: number[];
-}
-
 /** Accumulates the batch results of one testcase. The order in which they are added does not matter. */
 export class TestcaseTally {
-  #passed = 0;
-  #broken = 0;
-  #undecided = 0;
-  #crashed = 0;
+  readonly #counts = { held: 0, broken: 0, undecided: 0, crashed: 0 };
   readonly #digestSum = new DigestSum();
-  readonly #groups = new Map<string, MutableFailureGroup>();
+  readonly #groups = new Map<string, FailureGroup>();
   readonly #vacuousCounts = new Map<string, number>();
 
   add(result: BatchResult): void {
-    this.#passed += result.held;
-    this.#broken += result.broken;
-    this.#undecided += result.undecided;
-    this.#crashed += result.crashed;
+    for (const verdict of ['held', ...FAILURE_KINDS] as const) this.#counts[verdict] += result[verdict];
     this.#digestSum.merge(result.sum);
     for (const [claim, count] of result.vacuous)
       this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + count);
     for (const [kind, failure, seeds] of result.failures) {
       const key = `${kind} ${failure}`;
-      const group = this.#groups.get(key) ?? { kind, failure, count: 0, seeds: [] };
-      group.count += seeds.length;
-      group.seeds = [...group.seeds, ...seeds].sort((a, b) => a - b).slice(0, MAX_SEEDS_PER_GROUP);
-      this.#groups.set(key, group);
+      const earlier = this.#groups.get(key) ?? { count: 0, seeds: [] };
+      const firstSeeds = [...earlier.seeds, ...seeds].sort((a, b) => a - b).slice(0, MAX_SEEDS_PER_GROUP);
+      this.#groups.set(key, { kind, failure, count: earlier.count + seeds.length, seeds: firstSeeds });
     }
   }
 
-  get failed(): number {
-    return this.#broken + this.#undecided + this.#crashed;
+  get failedCount(): number {
+    return this.#counts.broken + this.#counts.undecided + this.#counts.crashed;
   }
 
-  get runs(): number {
-    return this.#passed + this.failed;
+  get runCount(): number {
+    return this.#counts.held + this.failedCount;
   }
 
   summary(): TestcaseSummary {
-    const { runs } = this;
+    const runs = this.runCount;
     const vacuous = [...this.#vacuousCounts]
       .map(([claim, count]) => ({ claim, count }))
       .sort((a, b) => compareText(a.claim, b.claim));
     return {
       runs,
-      held: this.#passed,
-      broken: this.#broken,
-      undecided: this.#undecided,
-      crashed: this.#crashed,
+      ...this.#counts,
       digest: `${this.#digestSum}`,
       groups: [...this.#groups.values()].sort(compareGroups),
       vacuous,
@@ -95,15 +81,13 @@ export class TestcaseTally {
   }
 }
 
-function compareGroups(a: MutableFailureGroup, b: MutableFailureGroup): number {
+function compareGroups(a: FailureGroup, b: FailureGroup): number {
   const severityOrder = FAILURE_KINDS.indexOf(a.kind) - FAILURE_KINDS.indexOf(b.kind);
   if (severityOrder !== 0) return severityOrder;
   return b.count - a.count || (a.failure < b.failure ? -1 : 1);
 }
 
-/**
- * Combines the digests of all testcases into one. Unlike the order of seeds, the order of testcases matters.
- */
+/** Combines the digests of all testcases into one. Unlike the order of seeds, their order matters. */
 export function combineDigests(testcases: readonly TestcaseSummary[]): string {
   // The testcase's index takes the place of a seed.
   const sum = new DigestSum();

@@ -34,7 +34,7 @@ export interface SweepProgress {
 }
 
 export interface SweepSummary {
-  /** `time` if the time limit was reached, `stopped` if the sweep was aborted. */
+  /** Why the sweep ended: `time` if the time limit was reached, `stopped` if it was aborted. */
   readonly ended: 'finished' | 'time' | 'stopped';
   readonly seeds: SeedRange;
   /** Total number of runs in the sweep. */
@@ -64,7 +64,7 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
     storedResults.map((results) => findGaps(seeds, results)),
     workers,
   );
-  let ended: SweepSummary['ended'] = 'finished';
+  let endReason: SweepSummary['ended'] = 'finished';
   if (backlog.remainingRuns > 0 && !stop.aborted) {
     const execution = options.executor(backlog, (result, durationMs) => {
       backlog.recordDuration(result.testcase, countSeeds(result), durationMs);
@@ -72,10 +72,11 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
       addToTally(result);
       reportProgress();
     });
-    ended = await waitForEnd(execution, options);
+    endReason = await waitForEnd(execution, options);
   }
   const { done } = sumProgress(tallies, planned);
-  return { ended, seeds, planned, left: planned - done, testcases: tallies.map((tally) => tally.summary()) };
+  const testcases = tallies.map((tally) => tally.summary());
+  return { ended: endReason, seeds, planned, left: planned - done, testcases };
 }
 
 /** Waits for an execution, stopping it at the time limit or on abort, and returns why it ended. */
@@ -106,7 +107,7 @@ function selectResults(journal: StoredJournal | undefined, testcaseIndex: number
 }
 
 function sumProgress(tallies: readonly TestcaseTally[], planned: number): SweepProgress {
-  const sum = (getCount: (tally: TestcaseTally) => number): number =>
-    tallies.reduce((total, tally) => total + getCount(tally), 0);
-  return { done: sum(({ runs }) => runs), planned, failed: sum(({ failed }) => failed) };
+  const done = tallies.reduce((sum, { runCount }) => sum + runCount, 0);
+  const failed = tallies.reduce((sum, { failedCount }) => sum + failedCount, 0);
+  return { done, planned, failed };
 }

@@ -15,7 +15,7 @@ export type WorkerRequest =
   | { readonly kind: 'prepare'; readonly testcases: readonly TestcaseText[] }
   | ({ readonly kind: 'run' } & Batch);
 
-/** A batch may be reported in several `ran` messages, in seed order. `millis` is how long their runs took. */
+/** A batch may be reported in several `ran` messages, in seed order, each with how long its runs took. */
 export type WorkerReport =
   | { readonly kind: 'ready' }
   | { readonly kind: 'ran'; readonly result: BatchResult; readonly millis: number };
@@ -52,20 +52,20 @@ export function serveRequests(
 }
 
 /**
- * Runs a batch seed by seed, reporting periodically. Yields to the event loop after each report, so that the
- * process can notice a disconnect.
+ * Runs a batch seed by seed, from `from` through `to`, reporting periodically. Yields to the event loop after
+ * each report, so that the process can notice a disconnect.
  */
 export async function runBatch(
-  { testcase, from, to }: Batch,
+  { testcase: testcaseIndex, from, to }: Batch,
   runSeed: RunSeed,
   channel: Pick<WorkerChannel, 'send'>,
 ): Promise<void> {
   /** Runs seeds until a report is due, sends it, and returns the next seed to run. */
   const runUntilReport = (firstSeed: number): number => {
-    const tally = new BatchTally(testcase, firstSeed);
+    const tally = new BatchTally(testcaseIndex, firstSeed);
     const startedAt = performance.now();
     for (let seed = firstSeed; ; seed += 1) {
-      tally.add(runSeed(testcase, seed));
+      tally.add(runSeed(testcaseIndex, seed));
       const durationMs = performance.now() - startedAt;
       if (seed < to && durationMs < REPORT_INTERVAL_MS) continue;
       channel.send({ kind: 'ran', result: tally.result(), millis: durationMs });

@@ -118,11 +118,11 @@ test.serial(
     const executor = queueExecutor(broker, [SCRIPT]);
     const swept = sweepScripted([SCRIPT], { to: 9, executor, stop: stopper.signal });
     const wrong = [
-      [{ version: '2' }, /sweep-a of another build: it is of version 1, this is 2$/],
-      [{ program: 'q' }, /it is of build p, this is q$/],
+      [{ version: '2' }, /sweep-a of another build: the sweep uses version 1, but this machine has 2$/],
+      [{ program: 'q' }, /the sweep uses build p, but this machine has q$/],
       [
         { digest: 'e', node: 'm' },
-        /the same run comes to digest d under its Node n, and to e under Node m here$/,
+        /a probe run has digest d under the sweep's Node\.js n, but e under Node\.js m here$/,
       ],
     ] as const;
     for (const [difference, message] of wrong) {

@@ -5,7 +5,7 @@ import type { Batch } from '../batch.ts';
 import { CrashIsolation } from '../crash-isolation.ts';
 import type { Broker } from './broker.ts';
 import type { PartialResult } from './job.ts';
-import { isWholeBatch, parseProcessCount } from './job.ts';
+import { countJobs, isWholeBatch, parseProcessCount } from './job.ts';
 import type { QueuedSweep } from './sweep-registry.ts';
 import { SweepRegistry } from './sweep-registry.ts';
 
@@ -18,11 +18,12 @@ const MAX_JOBS_PER_READ = 200;
 const BATCHES_PER_PROCESS = 2;
 
 /**
- * The coordinator of a distributed sweep: feeds batches of seeds from the backlog into a Redis queue, a few
- * at a time, and collects the results. A result is reported before its job is removed, and jobs that Redis
- * loses are requeued.
+ * The coordinator of a distributed sweep, which starts working when it is constructed: feeds batches of seeds
+ * from the backlog into a Redis queue, a few at a time, and collects the results. A result is reported before
+ * its job is removed. Jobs that Redis loses are requeued, and failed ones are rerun seed by seed.
  */
 export class QueueDispatcher implements Execution {
+  /** Resolves after cleanup, once all runs are done or `stop` was called. */
   readonly ended: Promise<void>;
   readonly #backlog: Backlog;
   readonly #onResult: OnBatchResult;
@@ -72,6 +73,7 @@ export class QueueDispatcher implements Execution {
 
   async #fillQueue(): Promise<void> {
     const newAssignments = new Map<string, Assignment>();
+    // Queue enough for one more process, so that a machine that joins finds work at once.
     const maxQueued = BATCHES_PER_PROCESS * (this.#backlog.workerCount + 1);
     while (this.#inFlight.size + newAssignments.size < maxQueued) {
       const assignment = this.#backlog.take();
@@ -85,13 +87,12 @@ export class QueueDispatcher implements Execution {
   /** Adds jobs to the queue. Idempotent, because BullMQ ignores job IDs that it already has. */
   async #enqueue(assignments: ReadonlyMap<string, Assignment>): Promise<void> {
     if (assignments.size === 0) return;
-    await this.#queue.addBulk(
-      [...assignments].map(([jobId, { batch }]) => ({
-        name: 'batch',
-        data: batch,
-        opts: { jobId },
-      })),
-    );
+    const jobs = [...assignments].map(([jobId, { batch }]) => ({
+      name: 'batch',
+      data: batch,
+      opts: { jobId },
+    }));
+    await this.#queue.addBulk(jobs);
   }
 
   /** Reports and removes finished jobs. Returns whether there were any. */
@@ -135,8 +136,7 @@ export class QueueDispatcher implements Execution {
     const processCount = workers.reduce((sum, { rawname = '' }) => sum + parseProcessCount(rawname), 0);
     this.#backlog.workerCount = Math.max(1, processCount);
     this.#onWorkerCount(processCount);
-    const jobCount = await this.#queue.getJobCountByTypes('waiting', 'active', 'completed', 'failed');
-    if (jobCount < this.#inFlight.size) await this.#enqueue(this.#inFlight);
+    if ((await countJobs(this.#queue)) < this.#inFlight.size) await this.#enqueue(this.#inFlight);
   }
 
   async #cleanUp(): Promise<void> {

@@ -4,7 +4,7 @@ import { countSeeds } from '../seed-range.ts';
 import type { PartialResult } from './job.ts';
 
 /** A batch received from the queue that is not finished yet. */
-interface PendingBatch {
+interface UnfinishedBatch {
   readonly batch: Batch;
   readonly results: PartialResult[];
   /** Number of seeds without a result. */
@@ -14,17 +14,18 @@ interface PendingBatch {
 }
 
 /**
- * Adapts the Redis queue, which pushes jobs, to this machine's worker pool, which pulls batches of seeds. It
- * also gathers the partial results of each batch. Pending batches never overlap, so every result belongs to
- * exactly one.
+ * Adapts the Redis queue, which pushes jobs by `runBatch`, to this machine's worker pool, which pulls them by
+ * `take` and reports back by `recordResult` or `requeue`. Unfinished batches never overlap, so every partial
+ * result belongs to exactly one.
  */
 export class QueueInbox implements BatchSource {
+  /** Redis can deliver another batch at any time, so the pool must not stop when it is idle. */
   readonly mayRefill = true;
   readonly #onBatch: () => void;
-  readonly #waiting: Batch[] = [];
-  /** Seeds requeued after a worker crash, to be handed out one at a time. */
+  readonly #unassigned: Batch[] = [];
+  /** Seeds requeued after a worker crash. They run one at a time, to find the seed that caused it. */
   readonly #suspects: Batch[] = [];
-  readonly #pending = new Set<PendingBatch>();
+  readonly #unfinished = new Set<UnfinishedBatch>();
 
   /** @param onBatch called when a new batch is available to `take` */
   constructor(onBatch: () => void) {
@@ -39,24 +40,24 @@ export class QueueInbox implements BatchSource {
       await overlapping.done;
       overlapping = this.#findOverlapping(batch);
     }
-    let resolve: PendingBatch['resolve'] = () => {};
+    let resolve: UnfinishedBatch['resolve'] = () => {};
     const done = new Promise<readonly PartialResult[]>((resolveDone) => {
       resolve = resolveDone;
     });
-    this.#pending.add({ batch, results: [], remainingSeeds: countSeeds(batch), done, resolve });
-    this.#waiting.push(batch);
+    this.#unfinished.add({ batch, results: [], remainingSeeds: countSeeds(batch), done, resolve });
+    this.#unassigned.push(batch);
     this.#onBatch();
     return done;
   }
 
   get isIdle(): boolean {
-    return this.#pending.size === 0;
+    return this.#unfinished.size === 0;
   }
 
   take(): Assignment | undefined {
     const suspect = this.#suspects.shift();
     if (suspect === undefined) {
-      const batch = this.#waiting.shift();
+      const batch = this.#unassigned.shift();
       return batch === undefined ? undefined : { batch, isolated: false };
     }
     const { testcase, from, to } = suspect;
@@ -65,25 +66,24 @@ export class QueueInbox implements BatchSource {
   }
 
   requeue(batch: Batch): void {
+    // The range is empty if the crashed worker had reported all of its seeds.
     if (batch.from <= batch.to) this.#suspects.push(batch);
   }
 
   recordResult(result: BatchResult, durationMs: number): void {
-    const pending = this.#findOverlapping(result);
-    if (pending === undefined) return;
-    pending.results.push([result, durationMs]);
-    pending.remainingSeeds -= countSeeds(result);
-    if (pending.remainingSeeds > 0) return;
-    this.#pending.delete(pending);
-    pending.resolve(pending.results);
+    const unfinished = this.#findOverlapping(result);
+    if (unfinished === undefined) return;
+    unfinished.results.push([result, durationMs]);
+    unfinished.remainingSeeds -= countSeeds(result);
+    if (unfinished.remainingSeeds > 0) return;
+    this.#unfinished.delete(unfinished);
+    unfinished.resolve(unfinished.results);
   }
 
-  /** Finds a pending batch that shares seeds with the given one. */
-  #findOverlapping({ testcase, from, to }: Batch): PendingBatch | undefined {
-    for (const pending of this.#pending) {
-      const { batch } = pending;
-      if (batch.testcase === testcase && batch.from <= to && from <= batch.to) return pending;
-    }
-    return undefined;
+  /** Finds an unfinished batch that shares seeds with the given one. */
+  #findOverlapping({ testcase, from, to }: Batch): UnfinishedBatch | undefined {
+    return [...this.#unfinished].find(
+      ({ batch }) => batch.testcase === testcase && batch.from <= to && from <= batch.to,
+    );
   }
 }

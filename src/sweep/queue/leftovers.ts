@@ -1,14 +1,10 @@
-/**
- * Recovers and deletes what an interrupted or finished sweep left in Redis. A sweep's ID is also its queue
- * name.
- */
+/** Recovers and deletes what a sweep left in Redis. A sweep's ID is also the name of its queue. */
 import type { Batch, BatchResult } from '../batch.ts';
 import type { Broker } from './broker.ts';
 import type { PartialResult } from './job.ts';
-import { isWholeBatch } from './job.ts';
+import { countJobs, isWholeBatch } from './job.ts';
 import { SweepRegistry } from './sweep-registry.ts';
 
-const JOB_STATES = ['waiting', 'active', 'completed', 'failed'] as const;
 /** Bookkeeping keys that BullMQ creates for a queue, apart from its jobs. */
 const BULLMQ_KEYS = ['meta', 'stalled-check', 'events'];
 
@@ -19,7 +15,7 @@ export async function fetchStoredResults(broker: Broker, sweepId: string): Promi
   await queue.close();
   return completedJobs
     .filter(({ returnvalue, data }) => isWholeBatch(returnvalue, data))
-    .flatMap(({ returnvalue }) => returnvalue.map(([result]) => result));
+    .flatMap(({ returnvalue }) => returnvalue.map(([result, _durationMs]) => result));
 }
 
 /** Deletes a sweep's queue, including any results, and its registry entry. */
@@ -31,13 +27,12 @@ export async function deleteSweep(broker: Broker, sweepId: string): Promise<void
 }
 
 /**
- * Deletes the keys that a worker recreated after the sweep removed its queue. No-op if the sweep is still
- * registered, or if the queue still has jobs.
+ * Called by a worker as it leaves a sweep: deletes the keys that it recreated after the sweep removed its
+ * queue. No-op if the sweep is still registered, or if the queue still has jobs.
  */
 export async function deleteWorkerKeys(broker: Broker, sweepId: string): Promise<void> {
   if (await new SweepRegistry(broker).has(sweepId)) return;
   const queue = broker.openQueue(sweepId);
-  const jobCount = await queue.getJobCountByTypes(...JOB_STATES);
-  if (jobCount === 0) await broker.redis.del(BULLMQ_KEYS.map((name) => queue.toKey(name)));
+  if ((await countJobs(queue)) === 0) await broker.redis.del(BULLMQ_KEYS.map((name) => queue.toKey(name)));
   await queue.close();
 }

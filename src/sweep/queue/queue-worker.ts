@@ -1,7 +1,4 @@
-/**
- * The worker side of a distributed sweep: takes batches of seeds from Redis, and runs them in a local process
- * pool.
- */
+/** The worker side of a distributed sweep: takes batches of seeds from Redis and runs them in a local pool. */
 import type { ChildProcess } from 'node:child_process';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -80,9 +77,7 @@ async function findSweep(
   return undefined;
 }
 
-/**
- * Serves one sweep until it closes, until this machine is idle and another sweep has work, or until stopped.
- */
+/** Serves a sweep until it closes, the worker is stopped, or this machine is idle and another has work. */
 async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWorkerOptions): Promise<void> {
   const { processes, spawn, leaseMs, stop } = options;
   const inbox = new QueueInbox(() => pool.assignIdleWorkers());

@@ -2,7 +2,7 @@ import { compareText } from '../../lib/order.ts';
 import type { TestcaseText } from '../worker.ts';
 import type { Broker } from './broker.ts';
 
-/** A distributed sweep, as advertised to workers. */
+/** A distributed sweep, as advertised to workers. Stored as JSON, so other versions rely on these names. */
 export interface QueuedSweep {
   /** Unique ID, which is also the name of its queue. */
   readonly id: string;
@@ -47,29 +47,26 @@ export class SweepRegistry {
   }
 }
 
-/**
- * Everything that could make a run's result differ between machines. Workers only join sweeps with a matching
- * build.
- */
+/** Everything that could make a run's result differ between machines. Workers join only matching sweeps. */
 export interface Build {
   readonly version: string;
   /** A hash of the program's bundle. */
   readonly program: string;
   /** The digest of a fixed probe run, which should be the same everywhere. */
   readonly digest: string;
-  /** The Node version. Only used in messages: it may differ as long as the digests match. */
+  /** The version of Node.js. Only used in messages: it may differ as long as the digests match. */
   readonly node: string;
 }
 
 /** Returns why two builds are incompatible, or `undefined` if their results can be combined. */
 export function describeMismatch(sweepBuild: Build, localBuild: Build): string | undefined {
   if (sweepBuild.version !== localBuild.version)
-    return `it is of version ${sweepBuild.version}, this is ${localBuild.version}`;
+    return `the sweep uses version ${sweepBuild.version}, but this machine has ${localBuild.version}`;
   if (sweepBuild.program !== localBuild.program)
-    return `it is of build ${sweepBuild.program}, this is ${localBuild.program}`;
+    return `the sweep uses build ${sweepBuild.program}, but this machine has ${localBuild.program}`;
   if (sweepBuild.digest === localBuild.digest) return undefined;
   return (
-    `the same run comes to digest ${sweepBuild.digest} under its Node ${sweepBuild.node}, ` +
-    `and to ${localBuild.digest} under Node ${localBuild.node} here`
+    `a probe run has digest ${sweepBuild.digest} under the sweep's Node.js ${sweepBuild.node}, ` +
+    `but ${localBuild.digest} under Node.js ${localBuild.node} here`
   );
 }
