@@ -6,10 +6,13 @@ import type { HostSelector } from './host-selector.ts';
 
 /**
  * One scheduled step of a scenario: a fault, the end of a fault, or a request from a client or operator. It
- * runs at tick `at`, after that tick's queued events. `number` keys the act's random choices, so removing one
- * act (as shrinking does) leaves the choices of the others unchanged.
+ * runs at tick `at`, after that tick's queued events. `number` is the act's ID. It also seeds the act's
+ * random choices, so removing one act (as shrinking does) leaves the choices of the others unchanged.
  */
 export type Act = { readonly at: number; readonly number: number } & Action;
+
+/** An act that has not been assigned its number yet. */
+export type UnnumberedAct = { readonly at: number } & Action;
 
 /** What an act does, without its tick and number. */
 export type Action =
@@ -17,7 +20,7 @@ export type Action =
   /** Activates a network fault. `fault` is the ID by which `remove-fault` ends it. */
   | { readonly kind: 'install-fault'; readonly fault: number; readonly linkFault: LinkFault }
   | { readonly kind: 'remove-fault'; readonly fault: number }
-  /** Partitions the hosts from all others until `fault` is removed. With `oneWay`, they still receive packets. */
+  /** Cuts the hosts off from all others until `remove-fault` names the ID. With `oneWay`, they still receive. */
   | {
       readonly kind: 'isolate';
       readonly fault: number;
@@ -34,11 +37,11 @@ export type Action =
       /** The index of this client request within the scenario, from 0. */
       readonly request: number;
       readonly operation: Operation;
-      /** For a write, the value written. For a read, the value that it should return. */
+      /** What a read should return, if that is checked. For a write, the value written. */
       readonly expected: string | null;
       /** The read should find no value. Without this flag, a null `expected` means that the result is not checked. */
       readonly absent?: true;
-      /** The host that receives the request. Defaults to a random live host. */
+      /** The number of the host that receives the request. Defaults to a random live host. */
       readonly by?: number;
     }
   /** A client calls a program that speaks the Maelstrom protocol. */
@@ -48,7 +51,7 @@ export type Action =
 export interface ProgramCall {
   /** The client's number. A client has one call in flight at most; a call made while it waits is skipped. */
   readonly client: number;
-  /** The host that receives the call. */
+  /** The number of the host that receives the call. */
   readonly by: number;
   /** The message body as JSON, without its message ID. */
   readonly body: string;

@@ -1,27 +1,25 @@
-import { expandActs, findLastActTick } from './expand/acts.ts';
+import { expandActs } from './expand/acts.ts';
 import type { ExpansionContext } from './expand/expansion.ts';
 import { planSchedule } from './expand/schedule.ts';
 import { planWorkload } from './expand/workload.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import { planServices } from './file/service-fields.ts';
-import type { ServiceName } from './maelstrom/services.ts';
-import { SERVICES as MAELSTROM_SERVICES } from './maelstrom/services.ts';
+import { MAELSTROM_SERVICES } from './maelstrom/services.ts';
 import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
 import { SERVICES } from './services.ts';
-import { drawSwarm } from './swarm.ts';
+import { randomizeSwarm } from './swarm.ts';
 
 /** The value in `cluster.zones` for a host that has no zone. */
 const NO_ZONE = 'none';
 
 /**
- * Builds a runnable scenario from a parsed file and a seed: draws the random parts, fills in defaults, and
- * expands the file's faults into acts (single scheduled steps).
+ * Builds a runnable scenario from a parsed file and a seed: generates the random parts of a `swarm` file,
+ * fills in defaults, and expands the file's faults into acts (single scheduled steps).
  */
 export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario {
-  const file = drawSwarm(parsedFile, seed);
+  const file = randomizeSwarm(parsedFile, seed);
   const context: ExpansionContext = { seed, hostCount: file.cluster.nodes };
-  const schedule = planSchedule(file, findLastActTick(file, context));
-  const { heal, endTick } = schedule;
+  const { heal, endTick } = planSchedule(file, context);
   return {
     title: file.title,
     why: file.why,
@@ -34,7 +32,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
     ...planProtocol(file),
     network: { latency: file.network.latency },
     workload: planWorkload(file),
-    acts: expandActs(file, context, schedule),
+    acts: expandActs(file, context, heal),
     heal: heal === undefined ? undefined : { at: heal.at, convergeTicks: heal.convergeTicks },
     endTick,
     expectations: file.expect,
@@ -44,6 +42,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
 
 /** Returns the `protocol` field, which is absent when the hosts run the built-in store. */
 function planProtocol({ protocol, services, onError }: ScenarioFile): Pick<Scenario, 'protocol'> {
+  // Each service names its own program, so their protocol's file is only a placeholder.
   const source = services === undefined ? protocol : SERVICES;
   if (source === undefined) return {};
   const customProtocol = typeof source === 'string' ? { file: source } : toCommandProtocol(source);
@@ -69,19 +68,15 @@ function mergeSettings({ settings, cluster }: ScenarioFile): SettingsOverrides {
 /** Lists all hosts. A Maelstrom program gets one extra host for each of Maelstrom's built-in services. */
 function planHosts(file: ScenarioFile): readonly HostPlan[] {
   if (file.services !== undefined) return planServices(file);
-  const nodes = planNodes(file);
-  if (typeof file.protocol !== 'object') return nodes;
-  return [
-    ...nodes,
-    ...MAELSTROM_SERVICES.map((service, index) => planServiceHost(nodes.length + index + 1, service)),
-  ];
+  const hosts = planNodes(file);
+  const isMaelstromProgram = typeof file.protocol === 'object';
+  if (isMaelstromProgram)
+    for (const service of MAELSTROM_SERVICES)
+      hosts.push({ number: hosts.length + 1, startTick: 0, introducer: false, service });
+  return hosts;
 }
 
-function planServiceHost(number: number, service: ServiceName): HostPlan {
-  return { number, startTick: 0, introducer: false, service };
-}
-
-function planNodes({ cluster, faults }: ScenarioFile): readonly HostPlan[] {
+function planNodes({ cluster, faults }: ScenarioFile): HostPlan[] {
   const joinTicks = new Map(
     faults.flatMap((fault) => (fault.entryKind === 'join' ? [[fault.join, fault.at] as const] : [])),
   );
@@ -109,12 +104,9 @@ function planPlacement(
   };
 }
 
-/**
- * `starts` is one tick for all hosts, a tick per host, or batches of `together` hosts that start `every`
- * ticks apart.
- */
+/** `starts` is a tick for all hosts, a tick per host, or groups of `together` hosts, `every` ticks apart. */
 function getStartTick(starts: ScenarioFile['cluster']['starts'], index: number): number {
   if (typeof starts === 'number') return starts;
-  if (Array.isArray(starts)) return starts[index] ?? 0;
-  return 'together' in starts ? Math.floor(index / starts.together) * starts.every : 0;
+  if ('together' in starts) return Math.floor(index / starts.together) * starts.every;
+  return starts[index] ?? 0;
 }

@@ -1,4 +1,5 @@
 /** The checkers (functions that judge a finished run) that a scenario's `expect` section can name. */
+import type { MaelstromWorkload } from './maelstrom/call-workload.ts';
 import { WORKLOAD_NAMES } from './maelstrom/call-workload.ts';
 
 /** One entry of `expect`: the verdict that a checker must reach. */
@@ -11,38 +12,8 @@ export interface Expectation {
   readonly wanted: string;
 }
 
-/** The names of all checkers, as written in scenario files. */
-export const CHECKER_NAMES = [
-  'acknowledged-writes',
-  'no-fabricated-value',
-  'no-resurrection',
-  'unique-versions',
-  'one-outcome',
-  'quorum-arithmetic',
-  'expected-reads',
-  'exact-replicas',
-  'ring-agreement',
-  'agreed-ring',
-  'detector-completeness',
-  'detector-accuracy',
-  'minimal-movement',
-  'complete-listings',
-  'watches',
-  'bounded-stall',
-  'staleness',
-  'convergence',
-  'counters',
-  'availability',
-  'agreement',
-  'always',
-  'register',
-  ...WORKLOAD_NAMES,
-] as const;
-
-export type CheckerName = (typeof CHECKER_NAMES)[number];
-
-/** A one-line description of what each checker verifies, for help and docs. */
-export const CHECKER_MEANINGS: Readonly<Record<CheckerName, string>> = {
+/** All checkers by their names in scenario files, with what each verifies, for help and docs. */
+export const CHECKER_MEANINGS = {
   'acknowledged-writes': 'an acknowledged write is never lost',
   'no-fabricated-value': 'only values that were written are read or stored',
   'no-resurrection': 'a deleted value is not resurrected',
@@ -54,22 +25,22 @@ export const CHECKER_MEANINGS: Readonly<Record<CheckerName, string>> = {
   'ring-agreement':
     'at the end all running nodes of a cluster see the same members, and none of another cluster',
   'agreed-ring':
-    'the ring has one sequence of epochs, each decided once; at the end all running owners are in the same one, and no change is pending',
+    'with the setting agreedRing, each epoch of the ring is decided once; at the end all running owners are in the same epoch, and no change is pending',
   'detector-completeness': 'a node that stays down is removed by all running nodes',
   'detector-accuracy': 'a node that is up and reachable is not removed',
   'minimal-movement': 'when members change, only records whose replicas change are moved',
   'complete-listings':
     'a page of keys is in order, and has every key of its range that was written and not deleted',
   watches:
-    'a watcher gets only changes that last, for each key in the order of versions, and finally the newest one',
+    'a watcher sees only changes that are not lost later, in version order per key, and ends with the newest one',
   'bounded-stall': 'a node that stays up replies to every operation in time, whichever other nodes fail',
   staleness:
     'a read returns nothing older than a write that completed before the read began, or older by a limited time at most',
   convergence: 'after all faults have ended, all replicas of a key have the same version',
-  counters: 'each acknowledged increment counts once, and no other does',
+  counters: 'each acknowledged increment counts exactly once, and no failed one counts',
   availability: 'while every key has a majority of replicas without faults, enough operations complete',
-  agreement: 'no two nodes decide differently about the same matter',
-  always: 'every assertion by `always` in a service is true each time',
+  agreement: 'nodes that decide the same question, such as the leader of a term, decide it the same way',
+  always: 'every `always` assertion in a service is true each time it is reached',
   register:
     'each operation takes effect at one moment between its request and its reply, so no read returns an older value after another read, or a completed write, has shown a newer one',
   echo: 'a program replies with what it was sent',
@@ -82,7 +53,10 @@ export const CHECKER_MEANINGS: Readonly<Record<CheckerName, string>> = {
   kafka: 'each offset of a log has one message, and no reader misses any',
   'txn-list-append': 'transactions on lists have the claimed isolation level',
   'txn-rw-register': 'transactions on registers have the claimed isolation level',
-};
+} satisfies Record<string, string> & Record<MaelstromWorkload, string>;
+
+export type CheckerName = keyof typeof CHECKER_MEANINGS;
+export const CHECKER_NAMES = Object.keys(CHECKER_MEANINGS) as readonly CheckerName[];
 
 /** Checkers that also work for custom protocols. They need only client histories and the events that nodes report. */
 export const PROTOCOL_CHECKERS: readonly CheckerName[] = [

@@ -7,7 +7,9 @@ import { formatHostNames } from './services.ts';
  * service named `shop`, and Maelstrom's names (such as n0 and lin-kv) for Maelstrom programs.
  */
 export function listHostNames({ hosts, protocol }: Pick<Scenario, 'hosts' | 'protocol'>): readonly string[] {
-  if (protocol?.speaks === undefined) return formatHostNames(hosts);
+  const isMaelstromProgram = protocol?.speaks !== undefined;
+  if (!isMaelstromProgram) return formatHostNames(hosts);
+  // Here `service` is one of Maelstrom's built-in services, which have their own names.
   const nodeCount = hosts.filter(({ service }) => service === undefined).length;
   return hosts.map(({ number, service }) => service ?? getNodeName(number, nodeCount));
 }

@@ -9,10 +9,7 @@ import type { ProgramRunner } from './stepped-program.ts';
 
 /** The custom protocol that a scenario names. */
 export interface CustomProtocol {
-  /**
-   * The protocol's source file, or its command line if `speaks` is set. Paths are relative to the scenario's
-   * folder.
-   */
+  /** The source file or, if `speaks` is set, the command line. Paths are relative to the scenario's folder. */
   readonly file: string;
   /** Set for an external program in any language: the protocol that it speaks on stdin and stdout. */
   readonly speaks?: 'maelstrom';
@@ -20,10 +17,7 @@ export interface CustomProtocol {
   readonly env?: Readonly<Record<string, string>>;
   /** Launches the external program. Attached just before the run; not part of the scenario file. */
   readonly runner?: ProgramRunner;
-  /**
-   * Makes an uncaught exception crash the node, optionally restarting it after some ticks. By default it ends
-   * the run.
-   */
+  /** Makes an uncaught exception crash the node, not end the run. `restart` is the ticks until it restarts. */
   readonly onError?: 'crash' | { readonly restart: number };
   /** The loaded code of `file`. Attached just before the run; not part of the scenario file. */
   readonly program?: ProtocolProgram;
@@ -44,19 +38,17 @@ export interface ProtocolProgram {
   /** Releases a node's resources after its host has restarted or the run has ended. */
   readonly discard?: (node: NodeRuntime, isRunOver: boolean) => void;
   /**
-   * Calls `play` under a watchdog against endless loops. `play` simulates until `isLate` returns true.
-   * @param limitMs the extra time that `play` gets to return, which may be extended on a busy machine
-   * @returns false if `play` had to be aborted
+   * Runs a slice of the simulation under a watchdog against endless loops in the user's code.
+   * @param simulate must keep simulating until `isTimeUp` returns true, and then return
+   * @param limitMs how long it may take to return after that; may be extended on a busy machine
+   * @returns false if the watchdog had to abort `simulate`
    */
-  readonly runWithTimeLimit?: (play: (isLate: () => boolean) => void, limitMs: number) => boolean;
-  /**
-   * Runs `play` again to locate an endless loop. Returns a position as `locateError` does, or undefined if
-   * the loop did not recur.
-   */
-  readonly locateEndlessLoop?: (play: () => void) => string | undefined;
-  /** The labels of all `sometimes` assertions in the user's files, in source order. */
+  readonly runWithTimeLimit?: (simulate: (isTimeUp: () => boolean) => void, limitMs: number) => boolean;
+  /** Simulates again to locate an endless loop, as `locateError` does. Undefined if it did not recur. */
+  readonly locateEndlessLoop?: (simulate: () => void) => string | undefined;
+  /** The labels of the user's `sometimes` assertions (each must be true in some run), in source order. */
   readonly goals?: readonly string[];
-  /** Whether the user's files may contain `always` assertions. */
+  /** Whether the user's files may contain `always` assertions (which must be true every time). */
   readonly hasAlways?: boolean;
   /** `JSON.parse` that creates its objects in the program's own JavaScript context. */
   readonly parseJson?: (text: string) => unknown;
@@ -70,7 +62,7 @@ export interface NodeRuntime {
   readonly now: number;
   /** Whether the host's disk is full. */
   readonly isDiskFull: boolean;
-  /** Returns a random integer in [0, below). `below` must be at most 2^21. */
+  /** Returns a random integer in [0, below). Above 2^21, `below` times a 32-bit draw would not be exact. */
   random(below: number): number;
   /** Calls `callback` once after `after` ticks, and returns an ID for `stopTimer`. `name` appears in the trace. */
   startTimer(name: string, after: number, callback: () => void): number;
@@ -78,8 +70,8 @@ export interface NodeRuntime {
   /** Records a line of text in the trace. */
   note(text: string): void;
   recordPassedAssertion(assertion: string): void;
-  /** `place` is the assertion's position in the user's files. */
-  recordFailedAssertion(assertion: string, place: string): void;
+  /** `position` is where the assertion stands in the user's files. */
+  recordFailedAssertion(assertion: string, position: string): void;
   /** Requires `condition` to become true before the run ends, and throws `error` otherwise. */
   expectEventually(condition: () => unknown, error: Error): void;
 }

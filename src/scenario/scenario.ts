@@ -49,14 +49,16 @@ export interface Future {
 }
 
 /** The graders of classic testcases. */
-export type ClassicGrading =
-  | 'create'
-  | 'read'
-  | 'update'
-  | 'delete'
-  | 'single-failure'
-  | 'multi-failure'
-  | 'lossy-single-failure';
+export const CLASSIC_GRADINGS = [
+  'create',
+  'read',
+  'update',
+  'delete',
+  'single-failure',
+  'multi-failure',
+  'lossy-single-failure',
+] as const;
+export type ClassicGrading = (typeof CLASSIC_GRADINGS)[number];
 
 /** A simulated machine: when it starts, and what it runs. */
 export interface HostPlan {

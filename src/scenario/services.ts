@@ -1,7 +1,4 @@
-/**
- * The placeholder for `protocol.file` in scenarios whose hosts run services (ordinary server programs), since
- * each service names its own program.
- */
+/** Stands in for `protocol.file` if hosts run services (ordinary servers), which each name their program. */
 export const SERVICES = 'services';
 
 /** The built-in simulated servers, with their default ports. */
@@ -64,13 +61,17 @@ export interface ServiceHost {
 
 /** Matches `n3` or `node 3`, but not the escape sequence `\n3`. */
 const DEFAULT_HOST_NAME = /(?<!\\)\bn(?:ode )?(\d+)\b/g;
-/** Matches " notes: " before a note of the runtime, which starts with a verb. Other notes are program output. */
+/**
+ * Matches " notes: " before a note that `src/services` wrote about a process; keep the
+ * verbs in sync with those notes. Any other note is the program's own output.
+ */
 const RUNTIME_NOTE_PREFIX =
   / notes: (?=(?:asks|asked|breaks|exits|keeps|replies|waits) |gets (?:SIG|[A-Z-]+ \/)|is ended by SIG)/;
 
 /** Rewords a human-readable trace line for services: `n3 notes: hello` becomes `shop1 prints: hello`. */
 export function rewordForServices(line: string, hosts: readonly ServiceHost[]): string {
-  if (hosts[0]?.process === undefined) return line;
+  const runsServices = hosts[0]?.process !== undefined;
+  if (!runsServices) return line;
   const names = formatHostNames(hosts);
   return line
     .replace(DEFAULT_HOST_NAME, (defaultName, number) => names[Number(number) - 1] ?? defaultName)

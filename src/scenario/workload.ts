@@ -27,6 +27,7 @@ type WorkloadKind =
 export interface WatchPlan {
   /** The number of watchers. */
   readonly watchers: number;
+  /** The key, or the prefix of the keys, to watch. */
   readonly selection: Selection;
   /** How many unprocessed events a watcher can buffer. */
   readonly room: number;
@@ -34,7 +35,10 @@ export interface WatchPlan {
   readonly thinkTicks: number;
 }
 
-/** Describes the simulated clients of a scenario: how many there are, what they request, and how fast. */
+/**
+ * Describes the simulated clients of a scenario: how many there are, what they request, and how fast. Most
+ * names are those of the file's `workload` section.
+ */
 export interface WorkloadPlan {
   readonly kind: WorkloadKind;
   /** The number of clients. */

@@ -1,12 +1,13 @@
 import { must } from '../lib/assert.ts';
+import type { NodeId } from '../lib/numbers.ts';
 import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/custom-protocol.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
 import { nextNodeId } from './node-ids.ts';
 
-/** The `diskLabel` of a blank disk. Any other disk is labeled with the ID of the node whose log it holds. */
-const BLANK_DISK = 0;
+/** The `diskOwnerId` of a blank disk, which no node has. */
+const BLANK_DISK = 0 as NodeId;
 
 /**
  * Prepares the disk of a booting host and reads it. Called by `World.start`.
@@ -16,7 +17,7 @@ const BLANK_DISK = 0;
  * new node ID.
  * @param salvageEntry returns the part of a corrupt snapshot entry that can still be read
  */
-export function readDisk(
+export function prepareAndRecoverDisk(
   host: Host,
   diskAtRestart: DiskAtRestart,
   hosts: readonly Host[],
@@ -29,7 +30,7 @@ export function readDisk(
     case 'kept':
       break;
     case 'lost':
-      host.diskLabel = BLANK_DISK;
+      host.diskOwnerId = BLANK_DISK;
       break;
     case 'swapped':
       swapDisks(host, getHost(diskAtRestart.with));
@@ -38,14 +39,14 @@ export function readDisk(
       mountCopyOf(host, getHost(diskAtRestart.of), now - diskAtRestart.ticks);
       break;
     case 'older':
-      host.disk.restoreCopy(diskAtRestart.ticks);
+      host.disk.restoreBackup(diskAtRestart.ticks);
       break;
   }
-  if (host.diskLabel !== host.nodeId) {
+  if (host.diskOwnerId !== host.nodeId) {
     host.disk.wipe();
     host.nodeId = nextNodeId(host.nodeId, hosts.length);
-    host.diskLabel = host.nodeId;
-    host.incarnation = 0;
+    host.diskOwnerId = host.nodeId;
+    host.incarnation = 0; // The new node has not booted yet.
   }
   return host.disk.recover(salvageEntry);
 }
@@ -55,7 +56,8 @@ export function readDisk(
  * itself running from a copy.
  */
 function mountCopyOf(host: Host, sourceHost: Host, tick: number): void {
-  if (sourceHost === host || sourceHost.state === 'waiting' || sourceHost.copyOf !== undefined) return;
+  const hasStarted = sourceHost.state !== 'waiting';
+  if (sourceHost === host || !hasStarted || sourceHost.copyOf !== undefined) return;
   host.disk.useCopyOf(sourceHost.disk, tick);
   host.copyOf = sourceHost.nodeId;
 }
@@ -64,11 +66,9 @@ function mountCopyOf(host: Host, sourceHost: Host, tick: number): void {
 function swapDisks(host: Host, otherHost: Host): void {
   if (otherHost === host) return;
   if (otherHost.state !== 'crashed') {
-    host.diskLabel = BLANK_DISK;
+    host.diskOwnerId = BLANK_DISK;
     return;
   }
-  const label = host.diskLabel;
   host.disk.swapWith(otherHost.disk);
-  host.diskLabel = otherHost.diskLabel;
-  otherHost.diskLabel = label;
+  [host.diskOwnerId, otherHost.diskOwnerId] = [otherHost.diskOwnerId, host.diskOwnerId];
 }

@@ -4,6 +4,8 @@ import type { ClockFault } from '../scenario/faults/hosts/host-controls.ts';
 
 /** Upper bound for the numerator and denominator of a drift. Keeps products with up to 2^33 ticks exact. */
 const MAX_DRIFT_TERM = 0x10_0000;
+/** A repaired clock that is ahead takes this many world ticks for one of its own, until it is right again. */
+const SLEW_FACTOR = 2;
 
 /**
  * A host's local clock, which faults can offset, drift, step or freeze. Converts between world ticks (the
@@ -19,18 +21,19 @@ const MAX_DRIFT_TERM = 0x10_0000;
  *
  * Timers fire by this clock, so a forward step fires them early and a backward step or freeze delays them.
  * Callers store each timer's due reading (`read(now) + after`) and must call `toWorldTick` again for every
- * timer after `set`.
+ * timer after `applyFault`.
  */
 export class HostClock {
   #faultTick = 0;
   #lineStart = 0;
+  /** The speed relative to world time, as a fraction. */
   #numerator = 1;
   #denominator = 1;
   #isFrozen = false;
   /** The reading when the last fault was applied. Later readings are never lower. */
   #minReading = 0;
-  /** True after a fault has ended: the lower bound `#minReading` then rises at half speed. */
-  #isCatchingUp = false;
+  /** True after a fault has ended: the lower bound `#minReading` then rises slowly, by `SLEW_FACTOR`. */
+  #isSlewing = false;
   /** Fast path for a healthy clock: the reading minus the world tick. Undefined when the line must be evaluated. */
   #constantOffset: number | undefined = 0;
 
@@ -50,22 +53,21 @@ export class HostClock {
     if (this.#isFrozen) return undefined;
     // The reading is the higher of the line and its lower bound, so whichever reaches `due` first decides.
     const ticksOnLine = Math.ceil(((due - this.#lineStart) * this.#denominator) / this.#numerator);
-    const ticksCatchingUp = this.#isCatchingUp ? 2 * (due - this.#minReading) : Infinity;
-    return (this.#faultTick + Math.min(ticksOnLine, ticksCatchingUp)) as Tick;
+    const ticksSlewing = this.#isSlewing ? SLEW_FACTOR * (due - this.#minReading) : Infinity;
+    return (this.#faultTick + Math.min(ticksOnLine, ticksSlewing)) as Tick;
   }
 
   /**
    * Applies a fault starting at `worldTick`. `offset` is relative to world time, and `sound` restores a
-   * healthy clock. The other faults continue from the clock's current line. `step` keeps the speed, even that
-   * of a frozen clock.
+   * healthy clock. The others continue from the current line; `step` keeps the speed, even of a frozen clock.
    */
-  set(fault: ClockFault, worldTick: Tick): void {
+  applyFault(fault: ClockFault, worldTick: Tick): void {
     this.#minReading = this.read(worldTick);
     this.#lineStart = this.#lineAt(worldTick);
     this.#faultTick = worldTick;
-    this.#isCatchingUp = fault.kind === 'sound';
+    this.#isSlewing = fault.kind === 'sound';
     // A repaired clock that is not ahead shows world time at once, and can take the fast path again.
-    this.#constantOffset = this.#isCatchingUp && this.#minReading <= worldTick ? 0 : undefined;
+    this.#constantOffset = this.#isSlewing && this.#minReading <= worldTick ? 0 : undefined;
     switch (fault.kind) {
       case 'sound':
         return this.#followLine(worldTick, 1, 1);
@@ -87,21 +89,18 @@ export class HostClock {
   }
 
   #minReadingAt(worldTick: Tick): number {
-    return this.#minReading + (this.#isCatchingUp ? Math.floor((worldTick - this.#faultTick) / 2) : 0);
+    const slewedTicks = this.#isSlewing ? Math.floor((worldTick - this.#faultTick) / SLEW_FACTOR) : 0;
+    return this.#minReading + slewedTicks;
   }
 
   #lineAt(worldTick: Tick): number {
     if (this.#isFrozen) return this.#lineStart;
-    return (
-      this.#lineStart + Math.floor(((worldTick - this.#faultTick) * this.#numerator) / this.#denominator)
-    );
+    const elapsedTicks = worldTick - this.#faultTick;
+    return this.#lineStart + Math.floor((elapsedTicks * this.#numerator) / this.#denominator);
   }
 
   #followLine(start: number, numerator: number, denominator: number): void {
-    assert(
-      isDriftTerm(numerator) && isDriftTerm(denominator),
-      `not a pace of a clock: ${numerator}/${denominator}`,
-    );
+    assert(isDriftTerm(numerator) && isDriftTerm(denominator), `invalid speed ${numerator}/${denominator}`);
     this.#lineStart = start;
     this.#numerator = numerator;
     this.#denominator = denominator;

@@ -1,9 +1,9 @@
-/** An event in object form. See `EventQueue` for the fields. */
-interface QueuedEvent {
+/** An event in object form. See `EVENT_KIND` for the fields. */
+export interface QueuedEvent {
   readonly kind: number;
-  readonly host: number;
-  readonly a: number;
-  readonly b: number;
+  readonly target: number;
+  readonly arg1: number;
+  readonly arg2: number;
   readonly reference: unknown;
 }
 

@@ -4,32 +4,29 @@ import type { AnyMessage } from '../trace/custom-protocol.ts';
 /**
  * The kinds of events in `EventQueue`. Values must be below 32, since the queue packs a kind into 5 bits.
  *
- * To avoid allocation, an event is not an object but a kind, a target, two integers `a` and `b`, and an
- * optional object reference. The comments below give their meaning for each kind. The target is a host number
- * unless stated otherwise.
+ * To avoid allocation, an event is not an object but a kind, a target, two integer arguments and an optional
+ * object reference. The comments below give their meaning for each kind. The target is a host number unless
+ * stated otherwise. A boot count serves to drop events that were scheduled before the host's last boot.
  */
 export const EVENT_KIND = {
-  /**
-   * A packet arrives. target: receiver's node ID; a: sender's node ID; b: `NOT_DELAYED` or `ALREADY_DELAYED`;
-   * reference: the message.
-   */
-  arrive: 0,
-  /** A packet arrives with a bad checksum. Same fields as `arrive`. */
-  arriveCorrupt: 1,
-  /** A multicast arrives. No target; a: sender's node ID; reference: the `Multicast`. */
-  arriveAtAll: 2,
-  /** A timer fires. a: the timer; b: its generation, see `Timers`. */
-  elapse: 3,
-  /** A log entry becomes durable. a: the entry's index; b: the host's boot count at the time of the write. */
-  append: 4,
-  /** A snapshot becomes durable. a: index of the first log entry after it; b: the host's boot count. */
-  snapshotWritten: 5,
-  /** A request reaches a host. b: as for `arrive`; reference: the request callback. */
-  request: 6,
-  /** An event of a client or operator. Target, a and b are passed on to `ExternalRequests.onEventDue`. */
-  external: 7,
-  /** A crashed host restarts. b: the host's boot count at the time of scheduling. */
-  start: 8,
+  /** target: receiver's node ID; arg1: sender's; arg2: `NOT_DELAYED` or `ALREADY_DELAYED`; reference: message. */
+  packetArrived: 0,
+  /** The packet has a bad checksum. Same fields as `packetArrived`. */
+  corruptPacketArrived: 1,
+  /** No target; arg1: the sender's node ID; reference: the `Multicast`. */
+  multicastArrived: 2,
+  /** arg1: the timer; arg2: its generation, see `Timers`. */
+  timerFired: 3,
+  /** arg1: the log entry's index; arg2: the boot count. */
+  entryDurable: 4,
+  /** arg1: the index of the first log entry after the snapshot; arg2: the boot count. */
+  snapshotDurable: 5,
+  /** arg2: as for `packetArrived`; reference: the request callback. */
+  requestArrived: 6,
+  /** A timer of a client or operator. The target and both arguments go to `ExternalRequests.onClientTimer`. */
+  clientTimerFired: 7,
+  /** A crashed host is due to restart. arg2: the boot count. */
+  restartDue: 8,
 } as const;
 
 /** Fills a field of an event that its kind does not use. */

@@ -5,16 +5,21 @@ import { ReferenceTable } from './reference-table.ts';
 /** How many ticks ahead the ring of buckets reaches. Must be a power of two. */
 const HORIZON = 1024;
 const BUCKET_MASK = HORIZON - 1;
+/** Room for the write positions and a few dozen chunks. The buffer grows on demand. */
+const INITIAL_WORDS = 4 * HORIZON;
 const NO_REFERENCE = -1;
-/** Size of an event in 32-bit words: `host`, `a`, `b`, and a word that packs its reference number and kind. */
+/** Size of an event in 32-bit words: its target, two arguments, and a word for its reference and kind. */
 const EVENT_WORDS = 4;
-/**
- * Size of a chunk in words: a header with the position of the next chunk, then 15 events. Chunks are aligned,
- * so `position & -CHUNK_WORDS` is a chunk's start, and `position & (CHUNK_WORDS - 1)` is 0 just past its last
- * event.
- */
+// Offsets within an event. Events are aligned, so `position | ARG1` is `position + ARG1`.
+const ARG1 = 1;
+const ARG2 = 2;
+const KIND_AND_REFERENCE = 3;
+/** Size of a chunk in words: a header with the position of the next chunk, then 15 events. */
 const CHUNK_WORDS = 16 * EVENT_WORDS;
-/** The low bits of an event's last word hold its kind; the rest is its number in the `ReferenceTable`. */
+// Chunks are aligned too. These masks split a position into its chunk's start and the offset from there.
+const CHUNK_START_MASK = -CHUNK_WORDS;
+const CHUNK_OFFSET_MASK = CHUNK_WORDS - 1;
+/** The low bits of an event's last word hold its kind; the rest is its handle in the `ReferenceTable`. */
 const KIND_BITS = 5;
 const KIND_MASK = (1 << KIND_BITS) - 1;
 
@@ -34,15 +39,14 @@ const KIND_MASK = (1 << KIND_BITS) - 1;
 export class EventQueue {
   /** The current tick. Only `advance` changes it. */
   now = 0;
-  /** With `host`, `a` and `b`: the event that was last popped. Read-only for callers. */
+  // The event that was last popped. Read-only for callers.
   kind = 0;
   host = 0;
-  /** Two integer arguments, whose meaning depends on `kind`. */
   a = 0;
   b = 0;
-  #referenceNumber = NO_REFERENCE;
+  #referenceHandle = NO_REFERENCE;
   /** The first `HORIZON` words hold each bucket's write position (0 if it is empty). The chunks follow. */
-  #buffer = new Int32Array(4 * HORIZON);
+  #buffer = new Int32Array(INITIAL_WORDS);
   /** The first chunk of each bucket. */
   readonly #firstChunks = new Int32Array(HORIZON);
   readonly #references = new ReferenceTable();
@@ -65,36 +69,36 @@ export class EventQueue {
   }
 
   /** Adds an event for this tick or a later one. `kind` must be below 32. */
-  push(tick: number, kind: number, host: number, a: number, b: number, reference: unknown): void {
+  push(tick: number, kind: number, target: number, arg1: number, arg2: number, reference: unknown): void {
+    // Testing first spares the hot path a call, which V8 does not inline in short runs.
     if (tick < this.now) assert(false, 'an event in the past, at', tick);
     this.#size += 1;
-    if (tick - this.now < HORIZON) this.#insert(tick, kind, host, a, b, reference);
-    else this.#heap.push(tick, { kind, host, a, b, reference });
+    if (tick - this.now < HORIZON) this.#insert(tick, kind, target, arg1, arg2, reference);
+    else this.#heap.push(tick, { kind, target, arg1, arg2, reference });
   }
 
-  /** Loads the current tick's next event into `kind`, `host`, `a` and `b`. Returns false if none is left. */
+  /** Loads the current tick's next event into this object's fields. Returns false if none is left. */
   pop(): boolean {
     const buffer = this.#buffer;
-    let slot = this.#readPosition;
+    let position = this.#readPosition;
     // The bucket is drained when reading has reached its write position.
-    if (slot === buffer[this.now & BUCKET_MASK]) return false;
+    if (position === buffer[this.now & BUCKET_MASK]) return false;
     // At a chunk boundary, which includes position 0 before the first `pop`.
-    if ((slot & (CHUNK_WORDS - 1)) === 0) slot = this.#enterNextChunk(slot) | 0;
-    this.#readPosition = slot + EVENT_WORDS;
+    if ((position & CHUNK_OFFSET_MASK) === 0) position = this.#enterNextChunk(position) | 0;
+    this.#readPosition = position + EVENT_WORDS;
     this.#size -= 1;
-    // Events begin at multiples of `EVENT_WORDS`, so `slot | 3` is `slot + 3`.
-    const kindAndReference = buffer[slot | 3] as number;
-    this.host = buffer[slot] as number;
-    this.a = buffer[slot | 1] as number;
-    this.b = buffer[slot | 2] as number;
+    const kindAndReference = buffer[position | KIND_AND_REFERENCE] as number;
+    this.host = buffer[position] as number;
+    this.a = buffer[position | ARG1] as number;
+    this.b = buffer[position | ARG2] as number;
     this.kind = kindAndReference & KIND_MASK;
-    this.#referenceNumber = kindAndReference >> KIND_BITS;
+    this.#referenceHandle = kindAndReference >> KIND_BITS;
     return true;
   }
 
   /** Returns the object reference of the event that was last popped. */
   reference(): unknown {
-    return this.#referenceNumber === NO_REFERENCE ? undefined : this.#references.get(this.#referenceNumber);
+    return this.#referenceHandle === NO_REFERENCE ? undefined : this.#references.get(this.#referenceHandle);
   }
 
   /** Moves to the next tick. All events of the current tick must have been popped. */
@@ -102,47 +106,46 @@ export class EventQueue {
     const bucket = this.now & BUCKET_MASK;
     assert(this.#readPosition === this.#buffer[bucket], 'events are still due at', this.now);
     // `pop` frees a chunk only when it enters the next, so the last one is still allocated.
-    if (this.#readPosition > 0) this.#freeChunk((this.#readPosition - 1) & -CHUNK_WORDS);
+    if (this.#readPosition > 0) this.#freeChunk((this.#readPosition - 1) & CHUNK_START_MASK);
     this.#buffer[bucket] = 0;
     this.#readPosition = 0;
     this.now += 1;
     // The bucket that was just emptied now stands for the last tick within the horizon.
     const lastBucketTick = this.now + HORIZON - 1;
-    for (
-      let event = this.#heap.popDue(lastBucketTick);
-      event !== undefined;
-      event = this.#heap.popDue(lastBucketTick)
-    )
-      this.#insert(lastBucketTick, event.kind, event.host, event.a, event.b, event.reference);
+    for (;;) {
+      const event = this.#heap.popDue(lastBucketTick);
+      if (event === undefined) return;
+      this.#insert(lastBucketTick, event.kind, event.target, event.arg1, event.arg2, event.reference);
+    }
   }
 
   // The `| 0` coercions keep V8 from passing these values as doubles (measured with the `kernel` benchmark).
-  #insert(tick: number, kind: number, host: number, a: number, b: number, reference: unknown): void {
-    const referenceNumber =
-      reference === undefined ? NO_REFERENCE : this.#references.hold(reference, this.now, tick);
+  #insert(tick: number, kind: number, target: number, arg1: number, arg2: number, reference: unknown): void {
+    const referenceHandle =
+      reference === undefined ? NO_REFERENCE : this.#references.store(reference, this.now, tick);
     const bucket = tick & BUCKET_MASK;
-    let slot = this.#buffer[bucket] as number;
-    if ((slot & (CHUNK_WORDS - 1)) === 0) slot = this.#appendChunk(bucket, slot) | 0;
+    let position = this.#buffer[bucket] as number;
+    if ((position & CHUNK_OFFSET_MASK) === 0) position = this.#appendChunk(bucket, position) | 0;
     const buffer = this.#buffer;
-    buffer[slot] = host | 0;
-    buffer[slot | 1] = a | 0;
-    buffer[slot | 2] = b | 0;
-    buffer[slot | 3] = (referenceNumber << KIND_BITS) | kind;
-    buffer[bucket] = slot + EVENT_WORDS;
+    buffer[position] = target | 0;
+    buffer[position | ARG1] = arg1 | 0;
+    buffer[position | ARG2] = arg2 | 0;
+    buffer[position | KIND_AND_REFERENCE] = (referenceHandle << KIND_BITS) | kind;
+    buffer[bucket] = position + EVENT_WORDS;
   }
 
-  /** Adds a chunk to a bucket that is empty or whose last chunk is full, and returns the chunk's first slot. */
+  /** Adds a chunk to a bucket that is empty or whose last chunk is full. Returns its first event's position. */
   #appendChunk(bucket: number, writePosition: number): number {
     const chunk = this.#allocateChunk();
     if (writePosition === 0) this.#firstChunks[bucket] = chunk;
-    else this.#buffer[(writePosition - 1) & -CHUNK_WORDS] = chunk;
+    else this.#buffer[(writePosition - 1) & CHUNK_START_MASK] = chunk;
     return chunk + EVENT_WORDS;
   }
 
-  /** Frees the chunk that has just been read, if any, and returns the first slot of the bucket's next chunk. */
+  /** Frees the chunk that has just been read, if any. Returns the position of the next chunk's first event. */
   #enterNextChunk(readPosition: number): number {
     if (readPosition === 0) return (this.#firstChunks[this.now & BUCKET_MASK] as number) + EVENT_WORDS;
-    const chunk = (readPosition - 1) & -CHUNK_WORDS;
+    const chunk = (readPosition - 1) & CHUNK_START_MASK;
     const nextChunk = this.#buffer[chunk] as number;
     this.#freeChunk(chunk);
     return nextChunk + EVENT_WORDS;

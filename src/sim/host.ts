@@ -2,6 +2,7 @@ import type { NodeId } from '../lib/numbers.ts';
 import type { HostPlan } from '../scenario/scenario.ts';
 import { HostClock } from './clock.ts';
 import { HostDisk } from './disk/host-disk.ts';
+import type { QueuedEvent } from './event-heap.ts';
 import type { HostedNode } from './hosted-node.ts';
 import { firstNodeId } from './node-ids.ts';
 import type { RandomStreams } from './random-streams.ts';
@@ -33,36 +34,26 @@ export interface Host<Node extends HostedNode = HostedNode> {
   readonly clock: HostClock;
   readonly disk: HostDisk;
   /** The ID of the node whose log is on the disk. */
-  diskLabel: number;
+  diskOwnerId: NodeId;
   readonly timers: Timers;
   /** Events that came due while the host was paused, in order. */
-  readonly deferredEvents: DeferredEvent[];
+  readonly deferredEvents: QueuedEvent[];
   /** Extra delay, in ticks, for the host's packets, requests and timers. 0 unless the host is slow. */
   slowByTicks: number;
   /** The number of client requests in flight at this host. */
   openRequestCount: number;
 }
 
-/** An event held back at a paused host. See `EVENT_KIND` for the fields. */
-interface DeferredEvent {
-  readonly kind: number;
-  /** A node ID for packets, otherwise a host number. */
-  readonly target: number;
-  readonly a: number;
-  readonly b: number;
-  readonly reference: unknown;
-}
-
 /**
  * Creates a host that has not booted yet.
  * @param diskLatency ticks until a log entry is durable on a healthy disk
- * @param maxCopyAge the age, in ticks, of the oldest disk backup that the scenario restores
+ * @param maxBackupAgeTicks the age of the oldest disk backup that the scenario restores
  */
 export function createHost<Node extends HostedNode>(
   random: RandomStreams,
   plan: HostPlan,
   diskLatency: number,
-  maxCopyAge: number,
+  maxBackupAgeTicks: number,
 ): Host<Node> {
   const { number, cluster } = plan;
   return {
@@ -75,8 +66,8 @@ export function createHost<Node extends HostedNode>(
     incarnation: 0,
     bootCount: 0,
     clock: new HostClock(),
-    disk: new HostDisk(random, number, diskLatency, maxCopyAge),
-    diskLabel: number,
+    disk: new HostDisk(random, number, diskLatency, maxBackupAgeTicks),
+    diskOwnerId: firstNodeId(number),
     timers: new Timers(),
     deferredEvents: [],
     slowByTicks: 0,

@@ -1,5 +1,5 @@
 import type { NodeId, Tick } from '../lib/numbers.ts';
-import type { Act, ProgramCall } from '../scenario/act.ts';
+import type { Act, ProgramCall, Steering } from '../scenario/act.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/custom-protocol.ts';
 import type { Recovery } from './disk/disk-content.ts';
@@ -7,7 +7,6 @@ import type { Host } from './host.ts';
 import type { HostedNode } from './hosted-node.ts';
 
 type RequestAct = Extract<Act, { readonly kind: 'request' }>;
-type SteerAct = Extract<Act, { readonly kind: 'steer' }>;
 
 /** The simulated clients and operators, which send requests to nodes from outside the cluster. */
 export interface ExternalRequests<Node extends HostedNode> {
@@ -15,8 +14,8 @@ export interface ExternalRequests<Node extends HostedNode> {
   play(act: RequestAct, host: Host<Node>): void;
   /** Sends a Maelstrom-style call to the program on `host`. */
   call?(call: ProgramCall, host: Host<Node>): void;
-  /** Called when an event from `World.scheduleRequestEvent` is due, with the numbers that were passed there. */
-  onEventDue(eventKind: number, client: number, request: number): void;
+  /** Called when a timer from `World.setClientTimer` fires. The implementation defines the kinds. */
+  onEventDue(timerKind: number, client: number, request: number): void;
 }
 
 /**
@@ -31,18 +30,10 @@ export interface Hosting<Node extends HostedNode> {
   readonly salvageEntry?: (entry: AnyLogEntry) => AnyLogEntry;
   /** Returns the replicas of `key` according to `observer`, primary first. */
   getReplicas?(key: string, observer: Node): readonly NodeId[];
-  /**
-   * Cancels, pauses or resumes the pending ring change, as an operator would.
-   * @param by the host that receives the request
-   * @returns whether a change was pending
-   */
-  controlRingChange?(by: Host<Node>, how: SteerAct['how']): boolean;
+  /** Has an operator cancel, pause or resume the pending ring change. Returns whether one was pending. */
+  controlRingChange?(receiver: Host<Node>, command: Steering): boolean;
   /** Sends a signal to the process on a host. */
   signal?(host: Host<Node>, name: SignalName): void;
-  /**
-   * Removes a node from the ring, as an operator would.
-   * @param by the host that receives the request
-   * @param isLost whether the node and its data are declared permanently lost
-   */
-  remove?(node: NodeId, by: Host<Node>, isLost: boolean): void;
+  /** Has an operator remove a node from the ring. `isLost` declares its data permanently lost. */
+  remove?(node: NodeId, receiver: Host<Node>, isLost: boolean): void;
 }

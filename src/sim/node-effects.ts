@@ -13,8 +13,8 @@ import type { Network, PacketReceiver } from './network/network.ts';
 
 /**
  * Executes the side effects that a node requests during a step. Messages go to the network, writes to the
- * host's disk, and anything that completes later (deliveries, timers, syncs) to the event queue. All nodes
- * share one instance; `World` sets `steppingHost` to say who is calling.
+ * host's disk, and whatever completes later to the event queue (`EVENT_KIND` explains the arguments of
+ * `push`). All nodes share one instance; `World` sets `steppingHost` to say who is calling.
  */
 export class NodeEffects implements HostEffects, PacketReceiver {
   /** The host whose node is currently running, or undefined between steps. */
@@ -40,14 +40,12 @@ export class NodeEffects implements HostEffects, PacketReceiver {
   sendAll(to: readonly NodeId[], message: AnyMessage): void {
     const from = this.#currentHost().nodeId;
     // If all packets arrive in the same tick, one event stands for them. Otherwise each is sent on its own.
-    const arrivalTick = this.#network.sendToAll(from, to, this.#now());
+    const arrivalTick = this.#network.tryFastMulticast(from, to, this.#now());
     if (arrivalTick === undefined) for (const receiver of to) this.send(receiver, message);
     else {
       this.#recorder.sentAll(this.#now(), from, to, message);
-      this.#queue.push(arrivalTick, EVENT_KIND.arriveAtAll, UNUSED, from, UNUSED, {
-        to,
-        message,
-      } satisfies Multicast);
+      const multicast: Multicast = { to, message };
+      this.#queue.push(arrivalTick, EVENT_KIND.multicastArrived, UNUSED, from, UNUSED, multicast);
     }
   }
 
@@ -77,10 +75,10 @@ export class NodeEffects implements HostEffects, PacketReceiver {
     this.#recorder.noted(this.#now(), this.#currentHost().nodeId, note);
   }
 
-  // `PacketReceiver` callbacks, called by the network.
+  // `PacketSink` callbacks, called by the network.
 
   arrive(arrivalTick: number, from: NodeId, to: NodeId, message: AnyMessage, corrupt: boolean): void {
-    const kind = corrupt ? EVENT_KIND.arriveCorrupt : EVENT_KIND.arrive;
+    const kind = corrupt ? EVENT_KIND.corruptPacketArrived : EVENT_KIND.packetArrived;
     this.#queue.push(arrivalTick, kind, to, from, NOT_DELAYED, message);
   }
 
@@ -88,23 +86,24 @@ export class NodeEffects implements HostEffects, PacketReceiver {
     this.#recorder.dropped(this.#now(), from, to, message, reason);
   }
 
-  // Also called by `Faults`, to reschedule events after a disk or clock fault.
+  // Also called by `SimulatedHostControls`, to reschedule events after a disk or clock fault.
 
   scheduleDiskEvents(host: Host, writes: readonly DueWrite[]): void {
     for (const { kind, index, durableAt } of writes) {
-      const event = kind === 'entry' ? EVENT_KIND.append : EVENT_KIND.snapshotWritten;
+      const event = kind === 'entry' ? EVENT_KIND.entryDurable : EVENT_KIND.snapshotDurable;
       this.#queue.push(durableAt, event, host.number, index, host.bootCount, undefined);
     }
   }
 
   /** Sets a timer to fire when the host's clock reads `due`. Queues no event if the clock is frozen before then. */
   scheduleTimer(host: Host, timer: Timer, due: number): void {
+    // `| 0` wraps around at 32 bits, which is all that an event can carry.
     this.#timerGeneration = (this.#timerGeneration + 1) | 0;
     host.timers.arm(timer, due, this.#timerGeneration);
     const dueTick = host.clock.toWorldTick(due as Tick, this.#now());
     if (dueTick === undefined) return;
     const firesAt = dueTick + host.slowByTicks;
-    this.#queue.push(firesAt, EVENT_KIND.elapse, host.number, timer, this.#timerGeneration, undefined);
+    this.#queue.push(firesAt, EVENT_KIND.timerFired, host.number, timer, this.#timerGeneration, undefined);
   }
 
   #now(): Tick {

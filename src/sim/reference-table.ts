@@ -1,6 +1,7 @@
 /** log2 of the number of references per page. */
 const PAGE_BITS = 6;
 const PAGE_SIZE = 1 << PAGE_BITS;
+const OFFSET_MASK = PAGE_SIZE - 1;
 /** How many pages after the current one are checked for reuse. */
 const PAGES_TO_CHECK = 4;
 
@@ -15,7 +16,7 @@ class Page {
 }
 
 /**
- * Assigns numbers to the objects that queued events refer to, so that `EventQueue` can store events as plain
+ * Assigns handles to the objects that queued events refer to, so that `EventQueue` can store events as plain
  * integers that the garbage collector need not scan.
  *
  * References are never freed individually. They are grouped into pages, and a page is replaced once all of
@@ -25,45 +26,43 @@ class Page {
 export class ReferenceTable {
   readonly #pages = [new Page()];
   #currentPage = this.#pages[0] as Page;
-  /** The number of the last reference added: `(pageIndex << PAGE_BITS) + offset`. */
-  #lastNumber = 0;
+  /** The handle of the last reference added: `(pageIndex << PAGE_BITS) + offset`. Handles start at 1. */
+  #lastHandle = 0;
 
   /**
-   * Stores a reference and returns its number, which stays valid through tick `until`. Consecutive calls with
-   * the same object, such as a message sent to many nodes, share one number.
+   * Stores a reference and returns its handle, which stays valid through tick `neededUntil`. Consecutive calls
+   * with the same object, such as a message sent to many nodes, share one handle.
    */
-  hold(reference: unknown, now: number, until: number): number {
+  store(reference: unknown, now: number, neededUntil: number): number {
     if (reference !== this.#currentPage.lastReference) this.#add(reference, now);
     const page = this.#currentPage;
-    if (until > page.neededUntil) page.neededUntil = until;
-    return this.#lastNumber;
+    if (neededUntil > page.neededUntil) page.neededUntil = neededUntil;
+    return this.#lastHandle;
   }
 
-  /** Returns the reference that `hold` stored under this number. */
-  get(number: number): unknown {
-    return (this.#pages[number >> PAGE_BITS] as Page).references[number & (PAGE_SIZE - 1)];
+  get(handle: number): unknown {
+    return (this.#pages[handle >> PAGE_BITS] as Page).references[handle & OFFSET_MASK];
   }
 
   #add(reference: unknown, now: number): void {
-    this.#lastNumber += 1;
-    if ((this.#lastNumber & (PAGE_SIZE - 1)) === 0) this.#startPage(now);
+    this.#lastHandle += 1;
+    if ((this.#lastHandle & OFFSET_MASK) === 0) this.#startPage(now);
     const page = this.#currentPage;
-    page.references[this.#lastNumber & (PAGE_SIZE - 1)] = reference;
+    page.references[this.#lastHandle & OFFSET_MASK] = reference;
     page.lastReference = reference;
   }
 
   /** Starts a new page in place of the nearest expired one, or at the end if none of the next few has expired. */
   #startPage(now: number): void {
     const pages = this.#pages;
-    const fullPageIndex = (this.#lastNumber >> PAGE_BITS) - 1;
+    const fullPageIndex = (this.#lastHandle >> PAGE_BITS) - 1;
     let pageIndex = pages.length;
-    // Go from the farthest candidate to the nearest, so that the nearest expired one wins.
-    for (let ahead = PAGES_TO_CHECK; ahead > 0; ahead -= 1) {
+    for (let ahead = 1; ahead <= PAGES_TO_CHECK && pageIndex === pages.length; ahead += 1) {
       const candidateIndex = (fullPageIndex + ahead) % pages.length;
       if ((pages[candidateIndex] as Page).neededUntil < now) pageIndex = candidateIndex;
     }
     this.#currentPage = new Page();
     pages[pageIndex] = this.#currentPage;
-    this.#lastNumber = pageIndex << PAGE_BITS;
+    this.#lastHandle = pageIndex << PAGE_BITS;
   }
 }

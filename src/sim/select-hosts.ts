@@ -18,15 +18,20 @@ type Candidates<Host> = {
   readonly includesCrashed: boolean;
 };
 
-/** Resolves a host selector when its act is executed. Shared by the simulator and by torture runs on real processes. */
+/**
+ * Resolves a host selector (see `HostSelector` for its kinds) when its act is executed. Shared by the
+ * simulator and by runs on real processes. The reasons for skipping enter digests, so they must not change.
+ */
 export function selectHosts<Host extends { readonly state: string }>(
   selector: HostSelector,
   { getHost, idleHosts, replicas, hostsByAct, includesCrashed }: Candidates<Host>,
 ): SelectedHosts<Host> {
   switch (selector.kind) {
     case 'numbers': {
+      // A list is empty if it was a share of the hosts that rounded down to zero.
       if (selector.numbers.length === 0) return { skipReason: 'the group is too small: nobody to fail' };
-      const started = selector.numbers.map(getHost).filter(({ state }) => state !== 'waiting');
+      const isStarted = ({ state }: Host) => state !== 'waiting';
+      const started = selector.numbers.map(getHost).filter(isStarted);
       if (started.length === 0) return { skipReason: 'none of them has started' };
       const hosts = started.filter(({ state }) => includesCrashed || state !== 'crashed');
       return hosts.length === 0 ? { skipReason: 'all of them are down' } : { hosts };

@@ -1,7 +1,7 @@
 import type { Tick } from '../lib/numbers.ts';
 import type { HostPlan, Scenario } from '../scenario/scenario.ts';
 import type { Recorder } from '../trace/recorder.ts';
-import { FaultInjector } from './fault-injector.ts';
+import { ActRunner } from './act-runner.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { Hosting } from './hosting.ts';
 import { firstNodeId } from './node-ids.ts';
@@ -18,7 +18,7 @@ export class Simulation<Node extends HostedNode> {
   readonly world: World<Node>;
   readonly #scenario: Scenario;
   readonly #recorder: Recorder;
-  readonly #faultInjector: FaultInjector<Node>;
+  readonly #actRunner: ActRunner<Node>;
   readonly #hostsByStartTick: readonly HostPlan[];
   #nextHostIndex = 0;
   #nextActIndex = 0;
@@ -28,7 +28,7 @@ export class Simulation<Node extends HostedNode> {
     this.#scenario = scenario;
     this.#recorder = recorder;
     this.world = new World(scenario, recorder, createHosting);
-    this.#faultInjector = new FaultInjector(this.world, recorder);
+    this.#actRunner = new ActRunner(this.world, recorder);
     for (const { number } of scenario.hosts)
       recorder.rare({ kind: 'host-created', tick: 0 as Tick, node: firstNodeId(number) });
     this.#hostsByStartTick = [...scenario.hosts].sort(
@@ -65,7 +65,7 @@ export class Simulation<Node extends HostedNode> {
     const { acts } = this.#scenario;
     let act = acts[this.#nextActIndex];
     while (act !== undefined && act.at === this.world.now) {
-      this.#faultInjector.play(act);
+      this.#actRunner.run(act);
       this.#nextActIndex += 1;
       act = acts[this.#nextActIndex];
     }

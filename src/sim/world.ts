@@ -5,7 +5,7 @@ import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 import type { Recorder } from '../trace/recorder.ts';
-import { readDisk } from './boot.ts';
+import { prepareAndRecoverDisk } from './boot.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import { countDamage } from './disk/disk-content.ts';
 import type { Multicast } from './event-kind.ts';
@@ -23,13 +23,15 @@ import { RandomStreams } from './random-streams.ts';
 /** A callback through which a client or operator calls into a node. `now` is read from the host's clock. */
 type NodeRequest<Node> = (node: Node, now: Tick) => void;
 
-/** Ticks until a log entry is durable on a healthy disk. The `classic` profile needs replies within the same tick. */
+/**
+ * Ticks until a log entry is durable on a healthy disk, for each profile (set of default settings). `classic`
+ * needs replies within the same tick.
+ */
 const DISK_LATENCY: Readonly<Record<Scenario['profile'], number>> = { classic: 0, lan: 2, drill: 2 };
 
 /**
- * The simulated world: hosts, network and time. Boots and crashes hosts, and dispatches each due event to its
- * node. `Simulation` drives it tick by tick. See `EVENT_KIND` for the meaning of the event fields `a` and
- * `b`.
+ * The simulated world: hosts, network and time. Boots and crashes hosts, and dispatches each due event (see
+ * `EVENT_KIND` for its fields) to its node. `Simulation` drives it tick by tick.
  */
 export class World<Node extends HostedNode> {
   readonly hosts: readonly Host<Node>[];
@@ -47,8 +49,8 @@ export class World<Node extends HostedNode> {
     this.#recorder = recorder;
     this.network = new Network(this.random, scenario.network.latency, hosts.length);
     this.effects = new NodeEffects(this.#queue, this.network, recorder);
-    const maxCopyAge = findOldestCopyAge(scenario.acts);
-    this.hosts = hosts.map((plan) => createHost(this.random, plan, DISK_LATENCY[profile], maxCopyAge));
+    const maxBackupAgeTicks = findMaxBackupAge(scenario.acts);
+    this.hosts = hosts.map((plan) => createHost(this.random, plan, DISK_LATENCY[profile], maxBackupAgeTicks));
     this.hosting = createHosting(this);
   }
 
@@ -86,7 +88,8 @@ export class World<Node extends HostedNode> {
   /** Boots a host, for the first time or after a crash. */
   start(host: Host<Node>, diskAtRestart: DiskAtRestart = { kind: 'kept' }): void {
     assert(host.state === 'waiting' || host.state === 'crashed', 'a host is running:', host.number);
-    const recovered = readDisk(host, diskAtRestart, this.hosts, this.now, this.hosting.salvageEntry);
+    const { salvageEntry } = this.hosting;
+    const recovered = prepareAndRecoverDisk(host, diskAtRestart, this.hosts, this.now, salvageEntry);
     this.#recordDamage(host, recovered);
     host.state = 'up';
     host.bootCount += 1;
@@ -111,13 +114,13 @@ export class World<Node extends HostedNode> {
 
   /** Schedules a restart in `after` ticks. It is skipped if the host has restarted by then. */
   startLater(host: Host<Node>, after: number): void {
-    this.#queue.push(this.now + after, EVENT_KIND.start, host.number, UNUSED, host.bootCount, undefined);
+    this.#queue.push(this.now + after, EVENT_KIND.restartDue, host.number, UNUSED, host.bootCount, undefined);
   }
 
   /** Requeues, in order, the events that were deferred while the host was paused. */
   requeueDeferredEvents(host: Host<Node>): void {
-    for (const { kind, target, a, b, reference } of host.deferredEvents)
-      this.#queue.push(this.now, kind, target, a, b, reference);
+    for (const { kind, target, arg1, arg2, reference } of host.deferredEvents)
+      this.#queue.push(this.now, kind, target, arg1, arg2, reference);
     host.deferredEvents.length = 0;
   }
 
@@ -129,20 +132,20 @@ export class World<Node extends HostedNode> {
 
   /** Delivers a request now. A paused or slow host defers it, and a host that is down drops it. */
   request(host: Host<Node>, request: NodeRequest<Node>): void {
-    this.#dispatch(EVENT_KIND.request, host.number, UNUSED, NOT_DELAYED, request);
+    this.#dispatch(EVENT_KIND.requestArrived, host.number, UNUSED, NOT_DELAYED, request);
   }
 
-  /** Like `request`, but queues the request for later in this tick, so it is safe to call during a step. */
+  /** Like `deliverRequest`, but queues the request for later in this tick, so it is safe to call during a step. */
   requestNext(host: Host<Node>, request: NodeRequest<Node>): void {
-    this.#queue.push(this.now, EVENT_KIND.request, host.number, UNUSED, NOT_DELAYED, request);
+    this.#queue.push(this.now, EVENT_KIND.requestArrived, host.number, UNUSED, NOT_DELAYED, request);
   }
 
   /**
-   * Schedules a call of `hosting.requests.onEventDue` in `after` ticks. The three numbers are opaque to the
-   * world; using numbers instead of a closure keeps pending events cheap.
+   * Schedules a call of `hosting.requests.onClientTimer` in `after` ticks. The three numbers are opaque to the
+   * world, and fill the event's target and arguments; unlike a closure, they keep pending events cheap.
    */
-  scheduleRequestEvent(after: number, eventKind: number, client: number, request: number): void {
-    this.#queue.push(this.now + after, EVENT_KIND.external, eventKind, client, request, undefined);
+  scheduleRequestEvent(after: number, timerKind: number, client: number, request: number): void {
+    this.#queue.push(this.now + after, EVENT_KIND.clientTimerFired, timerKind, client, request, undefined);
   }
 
   #recordDamage(host: Host<Node>, recovery: Recovery): void {
@@ -152,47 +155,48 @@ export class World<Node extends HostedNode> {
   }
 
   /** Routes an event to its host. A paused host defers it, and a slow one delays packets and requests. */
-  #dispatch(kind: number, target: number, a: number, b: number, reference: unknown): void {
-    if (kind === EVENT_KIND.arriveAtAll) return this.#deliverAll(a, reference as Multicast);
-    if (kind === EVENT_KIND.external) return this.hosting.requests.onEventDue(target, a, b);
-    // `target` is a node ID or a host number. The lookup takes both, since a host's number is its first
-    // node's ID.
+  #dispatch(kind: number, target: number, arg1: number, arg2: number, reference: unknown): void {
+    if (kind === EVENT_KIND.multicastArrived) return this.#deliverAll(arg1, reference as Multicast);
+    if (kind === EVENT_KIND.clientTimerFired) return this.hosting.requests.onEventDue(target, arg1, arg2);
+    // `target` is a node ID or a host number. Both work, since a host's number is its first node's ID.
     const host = this.getHostOfNode(target);
     if (host.state === 'paused') {
-      host.deferredEvents.push({ kind, target, a, b, reference });
+      host.deferredEvents.push({ kind, target, arg1, arg2, reference });
       return;
     }
-    const isFromOutside = kind === EVENT_KIND.arrive || kind === EVENT_KIND.request;
-    if (host.slowByTicks > 0 && isFromOutside && b !== ALREADY_DELAYED) {
-      this.#queue.push(this.now + host.slowByTicks, kind, target, a, ALREADY_DELAYED, reference);
+    const isDelayable = kind === EVENT_KIND.packetArrived || kind === EVENT_KIND.requestArrived;
+    if (host.slowByTicks > 0 && isDelayable && arg2 !== ALREADY_DELAYED) {
+      this.#queue.push(this.now + host.slowByTicks, kind, target, arg1, ALREADY_DELAYED, reference);
       return;
     }
-    if (kind === EVENT_KIND.arrive)
-      this.#receive(host, a as NodeId, target as NodeId, reference as AnyMessage);
-    else if (kind === EVENT_KIND.arriveCorrupt)
-      this.effects.drop(a as NodeId, target as NodeId, reference as AnyMessage, 'corrupt');
-    else this.#handleHostEvent(host, kind, a, b, reference);
+    if (kind === EVENT_KIND.packetArrived)
+      this.#receive(host, arg1 as NodeId, target as NodeId, reference as AnyMessage);
+    else if (kind === EVENT_KIND.corruptPacketArrived)
+      this.effects.drop(arg1 as NodeId, target as NodeId, reference as AnyMessage, 'corrupt');
+    else this.#handleHostEvent(host, kind, arg1, arg2, reference);
   }
 
   #deliverAll(from: number, { to, message }: Multicast): void {
-    for (const receiver of to) this.#dispatch(EVENT_KIND.arrive, receiver, from, NOT_DELAYED, message);
+    for (const receiver of to) this.#dispatch(EVENT_KIND.packetArrived, receiver, from, NOT_DELAYED, message);
   }
 
-  /** Handles an event other than a packet. Where `b` is a boot count, it discards events of an earlier boot. */
-  #handleHostEvent(host: Host<Node>, kind: number, a: number, b: number, reference: unknown): void {
+  /** Handles an event other than a packet. */
+  #handleHostEvent(host: Host<Node>, kind: number, arg1: number, arg2: number, reference: unknown): void {
+    // Meaningful for the disk events and restarts, whose `arg2` is a boot count.
+    const isSameBoot = host.bootCount === arg2;
     switch (kind) {
-      case EVENT_KIND.elapse:
-        return this.#fireTimer(host, a as Timer, b);
-      case EVENT_KIND.append:
-        if (host.state === 'up' && host.bootCount === b) this.#sync(host, a);
+      case EVENT_KIND.timerFired:
+        return this.#fireTimer(host, arg1 as Timer, arg2);
+      case EVENT_KIND.entryDurable:
+        if (host.state === 'up' && isSameBoot) this.#completeEntry(host, arg1);
         return;
-      case EVENT_KIND.snapshotWritten:
-        if (host.state === 'up' && host.bootCount === b) this.#syncSnapshot(host, a);
+      case EVENT_KIND.snapshotDurable:
+        if (host.state === 'up' && isSameBoot) this.#completeSnapshot(host, arg1);
         return;
-      case EVENT_KIND.start:
-        if (host.state === 'crashed' && host.bootCount === b) this.start(host);
+      case EVENT_KIND.restartDue:
+        if (host.state === 'crashed' && isSameBoot) this.start(host);
         return;
-      case EVENT_KIND.request:
+      case EVENT_KIND.requestArrived:
         if (host.state === 'up') this.call(host, reference as NodeRequest<Node>);
         return;
       default:
@@ -208,7 +212,7 @@ export class World<Node extends HostedNode> {
   }
 
   /** Makes a log entry durable, unless a fault has delayed it, and notifies the node. */
-  #sync(host: Host<Node>, index: number): void {
+  #completeEntry(host: Host<Node>, index: number): void {
     const nextWrites = host.disk.sync(index, this.now);
     if (nextWrites === undefined) return;
     this.effects.scheduleDiskEvents(host, nextWrites);
@@ -216,7 +220,7 @@ export class World<Node extends HostedNode> {
     this.#step(host, { kind: 'appended', now: host.clock.read(this.now), index });
   }
 
-  #syncSnapshot(host: Host<Node>, upTo: number): void {
+  #completeSnapshot(host: Host<Node>, upTo: number): void {
     if (host.disk.syncSnapshot(upTo, this.now))
       this.#step(host, { kind: 'snapshotted', now: host.clock.read(this.now), upTo });
   }
@@ -244,12 +248,12 @@ export class World<Node extends HostedNode> {
 }
 
 /** Returns how many ticks of history the disks must keep for the backups that these acts restore. */
-function findOldestCopyAge(acts: readonly Act[]): number {
+function findMaxBackupAge(acts: readonly Act[]): number {
   let maxAge = 0;
   for (const act of acts) {
     if (act.kind !== 'restart') continue;
     if (act.disk.kind === 'older') maxAge = Math.max(maxAge, act.disk.ticks);
-    // At least 1, so that `HostDisk.keepsCopies` is true even if the copy is brand new.
+    // At least 1, so that the disks keep a history even if the copy is brand new.
     if (act.disk.kind === 'copied') maxAge = Math.max(maxAge, 1, act.disk.ticks);
   }
   return maxAge;

@@ -8,7 +8,7 @@ const HOSTS: readonly Row[] = [
   [
     'what an error of no protocol does',
     `${BASE}onError: crash\n`,
-    '4:10: onError without protocol or services; allowed: onError together with one of them',
+    '4:10: onError needs protocol or services; allowed: onError together with one of them',
   ],
   [
     'a host that does not exist',
@@ -60,7 +60,7 @@ const HOSTS: readonly Row[] = [
   [
     'no replicas',
     fault('{ at: 400, crash: { replicas-of: k } }'),
-    '5:23: ranks is missing; allowed: a place or a list of places',
+    '5:23: ranks is missing; allowed: a rank or a list of ranks',
   ],
   [
     'a swap with a host that does not exist',
@@ -123,22 +123,22 @@ const TIMES: readonly Row[] = [
   [
     'flapping without end',
     fault('{ at: 1, partition: majority, flapping: { every: 9, for: 3 } }'),
-    '5:5: flapping without an end; allowed: flapping together with until',
+    '5:5: flapping needs an end tick; allowed: flapping together with until',
   ],
   [
     'flapping without a pause',
     fault('{ at: 1, partition: majority, until: 50, flapping: { every: 3, for: 3 } }'),
-    '5:73: each partition lasts until the next one begins; allowed: less than every, 3',
+    '5:73: each partition must end before the next one begins; allowed: less than the value of every (3)',
   ],
   [
     'too much flapping',
     fault('{ at: 1, partition: majority, until: 2000, flapping: { every: 2, for: 1 } }'),
-    '5:5: 2000 acts in one fault; allowed: at most 1000',
+    '5:5: the fault expands to 2000 steps; allowed: at most 1000',
   ],
   [
     'no time to swizzle',
     fault('{ at: 1, swizzle: all, until: 100 }'),
-    '5:35: no time to clog and unclog 5 hosts; allowed: at least 451, or a shorter every',
+    '5:35: not enough time to hold and release 5 hosts; allowed: at least 451, or a smaller value for every',
   ],
 ];
 
@@ -176,12 +176,12 @@ const PARTS: readonly Row[] = [
   [
     'a write that expects to find something',
     fault('{ at: 1, operation: { put: a, value: b, expect: c } }'),
-    '5:53: put takes no expect; allowed: expect with read',
+    '5:53: put takes no expect; allowed: expect only in a read',
   ],
   [
     'both loops',
     `${BASE}workload: { think: 3, every: 4 }\n`,
-    '4:30: think and every in one workload; allowed: think for a closed loop, or every for an open one',
+    '4:30: think and every exclude each other; allowed: think for a closed loop, or every for an open one',
   ],
   [
     'a quorum of more than all',
@@ -252,7 +252,7 @@ const PARTS: readonly Row[] = [
   [
     'a number twice',
     `${BASE}faults:\n  - { at: 9, crash: n5 }\n  - { at: 10, crash: n4, number: 1000 }\n`,
-    '6:34: number 1000 is that of fault 1; allowed: each number once',
+    '6:34: number 1000 is already used by item 1 of faults; allowed: each number once',
   ],
   [
     'swarm ranges upside down',
@@ -265,12 +265,12 @@ const LEVELS: readonly Row[] = [
   [
     'the level twice',
     'title: a\ncluster: { consistency: cas }\nsettings: { level: one }\n',
-    '3:20: the level is given twice; allowed: once, in cluster or in settings',
+    '3:20: level is given twice; allowed: once, in cluster or in settings',
   ],
   [
     'another level than quorum in profile classic',
     'title: a\nprofile: classic\ncluster: { consistency: cas }\n',
-    '2:10: profile classic does not support level cas; allowed: drill, or level quorum',
+    '2:10: profile classic does not support level cas; allowed: profile drill, or level quorum',
   ],
   [
     'compare-and-set beside deletions',
@@ -295,7 +295,7 @@ const LEVELS: readonly Row[] = [
   [
     'what a put expects',
     fault('{ at: 9, operation: { put: a, value: c, from: b } }'),
-    'put takes no from; allowed: from with cas',
+    'put takes no from; allowed: from only in a cas',
   ],
 ];
 

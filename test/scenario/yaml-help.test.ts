@@ -11,9 +11,9 @@ test('the help names every field, every fault and every default', (t) => {
   for (const words of [
     'title: the claim that the scenario tests: a text of 1 to 200 characters, required',
     'gossipIntervalTicks: interval between the gossip rounds of a node: a whole number of ticks from 1 to 1000000',
-    '  nodes: number of hosts, n1 … nN: a whole number from 1 to 10000, else 5',
+    '  nodes: number of hosts, n1 … nN: a whole number from 1 to 10000, default 5',
     '  crash [until]: power fails',
-    '  swizzle [until]: links of hosts are clogged one by one',
+    '  swizzle [until]: packets of several hosts are held',
     '      offset: constant offset; negative: behind',
   ]) {
     t.true(help.includes(words), words);
@@ -49,7 +49,9 @@ test('the help tells the profiles as they are, the levels, and what checkers may
     );
   }
   const { gossipIntervalTicks, removeAfterTicks } = DRILL;
-  t.true(help.includes(`away for ${gossipIntervalTicks + removeAfterTicks} ticks has been removed`));
+  t.true(
+    help.includes(`silent for ${gossipIntervalTicks + removeAfterTicks} ticks is certain to be removed`),
+  );
   for (const level of LEVELS) t.regex(help, new RegExp(`\n {2}${level}: [a-z]`));
   t.regex(help, /\n {2}register: promised, .*: linearizable, regular, k-atomic, /);
   t.regex(help, /\n {2}availability: .*: 1\/4, 1\/2, .* or 99\/100\n/);

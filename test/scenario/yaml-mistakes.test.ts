@@ -36,14 +36,14 @@ const FORM: readonly Row[] = [
     'title: a\n---\ntitle: b\n',
     '2:1: another document begins; allowed: one document a file',
   ],
-  ['an unknown anchor', 'title: *a\n', '1:8: an alias of nothing; allowed: names of anchors above'],
+  ['an unknown anchor', 'title: *a\n', '1:8: unknown anchor; allowed: an anchor defined earlier'],
   [
     'a tag',
     'title: !!binary aGVsbG8=\n',
     '1:8: Unresolved tag: tag:yaml.org,2002:binary; allowed: values without tags',
   ],
-  ['an anchor in itself', 'title: &a [*a]\n', '1:12: too much for a testcase'],
-  ['a bomb of anchors', bomb(), 'too much for a testcase; allowed: at most 200000 values'],
+  ['an anchor in itself', 'title: &a [*a]\n', '1:12: the file is too large'],
+  ['a bomb of anchors', bomb(), 'the file is too large; allowed: at most 200000 values'],
   ['brackets without end', '['.repeat(100_000), '1:1: nested too deep; allowed: at most 40 levels'],
   [
     'a list as a name',
@@ -186,7 +186,7 @@ const VALUES: readonly Row[] = [
   [
     'a drift of nothing',
     fault('{ at: 1, clock: { host: n1, drift: 0 } }'),
-    '5:40: drift cannot be 0; allowed: how fast it runs',
+    '5:40: drift cannot be 0; allowed: a speed above 0',
   ],
   [
     'an unknown fate of a disk',
@@ -201,7 +201,7 @@ const VALUES: readonly Row[] = [
   [
     'a batch of more keys than there are',
     `${BASE}workload: { keys: 2, batch: 3 }\n`,
-    '4:29: a batch of 3 keys, but there are only 2; allowed: at most keys, 2',
+    '4:29: a batch of 3 keys, but there are only 2; allowed: at most 2',
   ],
   [
     'a setting out of range',

@@ -14,7 +14,7 @@ interface Change {
 /** A clock after these changes, which are in order of time. */
 function createClock(...changes: readonly Change[]): HostClock {
   const clock = new HostClock();
-  for (const { at, fault } of changes) clock.set(fault, tick(at));
+  for (const { at, fault } of changes) clock.applyFault(fault, tick(at));
   return clock;
 }
 
@@ -77,7 +77,7 @@ test('a timer of a frozen clock is not due until the clock has passed its time',
   t.is(clock.toWorldTick(tick(clock.read(tick(6)) + 3), tick(6)), undefined);
   t.is(clock.toWorldTick(clock.read(tick(6)), tick(6)), tick(6));
   t.is(clock.toWorldTick(tick(8), tick(6)), undefined);
-  clock.set({ kind: 'sound' }, tick(20));
+  clock.applyFault({ kind: 'sound' }, tick(20));
   t.is(clock.toWorldTick(tick(8), tick(20)), tick(20));
 });
 
@@ -120,7 +120,7 @@ test('readings are integers from 0 on and never decrease, whatever happens to th
       const clock = new HostClock();
       let last = 0;
       for (let world = 0; world < END; world += 1) {
-        for (const { at, fault } of plan) if (at === world) clock.set(fault, tick(world));
+        for (const { at, fault } of plan) if (at === world) clock.applyFault(fault, tick(world));
         const reading = clock.read(tick(world));
         t.true(Number.isSafeInteger(reading) && reading >= last);
         last = reading;
@@ -141,7 +141,7 @@ test('a timer that is rescheduled after each change elapses at the first tick wh
       for (let world = 0; world < END; world += 1) {
         for (const { at, fault } of plan) {
           if (at !== world) continue;
-          clock.set(fault, tick(world));
+          clock.applyFault(fault, tick(world));
           if (due !== undefined) fires = clock.toWorldTick(due, tick(world));
         }
         if (world === armedAt) {

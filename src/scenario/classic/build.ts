@@ -4,16 +4,14 @@ import { must, unreachable } from '../../lib/assert.ts';
 import { compareText } from '../../lib/order.ts';
 import { Dice, openStream } from '../../lib/random.ts';
 import { NEVER } from '../../lib/ratio.ts';
-import type { Act, Action } from '../act.ts';
+import type { Act, UnnumberedAct } from '../act.ts';
 import type { ClassicGrading, HostPlan, Scenario } from '../scenario.ts';
-import { chooseSettings } from './settings.ts';
+import { chooseDetectorSettings } from './settings.ts';
 import type { ClassicTestcase, CrudTest } from './testcase.ts';
 import { getStartDelay, STARTS_PER_TICK, TIMELINE } from './timeline.ts';
 
-/** An act before it is numbered and shifted by the start delay of a large cluster. */
-type UnnumberedAct = { readonly at: number } & Action;
-
 const INVALID_KEY = 'invalidKey' as Key;
+const INVALID_VALUE = 'invalidValue';
 /** Positions in a key's list of replicas. The primary has rank 0. */
 const SECONDARY = 1;
 const TERTIARY = 2;
@@ -23,13 +21,14 @@ const DELETED_COUNT = 50;
 
 /**
  * Builds the scenario for a classic (`.conf`) testcase. These come from the course project that the store
- * grew out of, and follow a fixed script (see `TIMELINE`): either a membership test or a key-value (CRUD)
- * test.
+ * grew out of, and follow a fixed script (see `TIMELINE`) that tests either membership or key-value
+ * operations.
  */
 export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario {
   const { nodes, crud } = testcase;
   const delay = getStartDelay(nodes);
-  const acts = crud === undefined ? createMembershipActs(testcase, seed) : createStoreActs(crud, seed);
+  const acts =
+    crud === undefined ? createMembershipActs(testcase, seed) : numberRequests(createStoreActs(crud, seed));
   return {
     title: formatTitle(testcase),
     why: 'a testcase of the course that the store comes from',
@@ -37,7 +36,7 @@ export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario 
     grading: getGrading(testcase),
     seed,
     profile: 'classic',
-    settings: chooseSettings(testcase),
+    settings: chooseDetectorSettings(testcase),
     hosts: Array.from({ length: nodes }, (_, index) => planHost(index)),
     network: { latency: { kind: 'uniform', min: 1, max: 1 } },
     workload: undefined,
@@ -79,38 +78,34 @@ function drawVictims({ nodes, singleFailure }: ClassicTestcase, seed: number): r
 
 function createStoreActs(crudTest: CrudTest, seed: number): readonly UnnumberedAct[] {
   const pairs = drawPairs(seed);
-  const requestFactory = new RequestFactory();
   const creates = pairs.map(({ key, value }) =>
-    requestFactory.request(TIMELINE.create, { kind: 'create', key, value }, value),
+    request(TIMELINE.create, { kind: 'create', key, value }, value),
   );
   switch (crudTest) {
     case 'create':
       return creates;
     case 'delete':
-      return [...creates, ...createDeleteActs(pairs, requestFactory)];
+      return [...creates, ...createDeleteActs(pairs)];
     case 'read': {
       const { key, value } = must(pairs[0], 'the first pair');
-      return [...creates, ...createReplicaFailureActs(key, { kind: 'read', key }, value, requestFactory)];
+      return [...creates, ...createReplicaFailureActs(key, { kind: 'read', key }, value)];
     }
     case 'update': {
       const { key } = must(pairs[1], 'the second pair');
       const value = 'newValue';
-      return [
-        ...creates,
-        ...createReplicaFailureActs(key, { kind: 'update', key, value }, value, requestFactory),
-      ];
+      return [...creates, ...createReplicaFailureActs(key, { kind: 'update', key, value }, value)];
     }
     default:
       return unreachable(crudTest);
   }
 }
 
-function createDeleteActs(pairs: readonly Pair[], requestFactory: RequestFactory): readonly UnnumberedAct[] {
+function createDeleteActs(pairs: readonly Pair[]): readonly UnnumberedAct[] {
   return [
     ...pairs
       .slice(FIRST_DELETED_INDEX, FIRST_DELETED_INDEX + DELETED_COUNT)
-      .map(({ key, value }) => requestFactory.request(TIMELINE.operate, { kind: 'delete', key }, value)),
-    requestFactory.request(TIMELINE.operate, { kind: 'delete', key: INVALID_KEY }, null),
+      .map(({ key, value }) => request(TIMELINE.operate, { kind: 'delete', key }, value)),
+    request(TIMELINE.operate, { kind: 'delete', key: INVALID_KEY }, null),
   ];
 }
 
@@ -122,7 +117,6 @@ function createReplicaFailureActs(
   key: Key,
   operation: Operation,
   expected: string,
-  requestFactory: RequestFactory,
 ): readonly UnnumberedAct[] {
   const crashReplicas = (at: number, ranks: readonly number[]): UnnumberedAct => ({
     kind: 'crash',
@@ -132,34 +126,29 @@ function createReplicaFailureActs(
   const { operate, tertiaryFails, twoReplicasFail, recovered, bystanderFails } = TIMELINE;
   const invalidOperation: Operation =
     operation.kind === 'update'
-      ? { kind: 'update', key: INVALID_KEY, value: 'invalidValue' }
+      ? { kind: 'update', key: INVALID_KEY, value: INVALID_VALUE }
       : { kind: 'read', key: INVALID_KEY };
   return [
-    requestFactory.request(operate, operation, expected),
+    request(operate, operation, expected),
     crashReplicas(tertiaryFails, [TERTIARY]),
-    requestFactory.request(tertiaryFails, operation, expected),
+    request(tertiaryFails, operation, expected),
     crashReplicas(twoReplicasFail, [TERTIARY, SECONDARY]),
-    requestFactory.request(twoReplicasFail, operation, expected),
-    requestFactory.request(recovered, operation, expected),
+    request(twoReplicasFail, operation, expected),
+    request(recovered, operation, expected),
     { kind: 'crash', at: bystanderFails, hosts: { kind: 'bystander', key } },
-    requestFactory.request(bystanderFails, operation, expected),
-    requestFactory.request(
-      bystanderFails,
-      invalidOperation,
-      invalidOperation.kind === 'update' ? invalidOperation.value : null,
-    ),
+    request(bystanderFails, operation, expected),
+    request(bystanderFails, invalidOperation, operation.kind === 'update' ? INVALID_VALUE : null),
   ];
 }
 
-/** Creates client request acts with consecutive request numbers. */
-class RequestFactory {
-  #nextNumber = 0;
+/** Creates a client request. `numberRequests` gives it its ID later. */
+function request(at: number, operation: Operation, expected: string | null): UnnumberedAct {
+  return { kind: 'request', at, request: 0, operation, expected };
+}
 
-  request(at: number, operation: Operation, expected: string | null): UnnumberedAct {
-    const request = this.#nextNumber;
-    this.#nextNumber += 1;
-    return { kind: 'request', at, request, operation, expected };
-  }
+function numberRequests(acts: readonly UnnumberedAct[]): readonly UnnumberedAct[] {
+  let nextRequestId = 0;
+  return acts.map((act) => (act.kind === 'request' ? { ...act, request: nextRequestId++ } : act));
 }
 
 function getGrading({ crud, singleFailure, dropMessages }: ClassicTestcase): ClassicGrading {

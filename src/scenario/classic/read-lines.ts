@@ -9,6 +9,7 @@ export interface ConfLine {
   readonly valuePlace: Place;
 }
 
+const NOT_TEXT = 'not a text file: a control character';
 const ALLOWED_SYNTAX = 'lines of the form NAME: value, blank lines and # comments';
 /** Captures the indentation, name, separator and value of a line such as `MAX_NNB: 10`. */
 const SETTING_PATTERN = /^(\s*)([^:\s]+)(\s*:\s*)(.*?)\s*$/;
@@ -19,48 +20,31 @@ const BYTE_ORDER_MARK = /^\uFEFF/;
 const COMMENT = /(^|\s)#.*$/;
 const MAX_QUOTED_LENGTH = 40;
 
-/** The well-formed lines of a `.conf` file, and an error for each malformed one. */
-interface ConfLines {
-  readonly lines: readonly ConfLine[];
-  readonly diagnostics: readonly Diagnostic[];
-}
-
 /**
- * Splits a classic `.conf` testcase into `NAME: value` lines, skipping blank lines and comments.
+ * Splits a classic `.conf` testcase into `NAME: value` lines, skipping blank lines and comments. Returns the
+ * well-formed lines, and a diagnostic for each malformed one.
  * @throws ScenarioError if the file contains a control character, which suggests that it is binary
  */
-export function readConfLines(text: string, file: string): ConfLines {
+export function readConfLines(text: string, file: string) {
   const lines: ConfLine[] = [];
   const diagnostics: Diagnostic[] = [];
-  text
-    .replace(BYTE_ORDER_MARK, '')
-    .split(/\r?\n/)
-    .forEach((rawLine, index) => {
-      const getPlace = (column: number): Place => ({ file, line: index + 1, column });
-      const controlCharIndex = rawLine.search(CONTROL_CHARACTER);
-      if (controlCharIndex !== -1)
-        throw new ScenarioError(
-          getPlace(controlCharIndex + 1),
-          'not a text file: a control character',
-          ALLOWED_SYNTAX,
-        );
-      const line = rawLine.replace(COMMENT, '').trimEnd();
-      if (line === '') return;
-      const match = SETTING_PATTERN.exec(line);
-      if (match === null) {
-        const place = getPlace(line.search(/\S/) + 1);
-        diagnostics.push({ place, problem: `cannot read “${truncate(line)}”`, allowed: ALLOWED_SYNTAX });
-        return;
-      }
-      const [, indent = '', name = '', separator = '', value = ''] = match;
-      const nameColumn = indent.length + 1;
-      lines.push({
-        name,
-        value,
-        namePlace: getPlace(nameColumn),
-        valuePlace: getPlace(nameColumn + name.length + separator.length),
-      });
-    });
+  for (const [index, rawLine] of text.replace(BYTE_ORDER_MARK, '').split(/\r?\n/).entries()) {
+    const getPlace = (column: number): Place => ({ file, line: index + 1, column });
+    const controlIndex = rawLine.search(CONTROL_CHARACTER);
+    if (controlIndex !== -1) throw new ScenarioError(getPlace(controlIndex + 1), NOT_TEXT, ALLOWED_SYNTAX);
+    const line = rawLine.replace(COMMENT, '').trimEnd();
+    if (line === '') continue;
+    const match = SETTING_PATTERN.exec(line);
+    if (match === null) {
+      const place = getPlace(line.search(/\S/) + 1);
+      diagnostics.push({ place, problem: `cannot read “${truncate(line)}”`, allowed: ALLOWED_SYNTAX });
+      continue;
+    }
+    const [, indent = '', name = '', separator = '', value = ''] = match;
+    const nameColumn = indent.length + 1;
+    const valueColumn = nameColumn + name.length + separator.length;
+    lines.push({ name, value, namePlace: getPlace(nameColumn), valuePlace: getPlace(valueColumn) });
+  }
   return { lines, diagnostics };
 }
 

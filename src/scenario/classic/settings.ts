@@ -4,14 +4,17 @@ import type { ClassicTestcase } from './testcase.ts';
 
 /** Clusters up to this size use the default `heartbeat` failure detector, like the original course program. */
 const MAX_HEARTBEAT_NODES = 25;
-/** Clusters up to this size use the `waves` detector. Its messages grow with the cluster, so larger ones use SWIM. */
+/**
+ * Clusters up to this size use `waves`, a heartbeat detector that relies on synchronized clocks. Its messages
+ * grow with the cluster, so larger ones use SWIM.
+ */
 const MAX_WAVES_NODES = 1000;
 
 /**
  * Picks and tunes the failure detector for a classic (`.conf`) testcase, based on the cluster size. The
  * tuning assumes what classic testcases guarantee: clocks agree and nodes never restart.
  */
-export function chooseSettings({
+export function chooseDetectorSettings({
   nodes: nodeCount,
   crud,
   dropMessages,
@@ -30,6 +33,7 @@ export function chooseSettings({
  * healthy members would be suspected constantly.
  */
 function getWavesSettings(nodeCount: number): Partial<Settings> {
+  // `Math.log2` may round differently between JavaScript engines.
   const ceilLog2 = 32 - Math.clz32(nodeCount - 1);
   return { detector: 'waves', suspectAfterTicks: (3 + ceilLog2) as Ticks };
 }
@@ -37,8 +41,9 @@ function getWavesSettings(nodeCount: number): Partial<Settings> {
 /** SWIM, tuned to remove failed members as fast as a small cluster does, even if half of them fail at once. */
 export const SWIM_SETTINGS: Partial<Settings> = {
   detector: 'swim',
+  // All nodes probe in lockstep, so that every member is probed exactly once per round.
   probeInStep: true,
-  // A round trip takes two ticks, and every node must learn of a failure within 35 ticks.
+  // A round trip takes two ticks, and small clusters remove a failed node within 35.
   probeIntervalTicks: 5 as Ticks,
   suspicionMultiplier: 0.5,
   suspicionMaxMultiplier: 1,
@@ -49,6 +54,6 @@ export const SWIM_SETTINGS: Partial<Settings> = {
   healthLimit: 0,
   // Leaves room for gossip about thousands of simultaneous failures.
   rumoursPerMessage: 1_000,
-  // The first write comes 51 ticks after the last node starts. All nodes must know each other by then.
+  // In `TIMELINE`, the first write comes 51 ticks after the last start. All nodes must have met by then.
   introductionTicks: 40 as Ticks,
 };

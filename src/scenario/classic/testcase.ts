@@ -21,13 +21,12 @@ export interface ClassicTestcase {
   readonly dropProbability: Ratio;
   /** CRUD_TEST: which key-value test to run. If undefined, the membership test runs. */
   readonly crud: CrudTest | undefined;
-  /** Warnings about settings that were accepted but have no effect. */
+  /** Warnings for the user about settings that were accepted but have no effect. */
   readonly remarks: readonly string[];
 }
 
 /** How to parse one setting. `parse` returns undefined for invalid text; `allowed` describes valid text in errors. */
 interface ConfField<T> {
-  readonly defaultValue: T | undefined;
   readonly allowed: string;
   readonly parse: (text: string) => T | undefined;
 }
@@ -40,7 +39,6 @@ const CRUD_TESTS: Readonly<Record<string, CrudTest>> = {
   DELETE: 'delete',
 };
 const BOOLEAN_FIELD: ConfField<boolean> = {
-  defaultValue: false,
   allowed: '0 or 1',
   parse: (text) => (text === '0' || text === '1' ? text === '1' : undefined),
 };
@@ -48,7 +46,6 @@ const BOOLEAN_FIELD: ConfField<boolean> = {
 /** The settings that a classic testcase may contain. */
 const FIELDS = {
   MAX_NNB: {
-    defaultValue: undefined,
     allowed: `a whole number from 1 to ${MAX_GROUP_SIZE}`,
     parse: (text) => {
       const count = Number(text);
@@ -58,16 +55,17 @@ const FIELDS = {
   SINGLE_FAILURE: BOOLEAN_FIELD,
   DROP_MSG: BOOLEAN_FIELD,
   MSG_DROP_PROB: {
-    defaultValue: NEVER,
     allowed: 'a probability from 0 to 1 with at most six decimals',
     parse: parseRatio,
   } satisfies ConfField<Ratio>,
   CRUD_TEST: {
-    defaultValue: undefined,
     allowed: Object.keys(CRUD_TESTS).join(', '),
     parse: (text) => (Object.hasOwn(CRUD_TESTS, text) ? CRUD_TESTS[text] : undefined),
   } satisfies ConfField<CrudTest>,
 };
+
+type FieldName = keyof typeof FIELDS;
+type FieldValue<Name extends FieldName> = ReturnType<(typeof FIELDS)[Name]['parse']>;
 
 const FIELD_NAMES = Object.keys(FIELDS).join(', ');
 const MEMBERSHIP_ONLY = ['SINGLE_FAILURE', 'DROP_MSG', 'MSG_DROP_PROB'];
@@ -79,14 +77,16 @@ const MEMBERSHIP_ONLY = ['SINGLE_FAILURE', 'DROP_MSG', 'MSG_DROP_PROB'];
 export function parseClassic(text: string, file: string): ClassicTestcase {
   const confLines = readConfLines(text, file);
   const diagnostics = [...confLines.diagnostics];
-  const lines = groupByName(confLines.lines, diagnostics);
+  const lines = indexByName(confLines.lines, diagnostics);
   const areLinesValid = diagnostics.length === 0;
-  const crud = readField(lines, 'CRUD_TEST', FIELDS.CRUD_TEST, diagnostics);
-  const nodes = readField(lines, 'MAX_NNB', FIELDS.MAX_NNB, diagnostics);
+  const read = <Name extends FieldName>(name: Name) =>
+    parseField(lines.get(name), FIELDS[name], diagnostics) as FieldValue<Name>;
+  const crud = read('CRUD_TEST');
+  const nodes = read('MAX_NNB');
   const testcase = {
-    singleFailure: readField(lines, 'SINGLE_FAILURE', FIELDS.SINGLE_FAILURE, diagnostics) ?? false,
-    dropMessages: readField(lines, 'DROP_MSG', FIELDS.DROP_MSG, diagnostics) ?? false,
-    dropProbability: readField(lines, 'MSG_DROP_PROB', FIELDS.MSG_DROP_PROB, diagnostics) ?? NEVER,
+    singleFailure: read('SINGLE_FAILURE') ?? false,
+    dropMessages: read('DROP_MSG') ?? false,
+    dropProbability: read('MSG_DROP_PROB') ?? NEVER,
     crud,
   };
   // Skip this error if any line is malformed, since that line may be a misspelled MAX_NNB.
@@ -97,10 +97,10 @@ export function parseClassic(text: string, file: string): ClassicTestcase {
     diagnostics.push({ place: { file, line: lastLine, column: 1 }, problem: 'MAX_NNB is missing', allowed });
   }
   throwIfErrors(diagnostics);
-  return { nodes: must(nodes, 'MAX_NNB'), ...testcase, remarks: listRemarks(testcase, lines) };
+  return { nodes: must(nodes, 'MAX_NNB'), ...testcase, remarks: listWarnings(testcase, lines) };
 }
 
-function listRemarks(
+function listWarnings(
   { crud, dropMessages, dropProbability }: Omit<ClassicTestcase, 'nodes' | 'remarks'>,
   lines: ReadonlyMap<string, ConfLine>,
 ): readonly string[] {
@@ -109,11 +109,11 @@ function listRemarks(
       (name) => `${name} is ignored: with CRUD_TEST the key-value scenario runs`,
     );
   const losesNothing = dropMessages && dropProbability.numerator === 0;
-  return losesNothing ? ['DROP_MSG loses nothing: MSG_DROP_PROB is 0, as it is if not given'] : [];
+  return losesNothing ? ['DROP_MSG has no effect, because MSG_DROP_PROB is 0 or missing'] : [];
 }
 
 /** Indexes the lines by setting name. Reports unknown and duplicate names in `diagnostics`. */
-function groupByName(lines: readonly ConfLine[], diagnostics: Diagnostic[]): ReadonlyMap<string, ConfLine> {
+function indexByName(lines: readonly ConfLine[], diagnostics: Diagnostic[]): ReadonlyMap<string, ConfLine> {
   const linesByName = new Map<string, ConfLine>();
   for (const line of lines) {
     const { name, namePlace: place } = line;
@@ -129,18 +129,13 @@ function groupByName(lines: readonly ConfLine[], diagnostics: Diagnostic[]): Rea
   return linesByName;
 }
 
-function readField<T>(
-  lines: ReadonlyMap<string, ConfLine>,
-  name: string,
-  field: ConfField<T>,
-  diagnostics: Diagnostic[],
-): T | undefined {
-  const line = lines.get(name);
-  if (line === undefined) return field.defaultValue;
+/** Returns undefined if the line is absent or invalid, and reports the latter in `diagnostics`. */
+function parseField(line: ConfLine | undefined, field: ConfField<unknown>, diagnostics: Diagnostic[]) {
+  if (line === undefined) return undefined;
   const value = field.parse(line.value);
   if (value === undefined) {
     const problem = line.value === '' ? 'has no value' : `cannot be “${line.value}”`;
-    diagnostics.push({ place: line.valuePlace, problem: `${name} ${problem}`, allowed: field.allowed });
+    diagnostics.push({ place: line.valuePlace, problem: `${line.name} ${problem}`, allowed: field.allowed });
   }
   return value;
 }

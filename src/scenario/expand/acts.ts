@@ -1,57 +1,62 @@
 /** Expands the `network`, `faults` and `maelstrom` sections of a scenario file into acts (single scheduled steps). */
 import type { Act } from '../act.ts';
 import { UNNUMBERED_REQUEST } from '../faults/compound/operation.ts';
-import { expandFault } from '../faults/forms.ts';
+import type { FaultEntry } from '../faults/entry-types.ts';
+import { expandEntry } from '../faults/entry-types.ts';
 import type { LinkFault } from '../faults/link-faults.ts';
 import type { NetworkPlan } from '../file/network-fields.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
-import { planCalls } from './calls.ts';
-import type { ExpansionContext, UnnumberedAct } from './expansion.ts';
-import { getFirstActNumber } from './expansion.ts';
-import type { Schedule } from './schedule.ts';
+import { planMaelstromActs } from './calls.ts';
+import type { ExpansionContext } from './expansion.ts';
+import { NUMBERS_PER_ENTRY, numberActs } from './expansion.ts';
 
-/** The number of the final `heal` act. Acts from entries in `faults` are numbered from 1000. */
+/** The number (see `Act`) of the final `heal` act. Acts from entries in `faults` are numbered from 1000. */
 export const HEAL_ACT_NUMBER = 999;
 
-/** The faults that the `network` section can enable. A fault's index is the number of the act that installs it. */
+/** The faults that the `network` section can enable. The index is both the act's number and the fault's ID. */
 export const NETWORK_FAULTS = ['loss', 'duplicate', 'corrupt', 'reorder', 'bandwidth'] as const;
 
-/**
- * Returns all acts of a file, sorted by tick. Acts of the same tick keep their file order, with the final
- * heal last.
- */
+/** Returns all acts of a file by tick. Acts of one tick keep their file order, with the final heal last. */
 export function expandActs(
   file: ScenarioFile,
   context: ExpansionContext,
-  { heal }: Schedule,
+  heal: ScenarioFile['heal'],
 ): readonly Act[] {
-  const acts = [...createNetworkActs(file.network), ...planCalls(file, context)];
-  file.faults.forEach((fault, index) => {
-    const firstNumber = getFirstActNumber(fault, index);
-    const faultActs = expandFault(fault, firstNumber, context);
-    acts.push(...faultActs.map((act, offset): Act => ({ ...act, number: firstNumber + offset })));
-  });
+  const acts = [
+    ...createNetworkActs(file.network),
+    ...planMaelstromActs(file, context),
+    ...expandEntries(file, context).flatMap((expanded) => expanded.acts),
+  ];
   if (heal?.play === true) acts.push({ kind: 'heal', at: heal.at, number: HEAL_ACT_NUMBER });
-  return numberRequests(acts.sort((a, b) => a.at - b.at));
+  return assignRequestIds(acts.sort((a, b) => a.at - b.at));
 }
 
-/** Returns the last tick at which any entry in `faults` does something, or 0 if there are none. */
-export function findLastActTick(file: ScenarioFile, context: ExpansionContext): number {
-  const ticks = file.faults.flatMap((fault, index) => [
-    fault.at,
-    ...expandFault(fault, getFirstActNumber(fault, index), context).map(({ at }: UnnumberedAct) => at),
-  ]);
-  return ticks.reduce((last, at) => Math.max(last, at), 0);
+/** An entry of `faults`, with the acts that it stands for. */
+export interface ExpandedEntry {
+  readonly entry: FaultEntry;
+  readonly firstActNumber: number;
+  readonly acts: readonly Act[];
+  /** The last tick at which the entry does something. */
+  readonly lastTick: number;
+}
+
+/** Expands each entry of `faults`. Its acts are numbered from its `number` field, or else by its position. */
+export function expandEntries(file: ScenarioFile, context: ExpansionContext): readonly ExpandedEntry[] {
+  return file.faults.map((entry, index) => {
+    const firstActNumber = entry.number ?? (index + 1) * NUMBERS_PER_ENTRY;
+    const acts = numberActs(expandEntry(entry, firstActNumber, context), firstActNumber);
+    const lastTick = acts.reduce((latest, { at }) => Math.max(latest, at), entry.at);
+    return { entry, firstActNumber, acts, lastTick };
+  });
 }
 
 function createNetworkActs(network: NetworkPlan): readonly Act[] {
-  const acts: Act[] = [];
-  NETWORK_FAULTS.forEach((kind, number) => {
+  return NETWORK_FAULTS.flatMap((kind, id): readonly Act[] => {
     const linkFault = createNetworkFault(kind, network);
-    if (linkFault !== undefined)
-      acts.push({ kind: 'install-fault', at: 0, number, fault: number, linkFault });
+    return linkFault === undefined
+      ? []
+      : [{ kind: 'install-fault', at: 0, number: id, fault: id, linkFault }];
   });
-  return acts;
 }
 
 function createNetworkFault(
@@ -67,16 +72,14 @@ function createNetworkFault(
       return ratio === undefined ? undefined : { kind, links, ratio };
     }
     case 'reorder':
-      return network.reorder === undefined
-        ? undefined
-        : { kind, links, ratio: network.reorder.share, by: network.reorder.by };
+      return network.reorder && { kind, links, ratio: network.reorder.share, by: network.reorder.by };
     case 'bandwidth':
-      return network.bandwidth === undefined ? undefined : { kind, links, ...network.bandwidth };
+      return network.bandwidth && { kind, links, ...network.bandwidth };
   }
 }
 
 /** Gives each request that the file left unnumbered its index among all requests. */
-function numberRequests(acts: readonly Act[]): readonly Act[] {
+function assignRequestIds(acts: readonly Act[]): readonly Act[] {
   let requestCount = 0;
   return acts.map((act) => {
     if (act.kind !== 'request') return act;

@@ -1,23 +1,24 @@
 /** Generates the client requests and network partitions of a Maelstrom test (Jepsen's workbench) from the seed. */
 import { Dice, openStream } from '../../lib/random.ts';
-import type { Act } from '../act.ts';
+import type { Act, UnnumberedAct } from '../act.ts';
 import { CALL_TIMEOUT_TICKS } from '../faults/compound/call.ts';
-import { drawPartitionShape, PARTITION_SHAPES } from '../faults/compound/partition-shapes.ts';
+import { drawPartitionShape, SHAPE_NAMES } from '../faults/compound/partition-shapes.ts';
 import { estimateMaxLatency } from '../faults/links/latency.ts';
 import type { MaelstromFields } from '../file/maelstrom-fields.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
-import type { CallBody, CallPlan, CallWorkload } from '../maelstrom/call-workload.ts';
+import type { CallBody, WorkloadParameters } from '../maelstrom/call-workload.ts';
 import { listNodeNames } from '../maelstrom/node-names.ts';
 import { WORKLOADS } from '../maelstrom/workloads.ts';
 import { shuffle } from './choose-hosts.ts';
-import type { ExpansionContext, UnnumberedAct } from './expansion.ts';
+import type { ExpansionContext } from './expansion.ts';
+import { createFaultActs, numberActs } from './expansion.ts';
 
 /** First act numbers for generated calls and partitions, far above those of the entries in `faults`. */
 const FIRST_CALL_NUMBER = 1_000_000_000;
 const FIRST_PARTITION_NUMBER = 1_900_000_000;
 
 /** The tick at which setup messages such as `topology` are sent: after all nodes are up, before the first request. */
-const TOPOLOGY_TICK = 500;
+const SETUP_TICK = 500;
 /** How long the cluster may converge before the final reads. Source: `gen/sleep 10` in maelstrom/core.clj. */
 const RECOVERY_TICKS = 10_000;
 /** Request times are drawn at this sub-tick resolution, so that high rates do not suffer from rounding. */
@@ -26,41 +27,53 @@ const TICKS_PER_SECOND = 1000;
 /** The timeout of `lin-kv` clients, as a multiple of the network's latency. */
 const LIN_KV_TIMEOUT_FACTOR = 10;
 
-/** Returns the tick at which the clients stop (`at`), and how much longer the run must continue. */
-export function planCallTimes({ workload, start, ticks }: MaelstromFields): {
-  readonly at: number;
-  readonly convergeTicks: number;
-} {
-  const { finalCalls }: CallWorkload = WORKLOADS[workload];
-  return {
-    at: start + ticks,
-    convergeTicks: (finalCalls === undefined ? 0 : RECOVERY_TICKS) + CALL_TIMEOUT_TICKS + 1,
-  };
+/** Returns the tick at which the clients stop, and how much longer the run must continue. */
+export function planCallTimes({ workload, start, ticks: durationTicks }: MaelstromFields) {
+  const recoveryTicks = WORKLOADS[workload].finalCalls === undefined ? 0 : RECOVERY_TICKS;
+  // One more tick, so that the timeout of the last call still falls within the run.
+  return { endTick: start + durationTicks, convergeTicks: recoveryTicks + CALL_TIMEOUT_TICKS + 1 };
 }
 
 /**
  * Returns the client calls and partitions of the file's `maelstrom` section as acts (scheduled steps). They
  * are fixed before the run, so shrinking can remove any of them without affecting the others.
  */
-export function planCalls(file: ScenarioFile, context: ExpansionContext): readonly Act[] {
+export function planMaelstromActs(file: ScenarioFile, context: ExpansionContext): readonly Act[] {
   const { maelstrom } = file;
   if (maelstrom === undefined) return [];
+  const { endTick } = planCallTimes(maelstrom);
+  const callActs = createCallActs(maelstrom, endTick, chooseTimeout(file), context);
+  return [...numberActs(callActs, FIRST_CALL_NUMBER), ...createPartitionActs(maelstrom, endTick, context)];
+}
+
+/** Returns a workload's setup calls, its random calls up to `endTick`, and its final reads. */
+function createCallActs(
+  maelstrom: MaelstromFields,
+  endTick: number,
+  timeoutTicks: number,
+  context: ExpansionContext,
+): readonly UnnumberedAct[] {
   const { hostCount: nodeCount } = context;
   const { clients: clientCount = nodeCount } = maelstrom;
-  const plan: CallPlan = { ...maelstrom, nodes: listNodeNames(nodeCount), clients: clientCount };
-  const { createSetupCall, createGenerator, finalCalls = [] }: CallWorkload = WORKLOADS[maelstrom.workload];
-  const timeoutTicks = chooseTimeout(file);
-  const { at: endTick } = planCallTimes(maelstrom);
+  const plan: WorkloadParameters = { ...maelstrom, nodes: listNodeNames(nodeCount), clientCount };
+  const { createSetupCall, createGenerator, finalCalls = [] } = WORKLOADS[maelstrom.workload];
   const callActs: UnnumberedAct[] = [];
   const addCall = (at: number, client: number, body: CallBody, options: { isFinal?: true } = {}): void => {
     // Clients are spread over the nodes round-robin, and each stays with its node.
     const host = ((client - 1) % nodeCount) + 1;
-    const message = { client, by: host, body: JSON.stringify(body), timeoutTicks };
-    callActs.push({ kind: 'call', at, ...message, ...options });
+    callActs.push({
+      kind: 'call',
+      at,
+      client,
+      by: host,
+      body: JSON.stringify(body),
+      timeoutTicks,
+      ...options,
+    });
   };
   if (createSetupCall !== undefined)
     // Client numbers up to `nodeCount` equal their host's, so this reaches every node once.
-    for (let node = 1; node <= nodeCount; node += 1) addCall(TOPOLOGY_TICK, node, createSetupCall(plan));
+    for (let node = 1; node <= nodeCount; node += 1) addCall(SETUP_TICK, node, createSetupCall(plan));
   const dice = new Dice(openStream(context.seed, 'maelstrom/calls'));
   const drawCall = createGenerator(plan);
   const clientNumbers = Array.from({ length: clientCount }, (_, index) => index + 1);
@@ -74,10 +87,7 @@ export function planCalls(file: ScenarioFile, context: ExpansionContext): readon
   }
   for (const body of finalCalls)
     for (const client of clientNumbers) addCall(endTick + RECOVERY_TICKS, client, body, { isFinal: true });
-  return [
-    ...callActs.map((act, index): Act => ({ ...act, number: FIRST_CALL_NUMBER + index })),
-    ...planPartitions(maelstrom, endTick, context),
-  ];
+  return callActs;
 }
 
 /** Returns the client timeout. For `lin-kv` it depends on the latency, but is at least one second. */
@@ -105,13 +115,11 @@ function drawCallTicks(
   }
 }
 
-const SHAPES = Object.keys(PARTITION_SHAPES) as readonly (keyof typeof PARTITION_SHAPES)[];
-
 /**
  * Alternates healthy periods with partitions of random shapes. Both last `partitions` ticks on average.
  * Source: `partition-package` in jepsen/nemesis/combined.clj.
  */
-function planPartitions(
+function createPartitionActs(
   { partitions: meanTicks, start }: MaelstromFields,
   endTick: number,
   context: ExpansionContext,
@@ -124,12 +132,9 @@ function planPartitions(
   const oneWay = false;
   for (let at = start + drawDuration(); at < endTick; at += drawDuration()) {
     const until = Math.min(at + drawDuration(), endTick);
-    const number = FIRST_PARTITION_NUMBER + acts.length;
-    for (const partition of drawPartitionShape(dice.pick(SHAPES), oneWay, number, context)) {
-      const fault = FIRST_PARTITION_NUMBER + acts.length;
-      acts.push({ kind: 'install-fault', at, number: fault, fault, linkFault: partition });
-      acts.push({ kind: 'remove-fault', at: until, number: fault + 1, fault });
-    }
+    const firstActNumber = FIRST_PARTITION_NUMBER + acts.length;
+    const faults = drawPartitionShape(dice.pick(SHAPE_NAMES), oneWay, firstActNumber, context);
+    acts.push(...numberActs(createFaultActs({ at, until }, firstActNumber, faults), firstActNumber));
     at = until;
   }
   return acts;

@@ -5,50 +5,42 @@ import type { AnyHosts, FixedHosts } from '../file/hosts.ts';
 import type { HostSelector } from '../host-selector.ts';
 import type { ExpansionContext } from './expansion.ts';
 
-/** What a random choice within a fault is for. Each purpose has its own stream, so the choices are independent. */
-type Purpose = 'hosts' | 'from' | 'to' | 'order' | 'second order';
-
-const STREAM_NAMES: Readonly<Record<Purpose, string>> = {
-  hosts: 'scenario/fault/hosts',
-  from: 'scenario/fault/from',
-  to: 'scenario/fault/to',
-  order: 'scenario/fault/order',
-  'second order': 'scenario/fault/second-order',
-};
+/**
+ * Names the random stream of a choice, so that the choices of one fault are independent: its hosts, the two
+ * sides of its links, and the orders in which it starts and ends on its hosts.
+ */
+type StreamName = 'hosts' | 'from' | 'to' | 'order' | 'second-order';
 
 /** Returns all host numbers, 1 … N. */
-export function listHosts(context: ExpansionContext): readonly number[] {
-  return Array.from({ length: context.hostCount }, (_, index) => index + 1);
+export function listHosts({ hostCount }: Pick<ExpansionContext, 'hostCount'>): readonly number[] {
+  return Array.from({ length: hostCount }, (_, index) => index + 1);
 }
 
 /**
- * Resolves hosts that are known before the run. An explicit list keeps its order; other results are
- * ascending. A random choice depends only on the seed, `actNumber` and `purpose`.
+ * Resolves hosts that are known before the run. An explicit list keeps its order; other results ascend.
+ * @param actNumber the ID of the act that the hosts are for; a random choice depends only on it, the seed and
+ * `streamName`
  */
 export function chooseHosts(
   hosts: FixedHosts,
   context: ExpansionContext,
   actNumber: number,
-  purpose: Purpose = 'hosts',
+  streamName: StreamName = 'hosts',
 ): readonly number[] {
-  if (Array.isArray(hosts)) return hosts;
-  const allHosts = listHosts(context);
-  // The second condition only narrows the type for TypeScript.
-  if (hosts === 'all' || !('random' in hosts)) return allHosts;
-  return shuffle(allHosts, context, actNumber, purpose)
+  if (hosts === 'all') return listHosts(context);
+  if (!('random' in hosts)) return hosts;
+  return shuffle(listHosts(context), context, actNumber, streamName)
     .slice(0, hosts.random)
     .sort((a, b) => a - b);
 }
 
-/** Like `chooseHosts`, but also accepts hosts that can only be resolved during the run, such as a key's replicas. */
+/** Like `chooseHosts`, but also accepts hosts that are only known during the run; see `HostSelector`. */
 export function createSelector(hosts: AnyHosts, context: ExpansionContext, actNumber: number): HostSelector {
-  if (typeof hosts === 'object' && 'replicas-of' in hosts) {
+  if (hosts === 'all') return { kind: 'numbers', numbers: listHosts(context) };
+  if ('replicas-of' in hosts)
     return { kind: 'replicas', key: hosts['replicas-of'] as Key, ranks: hosts.ranks };
-  }
-  if (typeof hosts === 'object' && 'bystander-of' in hosts)
-    return { kind: 'bystander', key: hosts['bystander-of'] as Key };
-  if (typeof hosts === 'object' && 'chosen-by' in hosts)
-    return { kind: 'chosen-by', act: hosts['chosen-by'] };
+  if ('bystander-of' in hosts) return { kind: 'bystander', key: hosts['bystander-of'] as Key };
+  if ('chosen-by' in hosts) return { kind: 'chosen-by', act: hosts['chosen-by'] };
   return { kind: 'numbers', numbers: chooseHosts(hosts, context, actNumber) };
 }
 
@@ -57,16 +49,15 @@ export function shuffle(
   items: readonly number[],
   context: ExpansionContext,
   actNumber: number,
-  purpose: Purpose,
+  streamName: StreamName,
 ): readonly number[] {
-  const dice = new Dice(openStream(context.seed, STREAM_NAMES[purpose]), actNumber);
+  const dice = new Dice(openStream(context.seed, `scenario/fault/${streamName}`), actNumber);
   const shuffled = [...items];
   for (let lastIndex = shuffled.length - 1; lastIndex > 0; lastIndex -= 1) {
     const chosenIndex = dice.below(lastIndex + 1);
-    [shuffled[lastIndex], shuffled[chosenIndex]] = [
-      shuffled[chosenIndex] as number,
-      shuffled[lastIndex] as number,
-    ];
+    const chosen = shuffled[chosenIndex] as number;
+    shuffled[chosenIndex] = shuffled[lastIndex] as number;
+    shuffled[lastIndex] = chosen;
   }
   return shuffled;
 }

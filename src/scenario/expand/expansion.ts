@@ -2,11 +2,8 @@
  * Each entry in a scenario file's `faults` list expands into acts: single scheduled steps, such as "install
  * this fault" and "remove it". This file has the types and functions that all kinds of entries use for that.
  */
-import type { Action } from '../act.ts';
+import type { Act, Action, UnnumberedAct } from '../act.ts';
 import type { LinkFault } from '../faults/link-faults.ts';
-
-/** An act that has not been assigned its number yet. */
-export type UnnumberedAct = { readonly at: number } & Action;
 
 /** The context that is needed to expand an entry into acts. */
 export interface ExpansionContext {
@@ -15,43 +12,40 @@ export interface ExpansionContext {
   readonly hostCount: number;
 }
 
-/** The size of the range of act numbers reserved for each entry. */
+/** Each entry has a range of act numbers of its own, so that its random choices are independent of others. */
 export const NUMBERS_PER_ENTRY = 1000;
 
-/**
- * Returns an entry's first act number: its explicit `number`, or else the start of the range for its
- * position. Act numbers key random choices, so separate ranges keep the entries independent.
- */
-export function getFirstActNumber(entry: { readonly number?: number }, index: number): number {
-  return entry.number ?? (index + 1) * NUMBERS_PER_ENTRY;
+/** Numbers the acts consecutively. */
+export function numberActs(acts: readonly UnnumberedAct[], firstActNumber: number): readonly Act[] {
+  return acts.map((act, offset) => ({ ...act, number: firstActNumber + offset }));
 }
 
-/** When a network fault starts and ends, and optionally the ID that the file gives it. */
-interface FaultPeriod {
+/** When a fault starts and, unless it lasts until `heal`, when it ends. */
+export interface Period {
   readonly at: number;
   readonly until?: number;
-  readonly fault?: number;
 }
 
+/** A fault of known links, or the isolation of hosts that are only selected during the run. */
+export type NetworkFault = LinkFault | Omit<Extract<Action, { readonly kind: 'isolate' }>, 'fault'>;
+
 /**
- * Returns the acts that install network faults at `entry.at` and, if `entry.until` is set, remove them again.
- * A fault's ID is the number of the act that installs it, except that `entry.fault` overrides the entry's
- * first ID.
- * @param usedNumbers how many act numbers the entry has already used, counting from `firstNumber`
+ * Returns the acts that install network faults at the start of each period and remove them at its end. A
+ * fault's ID is the number that `numberActs` will give its installing act; `entry.fault` overrides the first.
  */
-export function installFaults(
-  entry: FaultPeriod,
-  firstNumber: number,
-  faults: readonly LinkFault[],
-  usedNumbers = 0,
+export function createFaultActs(
+  entry: Period & { readonly fault?: number },
+  firstActNumber: number,
+  faults: readonly NetworkFault[],
+  periods: readonly Period[] = [entry],
 ): readonly UnnumberedAct[] {
-  const numbersPerFault = entry.until === undefined ? 1 : 2;
-  return faults.flatMap((linkFault, index): readonly UnnumberedAct[] => {
-    const offset = usedNumbers + index * numbersPerFault;
-    const faultId = offset === 0 ? (entry.fault ?? firstNumber) : firstNumber + offset;
-    const install: UnnumberedAct = { kind: 'install-fault', at: entry.at, fault: faultId, linkFault };
-    return entry.until === undefined
-      ? [install]
-      : [install, { kind: 'remove-fault', at: entry.until, fault: faultId }];
-  });
+  const acts: UnnumberedAct[] = [];
+  for (const { at, until } of periods)
+    for (const fault of faults) {
+      const faultId = acts.length === 0 ? (entry.fault ?? firstActNumber) : firstActNumber + acts.length;
+      if (fault.kind === 'isolate') acts.push({ ...fault, at, fault: faultId });
+      else acts.push({ kind: 'install-fault', at, fault: faultId, linkFault: fault });
+      if (until !== undefined) acts.push({ kind: 'remove-fault', at: until, fault: faultId });
+    }
+  return acts;
 }

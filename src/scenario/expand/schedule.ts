@@ -2,10 +2,12 @@ import type { Profile } from '../../core/profiles.ts';
 import { estimateMaxLatency } from '../faults/links/latency.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { WorkloadPlan } from '../workload.ts';
+import { expandEntries } from './acts.ts';
 import { planCallTimes } from './calls.ts';
+import type { ExpansionContext } from './expansion.ts';
 import { planWorkload } from './workload.ts';
 
-/** Default time that the cluster gets to converge. The `lan` profile has longer intervals, so it needs more. */
+/** The default time to converge for each profile (set of default settings). `lan` has longer intervals. */
 const CONVERGE_TICKS: Readonly<Record<Profile, number>> = { classic: 1000, lan: 20_000, drill: 1000 };
 /** The default tick at which the faults of a swarm (a randomly generated scenario) end. */
 export const SWARM_HEAL_TICK = 3000;
@@ -17,28 +19,27 @@ const HOPS_PER_OPERATION = 4;
 /** When the faults of a scenario heal and when its run ends. */
 export interface Schedule {
   /**
-   * Convergence is expected within `convergeTicks` after `at`. If `play` is true, a `heal` act ends all
-   * faults at that tick; otherwise they stay active.
+   * Convergence is expected within `convergeTicks` after `at`. `play` is the file's name for whether all
+   * faults really end at that tick.
    */
   readonly heal: { readonly at: number; readonly convergeTicks: number; readonly play: boolean } | undefined;
   readonly endTick: number;
 }
 
-/**
- * Computes the heal time and the end of the run, using defaults where the file does not specify them.
- * @param lastActTick the last tick at which an entry in `faults` does something
- */
-export function planSchedule(file: ScenarioFile, lastActTick: number): Schedule {
-  const callTimes = file.maelstrom === undefined ? undefined : planCallTimes(file.maelstrom);
+/** Computes the heal time and the end of the run, using defaults where the file does not specify them. */
+export function planSchedule(file: ScenarioFile, context: ExpansionContext): Schedule {
+  const callTimes = file.maelstrom && planCallTimes(file.maelstrom);
   const convergeTicks = file.converge ?? callTimes?.convergeTicks ?? CONVERGE_TICKS[file.profile];
-  const healTime = file.heal ?? getDefaultHeal(file, callTimes?.at);
-  const heal = healTime === undefined ? undefined : { ...healTime, convergeTicks };
+  const healFields = file.heal ?? getDefaultHeal(file, callTimes?.endTick);
+  const heal = healFields && { ...healFields, convergeTicks };
   if (file.end !== undefined) return { heal, endTick: file.end };
   if (heal !== undefined) return { heal, endTick: heal.at + convergeTicks };
+  // Without `heal`, `converge` does not apply: the run ends the default time after its last activity.
   const workload = planWorkload(file);
   const latency = estimateMaxLatency(file.network.latency, LATENCY_TAIL_FACTOR);
   const workloadEndTick = workload === undefined ? 0 : estimateWorkloadEnd(workload, latency);
-  return { heal, endTick: Math.max(lastActTick, workloadEndTick) + CONVERGE_TICKS[file.profile] };
+  const lastActTick = expandEntries(file, context).reduce((max, { lastTick }) => Math.max(max, lastTick), 0);
+  return { heal: undefined, endTick: Math.max(lastActTick, workloadEndTick) + CONVERGE_TICKS[file.profile] };
 }
 
 /** Maelstrom tests heal when their clients stop, and swarms at a fixed tick. Other scenarios do not heal. */

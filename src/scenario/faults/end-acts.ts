@@ -1,6 +1,6 @@
 /**
- * Pairs the act (scheduled step) that starts a fault with the act that ends it, such as a crash with its
- * restart. Shrinking and formatting treat such a pair as a unit.
+ * Pairs the act that starts a fault with the act that ends it, such as a crash with its restart. Shrinking
+ * and formatting treat such a pair as a unit. An act is an action with a tick and an ID (`number`).
  */
 import type { Act, Action } from '../act.ts';
 import type { HostSelector } from '../host-selector.ts';
@@ -23,37 +23,35 @@ export function isEndOf(endAct: Act, startAct: Act): boolean {
       return false;
     default:
       // What remains are the faults of hosts.
-      return isEndAction(endAct, startAct) && hasSameHosts(endAct.hosts, startAct);
+      return endsHostFault(endAct, startAct) && hasSameHosts(endAct.hosts, startAct);
   }
 }
 
-/** Returns whether an act is of a kind that ends a fault, such as `resume` or `remove-fault`. */
-export function isEndAct(act: Action): boolean {
-  if (act.kind === 'set-loss') return act.loss.numerator === 0;
-  return act.kind === 'remove-fault' || Object.values(HOST_FAULTS).some((fault) => isEndAction(act, fault));
+/** Returns whether an action is of a kind that ends a fault, such as `resume` or `remove-fault`. */
+export function isEndAct(action: Action): boolean {
+  if (action.kind === 'set-loss') return action.loss.numerator === 0;
+  return (
+    action.kind === 'remove-fault' || Object.values(HOST_FAULTS).some((fault) => endsHostFault(action, fault))
+  );
 }
 
 /**
- * Returns whether `act` ends host faults of the given kind. If the ending act has a different kind, its
- * fields do not matter: any restart ends a crash. If it has the same kind, its fields must match: only `slow`
- * by 0 ends `slow`.
+ * Returns whether `action` ends host faults of the given kind. If its own kind differs, its fields do not
+ * matter: any restart ends a crash. If it has the same kind, they must match: only `slow` by 0 ends `slow`.
  */
-function isEndAction(
-  act: Action,
+function endsHostFault(
+  action: Action,
   { kind }: Pick<HostAction, 'kind'>,
-): act is Extract<Action, { readonly kind: HostAction['kind'] }> {
+): action is Extract<Action, { readonly kind: HostAction['kind'] }> {
   const endAction = getHostFault({ kind }).endAction?.();
-  if (endAction === undefined || act.kind !== endAction.kind) return false;
-  if (act.kind !== kind) return true;
+  if (endAction === undefined || action.kind !== endAction.kind) return false;
+  if (action.kind !== kind) return true;
   // Overwriting with the fields of `endAction` changes nothing if they already match.
-  return JSON.stringify({ ...act, ...endAction }) === JSON.stringify(act);
+  return JSON.stringify({ ...action, ...endAction }) === JSON.stringify(action);
 }
 
 /** Returns whether `hosts` selects what `startAct` selected: by referring to it, or by an equal selector. */
-function hasSameHosts(
-  hosts: HostSelector,
-  startAct: { readonly number: number; readonly hosts: HostSelector },
-): boolean {
+function hasSameHosts(hosts: HostSelector, startAct: Extract<Act, { hosts: HostSelector }>): boolean {
   if (hosts.kind === 'chosen-by') return hosts.act === startAct.number;
   return JSON.stringify(hosts) === JSON.stringify(startAct.hosts);
 }

@@ -14,8 +14,7 @@ import { reorder } from './links/reorder.ts';
 
 /**
  * The registry of network faults that map one-to-one to an entry in a scenario file, keyed by their name
- * there. Partitions are not listed: their entries can expand into several faults (see
- * `compound/partition.ts`).
+ * there. Partitions are not listed: their entries can expand into several faults (`compound/partition.ts`).
  */
 export const LINK_FAULTS = { loss, duplicate, corrupt, reorder, latency, clog, bandwidth, packet };
 

@@ -1,143 +1,146 @@
-import { expandActs, findLastActTick } from '../expand/acts.ts';
-import type { ExpansionContext, UnnumberedAct } from '../expand/expansion.ts';
-import { getFirstActNumber, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
+/**
+ * Checks across the fields of a scenario file, run after each field has passed its own schema. An "entry" is an
+ * item of `faults`: a fault, a request or a join. It expands to "acts", scheduled steps whose IDs are called
+ * numbers. A file with `swarm` gets the sections that it omits generated at random.
+ */
+
+import type { Act } from '../act.ts';
+import type { ExpandedEntry } from '../expand/acts.ts';
+import { expandActs, expandEntries } from '../expand/acts.ts';
+import type { ExpansionContext } from '../expand/expansion.ts';
+import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import type { Schedule } from '../expand/schedule.ts';
 import { planSchedule } from '../expand/schedule.ts';
 import { planWorkload } from '../expand/workload.ts';
 import { isEndAct } from '../faults/end-acts.ts';
-import type { Fault } from '../faults/forms.ts';
-import { expandFault, FAULT_FORMS } from '../faults/forms.ts';
+import { ENTRY_TYPES } from '../faults/entry-types.ts';
 import { checkProtocol } from './check-protocol.ts';
 import { DEFAULT_QUORUM, DEFAULT_REPLICAS } from './cluster-fields.ts';
 import type { SchemaDiagnostic } from './diagnostics.ts';
-import type { Path, PositionTree } from './positions.ts';
+import type { PositionTree } from './positions.ts';
 import { findPlace } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
 
-/**
- * Cross-field validation of a scenario file, run after each field has passed its own schema. Finds
- * conflicting settings, faults outside the run, duplicate IDs and the like, and returns all errors with their
- * source positions.
- */
-export function checkFile(file: ScenarioFile, positions: PositionTree): readonly SchemaDiagnostic[] {
+/** Finds conflicting settings, faults outside the run, duplicate IDs and the like, with their positions. */
+export function checkAcrossFields(file: ScenarioFile, positions: PositionTree): readonly SchemaDiagnostic[] {
   const diagnostics: SchemaDiagnostic[] = [];
   const reportError: ReportError = (path, problem, allowed) => {
     diagnostics.push({ path, place: findPlace(positions, path, 'value'), problem, allowed });
   };
-  checkCluster(file, reportError);
-  checkLevels(file, reportError);
+  checkSettings(file, reportError);
+  checkQuorum(file, reportError);
+  checkJoins(file, reportError);
   checkOperationMix(file, reportError);
   checkProtocol(file, reportError);
-  const context: ExpansionContext = { seed: file.seed, hostCount: getMinHostCount(file) };
-  const schedule = planSchedule(file, findLastActTick(file, context));
+  // Services declare their own hosts, even in a swarm.
+  const minRandomHosts = file.services ? undefined : getRandomRanges(file, 'cluster')?.nodes.min;
+  const context: ExpansionContext = { seed: file.seed, hostCount: minRandomHosts ?? file.cluster.nodes };
+  const schedule = planSchedule(file, context);
+  const entries = expandEntries(file, context);
   checkSchedule(file, schedule, reportError);
-  checkUniqueIds(file, context, schedule, reportError);
-  checkEntries(file, context, schedule, reportError);
+  checkUniqueIds(entries, expandActs(file, context, schedule.heal), reportError);
+  checkEntries(entries, context, schedule, reportError);
   return diagnostics;
 }
 
-/** Checks each entry of `faults`: its act numbers, its times, and the constraints of its kind. */
+/** Returns the swarm's ranges if it generates this section. Checks then assume the smallest values. */
+function getRandomRanges(file: ScenarioFile, section: 'cluster' | 'workload'): ScenarioFile['swarm'] {
+  return file.fieldsInFile.includes(section) ? undefined : file.swarm;
+}
+
+/** Checks each entry's act numbers, its times, and the constraints of its type. */
 function checkEntries(
-  file: ScenarioFile,
+  entries: readonly ExpandedEntry[],
   context: ExpansionContext,
-  { heal, endTick }: Schedule,
+  schedule: Schedule,
   reportError: ReportError,
 ): void {
   const entryIndexByNumber = new Map<number, number>();
-  file.faults.forEach((fault, index) => {
-    const path = ['faults', index] as const;
-    const reportInEntry: ReportError = (pathInEntry, problem, allowed) =>
-      reportError([...path, ...pathInEntry], problem, allowed);
-    const firstNumber = getFirstActNumber(fault, index);
-    const acts = expandFault(fault, firstNumber, context);
-    const earlierIndex = entryIndexByNumber.get(firstNumber);
-    if (earlierIndex !== undefined)
-      reportInEntry(
-        ['number'],
-        `number ${firstNumber} is that of fault ${earlierIndex + 1}`,
-        'each number once',
-      );
-    entryIndexByNumber.set(firstNumber, index);
-    if (acts.length > NUMBERS_PER_ENTRY)
-      reportInEntry([], `${acts.length} acts in one fault`, `at most ${NUMBERS_PER_ENTRY}`);
-    checkFaultTimes(fault, acts, { healTick: heal?.at, endTick }, reportInEntry);
-    FAULT_FORMS[fault.entryKind]?.check?.({ ...fault }, reportInEntry, context);
-  });
-}
-
-/** Checks that no setting is given twice, that the quorum fits, and that late joins leave an introducer running. */
-function checkCluster(file: ScenarioFile, reportError: ReportError): void {
-  const { cluster, settings, faults } = file;
-  const reportDuplicate = (path: Path, name: string) =>
-    reportError(path, `${name} is given twice`, 'once, in cluster or in settings');
-  if (cluster.replicas !== undefined && settings.replicas !== undefined)
-    reportDuplicate(['settings', 'replicas'], 'replicas');
-  if (cluster.tokens !== undefined && settings.tokensPerNode !== undefined)
-    reportDuplicate(['settings', 'tokensPerNode'], 'tokensPerNode');
-  checkQuorum(file, reportError);
-  const joiningHosts = new Set<number>();
-  faults.forEach((fault, index) => {
-    if (fault.entryKind !== 'join') return;
-    const path = ['faults', index, 'join'];
-    if (joiningHosts.has(fault.join)) reportError(path, `n${fault.join} joins twice`, 'each host once');
-    joiningHosts.add(fault.join);
-    if (cluster.introducers.every((host) => joiningHosts.has(host))) {
-      reportError(path, 'every introducer joins late', 'a host that is not the only introducer');
+  for (const [index, expanded] of entries.entries()) {
+    const { entry, firstActNumber, acts } = expanded;
+    const reportInEntry: ReportError = (path, problem, allowed) =>
+      reportError(['faults', index, ...path], problem, allowed);
+    const earlierIndex = entryIndexByNumber.get(firstActNumber);
+    if (earlierIndex !== undefined) {
+      const problem = `number ${firstActNumber} is already used by item ${earlierIndex + 1} of faults`;
+      reportInEntry(['number'], problem, 'each number once');
     }
-  });
+    entryIndexByNumber.set(firstActNumber, index);
+    if (acts.length > NUMBERS_PER_ENTRY)
+      reportInEntry([], `the fault expands to ${acts.length} steps`, `at most ${NUMBERS_PER_ENTRY}`);
+    checkEntryTimes(expanded, schedule, reportInEntry);
+    ENTRY_TYPES[entry.entryKind]?.check?.(entry, reportInEntry, context);
+  }
 }
 
-/** Checks that the consistency level is set only once. The `classic` profile supports only `quorum`. */
-function checkLevels({ profile, cluster, settings, workload }: ScenarioFile, reportError: ReportError): void {
-  if (cluster.consistency !== undefined && settings.level !== undefined)
-    reportError(['settings', 'level'], 'the level is given twice', 'once, in cluster or in settings');
-  const level = workload?.level ?? settings.level ?? cluster.consistency ?? 'quorum';
-  if (profile === 'classic' && level !== 'quorum')
-    reportError(['profile'], `profile classic does not support level ${level}`, 'drill, or level quorum');
-}
+/** The fields of `cluster` that are shorthands for settings. */
+const SHORTHANDS = [
+  ['replicas', 'replicas'],
+  ['tokens', 'tokensPerNode'],
+  ['consistency', 'level'],
+] as const;
 
-const KEY_CHANGING_VERBS = ['create', 'update', 'delete'] as const;
-
-/** Rejects a mix of compare-and-set with create, update or delete, because no checker can judge such a history. */
-function checkOperationMix(
-  { swarm, fieldsInFile, workload, faults }: ScenarioFile,
+/** Checks that no setting is given twice, and that the profile supports the consistency level. */
+function checkSettings(
+  { profile, cluster, settings, workload }: ScenarioFile,
   reportError: ReportError,
 ): void {
-  const verbs = faults.flatMap((fault, index) => {
-    if (fault.entryKind !== 'operation') return [];
-    const { operation } = fault;
-    const verb = (['cas', ...KEY_CHANGING_VERBS] as const).find((name) => operation[name] !== undefined);
+  for (const [shorthand, setting] of SHORTHANDS)
+    if (cluster[shorthand] !== undefined && settings[setting] !== undefined)
+      reportError(['settings', setting], `${setting} is given twice`, 'once, in cluster or in settings');
+  const level = workload?.level ?? settings.level ?? cluster.consistency ?? 'quorum';
+  if (profile === 'classic' && level !== 'quorum')
+    reportError(
+      ['profile'],
+      `profile classic does not support level ${level}`,
+      'profile drill, or level quorum',
+    );
+}
+
+/** Checks that each host joins once, and that the joining hosts have an introducer to contact. */
+function checkJoins({ cluster, faults }: ScenarioFile, reportError: ReportError): void {
+  const joiningHosts = new Set<number>();
+  for (const [index, entry] of faults.entries()) {
+    if (entry.entryKind !== 'join') continue;
+    const path = ['faults', index, 'join'];
+    if (joiningHosts.has(entry.join)) reportError(path, `n${entry.join} joins twice`, 'each host once');
+    joiningHosts.add(entry.join);
+    if (cluster.introducers.every((host) => joiningHosts.has(host)))
+      reportError(path, 'every introducer joins late', 'a host that is not the only introducer');
+  }
+}
+
+/** Rejects a mix of compare-and-set with create, update or delete, because no checker can judge such a history. */
+function checkOperationMix(file: ScenarioFile, reportError: ReportError): void {
+  const writes = file.faults.flatMap((entry, index) => {
+    if (entry.entryKind !== 'operation') return [];
+    const verb = (['cas', 'create', 'update', 'delete'] as const).find((name) => name in entry.operation);
     return verb === undefined ? [] : [{ index, verb }];
   });
-  // A swarm may draw a workload that creates and deletes keys.
-  const hasRandomWorkload = swarm !== undefined && !fieldsInFile.includes('workload');
-  const changesKeys =
-    hasRandomWorkload ||
-    workload?.kind === 'crud' ||
-    workload?.kind === 'churn' ||
-    verbs.some(({ verb }) => verb !== 'cas');
-  const usesCas = workload?.kind === 'cas' || workload?.kind === 'counters';
-  for (const { index, verb } of verbs)
-    if (verb === 'cas' ? changesKeys : usesCas)
+  const kind = file.workload?.kind;
+  // A random workload may be of either kind that creates and deletes keys.
+  const workloadUsesCrud =
+    kind === 'crud' || kind === 'churn' || getRandomRanges(file, 'workload') !== undefined;
+  const usesCrud = workloadUsesCrud || writes.some(({ verb }) => verb !== 'cas');
+  const workloadUsesCas = kind === 'cas' || kind === 'counters';
+  for (const { index, verb } of writes) {
+    const isMixed = verb === 'cas' ? usesCrud : workloadUsesCas;
+    if (isMixed)
       reportError(
         ['faults', index, 'operation', verb],
         'cas mixed with create, update or delete, which no checker can judge',
-        'read, put and cas; from and value may be null',
+        'read, put and cas; a cas creates with from: null, and deletes with value: null',
       );
+  }
 }
 
 /** Checks that the quorum does not exceed the replica count. A quorum derived from `cluster.replicas` never does. */
-function checkQuorum(
-  { cluster, settings, swarm, fieldsInFile }: ScenarioFile,
-  reportError: ReportError,
-): void {
+function checkQuorum(file: ScenarioFile, reportError: ReportError): void {
+  const { cluster, settings } = file;
   if (settings.quorum === undefined && settings.replicas === undefined) return;
-  // If a swarm draws the cluster, assume the fewest replicas that it can draw.
-  const defaultReplicas =
-    swarm === undefined || fieldsInFile.includes('cluster')
-      ? DEFAULT_REPLICAS
-      : Math.min(swarm.replicas.min, swarm.nodes.min);
+  const ranges = getRandomRanges(file, 'cluster');
+  const defaultReplicas = ranges ? Math.min(ranges.replicas.min, ranges.nodes.min) : DEFAULT_REPLICAS;
   const replicas = settings.replicas ?? cluster.replicas ?? defaultReplicas;
   const quorum = settings.quorum ?? DEFAULT_QUORUM;
   if (quorum <= replicas) return;
@@ -170,33 +173,25 @@ function checkSchedule(file: ScenarioFile, { heal, endTick }: Schedule, reportEr
 }
 
 /** Checks that an entry finishes before the run ends and, if it breaks something, by the time of `heal`. */
-function checkFaultTimes(
-  fault: Fault,
-  acts: readonly UnnumberedAct[],
-  { healTick, endTick }: { readonly healTick: number | undefined; readonly endTick: number },
+function checkEntryTimes(
+  { entry, acts, lastTick }: ExpandedEntry,
+  { heal, endTick }: Schedule,
   reportError: ReportError,
 ): void {
-  const lastTick = acts.reduce((latest, { at }) => Math.max(latest, at), fault.at);
-  const lastTickPath = 'until' in fault && fault.until === lastTick ? ['until'] : ['at'];
+  const healTick = heal?.at;
+  const lastTickPath = entry.until === lastTick ? ['until'] : ['at'];
   if (lastTick >= endTick)
     return reportError(
       lastTickPath,
       `the entry acts at ${lastTick}, when the run is over`,
       `ticks before the end, ${endTick}`,
     );
-  if (healTick === undefined || FAULT_FORMS[fault.entryKind]?.isAllowedAfterHeal) return;
+  if (healTick === undefined || ENTRY_TYPES[entry.entryKind]?.isAllowedAfterHeal) return;
   // An entry that only ends faults, such as a restart, may share its tick with `heal`.
-  if (fault.at > healTick || (fault.at === healTick && !acts.every(isEndAct)))
-    reportError(['at'], `a fault begins at ${fault.at}, after heal`, `ticks before heal, ${healTick}`);
+  if (entry.at > healTick || (entry.at === healTick && !acts.every(isEndAct)))
+    reportError(['at'], `a fault begins at ${entry.at}, after heal`, `ticks before heal, ${healTick}`);
   else if (lastTick > healTick)
     reportError(lastTickPath, `a fault ends at ${lastTick}, after heal`, `ticks up to heal, ${healTick}`);
-}
-
-/** Returns the number of hosts that the file can rely on. If a swarm draws the cluster, that is its minimum size. */
-function getMinHostCount(file: ScenarioFile): number {
-  return file.swarm === undefined || file.services !== undefined || file.fieldsInFile.includes('cluster')
-    ? file.cluster.nodes
-    : file.swarm.nodes.min;
 }
 
 /**
@@ -204,41 +199,31 @@ function getMinHostCount(file: ScenarioFile): number {
  * Otherwise removing one fault would remove both, and one reply would count for two requests.
  */
 function checkUniqueIds(
-  file: ScenarioFile,
-  context: ExpansionContext,
-  schedule: Schedule,
+  entries: readonly ExpandedEntry[],
+  allActs: readonly Act[],
   reportError: ReportError,
 ): void {
-  const entryIndexByActNumber = new Map<number, number>();
-  file.faults.forEach((fault, index) => {
-    const firstNumber = getFirstActNumber(fault, index);
-    const { length } = expandFault(fault, firstNumber, context);
-    for (let number = firstNumber; number < firstNumber + length; number += 1)
-      entryIndexByActNumber.set(number, index);
-  });
-  const activeFaults = new Set<number>();
-  const requestNumbers = new Set<number>();
-  for (const act of expandActs(file, context, schedule)) {
+  const entryIndexByActNumber = new Map(
+    entries.flatMap(({ acts }, index) => acts.map(({ number }) => [number, index])),
+  );
+  const activeFaultIds = new Set<number>();
+  const requestIds = new Set<number>();
+  for (const act of allActs) {
+    const entryIndex = entryIndexByActNumber.get(act.number);
     if (act.kind === 'request') {
-      const entryIndex = entryIndexByActNumber.get(act.number);
-      if (requestNumbers.has(act.request) && entryIndex !== undefined) {
+      if (requestIds.has(act.request) && entryIndex !== undefined) {
         const path = ['faults', entryIndex, 'operation', 'request'];
         return reportError(path, `request ${act.request} is already used`, 'an unused number');
       }
-      requestNumbers.add(act.request);
-    } else if (act.kind === 'heal') activeFaults.clear();
-    else if (act.kind === 'remove-fault') activeFaults.delete(act.fault);
+      requestIds.add(act.request);
+    } else if (act.kind === 'heal') activeFaultIds.clear();
+    else if (act.kind === 'remove-fault') activeFaultIds.delete(act.fault);
     else if (act.kind === 'install-fault' || act.kind === 'isolate') {
-      const entryIndex = entryIndexByActNumber.get(act.number);
-      if (activeFaults.has(act.fault) && entryIndex !== undefined) {
-        const path = ['faults', entryIndex, 'fault'];
-        return reportError(
-          path,
-          `fault ${act.fault} is already active at ${act.at}`,
-          'a number that no active fault has',
-        );
+      if (activeFaultIds.has(act.fault) && entryIndex !== undefined) {
+        const problem = `fault ${act.fault} is already active at ${act.at}`;
+        return reportError(['faults', entryIndex, 'fault'], problem, 'a number that no active fault has');
       }
-      activeFaults.add(act.fault);
+      activeFaultIds.add(act.fault);
     }
   }
 }

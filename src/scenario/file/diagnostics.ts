@@ -9,16 +9,16 @@ import { CUSTOM_PROBLEM } from './with-check.ts';
 /** An error in a field of a scenario file. */
 export interface SchemaDiagnostic extends FieldDiagnostic {
   /** For a missing key: the path of the map that lacks it, joined by spaces. */
-  readonly missingIn?: string;
+  readonly missingKeyParent?: string;
   /** For an unknown key: the path of the map that contains it, joined by spaces. */
-  readonly unknownIn?: string;
+  readonly unknownKeyParent?: string;
 }
 
 /** Drops "missing key" errors for maps that also have an unknown key, which is probably a typo of the missing one. */
 export function removeFollowOnErrors(diagnostics: readonly SchemaDiagnostic[]): readonly SchemaDiagnostic[] {
-  const mapsWithUnknownNames = new Set(diagnostics.map(({ unknownIn }) => unknownIn));
+  const mapsWithUnknownKeys = new Set(diagnostics.map(({ unknownKeyParent }) => unknownKeyParent));
   return diagnostics.filter(
-    ({ missingIn }) => missingIn === undefined || !mapsWithUnknownNames.has(missingIn),
+    ({ missingKeyParent }) => missingKeyParent === undefined || !mapsWithUnknownKeys.has(missingKeyParent),
   );
 }
 
@@ -34,7 +34,7 @@ export function convertIssue(
   const lastItem = items.at(-1);
   // `expected: 'never'` is how valibot marks an unknown key.
   if (lastItem?.origin === 'key' && issue.expected === 'never')
-    return findUnknownNames(lastItem, path.slice(0, -1), issue.message, positions);
+    return findUnknownKeys(lastItem, path.slice(0, -1), issue.message, positions);
   return [createDiagnostic(issue, path, positions)];
 }
 
@@ -42,25 +42,25 @@ export function convertIssue(
  * Reports every unknown key of a map, since valibot reports only the first.
  * @param allowed the valid keys, separated by commas
  */
-function findUnknownNames(
+function findUnknownKeys(
   firstUnknown: v.IssuePathItem,
   path: Path,
   allowed: string,
   positions: PositionTree,
 ): readonly SchemaDiagnostic[] {
-  const allowedNames = allowed.split(', ');
-  const names = new Set([String(firstUnknown.key), ...Object.keys(firstUnknown.input as object)]);
-  return [...names]
-    .filter((name) => !allowedNames.includes(name))
-    .map((name) => {
-      const similarName = findSimilarName(name, allowedNames);
-      const hint = similarName === undefined ? '' : ` (did you mean ${similarName}?)`;
+  const allowedKeys = allowed.split(', ');
+  const keys = new Set([String(firstUnknown.key), ...Object.keys(firstUnknown.input as object)]);
+  return [...keys]
+    .filter((key) => !allowedKeys.includes(key))
+    .map((key) => {
+      const similarKey = findSimilarName(key, allowedKeys);
+      const hint = similarKey === undefined ? '' : ` (did you mean ${similarKey}?)`;
       return {
-        path: [...path, name],
-        place: findPlace(positions, [...path, name], 'name'),
-        problem: `unknown name ${truncate(name)}${hint}`,
+        path: [...path, key],
+        place: findPlace(positions, [...path, key], 'key'),
+        problem: `unknown name ${truncate(key)}${hint}`,
         allowed,
-        unknownIn: path.join(' '),
+        unknownKeyParent: path.join(' '),
       };
     });
 }
@@ -70,26 +70,28 @@ function createDiagnostic(
   path: Path,
   positions: PositionTree,
 ): SchemaDiagnostic {
-  const isAboutName = issue.path?.at(-1)?.origin === 'key';
-  const getPlace = (part: 'name' | 'value') => findPlace(positions, path, part);
+  const isAboutKey = issue.path?.at(-1)?.origin === 'key';
   const allowed = issue.message;
-  if (issue.expected === CUSTOM_PROBLEM)
-    return { path, place: getPlace(isAboutName ? 'name' : 'value'), problem: issue.received, allowed };
-  // The only other issue that valibot attaches to a key is that the key is missing.
+  // An issue from `withCheck` carries the text of its problem in `received`.
+  if (issue.expected === CUSTOM_PROBLEM) {
+    const place = findPlace(positions, path, isAboutKey ? 'key' : 'value');
+    return { path, place, problem: issue.received, allowed };
+  }
+  // A missing key has no position, so this is then the position of the map that lacks it.
+  const place = findPlace(positions, path, 'value');
   const name = formatName(path);
-  if (isAboutName)
+  // The only other issue that valibot attaches to a key is that the key is missing.
+  if (isAboutKey)
     return {
       path,
-      place: getPlace('value'),
+      place,
       problem: `${name} is missing`,
       allowed,
-      missingIn: path.slice(0, -1).join(' '),
+      missingKeyParent: path.slice(0, -1).join(' '),
     };
-  const problem =
-    issue.input === null
-      ? `${name} has no value`
-      : `${name} cannot be ${formatInput(issue.input)}${suggestCorrection(issue.input, allowed)}`;
-  return { path, place: getPlace('value'), problem, allowed };
+  if (issue.input === null) return { path, place, problem: `${name} has no value`, allowed };
+  const hint = suggestCorrection(issue.input, allowed);
+  return { path, place, problem: `${name} cannot be ${formatInput(issue.input)}${hint}`, allowed };
 }
 
 /** Time units that users may write by accident. A tick is one millisecond. */

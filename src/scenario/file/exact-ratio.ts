@@ -9,10 +9,7 @@ const FRACTION_PATTERN = /^(\d{1,7})\/(\d{1,7})$/;
 const DECIMAL_PATTERN = /^(\d{1,3})\.(\d{1,4})$/;
 const MAX_DENOMINATOR = 1_000_000;
 
-/**
- * Parses a share between 0 and 1, such as `0.1%`, `1/3` or `0.25`, without reducing it. Returns undefined if
- * invalid.
- */
+/** Parses a share from 0 to 1, such as `0.1%`, `1/3` or `0.25`, without reducing it. Undefined if invalid. */
 export function parseShare(input: unknown): Ratio | undefined {
   // The YAML reader passes only integers as numbers. Decimals arrive as text.
   if (input === 0 || input === 1) return { numerator: input, denominator: 1 };

@@ -39,8 +39,8 @@ const AVAILABILITY_SHARES = ['1/4', '1/2', '3/4', '9/10', '99/100'];
 /** Values for `staleness`: a verdict, or an upper bound on how old a read value may be. */
 const STALENESS_PATTERN = /^(holds|broken|at most [0-9]{1,7} ticks)$/;
 
-const description: ValueDescription = {
-  allowed: 'checkers and what they must say: { convergence: holds }',
+const EXPECT_DESCRIPTION: ValueDescription = {
+  allowed: 'checkers and their expected verdicts: { convergence: holds }',
   json: {
     type: 'object',
     additionalProperties: false,
@@ -60,14 +60,15 @@ type ExpectSection = Readonly<Record<string, unknown>>;
 
 /** Parses the `expect` map into a list of expectations, in file order. */
 export const expectField = v.pipe(
-  v.custom<ExpectSection>(isMap, description.allowed),
+  v.custom<ExpectSection>(isMap, EXPECT_DESCRIPTION.allowed),
   v.rawTransform<ExpectSection, readonly Expectation[]>(({ dataset, addIssue }) => {
     const expectations: Expectation[] = [];
     for (const [name, value] of Object.entries(dataset.value)) {
       const checker = CHECKER_NAMES.find((checkerName) => checkerName === name);
       if (checker === undefined) {
         const path = createIssuePath(name, value, 'key');
-        // `expected: 'never'` is how valibot marks an unknown key; `convertIssue` relies on it.
+        // `convertIssue` takes `expected: 'never'` for an unknown key, and any `message` for the allowed
+        // values.
         addIssue({ input: name, expected: 'never', message: CHECKER_NAMES.join(', '), path });
         continue;
       }
@@ -83,7 +84,7 @@ export const expectField = v.pipe(
     }
     return expectations;
   }),
-  v.metadata({ description }),
+  v.metadata({ description: EXPECT_DESCRIPTION }),
 );
 
 /** Returns valibot's path to the key or the value of one entry of `expect`. */

@@ -1,36 +1,37 @@
 /** Builds the schema of one entry in a scenario file's `faults` list from the definitions of all faults. */
 import * as v from 'valibot';
 import { findSimilarName } from '../../lib/similar-name.ts';
-import type { EntryTimes, FaultEnd } from '../faults/compound/compound-fault.ts';
-import type { Fault } from '../faults/forms.ts';
-import { FAULT_FORMS } from '../faults/forms.ts';
-import { actNumber, createFieldKit, linkUntil } from './field-kit.ts';
-import { tick } from './scalars.ts';
+import type { CommonEntryFields } from '../faults/compound/compound-fault.ts';
+import type { FaultEntry } from '../faults/entry-types.ts';
+import { ENTRY_TYPES } from '../faults/entry-types.ts';
+import { createFieldKit, linkUntil } from './field-kit.ts';
+import { actNumber, tick } from './scalars.ts';
 import type { FieldSchemas, Schema } from './schema-builders.ts';
-import { choice, objectOf, optional, required } from './schema-builders.ts';
+import { choice, isMap, objectOf, optional, required } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
-const HOST_UNTIL_HELP =
-  'end tick; by default the fault lasts until heal or the end of the run. This also ends any other fault of the same process, clock or disk';
-const FIRST_FIELDS = { at: required(tick, 'start tick') };
-const LAST_FIELDS = {
-  number: optional(
-    actNumber,
-    'keys the random choices of the fault; by default 1000 × its position in the list',
-  ),
-};
-/** The fields that each `FaultEnd` adds, split around `LAST_FIELDS` because help lists fields in schema order. */
-const END_FIELDS: Readonly<Record<FaultEnd, readonly [before: FieldSchemas, after: FieldSchemas]>> = {
-  nothing: [{}, {}],
-  until: [{ until: optional(tick, HOST_UNTIL_HELP) }, {}],
-  'until-or-remove': [
-    { until: v.exactOptional(linkUntil) },
-    { fault: optional(actNumber, 'ID by which remove ends the fault; defaults to number') },
-  ],
+const hostUntil = optional(
+  tick,
+  'end tick; by default the fault lasts until heal or the end of the run. This also ends any other fault of the same process, clock or disk',
+);
+const number = optional(
+  actNumber,
+  'seed of the random choices of this entry; by default 1000 × its position in the list',
+);
+const faultId = optional(actNumber, 'ID that a `remove` entry can refer to; defaults to `number`');
+
+/** The fields that follow an entry's own, depending on what can end it. Help lists them in this order. */
+const TRAILING_FIELDS = {
+  nothing: { number },
+  until: { until: hostUntil, number },
+  'until-or-remove': { until: v.exactOptional(linkUntil), number, fault: faultId },
 };
 
+/** The fields that any type of entry may have. */
+export const COMMON_FIELD_NAMES = ['at', 'until', 'number', 'fault'];
+
 /** The schema of one kind of entry, such as `crash`, with its help text. */
-interface Form {
+interface EntrySchema {
   readonly helpText: string;
   /** The names of all fields that the entry may have. */
   readonly names: readonly string[];
@@ -41,79 +42,68 @@ interface Form {
 export function createFaultForms(
   hostCount: number,
   hostNames?: readonly string[],
-): Readonly<Record<string, Form>> {
+): Readonly<Record<string, EntrySchema>> {
   const kit = createFieldKit(hostCount, hostNames);
-  const forms = Object.entries(FAULT_FORMS).map(([entryKind, { helpText, fields, endedBy }]) => {
-    const [before, after] = END_FIELDS[endedBy];
-    const entries: FieldSchemas = { ...FIRST_FIELDS, ...fields(kit), ...before, ...LAST_FIELDS, ...after };
+  const entrySchemas = Object.entries(ENTRY_TYPES).map(([entryKind, { helpText, fields, endedBy }]) => {
+    const allFields: FieldSchemas = {
+      at: required(tick, 'start tick'),
+      ...fields(kit),
+      ...TRAILING_FIELDS[endedBy ?? 'nothing'],
+    };
     const schema = v.pipe(
-      withCheck(objectOf(entries), (values, reportError) => {
-        const { at, until } = values as EntryTimes & typeof values;
+      withCheck(objectOf(allFields), (values, reportError) => {
+        const { at, until } = values as CommonEntryFields & typeof values;
         if (until !== undefined && until <= at)
           reportError(['until'], `the fault ends at ${until} but begins at ${at}`, `a tick after ${at}`);
       }),
       v.transform((values) => ({ ...values, entryKind })),
     );
-    return [entryKind, { helpText, names: Object.keys(entries), schema }] as const;
+    return [entryKind, { helpText, names: Object.keys(allFields), schema }] as const;
   });
-  return Object.fromEntries(forms);
+  return Object.fromEntries(entrySchemas);
 }
 
-/** Builds the schema of an entry of any kind. The field that names a fault selects the form to validate against. */
-export function faultField(hostCount: number, hostNames?: readonly string[]) {
-  const forms = createFaultForms(hostCount, hostNames);
-  const knownFaults = Object.keys(forms);
-  const schemas = Object.values(forms).map((form) => form.schema);
-  const field = choice(`one of ${knownFaults.join(', ')}, and at`, schemas, (input) => {
-    if (typeof input !== 'object' || input === null || Array.isArray(input))
-      return rejectValue(`a fault: { at: tick, ${knownFaults[0]}: … }`);
+/** Builds the schema of an entry of any kind. The key that names a fault selects the schema to check against. */
+export function createEntryField(hostCount: number, hostNames?: readonly string[]) {
+  const entrySchemas = createFaultForms(hostCount, hostNames);
+  const knownFaults = Object.keys(entrySchemas);
+  const schemas = Object.values(entrySchemas).map(({ schema }) => schema);
+  const field = choice(`\`at\` and one of ${knownFaults.join(', ')}`, schemas, (input) => {
+    if (!isMap(input)) return v.custom<unknown>(() => false, `a fault: { at: tick, ${knownFaults[0]}: … }`);
     const namesInEntry = Object.keys(input);
-    const faultNames = namesInEntry.filter((name) => name in forms);
-    // `disk` is both a fault and a field of others (`restart: n2, disk: lost`), so pick the form that accepts
-    // all the fault names in the entry.
+    const faultNames = namesInEntry.filter((name) => name in entrySchemas);
+    // `disk` is both a fault and a field of others (`restart: n2, disk: lost`), so pick the schema that
+    // accepts all the fault names in the entry.
     const mainName = faultNames.find((name) =>
-      faultNames.every((other) => forms[name]?.names.includes(other)),
+      faultNames.every((other) => entrySchemas[name]?.names.includes(other)),
     );
-    const form = mainName === undefined ? undefined : forms[mainName];
-    if (form !== undefined) return form.schema;
+    const match = mainName === undefined ? undefined : entrySchemas[mainName];
+    if (match !== undefined) return match.schema;
     return faultNames.length === 0
       ? rejectMissingFault(namesInEntry, knownFaults)
       : rejectMultipleFaults(faultNames);
   });
   return v.pipe(
     field,
-    v.transform((entry) => entry as Fault),
+    v.transform((entry) => entry as FaultEntry),
   );
-}
-
-/** Returns a schema that rejects every value. */
-function rejectValue(allowed: string): Schema {
-  return v.custom<unknown>(() => false, allowed);
 }
 
 /** Returns a schema that always fails, suggesting a fault name if the entry seems to contain a typo. */
 function rejectMissingFault(namesInEntry: readonly string[], knownFaults: readonly string[]): Schema {
-  const unknownName = namesInEntry.find((name) => !['at', 'until', 'number', 'fault'].includes(name));
+  const unknownName = namesInEntry.find((name) => !COMMON_FIELD_NAMES.includes(name));
   return withCheck(v.unknown(), (_, reportError) => {
     if (unknownName === undefined) return reportError([], 'no fault is named', knownFaults.join(', '));
     const similarName = findSimilarName(unknownName, knownFaults);
-    reportError(
-      [unknownName],
-      `unknown fault ${unknownName}${similarName === undefined ? '' : ` (did you mean ${similarName}?)`}`,
-      knownFaults.join(', '),
-      'name',
-    );
+    const hint = similarName === undefined ? '' : ` (did you mean ${similarName}?)`;
+    reportError([unknownName], `unknown fault ${unknownName}${hint}`, knownFaults.join(', '), 'key');
   });
 }
 
 /** Returns a schema that always fails, pointing at the second fault name in the entry. */
 function rejectMultipleFaults(faultNames: readonly string[]): Schema {
-  return withCheck(v.unknown(), (_, reportError) => {
-    reportError(
-      [faultNames[1] ?? ''],
-      `${faultNames.join(' and ')} in one entry`,
-      'one fault per entry',
-      'name',
-    );
-  });
+  const problem = `${faultNames.join(' and ')} in one entry`;
+  return withCheck(v.unknown(), (_, reportError) =>
+    reportError([faultNames[1] ?? ''], problem, 'one fault per entry', 'key'),
+  );
 }

@@ -1,31 +1,14 @@
 import type * as v from 'valibot';
 import { hostSchemas } from './hosts.ts';
 import { bandwidth, latency } from './network-fields.ts';
-import {
-  boolean,
-  clockRate,
-  duration,
-  durationOrZero,
-  integer,
-  key,
-  LEVELS,
-  oneOf,
-  share,
-  text,
-  tick,
-  trueOnly,
-} from './scalars.ts';
+import * as scalars from './scalars.ts';
 import type { FieldSchemas } from './schema-builders.ts';
 import { choice, listOf, objectOf, optional, required, scalar, valueOrObject } from './schema-builders.ts';
-import { requireOne, withCheck } from './with-check.ts';
+import { objectWithOneOf, requireOne, withCheck } from './with-check.ts';
 
-const MAX_ACT_NUMBER = 2_000_000_000;
-
-/** The schema of an act number or a fault ID. */
-export const actNumber = integer(0, MAX_ACT_NUMBER);
 /** The `until` field of network faults. Most of them make it optional. */
 export const linkUntil = required(
-  tick,
+  scalars.tick,
   'end tick; by default the fault lasts until heal or the end of the run',
 );
 
@@ -38,48 +21,26 @@ export const linkUntil = required(
  * @param hostNames the hosts' custom names, if they run services or Maelstrom programs
  */
 export function createFieldKit(hostCount: number, hostNames?: readonly string[]) {
-  const { host, hostList, fixedHosts, anyHosts } = hostSchemas(hostCount, hostNames);
+  const hosts = hostSchemas(hostCount, hostNames);
   return {
-    // Schemas of hosts: one, a list, a choice that is known before the run, or any selector.
-    host,
-    hostList,
-    fixedHosts,
-    anyHosts,
+    // Schemas of hosts, and of single values such as ticks and shares.
+    ...hosts,
+    ...scalars,
     /** The fields `from` and `to`, which select links. An omitted side means all hosts. */
     links: {
-      from: optional(fixedHosts, 'senders; all hosts by default'),
-      to: optional(fixedHosts, 'receivers; all hosts by default'),
+      from: optional(hosts.fixedHosts, 'senders; all hosts by default'),
+      to: optional(hosts.fixedHosts, 'receivers; all hosts by default'),
     },
-
-    // Schemas of times, in ticks.
-    tick,
-    duration,
-    durationOrZero,
     until: linkUntil,
-
-    // Schemas of other values.
-    actNumber,
     bandwidth,
-    boolean,
-    clockRate,
-    consistencyLevel: oneOf(LEVELS),
-    key,
     latency,
-    /** A fraction from 0 to 1. */
-    share,
-    /** A flag that is either `true` or omitted. */
-    trueOnly,
-
-    // Functions that build the schema of a single value.
-    integer,
-    oneOf,
     scalar,
-    text,
 
     // Functions that combine schemas.
     choice,
     listOf,
     objectOf,
+    objectWithOneOf,
     valueOrObject,
 
     // Functions that make a schema a required or an optional field, with a help text.

@@ -1,5 +1,5 @@
 import { either } from '../../lib/words.ts';
-import { CHECKER_MEANINGS, CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../expectation.ts';
+import { CHECKER_MEANINGS, REQUIRED_STORE_CHECKERS } from '../expectation.ts';
 import { PARTITION_SHAPES } from '../faults/compound/partition-shapes.ts';
 import { listExpectations, VERDICTS } from './expectation-fields.ts';
 import type { LEVELS } from './scalars.ts';
@@ -7,9 +7,9 @@ import type { LEVELS } from './scalars.ts';
 /** Returns the closing lines of `help scenario`: profiles, levels, partition shapes, checkers and an example file. */
 export function formatGuide(): readonly string[] {
   return [
-    'Profiles:',
+    'Profiles (named sets of default settings):',
     ...formatRows(PROFILES),
-    'A silent member is noticed at the next gossip round: with drill, one that was away for 400 ticks has been removed.',
+    'Timeouts are checked at each gossip round: with drill, a member that is silent for 400 ticks is certain to be removed.',
     '',
     'Consistency levels, and what each guarantees for one key while the members do not change:',
     ...formatRows(LEVEL_MEANINGS),
@@ -23,7 +23,7 @@ export function formatGuide(): readonly string[] {
     ...formatRows(PARTITION_SHAPES),
     '',
     'Checkers, for expect, and what each verifies:',
-    ...formatRows(Object.fromEntries(CHECKER_NAMES.map((checker) => [checker, CHECKER_MEANINGS[checker]]))),
+    ...formatRows(CHECKER_MEANINGS),
     `Each checker can be expected to report ${either(VERDICTS)}. In addition:`,
     ...formatRows(EXTRA_EXPECTATIONS),
     '',
@@ -55,7 +55,7 @@ export const LEVEL_MEANINGS: Readonly<Record<(typeof LEVELS)[number], string>> =
   quorum:
     'a write waits for a quorum of durable copies, and a read does read repair before it replies; read your writes and monotonic reads',
   linearizable:
-    'a write asks a majority for the newest version and writes a higher one, as does a read unless a majority already agrees; behaves like a single copy',
+    'a write first asks a majority for the newest version; a read writes its result back unless a majority already has it; behaves like a single copy',
   cas: 'consensus per key: compare-and-set, create if absent, update if present; behaves like a single copy, with exact conditions',
 };
 
@@ -65,10 +65,7 @@ const EXTRA_EXPECTATIONS = {
   availability: `the minimum share of operations that must be answered: ${formatExtraValues('availability')}`,
 };
 
-/**
- * Lists the values that only this checker accepts. `promised` is left out, because the help explains it
- * separately.
- */
+/** Lists the values that only this checker accepts, except `promised`, which the help explains separately. */
 function formatExtraValues(checker: string): string {
   const commonValues = ['promised', ...VERDICTS];
   return either(listExpectations(checker).filter((wanted) => !commonValues.includes(wanted)));

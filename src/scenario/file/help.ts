@@ -1,6 +1,9 @@
-/** Generates the text of `help scenario` and the JSON Schema for editors from the valibot schema of scenario files. */
+/**
+ * Generates the text of `help scenario` and the JSON Schema for editors. Both come from the `Outline` of the
+ * schema of scenario files: its structure as plain data.
+ */
 import { MAX_HOST_COUNT } from './cluster-fields.ts';
-import { createFaultForms } from './fault-field.ts';
+import { COMMON_FIELD_NAMES, createFaultForms } from './fault-field.ts';
 import { formatGuide } from './guide.ts';
 import type { Outline, OutlineField } from './outline.ts';
 import { createOutline, toJsonSchema } from './outline.ts';
@@ -11,13 +14,13 @@ const JSON_SCHEMA_DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 /** An object with more fields than this gets a line for each. */
 const MAX_INLINE_FIELDS = 3;
 const INDENT = '  ';
-/** Fields common to the entries of `faults`, which the help explains once instead of for each fault. */
-const SHARED_FIELDS = ['at', 'until', 'number', 'fault'];
+/** Help describes no particular file, so it allows every host name. */
+const HOST_COUNT = MAX_HOST_COUNT;
 
 /** Returns the text of `help scenario`, with one unwrapped line per field. */
 export function formatScenarioHelp(): string {
-  const outline = createOutline(scenarioFields(MAX_HOST_COUNT));
-  const forms = Object.entries(createFaultForms(MAX_HOST_COUNT));
+  const outline = createOutline(scenarioFields(HOST_COUNT));
+  const entrySchemas = Object.entries(createFaultForms(HOST_COUNT));
   return [
     'A scenario file is YAML or JSON. Times are ticks of one millisecond: 5 for 5 ms.',
     'Hosts are named n1 … nN. Shares are exact: 1%, 0.1%, 1/3 or 0.25.',
@@ -25,15 +28,15 @@ export function formatScenarioHelp(): string {
     ...formatFields(outline, ''),
     '',
     [
-      'Each entry of faults has a start tick, at, and a field that names the fault. Entries marked [until] may have an',
-      'end tick; without one they last until heal or the end of the run. number keys the random choices of an entry',
-      '(default: 1000 × its position in the list). fault is the ID by which remove ends a network fault (default: its',
-      'number). Entries are:',
+      'Each entry of faults has a start tick, `at`, and a field that names the fault. Entries marked [until] may have an',
+      'end tick; without one they last until heal or the end of the run. `number` seeds the random choices of an entry',
+      '(default: 1000 × its position in the list). `fault` is the ID by which a `remove` entry ends a network fault',
+      '(default: its `number`). Entries are:',
     ].join(' '),
     '',
-    ...forms.flatMap(([entryKind, { helpText, names, schema }]) => [
+    ...entrySchemas.flatMap(([entryKind, { helpText, names, schema }]) => [
       `${INDENT}${entryKind}${names.includes('until') ? ' [until]' : ''}: ${helpText}`,
-      ...formatFields(withoutSharedFields(createOutline(schema)), INDENT.repeat(2)),
+      ...formatFields(withoutCommonFields(createOutline(schema)), INDENT.repeat(2)),
     ]),
     '',
     ...formatGuide(),
@@ -46,13 +49,14 @@ export function scenarioJsonSchema(): Json {
   return {
     $schema: JSON_SCHEMA_DIALECT,
     title: 'Orrery scenario',
-    ...toJsonSchema(createOutline(scenarioFields(MAX_HOST_COUNT))),
+    ...toJsonSchema(createOutline(scenarioFields(HOST_COUNT))),
   };
 }
 
-function withoutSharedFields(outline: Outline): Outline {
+/** Drops the fields that the help explains once for all entries of `faults`. */
+function withoutCommonFields(outline: Outline): Outline {
   return outline.kind === 'group'
-    ? { ...outline, fields: outline.fields.filter(({ name }) => !SHARED_FIELDS.includes(name)) }
+    ? { ...outline, fields: outline.fields.filter(({ name }) => !COMMON_FIELD_NAMES.includes(name)) }
     : outline;
 }
 
@@ -64,7 +68,7 @@ function formatField(field: OutlineField, indent: string): readonly string[] {
   const { name, helpText, value } = field;
   const allowed = getAllowedValues(value);
   const description = allowed === '' || allowed === helpText ? helpText : `${helpText}: ${allowed}`;
-  // Of the alternatives of a choice, only the first large object is listed field by field.
+  // Of the options of a union, only the first large object is listed field by field.
   const nestedOutline = value.kind === 'choice' ? value.options.find(needsOwnLines) : value;
   return [
     `${indent}${name}: ${description}${formatDefault(field)}`,
@@ -76,7 +80,7 @@ function formatDefault({ required, defaultValue }: OutlineField): string {
   if (required) return ', required';
   return defaultValue === undefined || isEmptyCollection(defaultValue)
     ? ''
-    : `, else ${formatValue(defaultValue)}`;
+    : `, default ${formatValue(defaultValue)}`;
 }
 
 function getAllowedValues(outline: Outline): string {

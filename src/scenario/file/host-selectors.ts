@@ -1,12 +1,11 @@
 /** Schemas for selecting hosts in a scenario file without naming them: all, a random one, or the replicas of a key. */
 import * as v from 'valibot';
 import { either } from '../../lib/words.ts';
-import { integer, key } from './scalars.ts';
+import { actNumber, key, literal } from './scalars.ts';
 import { choice, listOf, objectOf, required, scalar } from './schema-builders.ts';
 
 const RANK_NAMES = ['primary', 'secondary', 'tertiary'];
 const MAX_RANKS = 100;
-const MAX_ACT_NUMBER = 2_000_000_000;
 
 /** A position in a key's list of replicas, given by name or as an index from 0. */
 const rank = scalar<number>(
@@ -18,33 +17,27 @@ const rank = scalar<number>(
       : undefined;
   },
   {
-    allowed: `${either(RANK_NAMES)}, or a place counted from 0`,
+    allowed: `${either(RANK_NAMES)}, or an index from 0`,
     json: { anyOf: [{ enum: RANK_NAMES }, { type: 'integer', minimum: 0 }] },
   },
 );
-const rankList = listOf(rank, 'a list of places: primary, secondary, tertiary, 3 …', 1);
+const rankList = listOf(rank, 'a list of ranks: primary, secondary, tertiary, 3 …', 1);
 const oneRank = v.pipe(
   rank,
   v.transform((singleRank) => [singleRank]),
 );
 const ranks = choice(
-  'a place or a list of places: primary, secondary, tertiary, 3 …',
+  'a rank or a list of ranks: primary, secondary, tertiary, 3 …',
   [oneRank, rankList],
   (input) => (Array.isArray(input) ? rankList : oneRank),
 );
 
 /** The keyword `all`. */
-export const allHosts = scalar<'all'>((input) => (input === 'all' ? 'all' : undefined), {
-  allowed: 'all',
-  json: { const: 'all' },
-});
+export const allHosts = literal('all');
 
 /** The keyword `random`, shorthand for `{ random: 1 }`. */
 export const oneRandomHost = v.pipe(
-  scalar<'random'>((input) => (input === 'random' ? 'random' : undefined), {
-    allowed: 'random',
-    json: { const: 'random' },
-  }),
+  literal('random'),
   v.transform(() => ({ random: 1 })),
 );
 
@@ -56,10 +49,10 @@ export const replicasOfKey = objectOf({
 
 /** Selects a live host that is not a replica of the key. */
 export const bystanderOfKey = objectOf({
-  'bystander-of': required(key, 'key; selects the first live host that is not its replica'),
+  'bystander-of': required(key, 'selects the first live host that is not a replica of this key'),
 });
 
 /** Selects the same hosts as an earlier act (a scheduled step of the scenario). */
 export const chosenByAct = objectOf({
-  'chosen-by': required(integer(0, MAX_ACT_NUMBER), 'number of an earlier act; selects the same hosts'),
+  'chosen-by': required(actNumber, '`number` of an earlier entry; selects the same hosts'),
 });

@@ -5,8 +5,7 @@ import { choice, isMap, listOf, objectOf, required, scalar } from './schema-buil
 import { withCheck } from './with-check.ts';
 
 /**
- * Builds the schemas for referring to hosts in a scenario file with `hostCount` hosts. Names parse to host
- * numbers.
+ * Builds the schemas for referring to hosts in a file with `hostCount` hosts. Names parse to host numbers.
  * @param customNames names accepted in addition to n1 … nN, in host order
  */
 export function hostSchemas(hostCount: number, customNames: readonly string[] = []) {
@@ -34,26 +33,25 @@ export function hostSchemas(hostCount: number, customNames: readonly string[] = 
   const randomHosts = objectOf({
     random: required(integer(1, hostCount), 'number of hosts to choose at random'),
   });
-  /** Hosts that are known before the run. */
+  const fixedOptions = [singleHost, hostList, allHosts, oneRandomHost, randomHosts];
+  const chooseFixedOption = (input: unknown) => {
+    if (Array.isArray(input)) return hostList;
+    if (input === 'all') return allHosts;
+    if (input === 'random') return oneRandomHost;
+    return isMap(input) ? randomHosts : singleHost;
+  };
+  /** Hosts that are fixed before the run begins. That includes random ones, which the seed decides. */
   const fixedHosts = choice(
     `${allowedNames}, a list of hosts, all, random or { random: count }`,
-    [singleHost, hostList, allHosts, oneRandomHost, randomHosts],
-    (input) => {
-      if (Array.isArray(input)) return hostList;
-      if (input === 'all') return allHosts;
-      if (input === 'random') return oneRandomHost;
-      return isMap(input) ? randomHosts : singleHost;
-    },
+    fixedOptions,
+    chooseFixedOption,
   );
-  /** Also allows selectors that are resolved during the run. */
+  /** Also hosts that are selected during the run. Help omits `chosen-by`, which only generated files need. */
   const anyHosts = choice(
     `${allowedNames}, a list of hosts, all, random, { random: count }, { replicas-of: key, ranks: […] } or { bystander-of: key }`,
-    [singleHost, hostList, allHosts, oneRandomHost, randomHosts, replicasOfKey, bystanderOfKey, chosenByAct],
+    [...fixedOptions, replicasOfKey, bystanderOfKey, chosenByAct],
     (input) => {
-      if (Array.isArray(input)) return hostList;
-      if (input === 'all') return allHosts;
-      if (input === 'random') return oneRandomHost;
-      if (!isMap(input)) return singleHost;
+      if (!isMap(input)) return chooseFixedOption(input);
       if ('bystander-of' in input) return bystanderOfKey;
       if ('chosen-by' in input) return chosenByAct;
       return 'random' in input ? randomHosts : replicasOfKey;

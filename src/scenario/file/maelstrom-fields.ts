@@ -8,7 +8,7 @@ import { objectOf, optional, required } from './schema-builders.ts';
  * speak the protocol of Jepsen's Maelstrom. The defaults are Maelstrom's (`opt-spec` in maelstrom/core.clj).
  */
 export const maelstromField = objectOf({
-  workload: required(oneOf(WORKLOAD_NAMES), 'workload of Maelstrom'),
+  workload: required(oneOf(WORKLOAD_NAMES), 'name of the Maelstrom workload'),
   ticks: optional(duration, 'how long clients send requests', 60_000),
   rate: optional(integer(0, 1_000_000), 'mean number of requests per 1000 ticks, across all clients', 5),
   start: optional(tick, 'time of the first request', 1000),
@@ -17,7 +17,7 @@ export const maelstromField = objectOf({
   partitions: optional(duration, 'mean duration of random partitions, and of the gaps between them'),
   keyCount: optional(integer(1, 1000), 'number of keys that transactions use at a time', 10),
   maxTxnLength: optional(integer(1, 1000), 'maximum number of steps in a transaction', 4),
-  maxWritesPerKey: optional(integer(1, 100_000), 'writes to a key before another replaces it', 16),
+  maxWritesPerKey: optional(integer(1, 100_000), 'writes to a key before a new key replaces it', 16),
 });
 
 export type MaelstromFields = v.InferOutput<typeof maelstromField>;

@@ -3,14 +3,12 @@ import * as v from 'valibot';
 import type { LatencyShape } from '../faults/links/latency-shape.ts';
 import { integer, share } from './scalars.ts';
 import { choice, objectOf, optional, required } from './schema-builders.ts';
-import { withCheck } from './with-check.ts';
+import { checkRange, withCheck } from './with-check.ts';
 
 const delay = integer(1, 1_000_000, 'ticks');
 const range = withCheck(
   objectOf({ min: required(delay, 'minimum delay'), max: required(delay, 'maximum delay') }),
-  ({ min, max }, reportError) => {
-    if (max < min) reportError(['max'], `max ${max} is below min ${min}`, `at least ${min}`);
-  },
+  checkRange,
 );
 const constant = v.pipe(
   delay,

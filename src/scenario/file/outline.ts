@@ -4,13 +4,13 @@ import { unreachable } from '../../lib/assert.ts';
 import type { FieldSchemas, Json, Schema, ValueDescription } from './schema-builders.ts';
 import { getMetadata } from './schema-builders.ts';
 
-/** The structure of a schema: a single value (`atom`), a union (`choice`), an object (`group`), a list or a map. */
+/** The structure of a schema. */
 export type Outline =
   | { readonly kind: 'atom'; readonly description: ValueDescription }
+  /** `allowed` describes all options in one phrase. */
   | { readonly kind: 'choice'; readonly allowed: string; readonly options: readonly Outline[] }
   | { readonly kind: 'group'; readonly fields: readonly OutlineField[] }
   | { readonly kind: 'list'; readonly item: Outline }
-  /** A map with arbitrary keys and values of one type. */
   | { readonly kind: 'named'; readonly item: Outline };
 
 export interface OutlineField {
@@ -39,8 +39,8 @@ export function createOutline(schema: Schema): Outline {
 type RecordSchema = Schema & { readonly value: Schema };
 
 function createField([name, schema]: readonly [string, Schema]): OutlineField {
-  // valibot's optional schemas keep the inner schema in `wrapped`, which the generic type does not show.
   const required = schema.type !== 'exact_optional';
+  // valibot's optional schemas keep the inner schema in `wrapped`, which the generic type does not show.
   const { wrapped = schema, default: defaultValue } = schema as {
     readonly wrapped?: Schema;
     readonly default?: unknown;

@@ -3,12 +3,13 @@ import { assert } from '../../lib/assert.ts';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import { getNodeName } from '../maelstrom/node-names.ts';
 import { throwIfErrors } from '../scenario-error.ts';
-import { checkFile } from './check.ts';
-import { DEFAULT_NODES, MAX_HOST_COUNT } from './cluster-fields.ts';
+import { checkAcrossFields } from './check.ts';
+import { DEFAULT_NODE_COUNT, MAX_HOST_COUNT } from './cluster-fields.ts';
 import { convertIssue, removeFollowOnErrors } from './diagnostics.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import { scenarioFields } from './scenario-fields.ts';
 import { findHostNames } from './service-fields.ts';
+import { DEFAULT_NODE_RANGE } from './swarm-fields.ts';
 import { readYaml } from './yaml-text.ts';
 
 /**
@@ -24,55 +25,50 @@ export function parseScenario(text: string, fileName: string): ScenarioFile {
       ...diagnostics,
       ...removeFollowOnErrors(result.issues.flatMap((issue) => convertIssue(issue, positions))),
     ]);
-  // `throwIfErrors` has thrown otherwise; the assertions only narrow the types.
+  // A failed parse has thrown above, so these assertions only narrow the types.
   assert(result.success, 'every issue of the schema has a diagnostic');
   assert(typeof content === 'object' && content !== null, 'a file that fits the schema is a map');
   const { cluster } = result.output;
   // With `services`, the hosts come from that section instead of from `cluster`.
-  const nodes = findHostNames(content)?.length ?? cluster.nodes;
+  const hostCount = findHostNames(content)?.length ?? cluster.nodes;
   const scenarioFile: ScenarioFile = {
     ...result.output,
-    cluster: { ...cluster, nodes },
+    cluster: { ...cluster, nodes: hostCount },
     fieldsInFile: Object.keys(content),
   };
-  throwIfErrors([...diagnostics, ...checkFile(scenarioFile, positions)]);
+  throwIfErrors([...diagnostics, ...checkAcrossFields(scenarioFile, positions)]);
   return scenarioFile;
 }
 
 /** The most recently built schema. Shrinking and sweeps parse many files with the same hosts. */
-let schemaCache = { cacheKey: `${DEFAULT_NODES}`, fields: scenarioFields(DEFAULT_NODES) };
+let schemaCache = { cacheKey: `${DEFAULT_NODE_COUNT}`, schema: scenarioFields(DEFAULT_NODE_COUNT) };
 
 /** Returns the schema for a file. It validates host names, so the hosts must first be read from the raw content. */
 function getSchema(content: unknown): ReturnType<typeof scenarioFields> {
   const names = findHostNames(content) ?? findMaelstromNodeNames(content);
   const cacheKey = names?.join(' ') ?? `${guessHostCount(content)}`;
   if (cacheKey !== schemaCache.cacheKey)
-    schemaCache = { cacheKey, fields: scenarioFields(names?.length ?? guessHostCount(content), names) };
-  return schemaCache.fields;
+    schemaCache = { cacheKey, schema: scenarioFields(names?.length ?? guessHostCount(content), names) };
+  return schemaCache.schema;
 }
 
-/** Returns the node names (n0, n1, …) in host order if the file runs a Maelstrom program. */
+/** Returns the node names (n0, n1, …) in host order if the file has `speaks`, which marks a Maelstrom program. */
 function findMaelstromNodeNames(content: unknown): readonly string[] | undefined {
   if (getMember(getMember(content, 'protocol'), 'speaks') === undefined) return undefined;
   const hostCount = guessHostCount(content);
   return Array.from({ length: hostCount }, (_, index) => getNodeName(index + 1, hostCount));
 }
 
-/** Returns the number of hosts (for a swarm, the minimum), as far as the unvalidated content tells. */
+/** Returns the number of hosts, as far as the unvalidated content tells. For a random cluster, the minimum. */
 function guessHostCount(content: unknown): number {
   const cluster = getMember(content, 'cluster');
   if (cluster !== undefined)
-    return parseHostCount(getMember(cluster, 'nodes') ?? findMisspelledNodes(cluster)) ?? DEFAULT_NODES;
+    return parseHostCount(getMember(cluster, 'nodes') ?? findMisspelledNodes(cluster)) ?? DEFAULT_NODE_COUNT;
   const swarm = getMember(content, 'swarm');
-  if (swarm === undefined || swarm === false) return DEFAULT_NODES;
+  if (swarm === undefined || swarm === false) return DEFAULT_NODE_COUNT;
   const nodesField = getMember(swarm, 'nodes');
-  return (
-    parseHostCount(getMember(nodesField, 'min')) ?? parseHostCount(nodesField) ?? DEFAULT_MIN_SWARM_NODES
-  );
+  return parseHostCount(getMember(nodesField, 'min')) ?? parseHostCount(nodesField) ?? DEFAULT_NODE_RANGE.min;
 }
-
-/** Must match the default of `nodes` in `swarm-fields.ts`. */
-const DEFAULT_MIN_SWARM_NODES = 3;
 
 /** Returns the value of a key that looks like a typo of `nodes`, so that the typo causes no further errors. */
 function findMisspelledNodes(cluster: unknown): unknown {

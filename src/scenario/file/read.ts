@@ -13,13 +13,12 @@ export function readScenarioFile(text: string, fileName: string): ParsedTestcase
   const scenarioFile = parseScenario(text, fileName);
   const { seed, protocol } = scenarioFile;
   // Services that run the same program share one entry.
-  const programs = new Map(
-    planServices(scenarioFile).flatMap(({ process }) =>
-      process === undefined ? [] : [[getProgramKey(process), process]],
-    ),
+  const serviceByProgram = new Map(
+    planServices(scenarioFile).flatMap(({ process }) => (process ? [[getProgramKey(process), process]] : [])),
   );
   return {
-    ...(programs.size === 0 ? {} : { services: [...programs.values()] }),
+    ...(serviceByProgram.size === 0 ? {} : { services: [...serviceByProgram.values()] }),
+    // A string is the path of a custom protocol's module, and an object describes an external program.
     ...(typeof protocol === 'string' ? { protocol } : {}),
     ...(typeof protocol === 'object' ? { command: protocol.command } : {}),
     seed,

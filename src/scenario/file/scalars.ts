@@ -6,6 +6,7 @@ import { ALLOWED_SHARES, parseRate, parseShare } from './exact-ratio.ts';
 import { scalar } from './schema-builders.ts';
 
 const MAX_TICK = 100_000_000;
+const MAX_ACT_NUMBER = 2_000_000_000;
 
 /**
  * An integer from `min` to `max`.
@@ -34,6 +35,9 @@ export const duration = integer(1, MAX_TICK, 'ticks');
 /** A duration that may be zero. */
 export const durationOrZero = integer(0, MAX_TICK, 'ticks');
 
+/** The ID of an act (a scheduled step), a network fault or a request. */
+export const actNumber = integer(0, MAX_ACT_NUMBER);
+
 /** A fraction from 0 to 1, such as `1%` or `1/3`, parsed exactly. */
 export const share = scalar(parseShare, {
   allowed: ALLOWED_SHARES,
@@ -47,7 +51,7 @@ export const share = scalar(parseShare, {
 
 /** The speed of a clock relative to true time, such as `11/10`. */
 export const clockRate = scalar(parseRate, {
-  allowed: 'how fast it runs, exact and more than 0: 11/10 or 1.1',
+  allowed: 'a speed above 0, such as 11/10 or 1.1',
   json: {
     anyOf: [
       { type: 'number', exclusiveMinimum: 0 },
@@ -61,14 +65,16 @@ export const boolean = scalar<boolean>((input) => (typeof input === 'boolean' ? 
   json: { type: 'boolean' },
 });
 
+/** Exactly this keyword or boolean. */
+export function literal<const T extends string | boolean>(value: T, allowed = String(value)) {
+  return scalar<T>((input) => (input === value ? value : undefined), { allowed, json: { const: value } });
+}
+
 /** A flag that is either `true` or omitted. */
-export const trueOnly = scalar<true>((input) => (input === true ? true : undefined), {
-  allowed: 'true',
-  json: { const: true },
-});
+export const trueFlag = literal(true);
 
 /** A string of `min` to `max` characters. Numbers are accepted too, since YAML parses an unquoted `42` as one. */
-export function text(max: number, min = 0) {
+export function text(min: number, max: number) {
   return scalar<string>(
     (input) => {
       const inputText = typeof input === 'number' ? String(input) : input;
@@ -84,15 +90,13 @@ export function text(max: number, min = 0) {
 }
 
 /** A key in the store. */
-export const key = text(1000, 1);
+export const key = text(1, 1000);
 
 /** Consistency levels of operations. */
 export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfies readonly Level[];
+export const consistencyLevel = oneOf(LEVELS);
 
 /** One of the given keywords. */
-export function oneOf<const W extends string>(words: readonly W[]) {
-  return scalar<W>((input) => words.find((word) => word === input), {
-    allowed: either(words),
-    json: { enum: words },
-  });
+export function oneOf<const W extends string>(words: readonly W[], allowed = either(words)) {
+  return scalar<W>((input) => words.find((word) => word === input), { allowed, json: { enum: words } });
 }

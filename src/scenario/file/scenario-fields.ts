@@ -1,28 +1,18 @@
 import * as v from 'valibot';
 import { MAX_SEED } from '../../lib/random.ts';
-import { clusterField } from './cluster-fields.ts';
+import { CLASSIC_GRADINGS } from '../scenario.ts';
+import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';
-import { faultField } from './fault-field.ts';
+import { createEntryField } from './fault-field.ts';
 import { hostSchemas } from './hosts.ts';
 import { maelstromField } from './maelstrom-fields.ts';
 import { networkField } from './network-fields.ts';
 import { boolean, duration, durationOrZero, integer, oneOf, text, tick } from './scalars.ts';
-import { listOf, objectOf, optional, recordOf, required, valueOrObject } from './schema-builders.ts';
-import { clientsField, servicesField } from './service-fields.ts';
+import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
+import { clientsField, envField, pathOrCommand, servicesField } from './service-fields.ts';
 import { settingsField } from './settings-fields.ts';
 import { swarmField } from './swarm-fields.ts';
 import { workloadField } from './workload-fields.ts';
-
-/** The classic testcases whose grading a scenario can use. */
-const GRADINGS = [
-  'create',
-  'read',
-  'update',
-  'delete',
-  'single-failure',
-  'multi-failure',
-  'lossy-single-failure',
-] as const;
 
 /** A bare tick is shorthand for `{ at, play: true }`. `play` says whether the faults really end at that tick. */
 const healTick = v.pipe(
@@ -36,13 +26,13 @@ const healPlan = objectOf({
 const healField = valueOrObject('a tick, or { at, play }', healTick, healPlan);
 
 const programCommand = objectOf({
-  command: required(text(1000, 1), 'command that starts a node; paths are relative to the testcase'),
+  command: required(pathOrCommand, 'command that starts a node; paths are relative to the testcase'),
   speaks: required(oneOf(['maelstrom']), 'protocol that the program speaks on standard input and output'),
-  env: optional(recordOf(text(10_000), 'variables and their values'), 'environment variables'),
+  env: envField,
 });
-const protocol = valueOrObject('a file, or { command, speaks, env }', text(1000, 1), programCommand);
+const protocolField = valueOrObject('a file, or { command, speaks, env }', pathOrCommand, programCommand);
 
-const onError = valueOrObject(
+const onErrorField = valueOrObject(
   'crash, or { restart: ticks }',
   oneOf(['crash']),
   objectOf({ restart: required(duration, 'delay from the crash to the restart') }),
@@ -57,28 +47,31 @@ const onError = valueOrObject(
 export function scenarioFields(hostCount: number, hostNames?: readonly string[]) {
   const hosts = hostSchemas(hostCount, hostNames);
   return objectOf({
-    title: required(text(200, 1), 'the claim that the scenario tests'),
-    why: optional(text(4000), 'why the claim should hold', ''),
-    source: optional(text(4000), 'where the claim comes from, such as a paper', ''),
+    title: required(text(1, 200), 'the claim that the scenario tests'),
+    why: optional(text(0, 4000), 'why the claim should hold', ''),
+    source: optional(text(0, 4000), 'where the claim comes from, such as a paper', ''),
     seed: optional(integer(0, MAX_SEED), 'default random seed', 1),
     profile: optional(oneOf(['drill', 'lan', 'classic']), 'named set of default settings', 'drill'),
     settings: optional(settingsField, 'overrides for settings of the profile', {}),
     protocol: optional(
-      protocol,
+      protocolField,
       'what the hosts run in place of the store: a custom protocol, or a program in any language',
     ),
     services: optional(
       servicesField,
       'servers, each on its own hosts: a Node.js { file }, any { command }, or the built-in { use: redis }',
     ),
-    clients: optional(clientsField, 'programs that use the services, each on its own hosts'),
-    onError: optional(onError, 'crash a node whose code throws, instead of ending the run'),
-    cluster: optional(clusterField(hosts), 'number, start times and replication of the hosts', {}),
+    clients: optional(clientsField, 'client programs of the services, each on its own hosts'),
+    onError: optional(onErrorField, 'crash a node whose code throws, instead of ending the run'),
+    cluster: optional(createClusterField(hosts), 'number, start times and replication of the hosts', {}),
     network: optional(networkField, 'baseline network conditions; all but latency end at heal', {}),
-    workload: optional(workloadField, 'simulated clients of the store; none by default'),
+    workload: optional(workloadField, 'generated key-value requests; none by default'),
     maelstrom: optional(maelstromField, 'client workload for Maelstrom programs'),
     faults: optional(
-      listOf(faultField(hostCount, hostNames), 'a list of faults; for random ones, swarm: true beside it'),
+      listOf(
+        createEntryField(hostCount, hostNames),
+        'a list of faults; for random faults, add swarm: true at the top level',
+      ),
       'scheduled faults and requests, in any order',
       [],
     ),
@@ -87,8 +80,8 @@ export function scenarioFields(hostCount: number, hostNames?: readonly string[])
     end: optional(duration, 'length of the run; heal + converge by default'),
     swarm: optional(swarmField, 'randomize omitted fields from the seed, and add random faults', false),
     expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
-    grading: optional(oneOf(GRADINGS), 'classic testcase whose grader scores the run'),
-    remarks: optional(listOf(text(1000), 'a list of texts'), 'notes for the reader', []),
+    grading: optional(oneOf(CLASSIC_GRADINGS), 'classic testcase whose grader scores the run'),
+    remarks: optional(listOf(text(0, 1000), 'a list of texts'), 'notes for the reader', []),
   });
 }
 

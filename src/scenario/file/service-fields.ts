@@ -15,40 +15,48 @@ const DEFAULT_CLIENT_NAME = 'client';
 const CLIENT_START_TICK = 100;
 const MAX_HOSTS = 1000;
 
+const NAME_PATTERN = /^[a-z][a-z-]*$/;
+/** The schema of a file's path or a command line. */
+export const pathOrCommand = text(1, 1000);
+export const envField = optional(
+  recordOf(text(0, 10_000), 'variables and their values'),
+  'environment variables',
+);
+
 const serverName = scalar<ServerName>((input) => (input === 'redis' ? input : undefined), {
   allowed: 'redis, a small simulated one; a real server has a command, such as redis-server --port 6379',
   json: { enum: Object.keys(SERVER_PORTS) },
 });
-const file = required(text(1000, 1), 'source file, TypeScript or JavaScript');
+const fileField = required(pathOrCommand, 'source file, TypeScript or JavaScript');
 const processFields = {
   hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each running one process', 1),
   port: optional(integer(1, 65_535), 'port to listen on, passed as the environment variable PORT'),
-  env: optional(recordOf(text(10_000), 'variables and their values'), 'environment variables'),
-  args: optional(listOf(text(10_000), 'a list of texts'), 'command-line arguments'),
+  env: envField,
+  args: optional(listOf(text(0, 10_000), 'a list of texts'), 'command-line arguments'),
 };
-const start = optional(tick, 'start tick of the hosts', 0);
-const fileService = objectOf({ file, ...processFields, start });
+const startField = optional(tick, 'start tick of the hosts', 0);
+const fileService = objectOf({ file: fileField, ...processFields, start: startField });
 const builtInService = objectOf({
   use: required(serverName, 'built-in simulated server'),
   hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each running one server', 1),
   port: optional(integer(1, 65_535), 'port to listen on', SERVER_PORTS.redis),
-  start,
+  start: startField,
 });
 // A command line includes its arguments, so it has no `args` field.
 const { args: _, ...commandFields } = processFields;
 const commandService = objectOf({
   command: required(
-    text(1000, 1),
+    pathOrCommand,
     'command of a program in any language, such as redis-server --port 6379; its sockets and its clock are simulated',
   ),
   prepare: optional(
-    text(1000, 1),
+    pathOrCommand,
     'command that populates the folder of a host, such as initdb -D pgdata; it runs once, and each run gets a copy of the result',
   ),
   ...commandFields,
-  start,
+  start: startField,
 });
-const service = choice(
+const serviceSchema = choice(
   '{ file }, { command } or { use }',
   [fileService, commandService, builtInService],
   (input) => {
@@ -57,44 +65,51 @@ const service = choice(
     return 'command' in input ? commandService : fileService;
   },
 );
-const client = objectOf({
-  file,
+const clientSchema = objectOf({
+  file: fileField,
   ...processFields,
   start: optional(tick, 'start tick of the hosts', CLIENT_START_TICK),
 });
 const clientFile = v.pipe(
-  text(1000, 1),
+  pathOrCommand,
   v.transform((path) => ({ file: path, hosts: 1, start: CLIENT_START_TICK })),
 );
-const serviceName = scalar<string>(
-  (input) => (typeof input === 'string' && /^[a-z][a-z-]*$/.test(input) ? input : undefined),
-  { allowed: 'a name of small letters', json: { type: 'string', pattern: '^[a-z][a-z-]*$' } },
+const serviceName = scalar(
+  (input) => (typeof input === 'string' ? NAME_PATTERN.exec(input)?.[0] : undefined),
+  {
+    allowed: 'a name of lowercase letters and hyphens',
+    json: { type: 'string', pattern: NAME_PATTERN.source },
+  },
 );
+const namedClients = recordOf(clientSchema, 'clients by name', serviceName);
 
-export const servicesField = recordOf(service, 'services by name', serviceName);
+export const servicesField = recordOf(serviceSchema, 'services by name', serviceName);
 export const clientsField = choice(
   'a file, or { name: { file, hosts } }',
-  [clientFile, recordOf(client, 'clients by name', serviceName)],
-  (input) => (typeof input === 'string' ? clientFile : recordOf(client, 'clients by name', serviceName)),
+  [clientFile, namedClients],
+  (input) => (typeof input === 'string' ? clientFile : namedClients),
 );
 
-type Service = v.InferOutput<typeof service>;
-type Client = v.InferOutput<typeof client>;
+type Service = v.InferOutput<typeof serviceSchema>;
+type Client = v.InferOutput<typeof clientSchema>;
 
 interface ServicesFile {
   readonly services?: Readonly<Record<string, Service>>;
   readonly clients?: Client | Readonly<Record<string, Client>>;
 }
 
-/** Returns a host for each instance of each service and client, in file order with services first. */
+/**
+ * Returns a host for each instance of each service and client, in file order with services first. Services do
+ * not use `introducer`; it has its usual default, the first host.
+ */
 export function planServices({ services = {}, clients = {} }: ServicesFile): readonly HostPlan[] {
   // `clients` is either a single client or a map of clients by name.
   const clientsByName =
     typeof clients['file'] === 'string' ? { [DEFAULT_CLIENT_NAME]: clients as Client } : clients;
   const allServices = Object.entries({ ...services, ...(clientsByName as Readonly<Record<string, Client>>) });
   return allServices
-    .flatMap(([name, { hosts, start, ...program }]) =>
-      Array.from({ length: hosts }, () => ({ startTick: start, process: { service: name, ...program } })),
+    .flatMap(([name, { hosts: length, start, ...program }]) =>
+      Array.from({ length }, () => ({ startTick: start, process: { service: name, ...program } })),
     )
     .map((plan, index) => ({ number: index + 1, introducer: index === 0, ...plan }));
 }

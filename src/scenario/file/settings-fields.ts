@@ -2,14 +2,13 @@
 import * as v from 'valibot';
 import type { Settings } from '../../core/settings.ts';
 import type { SettingsOverrides } from '../scenario.ts';
-import { integer, LEVELS, oneOf, text } from './scalars.ts';
+import { consistencyLevel, integer, oneOf, text } from './scalars.ts';
 import { objectOf, optional, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 const TEBIBYTE = 1_099_511_627_776;
 const MAX_INT32 = 0x7fff_ffff;
 
-const ticks = (min: number) => integer(min, 1_000_000, 'ticks');
 /** A decimal number. The YAML reader passes non-integers as strings. */
 const multiplier = scalar<number>(
   (input) => {
@@ -26,149 +25,143 @@ const ON_OFF_VALUES = new Map<unknown, boolean>([
   [1, true],
   [0, false],
 ]);
-const onOff = scalar<boolean>((input) => ON_OFF_VALUES.get(input), {
+const onOffValue = scalar<boolean>((input) => ON_OFF_VALUES.get(input), {
   allowed: 'on or off',
   json: { enum: ['on', 'off', 1, 0, true, false] },
 });
 
+const onOff = (helpText: string) => optional(onOffValue, helpText);
+const ticks = (min: number, helpText: string) => optional(integer(min, 1_000_000, 'ticks'), helpText);
+const count = (min: number, max: number, helpText: string) => optional(integer(min, max), helpText);
+
+/**
+ * Many on/off settings are safeguards that are turned off only to reproduce the bug that they prevent; see
+ * testcases/museum. Names and order appear in scenario files, so they must not change.
+ */
 const FIELDS = {
-  gossipIntervalTicks: optional(ticks(1), 'interval between the gossip rounds of a node'),
-  gossipFanout: optional(integer(1, 100), 'nodes that a node gossips to in one round'),
-  suspectAfterTicks: optional(ticks(1), 'silence after which a member is suspected'),
-  suspectBySending: optional(
-    onOff,
+  // Gossip and membership.
+  gossipIntervalTicks: ticks(1, 'interval between the gossip rounds of a node'),
+  gossipFanout: count(1, 100, 'nodes that a node gossips to in one round'),
+  suspectAfterTicks: ticks(1, 'how long a member may be silent before it is suspected'),
+  suspectBySending: onOff(
     'silence counts from when the newest heartbeat was sent, not from when it was received',
   ),
-  removeAfterTicks: optional(
-    ticks(1),
-    'silence after which a member is removed, counted from its last heartbeat',
+  removeAfterTicks: ticks(1, 'how long a member may be silent before it is removed'),
+  joinRetryTicks: ticks(1, 'retry interval of a join request'),
+
+  // Replication. Stabilization copies records to their new replicas after the ring has changed.
+  replicas: count(1, 100, 'replication factor N'),
+  quorum: count(1, 100, 'quorum: replicas that a write (W) and a read (R) need'),
+  operationTimeoutTicks: ticks(1, 'timeout of an operation at its coordinator'),
+  tokensPerNode: count(1, 4096, 'virtual nodes (tokens) of each node on the ring'),
+  stabilizeDelayTicks: ticks(
+    1,
+    'time from a change of the ring until records are offered to their new replicas',
   ),
-  joinRetryTicks: optional(ticks(1), 'retry interval of a join request'),
-  replicas: optional(integer(1, 100), 'replication factor N'),
-  quorum: optional(integer(1, 100), 'quorum: replicas that a write (W) and a read (R) need'),
-  operationTimeoutTicks: optional(ticks(1), 'timeout of an operation at its coordinator'),
-  tokensPerNode: optional(integer(1, 4096), 'virtual nodes (tokens) of each node on the ring'),
-  stabilizeDelayTicks: optional(
-    ticks(1),
-    'stabilization: time from a change of the ring to the first offer of records',
-  ),
-  stabilizeStaggerTicks: optional(
-    ticks(1),
-    'stabilization: delay between the offers of successive surviving replicas',
-  ),
-  offerRetryTicks: optional(ticks(1), 'stabilization: retry interval of an unanswered offer'),
-  knockEveryRounds: optional(
-    integer(0, 1000),
-    'gossip rounds between attempts to contact a removed member; 0: never',
-  ),
+  stabilizeStaggerTicks: ticks(1, 'delay between the offers of records by successive surviving replicas'),
+  offerRetryTicks: ticks(1, 'retry interval of an unanswered offer of records'),
+
+  // Failure detectors.
+  knockEveryRounds: count(0, 1000, 'gossip rounds between attempts to contact a removed member; 0: never'),
   detector: optional(
     oneOf(['heartbeat', 'swim', 'waves']),
-    'failure detector; waves assumes that all clocks agree and that no host restarts',
+    'failure detector; waves is a heartbeat detector for large clusters whose clocks agree and whose hosts never restart',
   ),
-  cluster: optional(text(64, 1), 'name of the cluster; nodes with another name are refused'),
-  probeIntervalTicks: optional(ticks(1), 'swim: length of a round; a node probes one member per round'),
-  probeTimeoutTicks: optional(ticks(1), 'swim: timeout of a direct probe, before indirect probes are sent'),
-  probeInStep: optional(onOff, 'swim: each member is probed by one other in each round; needs equal clocks'),
-  indirectProbes: optional(integer(0, 100), 'swim: number of members asked to probe indirectly'),
+  cluster: optional(text(1, 64), 'name of the cluster; nodes with another name are refused'),
+  probeIntervalTicks: ticks(1, 'swim: length of a round; a node probes one member per round'),
+  probeTimeoutTicks: ticks(1, 'swim: timeout of a direct probe, before indirect probes are sent'),
+  probeInStep: onOff('swim: each member is probed by one other in each round; needs equal clocks'),
+  indirectProbes: count(0, 100, 'swim: number of members asked to probe indirectly'),
   suspicionMultiplier: optional(multiplier, 'swim: minimum suspicion timeout, in rounds'),
-  suspicionMaxMultiplier: optional(
-    integer(1, 1000),
-    'swim: maximum suspicion timeout, as a multiple of the minimum',
-  ),
-  suspicionConfirmations: optional(
-    integer(0, 100),
+  suspicionMaxMultiplier: count(1, 1000, 'swim: maximum suspicion timeout, as a multiple of the minimum'),
+  suspicionConfirmations: count(
+    0,
+    100,
     'swim: confirmations that reduce the suspicion timeout to its minimum',
   ),
-  healthLimit: optional(
-    integer(0, 100),
+  healthLimit: count(
+    0,
+    100,
     'swim: maximum local health score; probe intervals grow by a factor of 1 + score',
   ),
-  rumourMultiplier: optional(
-    integer(1, 100),
-    'swim: each rumour is sent this many times log2 of the number of members',
-  ),
-  rumourIntervalTicks: optional(ticks(1), 'swim: interval between messages that carry only rumours'),
-  introductionTicks: optional(
-    ticks(0),
-    'swim: interval for polling an introducer for new members; 0: rely on gossip',
-  ),
-  rumoursPerMessage: optional(integer(1, 1000), 'swim: maximum number of rumours per message'),
-  exchangeIntervalTicks: optional(ticks(1), 'swim: interval between the full state exchanges of a node'),
+  rumourMultiplier: count(1, 100, 'swim: each rumour is sent this many times log2 of the number of members'),
+  rumourIntervalTicks: ticks(1, 'swim: interval between messages that carry only rumours'),
+  introductionTicks: ticks(0, 'swim: interval for polling an introducer for new members; 0: rely on gossip'),
+  rumoursPerMessage: count(1, 1000, 'swim: maximum number of rumours per message'),
+  exchangeIntervalTicks: ticks(1, 'swim: interval between the full state exchanges of a node'),
   forgetAfterTicks: optional(
     integer(1, 1_000_000_000, 'ticks'),
     'swim: how long a removed member is remembered',
   ),
-  watchIntervalTicks: optional(ticks(1), 'interval at which a watch polls a silent member'),
-  watchMemoryKeys: optional(
-    integer(0, 1_000_000),
-    'number of keys whose last reported version a watch remembers',
-  ),
-  antiEntropyIntervalTicks: optional(
-    ticks(0),
+
+  // Watches and repair.
+  watchIntervalTicks: ticks(1, 'interval at which a watch polls a silent member'),
+  watchMemoryKeys: count(0, 1_000_000, 'number of keys whose last reported version a watch remembers'),
+  antiEntropyIntervalTicks: ticks(
+    0,
     'anti-entropy: time in which a node compares its data with every other member; 0: never',
   ),
-  hintLifeTicks: optional(
-    ticks(0),
-    'maximum lifetime of a hint and minimum of a tombstone; 0: no hints, no purging',
+  hintLifeTicks: ticks(
+    0,
+    'how long hints are kept at most, and tombstones at least; 0: no hints, no purging',
   ),
-  purgeCompares: optional(onOff, 'purge a tombstone when all owners have it, instead of by age'),
-  purgeFloor: optional(onOff, 'refuse records that were purged'),
-  readCountsAnswers: optional(onOff, 'count replicas that have no value in the quorum of a read'),
-  judgeByQuorum: optional(
-    onOff,
-    'create, update and delete ask a quorum whether the key exists, and then write',
-  ),
-  readWriteBack: optional(
-    onOff,
-    'finish read repair before replying, so that a quorum stores the value returned',
-  ),
-  agreedRing: optional(onOff, 'agree on the owners of the ring by consensus, epoch by epoch'),
-  ringIntervalTicks: optional(ticks(1), 'interval between the messages of a node about the ring epoch'),
-  evictAfterTicks: optional(
-    ticks(0),
+  purgeCompares: onOff('purge a tombstone when all owners have it, instead of by age'),
+  purgeFloor: onOff('reject old records whose tombstones were already purged'),
+
+  // Quorums.
+  readCountsAnswers: onOff('replicas that have no value count toward a read quorum'),
+  judgeByQuorum: onOff('create, update and delete ask a quorum whether the key exists, and then write'),
+  readWriteBack: onOff('finish read repair before replying, so that a quorum stores the value returned'),
+
+  // The agreed ring, whose owners change by consensus.
+  agreedRing: onOff('agree on the owners of the ring by consensus, epoch by epoch'),
+  ringIntervalTicks: ticks(1, 'interval at which a node announces its epoch of the ring'),
+  evictAfterTicks: ticks(
+    0,
     'how long an owner may be absent before it is removed from the agreed ring; 0: never',
   ),
-  joinPatienceTicks: optional(ticks(1), 'how long a joining node may be absent before its join is canceled'),
-  expectedOwners: optional(
-    integer(1, 10_000),
+  joinPatienceTicks: ticks(1, 'how long a joining node may be absent before its join is canceled'),
+  expectedOwners: count(
+    1,
+    10_000,
     'number of nodes, including joining ones, that a new ring needs before it accepts writes',
   ),
-  offersAtOnce: optional(integer(1, MAX_INT32), 'maximum number of records offered to one node at once'),
-  fenceEpochs: optional(onOff, 'refuse requests of an earlier epoch of the ring'),
-  jointQuorums: optional(
-    onOff,
-    'while the ring changes, require quorums of both rings, not of the next one alone',
-  ),
-  countOldOwners: optional(onOff, 'a change of the ring waits until enough old owners have handed over'),
-  discardWhenOut: optional(onOff, 'a node that lost ownership discards its data'),
-  level: optional(oneOf(LEVELS), 'default consistency level'),
-  readAsksAll: optional(onOff, 'a read asks all replicas at once, not only as many as must answer'),
-  nextReplicaTicks: optional(ticks(1), 'time until a read asks more replicas'),
-  ballotPatienceTicks: optional(ticks(1), 'timeout of a ballot of the consensus register'),
+  offersAtOnce: count(1, MAX_INT32, 'maximum number of records offered to one node at once'),
+  fenceEpochs: onOff('refuse requests of an earlier epoch of the ring'),
+  jointQuorums: onOff('while the ring changes, require quorums of both rings, not of the next one alone'),
+  countOldOwners: onOff('a ring change waits until enough old owners have handed over their data'),
+  discardWhenOut: onOff('a node that lost ownership discards its data'),
+
+  // Consistency levels.
+  level: optional(consistencyLevel, 'default consistency level'),
+  readAsksAll: onOff('a read asks all replicas at once, not only as many as must answer'),
+  nextReplicaTicks: ticks(1, 'how long a read waits before it asks more replicas'),
+  ballotPatienceTicks: ticks(1, 'timeout of a consensus round (ballot) at level cas'),
   ballotBackoffTicks: optional(
     integer(1, 10_000, 'ticks'),
     'maximum backoff after a lost ballot, doubled up to four times',
   ),
-  lineageLength: optional(
-    integer(0, 1000),
+  lineageLength: count(
+    0,
+    1000,
     'number of recent compare-and-set writes that a record remembers, to detect retries',
   ),
-  keepPromises: optional(onOff, 'a replica refuses ballots below its promise'),
-  snapshotAfterEntries: optional(
-    integer(0, 1_000_000),
-    'log entries above which a snapshot may be taken; 0: no snapshots',
-  ),
-  snapshotGrowth: optional(
-    integer(1, 1000),
-    'take a snapshot when the log is this many times larger than the state',
-  ),
-  rememberMembers: optional(onOff, 'a restarted node continues with the ring that it last knew'),
-  excuseByOwnLag: optional(onOff, 'a node that was paused does not count the pause as silence of others'),
-  fenceRestarts: optional(onOff, 'a replica ignores writes that are addressed to its previous incarnation'),
-  versionNamesLife: optional(onOff, 'a version includes the incarnation of its writer'),
-  versionsByClock: optional(onOff, "versions are timestamps of the coordinator's clock (last write wins)"),
-  hintBytes: optional(integer(0, TEBIBYTE), 'maximum size of the hints on a node, in bytes'),
-  hintReplayTicks: optional(ticks(1), 'interval between batches of hints for one owner'),
+  keepPromises: onOff('a replica rejects ballots lower than the one that it promised'),
+
+  // Disks and restarts.
+  snapshotAfterEntries: count(0, 1_000_000, 'minimum log length for a snapshot; 0: no snapshots'),
+  snapshotGrowth: count(1, 1000, 'take a snapshot when the log is this many times larger than the state'),
+  rememberMembers: onOff('a restarted node resumes with the last ring that it knew'),
+  excuseByOwnLag: onOff('a node that was paused does not suspect others for being silent during the pause'),
+  fenceRestarts: onOff('a replica ignores writes that are addressed to its previous incarnation'),
+  versionNamesLife: onOff('a version includes the incarnation (boot count) of its writer'),
+  versionsByClock: onOff("versions are timestamps of the coordinator's clock (last write wins)"),
+
+  // Hinted handoff.
+  hintBytes: count(0, TEBIBYTE, 'maximum size of the hints on a node, in bytes'),
+  hintReplayTicks: ticks(1, 'interval between batches of hints for one owner'),
+
+  // Caches.
   cacheCoherence: optional(
     oneOf(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
     'how the caches of coordinators are kept coherent',
@@ -177,29 +170,30 @@ const FIELDS = {
     oneOf(['none', 'sequential', 'refresh-ahead', 'successors', 'warm-start']),
     'what a coordinator prefetches',
   ),
-  cacheEntries: optional(integer(1, 10_000_000), 'maximum number of entries in the cache of a coordinator'),
-  cacheBytes: optional(integer(1, TEBIBYTE), 'maximum size of the cached keys and values, in bytes'),
-  cacheTtlTicks: optional(ticks(1), 'how long a cache entry is valid without a lease'),
-  leaseTicks: optional(ticks(1), 'how long a cache entry is valid with a lease'),
-  leaseMarginTicks: optional(
-    ticks(0),
+  cacheEntries: count(1, 10_000_000, 'maximum number of entries in the cache of a coordinator'),
+  cacheBytes: count(1, TEBIBYTE, 'maximum size of the cached keys and values, in bytes'),
+  cacheTtlTicks: ticks(1, 'how long a cache entry is valid without a lease'),
+  leaseTicks: ticks(1, 'how long a cache entry is valid with a lease'),
+  leaseMarginTicks: ticks(
+    0,
     'additional time that a replica waits for a lease to end, to allow for clock drift',
   ),
-  capacityEntries: optional(
-    integer(0, 10_000_000),
+  capacityEntries: count(
+    0,
+    10_000_000,
     'maximum number of values per replica, with LRU eviction; 0: no limit',
   ),
-  capacityBytes: optional(
-    integer(0, TEBIBYTE),
+  capacityBytes: count(
+    0,
+    TEBIBYTE,
     'maximum size of the keys and values of a replica, in bytes; 0: no limit',
   ),
-  prefetchDepth: optional(integer(1, 64), 'number of keys to prefetch after a read'),
-  countHints: optional(onOff, 'hints count in the quorum of every write, not only of a sloppy one'),
-  vouchForWhole: optional(
-    onOff,
-    'a replica whose disk lost entries does not reply until it has recovered them',
-  ),
-  acknowledgeDurable: optional(onOff, 'a replica acknowledges a write only when it is durable'),
+  prefetchDepth: count(1, 64, 'number of keys to prefetch after a read'),
+
+  // Durability of acknowledged writes.
+  countHints: onOff('hints count toward the quorum of all writes, not only sloppy ones'),
+  vouchForWhole: onOff('a replica whose disk lost entries does not reply until it has recovered them'),
+  acknowledgeDurable: onOff('a replica acknowledges a write only when it is durable'),
 } satisfies Readonly<Record<keyof Settings, unknown>>;
 
 /** Overrides for individual settings of the scenario's profile. See `Settings` for details on each. */

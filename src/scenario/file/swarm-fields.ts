@@ -7,7 +7,7 @@ import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
 import { MAX_HOST_COUNT } from './cluster-fields.ts';
 import { boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
 import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
-import { withCheck } from './with-check.ts';
+import { checkRange, withCheck } from './with-check.ts';
 
 /** A `{ min, max }` range within the given limits. A single number is shorthand for a range of one value. */
 function range(min: number, max: number, unit?: 'ticks') {
@@ -18,39 +18,28 @@ function range(min: number, max: number, unit?: 'ticks') {
   );
   const minToMax = withCheck(
     objectOf({ min: required(bound, 'minimum'), max: required(bound, 'maximum') }),
-    (values, reportError) => {
-      if (values.max < values.min)
-        reportError(['max'], `max ${values.max} is below min ${values.min}`, `at least ${values.min}`);
-    },
+    checkRange,
   );
   const allowed = `${describeInteger(min, max, unit)}, or { min, max }`;
   return valueOrObject(allowed, singleValue, minToMax);
 }
 
+export const DEFAULT_NODE_RANGE = { min: 3, max: 9 };
 const faultKinds = listOf(oneOf(SWARM_KINDS), `a list of ${SWARM_KINDS.join(', ')}`);
 const tickRange = range(1, 1_000_000, 'ticks');
 
 const ranges = objectOf({
-  nodes: optional(range(1, MAX_HOST_COUNT), 'number of hosts', { min: 3, max: 9 }),
+  nodes: optional(range(1, MAX_HOST_COUNT), 'number of hosts', DEFAULT_NODE_RANGE),
   replicas: optional(range(1, 100), 'replication factor; at most the number of hosts', 3),
-  tokens: optional(range(1, 4096), 'virtual nodes (tokens) of each node on the ring', {
-    min: 1,
-    max: 64,
-  }),
+  tokens: optional(range(1, 4096), 'virtual nodes (tokens) of each node on the ring', { min: 1, max: 64 }),
   gossip: optional(tickRange, 'ticks between two rounds of gossip', { min: 10, max: 50 }),
-  fanout: optional(range(1, 100), 'nodes that a node gossips to in one round', {
-    min: 2,
-    max: 4,
-  }),
+  fanout: optional(range(1, 100), 'nodes that a node gossips to in one round', { min: 2, max: 4 }),
   latency: optional(tickRange, 'maximum delay of a packet', { min: 1, max: 20 }),
   loss: optional(share, 'maximum share of packets that are lost', '2%'),
   duplicate: optional(share, 'maximum share of packets that arrive twice', '1%'),
   clients: optional(range(1, 1000), 'number of clients', { min: 1, max: 5 }),
   keys: optional(range(1, 100_000), 'number of keys', { min: 1, max: 16 }),
-  operations: optional(range(1, 10_000_000), 'number of operations of all clients together', {
-    min: 100,
-    max: 400,
-  }),
+  operations: optional(range(1, 10_000_000), 'total number of operations', { min: 100, max: 400 }),
   faults: optional(faultKinds, 'allowed kinds of faults; each run enables a random subset', [
     ...DEFAULT_SWARM_KINDS,
   ]),

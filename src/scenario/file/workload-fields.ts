@@ -1,5 +1,15 @@
 import type * as v from 'valibot';
-import { boolean, duration, durationOrZero, integer, LEVELS, oneOf, share, text, tick } from './scalars.ts';
+import {
+  boolean,
+  consistencyLevel,
+  duration,
+  durationOrZero,
+  integer,
+  oneOf,
+  share,
+  text,
+  tick,
+} from './scalars.ts';
 import { objectOf, optional } from './schema-builders.ts';
 import type { ReportError } from './with-check.ts';
 import { withCheck } from './with-check.ts';
@@ -8,21 +18,21 @@ import { withCheck } from './with-check.ts';
 const watchField = withCheck(
   objectOf({
     watchers: optional(integer(1, 1000), 'number of watchers', 1),
-    prefix: optional(text(1024, 0), 'prefix of the keys to watch; by default k, all keys of the workload'),
-    key: optional(text(1024, 1), 'single key to watch'),
+    prefix: optional(text(0, 1024), 'prefix of the keys to watch; by default k, all keys of the workload'),
+    key: optional(text(1, 1024), 'single key to watch'),
     room: optional(integer(1, 1_000_000), 'number of events that a watcher can buffer', 16),
     think: optional(durationOrZero, 'time that a watcher takes to process an event', 1),
   }),
   ({ prefix, key }, reportError) => {
     if (prefix !== undefined && key !== undefined)
-      reportError(['key'], 'prefix and key in one watch', 'one of them');
+      reportError(['key'], 'prefix and key exclude each other', 'either prefix or key');
   },
 );
 
-const workloadFields = objectOf({
+const uncheckedWorkload = objectOf({
   kind: optional(
     oneOf(['registers', 'crud', 'hot-key', 'zipf', 'sequential', 'mixed', 'churn', 'cas', 'counters']),
-    'registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: both in turn; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set',
+    'registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: alternates between zipf and sequential; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set',
     'registers',
   ),
   clients: optional(integer(1, 1000), 'number of clients', 3),
@@ -45,9 +55,9 @@ const workloadFields = objectOf({
     'any',
   ),
   watch: optional(watchField, 'clients that watch changes'),
-  level: optional(oneOf(LEVELS), 'consistency level of operations; defaults to that of the cluster'),
+  level: optional(consistencyLevel, 'consistency level of operations; defaults to that of the cluster'),
   conditions: optional(
-    oneOf(LEVELS),
+    consistencyLevel,
     'consistency level of conditional writes (the HTTP API always uses cas); defaults to level',
   ),
   ttl: optional(duration, 'time to live of half of all written values'),
@@ -58,33 +68,22 @@ const workloadFields = objectOf({
  * The schema of a scenario file's `workload` section, which configures the simulated clients of the store.
  * `planWorkload` fills in the defaults that depend on the profile.
  */
-export const workloadField = withCheck(workloadFields, checkWorkload);
+export const workloadField = withCheck(uncheckedWorkload, checkWorkload);
 
-/** Rejects combinations of fields that the clients cannot carry out. */
-function checkWorkload(workload: v.InferOutput<typeof workloadFields>, reportError: ReportError): void {
+/** Rejects combinations of fields that the clients cannot carry out. Errors end with what is allowed instead. */
+function checkWorkload(workload: v.InferOutput<typeof uncheckedWorkload>, reportError: ReportError): void {
   const { kind, keys: keyCount, batch: batchSize = 1, coordinator, think, every } = workload;
+  const rejectBatch = (problem: string, allowed: string) => reportError(['batch'], problem, allowed);
   if (batchSize > keyCount)
-    reportError(
-      ['batch'],
-      `a batch of ${batchSize} keys, but there are only ${keyCount}`,
-      `at most keys, ${keyCount}`,
-    );
+    rejectBatch(`a batch of ${batchSize} keys, but there are only ${keyCount}`, `at most ${keyCount}`);
   if (batchSize > 1 && kind === 'counters')
-    reportError(
-      ['batch'],
-      'counters cannot be batched',
-      'a batch of 1, since each increment depends on the previous read',
-    );
+    rejectBatch('counters cannot be batched', 'a batch of 1, since each increment depends on the last read');
   if (batchSize > 1 && coordinator === 'owner')
-    reportError(
-      ['batch'],
-      'a batch may span the keys of several owners',
-      'a batch with coordinator any or one',
-    );
+    rejectBatch('a batch may span the keys of several owners', 'a batch with coordinator any or one');
   if (think !== undefined && every !== undefined)
     reportError(
       ['every'],
-      'think and every in one workload',
+      'think and every exclude each other',
       'think for a closed loop, or every for an open one',
     );
 }

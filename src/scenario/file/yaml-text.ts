@@ -2,7 +2,7 @@ import type { CST, Document } from 'yaml';
 import { Composer, LineCounter, Parser } from 'yaml';
 import type { Diagnostic, Place } from '../scenario-error.ts';
 import { ScenarioError, throwIfErrors } from '../scenario-error.ts';
-import { convertNodes, MAX_DEPTH } from './convert-nodes.ts';
+import { convertYamlTree, MAX_DEPTH } from './convert-yaml-tree.ts';
 import type { LocatedContent } from './positions.ts';
 
 const ALLOWED_FORM = 'one YAML 1.2 or JSON document';
@@ -49,7 +49,7 @@ export function readYaml(text: string, file: string): YamlFile {
   if (fatalIndex !== -1) throwIfErrors(diagnostics);
   const { contents } = document;
   if (contents === null) throw new ScenarioError(fileStart, 'the file is empty', ALLOWED_FORM);
-  return { ...convertNodes(document, contents, getPlace), diagnostics };
+  return { ...convertYamlTree(document, contents, getPlace), diagnostics };
 }
 
 /** Parses the text's only document. Throws a `ScenarioError` if it is nested too deeply or followed by another. */
@@ -88,7 +88,7 @@ function parseDocument(text: string, file: string, lineCounter: LineCounter): Do
 function isTooDeep(token: CST.Token): boolean {
   let tokensAtDepth: readonly CST.Token[] = [token];
   for (let depth = 0; tokensAtDepth.length > 0; depth += 1) {
-    // A generous bound of two tokens per level. `convertNodes` enforces the exact limit.
+    // A generous bound of two tokens per level. `convertYamlTree` enforces the exact limit.
     if (depth > 2 * MAX_DEPTH) return true;
     tokensAtDepth = tokensAtDepth.flatMap(listChildren);
   }

@@ -1,11 +1,11 @@
 /** Converts acts (a scenario's scheduled steps) back to the entries of `faults` in a scenario file. */
 import type { Act } from '../act.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
-import { formatCall } from '../faults/compound/call.ts';
-import { formatRequest } from '../faults/compound/operation.ts';
+import { toCallFields } from '../faults/compound/call.ts';
+import { toOperationFields } from '../faults/compound/operation.ts';
 import { isEndOf } from '../faults/end-acts.ts';
 import { getHostFault } from '../faults/host-faults.ts';
-import { formatDiskField } from '../faults/hosts/restart.ts';
+import { toDiskField } from '../faults/hosts/restart.ts';
 import type { LinkFault } from '../faults/link-faults.ts';
 import { getLinkFault } from '../faults/link-faults.ts';
 import { formatRatio } from '../file/exact-ratio.ts';
@@ -17,10 +17,10 @@ export type Fields = Readonly<Record<string, unknown>>;
 /**
  * Returns entries that expand to exactly these acts.
  * @param mergeEnds whether to merge each fault and its end into one entry with `until`, and to sort the
- * entries by act number as in the original file. This is more readable, but can reorder acts that share a
- * tick.
+ * entries by act number (ID) as in the original file. This is more readable, but can reorder acts that share
+ * a tick.
  */
-export function formatActs(acts: readonly Act[], mergeEnds: boolean): readonly Fields[] {
+export function toEntries(acts: readonly Act[], mergeEnds: boolean): readonly Fields[] {
   const entries: Fields[] = [];
   const mergedEndActs = new Set<Act>();
   const requests = acts.filter((act) => act.kind === 'request');
@@ -28,54 +28,52 @@ export function formatActs(acts: readonly Act[], mergeEnds: boolean): readonly F
   for (const act of orderedActs) {
     if (mergedEndActs.has(act)) continue;
     const endAct = mergeEnds
-      ? orderedActs.find((candidate) => !mergedEndActs.has(candidate) && isUntilOf(candidate, act))
+      ? orderedActs.find((candidate) => !mergedEndActs.has(candidate) && canMergeAsUntil(candidate, act))
       : undefined;
     if (endAct !== undefined) mergedEndActs.add(endAct);
-    // An entry's `number` is written only if it differs from the default for its position.
+    // By default, entries number their acts from 1000, 2000 and so on, so only other numbers are written.
     const numberField = act.number === (entries.length + 1) * NUMBERS_PER_ENTRY ? {} : { number: act.number };
     const entry =
-      act.kind === 'request' ? withoutDefaultNumber(formatAct(act), requests.indexOf(act)) : formatAct(act);
-    entries.push({ ...entry, ...(endAct === undefined ? {} : formatEnd(endAct)), ...numberField });
+      act.kind === 'request' ? withoutDefaultRequestId(toEntry(act), requests.indexOf(act)) : toEntry(act);
+    entries.push({ ...entry, ...(endAct === undefined ? {} : toEndFields(endAct)), ...numberField });
   }
   return entries;
 }
 
-/** Omits a request's number if it equals the default, which is its index among all requests. */
-function withoutDefaultNumber(entry: Fields, requestIndex: number): Fields {
+/** Omits a request's ID if it equals the default, which is its index among all requests. */
+function withoutDefaultRequestId(entry: Fields, requestIndex: number): Fields {
   const { request, ...otherFields } = entry['operation'] as { readonly request: number };
   return request === requestIndex ? { ...entry, operation: otherFields } : entry;
 }
 
 /** Returns the fields that an end act adds to the entry of its fault. */
-function formatEnd(endAct: Act): Fields {
-  return { until: endAct.at, ...(endAct.kind === 'restart' ? formatDiskField(endAct.disk) : {}) };
+function toEndFields(endAct: Act): Fields {
+  return { until: endAct.at, ...(endAct.kind === 'restart' ? toDiskField(endAct.disk) : {}) };
 }
 
 /** Returns whether `endAct` is the act that an `until` field on `startAct` would expand to. */
-function isUntilOf(endAct: Act, startAct: Act): boolean {
+function canMergeAsUntil(endAct: Act, startAct: Act): boolean {
   const isNextAct = endAct.number === startAct.number + 1 && endAct.at > startAct.at;
   // A `set-loss` entry takes no `until`.
   return isNextAct && startAct.kind !== 'set-loss' && isEndOf(endAct, startAct);
 }
 
 /** Converts one act to an entry of `faults`, without its `number` field. */
-export function formatAct(act: Act): Fields {
+export function toEntry(act: Act): Fields {
   const { at } = act;
+  // A network fault's ID defaults to the number of the act that installs it.
+  const faultId = 'fault' in act && act.fault !== act.number ? { fault: act.fault } : {};
   switch (act.kind) {
     case 'set-loss':
       return { at, 'set-loss': formatRatio(act.loss) };
     case 'install-fault':
-      return {
-        at,
-        ...formatLinkFault(act.linkFault),
-        ...(act.fault === act.number ? {} : { fault: act.fault }),
-      };
+      return { at, ...toLinkFaultFields(act.linkFault), ...faultId };
     case 'isolate':
       return {
         at,
-        partition: { isolate: formatHosts(act.hosts) },
-        ...(act.oneWay ? { oneWay: true } : {}),
-        ...(act.fault === act.number ? {} : { fault: act.fault }),
+        partition: { isolate: toHostsField(act.hosts) },
+        ...(act.oneWay && { oneWay: true }),
+        ...faultId,
       };
     case 'remove-fault':
       return { at, remove: act.fault };
@@ -84,18 +82,18 @@ export function formatAct(act: Act): Fields {
     case 'heal':
       return { at, heal: true };
     case 'request':
-      return { at, operation: formatRequest(act) };
+      return { at, operation: toOperationFields(act) };
     case 'call':
-      return { at, ...formatCall(act) };
+      return { at, ...toCallFields(act) };
     default:
-      return { at, ...getHostFault(act).formatEntry(act, formatHosts(act.hosts)) };
+      return { at, ...getHostFault(act).formatEntry(act, toHostsField(act.hosts)) };
   }
 }
 
-function formatHosts(selector: HostSelector): unknown {
+function toHostsField(selector: HostSelector): unknown {
   switch (selector.kind) {
     case 'numbers':
-      return formatHostNumbers(selector.numbers);
+      return toHostNames(selector.numbers);
     case 'replicas':
       return { 'replicas-of': selector.key, ranks: [...selector.ranks] };
     case 'bystander':
@@ -105,15 +103,15 @@ function formatHosts(selector: HostSelector): unknown {
   }
 }
 
-function formatHostNumbers(numbers: readonly number[]): unknown {
+function toHostNames(numbers: readonly number[]): unknown {
   const hostNames = numbers.map((number) => `n${number}`);
   return hostNames.length === 1 ? hostNames[0] : hostNames;
 }
 
-function formatLinkFault(fault: LinkFault): Fields {
+function toLinkFaultFields(fault: LinkFault): Fields {
   const { from, to } = 'links' in fault ? fault.links : {};
   return getLinkFault(fault).formatEntry(fault, {
-    ...(from === undefined ? {} : { from: formatHostNumbers(from) }),
-    ...(to === undefined ? {} : { to: formatHostNumbers(to) }),
+    ...(from === undefined ? {} : { from: toHostNames(from) }),
+    ...(to === undefined ? {} : { to: toHostNames(to) }),
   });
 }

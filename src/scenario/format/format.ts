@@ -1,6 +1,6 @@
 /** Serializes a scenario as YAML, for example to save a shrunk counterexample. */
 import type { Document, YAMLMap } from 'yaml';
-import { isCollection, isMap, isPair, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
+import { isCollection, isMap, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
 import { assert } from '../../lib/assert.ts';
 import { canonicalJson } from '../../lib/json.ts';
 import { buildScenario } from '../build.ts';
@@ -17,15 +17,16 @@ const MAX_INLINE_LENGTH = 100;
 const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
 
 /**
- * Returns a scenario file that parses back to an equal scenario, with all random choices and expanded acts
- * spelled out. Each fault and its end become one entry, unless that would change the order of acts.
+ * Returns a scenario file that parses back to an equal scenario, with all random choices spelled out. Uses
+ * the `readable` style, with one entry for a fault and its end, unless that would change the order of acts.
  */
 export function formatScenario(loadedScenario: Scenario): string {
   const scenario = withoutLoadedCode(loadedScenario);
-  const readableText = formatAsYaml(scenario, 'readable');
-  if (roundTrips(readableText, scenario)) return readableText;
-  const exactText = formatAsYaml(scenario, 'exact');
-  assert(roundTrips(exactText, scenario), 'a scenario is not read back as it was written');
+  const roundTrips = (text: string) => tryCanonicalize(text, scenario.seed) === canonicalize(scenario);
+  const readableText = formatInStyle(scenario, 'readable');
+  if (roundTrips(readableText)) return readableText;
+  const exactText = formatInStyle(scenario, 'exact');
+  assert(roundTrips(exactText), 'a scenario is not read back as it was written');
   return exactText;
 }
 
@@ -36,18 +37,7 @@ function withoutLoadedCode(scenario: Scenario): Scenario {
   return { ...scenario, protocol };
 }
 
-/** Returns whether `text` parses back to `scenario`. */
-function roundTrips(text: string, scenario: Scenario): boolean {
-  try {
-    const parsedScenario = buildScenario(parseScenario(text, 'the written scenario'), scenario.seed);
-    return canonicalScenario(parsedScenario) === canonicalScenario(scenario);
-  } catch (error) {
-    if (error instanceof ScenarioError) return false;
-    throw error;
-  }
-}
-
-function formatAsYaml(scenario: Scenario, style: FileStyle): string {
+function formatInStyle(scenario: Scenario, style: FileStyle): string {
   const document = new YamlDocument(formatFields(scenario, style), {
     // Write repeated objects out in full, instead of as YAML anchors and aliases.
     aliasDuplicateObjects: false,
@@ -65,19 +55,16 @@ export function formatDocument(document: Document): string {
 /** Folds long strings, puts each fault on its own line, and writes short collections inline. */
 function setLayout(document: Document): void {
   if (!isMap(document.contents)) return;
-  for (const pair of document.contents.items) {
-    if (!isPair(pair)) continue;
-    if (isScalar(pair.value) && FOLDABLE_TEXT.test(String(pair.value.value)))
-      pair.value.type = 'BLOCK_FOLDED';
-    if (!isCollection(pair.value)) continue;
-    const hasLinePerItem = isSeq(pair.value) && isScalar(pair.key) && pair.key.value === 'faults';
-    if (!hasLinePerItem) pair.value.flow = JSON.stringify(pair.value).length <= MAX_INLINE_LENGTH;
-    else for (const item of pair.value.items) if (isCollection(item)) item.flow = true;
+  for (const { key, value } of document.contents.items) {
+    if (isScalar(value) && FOLDABLE_TEXT.test(String(value.value))) value.type = 'BLOCK_FOLDED';
+    if (isSeq(value) && isScalar(key) && key.value === 'faults') {
+      for (const entry of value.items) if (isCollection(entry)) entry.flow = true;
+    } else if (isCollection(value)) value.flow = JSON.stringify(value).length <= MAX_INLINE_LENGTH;
   }
 }
 
 /** Returns a string that is the same for equal scenarios. The JSON round trip drops undefined values. */
-function canonicalScenario(scenario: Scenario): string {
+function canonicalize(scenario: Scenario): string {
   return canonicalJson(JSON.parse(JSON.stringify(scenario)));
 }
 
@@ -87,14 +74,14 @@ const ANY_SEED = 1;
 /** Removes every field of a scenario file that makes no difference, by deleting each in turn and reparsing. */
 export function withoutDefaults(text: string): string {
   const document = parseDocument(text);
-  const originalScenario = tryCanonicalize(text);
-  if (originalScenario === undefined || !isMap(document.contents)) return text;
+  const canonicalOriginal = tryCanonicalize(text, ANY_SEED);
+  if (canonicalOriginal === undefined || !isMap(document.contents)) return text;
   const removeDefaults = ({ items }: YAMLMap): void => {
     for (const pair of [...items]) {
       // Remove the field, and put it back if the scenario changes.
       const index = items.indexOf(pair);
       items.splice(index, 1);
-      if (tryCanonicalize(formatDocument(document)) === originalScenario) continue;
+      if (tryCanonicalize(formatDocument(document), ANY_SEED) === canonicalOriginal) continue;
       items.splice(index, 0, pair);
       if (isMap(pair.value)) removeDefaults(pair.value);
     }
@@ -104,10 +91,9 @@ export function withoutDefaults(text: string): string {
 }
 
 /** Returns the canonical form of the scenario in `text`, or undefined if the text is invalid. */
-function tryCanonicalize(text: string): string | undefined {
+function tryCanonicalize(text: string, seed: number): string | undefined {
   try {
-    const scenario = buildScenario(parseScenario(text, 'the shortened scenario'), ANY_SEED);
-    return canonicalScenario(scenario);
+    return canonicalize(buildScenario(parseScenario(text, 'the written scenario'), seed));
   } catch (error) {
     if (error instanceof ScenarioError) return undefined;
     throw error;

@@ -1,19 +1,24 @@
+/**
+ * Converts a scenario back to the plain values of a scenario file, which `format.ts` writes as YAML. The keys
+ * here are the file's field names; `file/*-fields.ts` describes each.
+ */
 import type { Act } from '../act.ts';
 import { HEAL_ACT_NUMBER, NETWORK_FAULTS } from '../expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
-import { formatLatency } from '../faults/links/latency.ts';
+import { toLatencyField } from '../faults/links/latency.ts';
+import { DEFAULT_STARTS } from '../file/cluster-fields.ts';
 import { formatRatio } from '../file/exact-ratio.ts';
 import { listHostNames } from '../host-names.ts';
 import type { Scenario } from '../scenario.ts';
 import { SERVICES } from '../services.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 import type { Fields } from './acts.ts';
-import { formatAct, formatActs } from './acts.ts';
+import { toEntries, toEntry } from './acts.ts';
 import { renameHosts } from './rename-hosts.ts';
 
 /**
- * How acts are written. `exact` gives each act its own entry in `faults`. `readable` writes them as a person
- * would: a fault and its end as one entry, and the baseline faults in the `network` section.
+ * How acts (the scheduled steps) are written. `exact` gives each its own entry in `faults`. `readable` writes
+ * them as a person would: a fault and its end as one entry, and baseline faults in the `network` section.
  */
 export type FileStyle = 'readable' | 'exact';
 
@@ -25,10 +30,10 @@ export function formatFields(scenario: Scenario, style: FileStyle): Fields {
   const isReadable = style === 'readable';
   const networkActs = isReadable ? scenario.acts.filter(isNetworkAct) : [];
   const healAct = scenario.acts.find((act) => isHealAct(act, scenario));
-  const joins = formatJoins(scenario);
+  const joins = toJoinEntries(scenario);
   const faultActs = scenario.acts.filter((act) => !networkActs.includes(act) && act !== healAct);
-  const names = listHostNames(scenario);
-  const faults = formatActs(faultActs, isReadable).map((entry) => renameHosts(entry, names));
+  const hostNames = listHostNames(scenario);
+  const faults = toEntries(faultActs, isReadable).map((entry) => renameHosts(entry, hostNames));
   const wantedByChecker = Object.fromEntries(expectations.map(({ checker, wanted }) => [checker, wanted]));
   return omitUndefined({
     title,
@@ -38,17 +43,17 @@ export function formatFields(scenario: Scenario, style: FileStyle): Fields {
     seed,
     profile,
     settings: Object.keys(settings).length === 0 ? undefined : { ...settings },
-    ...formatProtocol(scenario),
-    services: hasServices ? formatServices(scenario) : undefined,
+    ...toProtocolField(scenario),
+    services: hasServices ? toServicesSection(scenario) : undefined,
     onError,
-    cluster: hasServices ? undefined : formatCluster(scenario),
+    cluster: hasServices ? undefined : toClusterSection(scenario),
     network: {
-      latency: formatLatency(scenario.network.latency),
-      ...Object.assign({}, ...networkActs.map(formatNetworkAct)),
+      latency: toLatencyField(scenario.network.latency),
+      ...Object.assign({}, ...networkActs.map(toNetworkField)),
     },
-    workload: workload === undefined ? undefined : formatWorkload(workload),
+    workload: workload === undefined ? undefined : toWorkloadSection(workload),
     faults: faultActs.length + joins.length === 0 ? undefined : [...faults, ...joins],
-    ...formatHeal(scenario, healAct),
+    ...toHealFields(scenario, healAct),
     end: scenario.endTick,
     expect: expectations.length === 0 ? undefined : wantedByChecker,
     remarks: remarks.length === 0 ? undefined : [...remarks],
@@ -60,7 +65,7 @@ function omitUndefined(fields: Fields): Fields {
 }
 
 /** Without a `healAct`, the faults stay active, and `heal` only marks when the time to converge starts. */
-function formatHeal({ heal }: Scenario, healAct: Act | undefined): Fields {
+function toHealFields({ heal }: Scenario, healAct: Act | undefined): Fields {
   if (heal === undefined) return {};
   return {
     heal: healAct === undefined ? { at: heal.at, play: false } : heal.at,
@@ -68,7 +73,7 @@ function formatHeal({ heal }: Scenario, healAct: Act | undefined): Fields {
   };
 }
 
-function formatProtocol({ protocol }: Scenario): Fields {
+function toProtocolField({ protocol }: Scenario): Fields {
   if (protocol === undefined || protocol.file === SERVICES) return {};
   const { file, speaks, env } = protocol;
   if (speaks === undefined) return { protocol: file };
@@ -76,9 +81,10 @@ function formatProtocol({ protocol }: Scenario): Fields {
 }
 
 /** Returns a `join` entry for each host that joins late, numbered above all other entries. */
-function formatJoins({ acts, hosts }: Scenario): readonly Fields[] {
+function toJoinEntries({ acts, hosts }: Scenario): readonly Fields[] {
   const maxActNumber = acts.reduce((max, { number }) => Math.max(max, number), 0);
-  // Each entry owns a range of act numbers. The joins start after the last used range and one spare range.
+  // Each entry owns a range of act numbers (IDs). An entry that starts in mid-range can reach into the next
+  // one, so the joins skip that too.
   const lastUsedRange = Math.floor(maxActNumber / NUMBERS_PER_ENTRY);
   const firstJoinRange = lastUsedRange + 2;
   const joiningHosts = hosts.filter(({ joins }) => joins === true);
@@ -89,14 +95,11 @@ function formatJoins({ acts, hosts }: Scenario): readonly Fields[] {
   }));
 }
 
-/** Must match the default of `starts` in `file/cluster-fields.ts`. */
-const DEFAULT_STARTS_PER_TICK = 4;
-
 function getDefaultStartTick(index: number): number {
-  return Math.floor(index / DEFAULT_STARTS_PER_TICK);
+  return Math.floor(index / DEFAULT_STARTS.together) * DEFAULT_STARTS.every;
 }
 
-function formatCluster(scenario: Scenario): Fields {
+function toClusterSection(scenario: Scenario): Fields {
   // Maelstrom's built-in services get their hosts implicitly.
   const hosts = scenario.hosts.filter(({ service }) => service === undefined);
   // The start of a joining host is written in its `join` entry instead.
@@ -106,7 +109,7 @@ function formatCluster(scenario: Scenario): Fields {
   const hasDefaultStarts = starts.every((start, index) => start === getDefaultStartTick(index));
   const zones = hosts.map(({ zone = 'none' }) => zone);
   const weights = hosts.map(({ weight = 1 }) => weight);
-  const names = hosts.map(({ cluster }) => cluster);
+  const clusterNames = hosts.map(({ cluster }) => cluster);
   const introducers = hosts.filter(({ introducer }) => introducer).map(({ number }) => `n${number}`);
   return omitUndefined({
     nodes: hosts.length,
@@ -114,15 +117,15 @@ function formatCluster(scenario: Scenario): Fields {
     introducers: introducers.join() === 'n1' ? undefined : introducers,
     zones: zones.every((zone) => zone === 'none') ? undefined : zones,
     weights: weights.every((weight) => weight === 1) ? undefined : weights,
-    names: names.includes(undefined) ? undefined : names,
+    names: clusterNames.includes(undefined) ? undefined : clusterNames,
   });
 }
 
 /** Groups the hosts by service. Clients are written as services too, with an explicit start tick. */
-function formatServices({ hosts }: Scenario): Fields {
-  const names = new Set(hosts.flatMap(({ process }) => process?.service ?? []));
+function toServicesSection({ hosts }: Scenario): Fields {
+  const serviceNames = new Set(hosts.flatMap(({ process }) => process?.service ?? []));
   return Object.fromEntries(
-    [...names].map((name) => {
+    [...serviceNames].map((name) => {
       const serviceHosts = hosts.filter(({ process }) => process?.service === name);
       const { service: _service, ...fields } = serviceHosts[0]?.process ?? {};
       const start = serviceHosts[0]?.startTick ?? 0;
@@ -132,51 +135,37 @@ function formatServices({ hosts }: Scenario): Fields {
   );
 }
 
-function formatWorkload(plan: WorkloadPlan): Fields {
-  const {
-    kind,
-    clients,
-    keys,
-    operations,
-    reads,
-    batch,
-    lists,
-    startTick,
-    loop,
-    timeoutTicks,
-    retries,
-    coordinator,
-  } = plan;
+function toWorkloadSection(plan: WorkloadPlan): Fields {
+  const { kind, clients, keys, operations, reads, batch, lists, loop, retries, coordinator } = plan;
   return omitUndefined({
     kind,
     clients,
     keys,
     operations,
     reads: formatRatio(reads),
-    start: startTick,
+    start: plan.startTick,
     batch,
     lists: lists === undefined ? undefined : formatRatio(lists),
     ...(loop.kind === 'closed' ? { think: loop.thinkTicks } : { every: loop.everyTicks }),
-    timeout: timeoutTicks,
+    timeout: plan.timeoutTicks,
     retries,
     coordinator,
     singleWriter: plan.singleWriter,
     level: plan.level,
     conditions: plan.conditions,
     ttl: plan.ttl,
-    watch: plan.watch === undefined ? undefined : formatWatch(plan.watch),
+    watch: plan.watch === undefined ? undefined : toWatchSection(plan.watch),
   });
 }
 
-function formatWatch({ watchers, selection, room, thinkTicks }: WatchPlan): Fields {
+function toWatchSection({ watchers, selection, room, thinkTicks }: WatchPlan): Fields {
   const { prefix, isSingleKey } = selection;
   return { watchers, ...(isSingleKey === true ? { key: prefix } : { prefix }), room, think: thinkTicks };
 }
 
 /**
- * Returns whether an act came from the file's `network` section rather than from `faults`. Such an act installs
- * a fault on all links at tick 0. Its number is reserved: it is the index of the fault's kind in
- * `NETWORK_FAULTS`, and also serves as the fault's ID.
+ * Returns whether an act came from the file's `network` section: it installs a fault on all links at tick 0,
+ * and both its number and the fault's ID are the index of the fault's kind in `NETWORK_FAULTS`.
  */
 function isNetworkAct(act: Act): boolean {
   if (act.kind !== 'install-fault' || act.at !== 0 || act.fault !== act.number) return false;
@@ -184,12 +173,9 @@ function isNetworkAct(act: Act): boolean {
   return linkFault.kind === NETWORK_FAULTS[act.number] && Object.keys(linkFault.links).length === 0;
 }
 
-/**
- * Converts an act to its field in `network`. That is its entry in `faults` without `at`, except for
- * `reorder`.
- */
-function formatNetworkAct(act: Act): Fields {
-  const { at: _at, ...field } = formatAct(act);
+/** Converts an act to its field in `network`: its entry in `faults` without `at`, except for `reorder`. */
+function toNetworkField(act: Act): Fields {
+  const { at: _at, ...field } = toEntry(act);
   if (act.kind !== 'install-fault' || act.linkFault.kind !== 'reorder') return field;
   return { reorder: { share: formatRatio(act.linkFault.ratio), by: act.linkFault.by } };
 }

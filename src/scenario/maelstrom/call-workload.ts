@@ -1,4 +1,7 @@
-/** The names and types of the client workloads of Maelstrom, Jepsen's workbench for distributed systems. */
+/**
+ * The names and types of the client workloads of Maelstrom, Jepsen's workbench for distributed systems. A
+ * "call" is a client's request to a Maelstrom program, as opposed to a request to the built-in store.
+ */
 import type { Json } from '../../lib/json.ts';
 import type { Dice } from '../../lib/random.ts';
 
@@ -18,14 +21,14 @@ export const WORKLOAD_NAMES = [
 
 export type MaelstromWorkload = (typeof WORKLOAD_NAMES)[number];
 
-/** The body of a request, without its message ID. */
+/** The body of a call, without its message ID. */
 export type CallBody = { readonly type: string } & { readonly [name: string]: Json };
 
-/** The parameters from which a workload generates its requests. */
-export interface CallPlan {
+/** The parameters from which a workload generates its calls. */
+export interface WorkloadParameters {
   /** The node names, from n0 up. */
   readonly nodes: readonly string[];
-  readonly clients: number;
+  readonly clientCount: number;
   readonly topology: TopologyName;
   /** How many keys transactions use at a time. */
   readonly keyCount: number;
@@ -38,12 +41,12 @@ export const TOPOLOGIES = ['grid', 'line', 'total', 'tree', 'tree2', 'tree3', 't
 
 export type TopologyName = (typeof TOPOLOGIES)[number];
 
-/** Generates the client requests of one workload. */
+/** Generates the calls of one workload. */
 export interface CallWorkload {
-  /** Creates the request that each node receives before any other. */
-  readonly createSetupCall?: (plan: CallPlan) => CallBody;
-  /** Returns a stateful generator for one run, which yields the next request on each call. */
-  readonly createGenerator: (plan: CallPlan) => (dice: Dice) => CallBody;
-  /** Requests that each client sends last, after all faults have ended and the nodes have had time to converge. */
+  /** Creates the call that each node receives before any other. */
+  readonly createSetupCall?: (plan: WorkloadParameters) => CallBody;
+  /** Returns a stateful function for one run, which generates the next call from a seeded random source. */
+  readonly createGenerator: (plan: WorkloadParameters) => (dice: Dice) => CallBody;
+  /** Calls that each client makes last, after all faults have ended and the nodes have had time to converge. */
   readonly finalCalls?: readonly CallBody[];
 }

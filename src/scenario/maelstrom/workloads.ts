@@ -1,6 +1,6 @@
 /** Generates the client requests for each workload of Maelstrom, Jepsen's workbench for distributed systems. */
 import type { Dice } from '../../lib/random.ts';
-import type { CallBody, CallPlan, CallWorkload, MaelstromWorkload } from './call-workload.ts';
+import type { CallBody, CallWorkload, MaelstromWorkload, WorkloadParameters } from './call-workload.ts';
 import { createTopology } from './topology.ts';
 
 const READ: CallBody = { type: 'read' };
@@ -34,7 +34,7 @@ const REQUESTS_PER_KEY = 20;
 const DISTINCT_VALUES = 5;
 
 const linKv: CallWorkload = {
-  createGenerator: ({ nodes, clients: clientCount }) => {
+  createGenerator: ({ nodes, clientCount }) => {
     // One key for each group of two clients per node.
     const concurrentKeys = Math.max(1, Math.floor(clientCount / (2 * nodes.length)));
     let requestCount = 0;
@@ -104,7 +104,9 @@ export const WORKLOADS: Readonly<Record<MaelstromWorkload, CallWorkload>> = {
  * Keys are exponentially distributed: the first is picked half of the time, the second a quarter, and so on.
  * Source: `wr-txns` in elle/rw_register.clj.
  */
-function createTransactionGenerator(writeOp: 'append' | 'w'): (plan: CallPlan) => (dice: Dice) => CallBody {
+function createTransactionGenerator(
+  writeOp: 'append' | 'w',
+): (plan: WorkloadParameters) => (dice: Dice) => CallBody {
   return ({ keyCount, maxTxnLength, maxWritesPerKey }) => {
     const activeKeys = Array.from({ length: keyCount }, (_, key) => ({ key, writes: 0 }));
     let newestKey = keyCount - 1;

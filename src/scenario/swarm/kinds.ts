@@ -1,4 +1,5 @@
-import { drawChange } from '../faults/compound/change.ts';
+/** The kinds of faults that a swarm (a randomly generated scenario) can use, by their names in files. */
+import { drawRingChangeControl } from '../faults/compound/change.ts';
 import { drawHold } from '../faults/compound/hold.ts';
 import { drawJoin } from '../faults/compound/join.ts';
 import {
@@ -28,43 +29,42 @@ import { drawLoss } from '../faults/links/loss.ts';
 import { drawReorder } from '../faults/links/reorder.ts';
 
 /** The fault kinds that a swarm uses unless its file lists others. Adding one would change existing runs. */
-const DEFAULT_FAULTS = {
+const DEFAULT_GENERATORS = {
   crash: drawCrash,
   pause: drawPause,
   slow: drawSlow,
   partition: drawPartition,
   isolate: drawIsolation,
   oneWay: drawOneWay,
-  clog: drawHold,
+  clog: drawHold, // Buffers the packets of one host.
   loss: drawLoss,
   duplicate: drawDuplicate,
   reorder: drawReorder,
   latency: drawLatency,
   clock: drawClock,
   disk: drawDisk,
-  swizzle: drawSwizzle,
+  swizzle: drawSwizzle, // Clogs several hosts one by one, and releases them in another order.
   flapping: drawFlapping,
 };
 
 /**
- * The generators for all fault kinds that a swarm (a randomly generated scenario) can use. The order
- * determines act numbers, so append new kinds at the end. The non-default kinds can hit any host, lose
- * durable data or change the ring's owners, which not every guarantee tolerates.
+ * The order determines act numbers, so append new kinds at the end. The non-default kinds can hit any host,
+ * lose durable data or change the ring's owners, which not every guarantee tolerates.
  */
-export const SWARM_FAULTS = {
-  ...DEFAULT_FAULTS,
-  primary: drawIsolatedPrimary,
-  rot: drawRot,
-  lost: drawLostDisk,
-  swapped: drawSwappedDisks,
+export const FAULT_GENERATORS = {
+  ...DEFAULT_GENERATORS,
+  primary: drawIsolatedPrimary, // Cuts off the primary replica of a key.
+  rot: drawRot, // Corrupts entries on a disk.
+  lost: drawLostDisk, // Restarts a host with a blank disk.
+  swapped: drawSwappedDisks, // Swaps the disks of two hosts.
   join: drawJoin,
   leave: drawLeave,
-  dismiss: drawDismiss,
-  change: drawChange,
-  older: drawOlderDisk,
-  copied: drawCopiedDisk,
+  dismiss: drawDismiss, // Removes a host from the ring.
+  change: drawRingChangeControl, // Pauses or cancels a ring change.
+  older: drawOlderDisk, // Restarts a host from an old backup.
+  copied: drawCopiedDisk, // Restarts a host from a copy of another's disk.
 };
 
-export type SwarmKind = keyof typeof SWARM_FAULTS;
-export const DEFAULT_SWARM_KINDS = Object.keys(DEFAULT_FAULTS) as readonly SwarmKind[];
-export const SWARM_KINDS = Object.keys(SWARM_FAULTS) as readonly SwarmKind[];
+export type SwarmKind = keyof typeof FAULT_GENERATORS;
+export const DEFAULT_SWARM_KINDS = Object.keys(DEFAULT_GENERATORS) as readonly SwarmKind[];
+export const SWARM_KINDS = Object.keys(FAULT_GENERATORS) as readonly SwarmKind[];

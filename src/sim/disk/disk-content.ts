@@ -4,7 +4,7 @@ import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 
 /**
  * What a booting node reads from its disk, plus a report of the damage. A "torn" write was cut short by a
- * crash; a "rotten" entry was durable but has since been corrupted (bit rot).
+ * crash; a "corrupt" entry was durable but has since been damaged (bit rot).
  */
 export interface Recovery {
   /** The snapshot's entries followed by the log's. Corrupt entries are replaced by placeholders. */
@@ -12,21 +12,18 @@ export interface Recovery {
   /** The index of the next entry to append. Indexes of corrupt entries are not reused. */
   readonly nextIndex: number;
   /** The index of the torn log entry that was discarded, if any. That entry was never acknowledged. */
-  readonly torn: number | undefined;
+  readonly tornIndex: number | undefined;
   /** The indexes of corrupt log entries, ascending. */
-  readonly rotten: readonly number[];
+  readonly corruptIndexes: readonly number[];
   /** Whether a torn snapshot was discarded, and the rows (from 1) of corrupt entries in the intact snapshot. */
-  readonly snapshot: { readonly torn: boolean; readonly rotten: readonly number[] };
+  readonly snapshot: { readonly isTorn: boolean; readonly corruptRows: readonly number[] };
 }
 
-/** Counts the torn writes and the corrupt entries, across log and snapshot. */
-export function countDamage({ torn, rotten, snapshot }: Recovery): {
-  readonly torn: number;
-  readonly rotten: number;
-} {
+/** Counts the torn writes and corrupt entries of log and snapshot, as fields of a `disk-damaged` event. */
+export function countDamage({ tornIndex, corruptIndexes, snapshot }: Recovery) {
   return {
-    torn: (torn === undefined ? 0 : 1) + (snapshot.torn ? 1 : 0),
-    rotten: rotten.length + snapshot.rotten.length,
+    torn: (tornIndex === undefined ? 0 : 1) + (snapshot.isTorn ? 1 : 0),
+    rotten: corruptIndexes.length + snapshot.corruptRows.length,
   };
 }
 
@@ -39,7 +36,7 @@ interface StoredEntry {
   readonly index: number;
   /** The tick at which it became durable. */
   readonly durableSince: number;
-  rotten: boolean;
+  isCorrupt: boolean;
   /** Caches this entry's draw from each stream, so that it stays the same when the run is reseeded midway. */
   cachedDraws: Map<RandomStream, number> | undefined;
 }
@@ -60,7 +57,7 @@ interface ReplacedContent {
  */
 export class DiskContent {
   /** How many ticks of history to keep for restoring backups. 0 keeps none. */
-  readonly maxCopyAge: number;
+  readonly maxBackupAgeTicks: number;
   #history: readonly ReplacedContent[] = [];
   #snapshot: readonly StoredEntry[] = [];
   /** The entries after the snapshot. */
@@ -69,8 +66,8 @@ export class DiskContent {
   #hasTornEntry = false;
   #hasTornSnapshot = false;
 
-  constructor(maxCopyAge: number) {
-    this.maxCopyAge = maxCopyAge;
+  constructor(maxBackupAgeTicks: number) {
+    this.maxBackupAgeTicks = maxBackupAgeTicks;
   }
 
   /** The index that the next log entry will get. */
@@ -85,8 +82,10 @@ export class DiskContent {
 
   /** Replaces the current snapshot, and drops all log entries with an index below `upTo`. */
   writeSnapshot(upTo: number, entries: readonly AnyLogEntry[], now: number): void {
-    if (this.maxCopyAge > 0) {
-      const recentHistory = this.#history.filter(({ replacedAt }) => replacedAt >= now - this.maxCopyAge);
+    if (this.maxBackupAgeTicks > 0) {
+      const recentHistory = this.#history.filter(
+        ({ replacedAt }) => replacedAt >= now - this.maxBackupAgeTicks,
+      );
       this.#history = [...recentHistory, { replacedAt: now, snapshot: this.#snapshot, log: this.#log }];
     }
     this.#snapshot = entries.map((entry, offset) =>
@@ -97,13 +96,12 @@ export class DiskContent {
 
   /** Returns an independent copy of the content as it was at the end of `tick`. */
   copyAt(tick: number): DiskContent {
-    const copy = new DiskContent(this.maxCopyAge);
-    // Share this disk's state just long enough to roll it back, then clone the entries, since rot mutates
-    // them.
+    const copy = new DiskContent(this.maxBackupAgeTicks);
+    // Share this disk's state just long enough to roll it back, then clone the entries, which rot mutates.
     copy.#history = this.#history;
     copy.#snapshot = this.#snapshot;
     copy.#log = this.#log;
-    copy.restoreCopy(tick);
+    copy.rollBackTo(tick);
     copy.#history = [];
     copy.#snapshot = copy.#snapshot.map((storedEntry) => ({ ...storedEntry }));
     copy.#log = copy.#log.map((storedEntry) => ({ ...storedEntry }));
@@ -111,7 +109,7 @@ export class DiskContent {
   }
 
   /** Rolls the content back to the end of `tick`, like restoring a backup taken then. */
-  restoreCopy(tick: number): void {
+  rollBackTo(tick: number): void {
     // The first content that was replaced after `tick` is the one that was current then.
     const { snapshot, log } = this.#history.find(({ replacedAt }) => replacedAt > tick) ?? {
       snapshot: this.#snapshot,
@@ -128,7 +126,7 @@ export class DiskContent {
   }
 
   /** Simulates a half-written entry at the end of the log. */
-  tear(): void {
+  tearLastEntry(): void {
     this.#hasTornEntry = true;
   }
 
@@ -141,30 +139,29 @@ export class DiskContent {
   corrupt(random: RandomStream, threshold: number): void {
     if (threshold === 0) return;
     for (const storedEntry of [...this.#snapshot, ...this.#log])
-      if (drawOnce(storedEntry, random) < threshold) storedEntry.rotten = true;
+      if (drawOnce(storedEntry, random) < threshold) storedEntry.isCorrupt = true;
   }
 
   /**
-   * Reads the disk as a booting node would. Discards a torn last entry or snapshot, and replaces corrupt
-   * entries.
+   * Reads the disk as a booting node would: discards torn writes, and replaces corrupt entries.
    * @param salvageEntry returns the part of a corrupt snapshot entry that can still be read
    */
   recover(salvageEntry: (entry: AnyLogEntry) => AnyLogEntry = () => UNREADABLE): Recovery {
-    const torn = this.#hasTornEntry ? this.#nextIndex : undefined;
-    const tornSnapshot = this.#hasTornSnapshot;
+    const tornIndex = this.#hasTornEntry ? this.#nextIndex : undefined;
+    const isTorn = this.#hasTornSnapshot;
     this.#hasTornEntry = false;
     this.#hasTornSnapshot = false;
     return {
       entries: [
-        ...this.#snapshot.map(({ entry, rotten }) => (rotten ? salvageEntry(entry) : entry)),
-        ...this.#log.map(({ entry, rotten }) => (rotten ? UNREADABLE : entry)),
+        ...this.#snapshot.map(({ entry, isCorrupt }) => (isCorrupt ? salvageEntry(entry) : entry)),
+        ...this.#log.map(({ entry, isCorrupt }) => (isCorrupt ? UNREADABLE : entry)),
       ],
       nextIndex: this.#nextIndex,
-      torn,
-      rotten: this.#log.filter(({ rotten }) => rotten).map(({ index }) => index),
+      tornIndex,
+      corruptIndexes: this.#log.filter(({ isCorrupt }) => isCorrupt).map(({ index }) => index),
       snapshot: {
-        torn: tornSnapshot,
-        rotten: this.#snapshot.filter(({ rotten }) => rotten).map(({ row }) => row),
+        isTorn,
+        corruptRows: this.#snapshot.filter(({ isCorrupt }) => isCorrupt).map(({ row }) => row),
       },
     };
   }
@@ -177,7 +174,7 @@ function createStoredEntry(
   entry: AnyLogEntry,
   position: Pick<StoredEntry, 'index' | 'row' | 'durableSince'>,
 ): StoredEntry {
-  return { entry, ...position, rotten: false, cachedDraws: undefined };
+  return { entry, ...position, isCorrupt: false, cachedDraws: undefined };
 }
 
 /** Returns the entry's random draw, whose coordinates are its index and row. The other two are unused. */

@@ -47,9 +47,8 @@ const SYNCS_PER_SNAPSHOT = 4;
  * later entries are batched into the next sync (group commit: DeWitt et al., "Implementation techniques for
  * main memory database systems", SIGMOD 1984).
  *
- * The disk schedules nothing itself. `append`, `snapshot`, `sync` and `set` return the ticks at which writes
- * should become durable, and the simulator calls `sync` or `syncSnapshot` at those ticks. If a fault or crash
- * has intervened, that call is a no-op.
+ * The disk schedules nothing itself. Its methods return the ticks at which writes should become durable, and
+ * the simulator then calls `completeEntry` or `completeSnapshot`. After a fault or crash, that may be a no-op.
  *
  * The disk is running (possibly slowly), stalled or full. Independently, it can tear writes on a crash and
  * corrupt entries (bit rot). The `sound` fault clears all of this, but corrupt entries stay corrupt.
@@ -61,10 +60,9 @@ export class HostDisk {
   #content: DiskContent;
   /** The host's own content, set aside while the host runs from a copy of another disk. */
   #ownContent: DiskContent | undefined;
-  /** The tick of the host's last crash. */
-  #stoppedAt = 0;
+  #crashedAt = 0;
   #pendingEntries: PendingEntry[] = [];
-  #snapshot: PendingSnapshot | undefined;
+  #pendingSnapshot: PendingSnapshot | undefined;
   /** When the current sync began. */
   #syncStartedAt = 0;
   #state: 'running' | 'stall' | 'full' = 'running';
@@ -76,15 +74,16 @@ export class HostDisk {
 
   /**
    * @param normalSyncTicks how long a sync takes on a healthy disk; 0 means within the same tick
-   * @param maxCopyAge the age, in ticks, of the oldest backup that `restoreCopy` may be asked for
+   * @param maxBackupAgeTicks the age of the oldest backup that `restoreBackup` may be asked for
    */
-  constructor(random: RandomStreams, host: number, normalSyncTicks: number, maxCopyAge = 0) {
+  constructor(random: RandomStreams, host: number, normalSyncTicks: number, maxBackupAgeTicks = 0) {
     assert(
       Number.isSafeInteger(normalSyncTicks) && normalSyncTicks >= 0,
-      `not the latency of a disk: ${normalSyncTicks}`,
+      'invalid latency:',
+      normalSyncTicks,
     );
     this.#random = random.openStream(`disk/n${host}/rot`);
-    this.#content = new DiskContent(maxCopyAge);
+    this.#content = new DiskContent(maxBackupAgeTicks);
     this.#normalSyncTicks = normalSyncTicks;
     this.#syncTicks = normalSyncTicks;
   }
@@ -105,10 +104,10 @@ export class HostDisk {
 
   /** Starts writing a snapshot. Returns the tick at which it will be durable, or undefined if not yet known. */
   snapshot(upTo: number, entries: readonly AnyLogEntry[], now: number): number | undefined {
-    assert(this.#snapshot === undefined, 'a snapshot while another one is under way');
-    assert(upTo <= this.#content.nextIndex, 'a snapshot of what is not durable, up to', upTo);
+    assert(this.#pendingSnapshot === undefined, 'a snapshot while another one is under way');
+    assert(upTo <= this.#content.nextIndex, 'a snapshot must cover only durable entries, not up to', upTo);
     const durableAt = this.#state === 'running' ? now + SYNCS_PER_SNAPSHOT * this.#syncTicks : UNKNOWN_TICK;
-    this.#snapshot = { index: upTo, entries, hasSpace: this.#state !== 'full', durableAt };
+    this.#pendingSnapshot = { index: upTo, entries, hasSpace: this.#state !== 'full', durableAt };
     return durableAt === UNKNOWN_TICK ? undefined : durableAt;
   }
 
@@ -128,10 +127,10 @@ export class HostDisk {
 
   /** Makes the pending snapshot for `upTo` durable if it is due, and returns whether it did. */
   syncSnapshot(upTo: number, now: number): boolean {
-    const snapshot = this.#snapshot;
+    const snapshot = this.#pendingSnapshot;
     if (snapshot === undefined || snapshot.index !== upTo || !isDue(snapshot, now)) return false;
     this.#content.writeSnapshot(upTo, snapshot.entries, now);
-    this.#snapshot = undefined;
+    this.#pendingSnapshot = undefined;
     return true;
   }
 
@@ -171,12 +170,12 @@ export class HostDisk {
       this.sync(oldestWrite.index, now);
       oldestWrite = this.#pendingEntries[0];
     }
-    if (this.#snapshot !== undefined) this.syncSnapshot(this.#snapshot.index, now);
-    if (this.#tearsAtCrash && this.#pendingEntries[0]?.hasSpace === true) this.#content.tear();
-    if (this.#tearsAtCrash && this.#snapshot?.hasSpace === true) this.#content.tearSnapshot();
+    if (this.#pendingSnapshot !== undefined) this.syncSnapshot(this.#pendingSnapshot.index, now);
+    if (this.#tearsAtCrash && this.#pendingEntries[0]?.hasSpace === true) this.#content.tearLastEntry();
+    if (this.#tearsAtCrash && this.#pendingSnapshot?.hasSpace === true) this.#content.tearSnapshot();
     this.#pendingEntries = [];
-    this.#snapshot = undefined;
-    this.#stoppedAt = now;
+    this.#pendingSnapshot = undefined;
+    this.#crashedAt = now;
     // If the host ran from a copy of another disk, it gets its own back.
     this.#content = this.#ownContent ?? this.#content;
     this.#ownContent = undefined;
@@ -184,54 +183,51 @@ export class HostDisk {
 
   /** Reads the disk at boot. See `DiskContent.recover`. */
   recover(salvageEntry?: (entry: AnyLogEntry) => AnyLogEntry): Recovery {
-    assert(this.#pendingEntries.length === 0, 'a host that is up does not recover');
+    this.#assertHostDown();
     this.#applyRot();
     return this.#content.recover(salvageEntry);
   }
 
   /** Replaces the disk with a blank one. The host must be down. */
   wipe(): void {
-    assert(this.#pendingEntries.length === 0, 'the disk of a host that is up cannot be taken out');
-    this.#content = new DiskContent(this.#content.maxCopyAge);
+    this.#assertHostDown();
+    this.#content = new DiskContent(this.#content.maxBackupAgeTicks);
   }
 
   /** Whether the disk keeps the history needed to restore backups. */
   get keepsCopies(): boolean {
-    return this.#content.maxCopyAge > 0;
+    return this.#content.maxBackupAgeTicks > 0;
   }
 
-  /** Restores a backup taken `age` ticks before the host's last crash. */
-  restoreCopy(age: number): void {
-    assert(this.#pendingEntries.length === 0, 'the disk of a host that is up cannot be replaced');
-    assert(age <= this.#content.maxCopyAge, 'no copy was made so long ago:', age);
+  /** Restores a backup taken `ageTicks` before the host's last crash. */
+  restoreBackup(ageTicks: number): void {
+    this.#assertHostDown();
+    assert(ageTicks <= this.#content.maxBackupAgeTicks, 'no backup is that old:', ageTicks);
     this.#applyRot();
-    this.#content.restoreCopy(this.#stoppedAt - age);
+    this.#content.rollBackTo(this.#crashedAt - ageTicks);
   }
 
   /** Switches to a copy of another disk, as of the end of `tick`, until this host next crashes. */
   useCopyOf(other: HostDisk, tick: number): void {
-    assert(this.#pendingEntries.length === 0, 'the disk of a host that is up cannot be replaced');
+    this.#assertHostDown();
     this.#ownContent = this.#content;
     this.#content = other.#content.copyAt(tick);
   }
 
   /** Swaps the content of two disks. Their faults stay with the hosts, which must both be down. */
   swapWith(other: HostDisk): void {
-    assert(
-      this.#pendingEntries.length === 0 && other.#pendingEntries.length === 0,
-      'the disk of a host that is up cannot be taken out',
-    );
+    this.#assertHostDown();
+    other.#assertHostDown();
     this.#applyRot();
     other.#applyRot();
-    const ownContent = this.#content;
-    this.#content = other.#content;
-    other.#content = ownContent;
+    [this.#content, other.#content] = [other.#content, this.#content];
   }
 
-  /**
-   * Corrupts entries at the current rate. Rot is applied lazily, so this must be called before the content is read
-   * or replaced, and before the rate changes.
-   */
+  #assertHostDown(): void {
+    assert(this.#pendingEntries.length === 0, 'the disk has pending writes, so its host is still up');
+  }
+
+  /** Rot is applied lazily: call this before the content is read or replaced, and before the rate changes. */
   #applyRot(): void {
     this.#content.corrupt(this.#random, this.#corruptionThreshold);
   }
@@ -269,12 +265,13 @@ export class HostDisk {
     const isSyncing = this.#pendingEntries.some(({ durableAt }) => durableAt !== UNKNOWN_TICK);
     const rescheduled: DueWrite[] = [];
     for (const write of this.#pendingEntries) {
-      const earliestTick = isSyncing && write.durableAt === UNKNOWN_TICK ? UNKNOWN_TICK : now + syncTicks;
+      const waitsForNextSync = isSyncing && write.durableAt === UNKNOWN_TICK;
+      const earliestTick = waitsForNextSync ? UNKNOWN_TICK : now + syncTicks;
       if (this.#reschedule(write, earliestTick))
         rescheduled.push({ kind: 'entry', index: write.index, durableAt: write.durableAt });
     }
     if (!isSyncing) this.#syncStartedAt = now;
-    const snapshot = this.#snapshot;
+    const snapshot = this.#pendingSnapshot;
     if (snapshot !== undefined && this.#reschedule(snapshot, now + SYNCS_PER_SNAPSHOT * syncTicks))
       rescheduled.push({ kind: 'snapshot', index: snapshot.index, durableAt: snapshot.durableAt });
     return rescheduled;

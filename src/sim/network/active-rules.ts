@@ -2,14 +2,14 @@ import { assert } from '../../lib/assert.ts';
 import { draw, scale } from '../../lib/random.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
-import type { LinkSet, PacketRule, RuleContext, RuleStage } from '../../scenario/faults/links/link-rule.ts';
+import type { PacketRule, RuleContext, RuleStage } from '../../scenario/faults/links/link-rule.ts';
 import { RULE_STAGES } from '../../scenario/faults/links/link-rule.ts';
 import { hostNumber } from '../node-ids.ts';
 import type { RandomStreams } from '../random-streams.ts';
-import { openLatency } from './latency-shape.ts';
+import { createLatencySource } from './latency-shape.ts';
 import { RandomShare } from './random-share.ts';
 
-/** The fault number of the network's built-in rules (base loss and latency), which are never removed. */
+/** The fault ID of the network's built-in rules (base loss and latency), which are never removed. */
 export const PERMANENT = -1;
 
 /**
@@ -17,113 +17,89 @@ export const PERMANENT = -1;
  * packet's identity and the fault's own random streams, never on other rules or packets.
  */
 interface LinkRule {
+  /** Where the rule runs in the pipeline: for example, `loss` comes before `latency`. */
   readonly stage: RuleStage;
-  /** The number under which the fault was installed, or `PERMANENT`. */
-  readonly fault: number;
+  /** The ID under which the fault was installed, or `PERMANENT`. */
+  readonly faultId: number;
   readonly decide: PacketRule;
 }
 
 /** The rules that `Network` applies to each packet, sorted by stage (see `RULE_STAGES`), then by installation order. */
 export class ActiveRules {
-  #rules: readonly LinkRule[] = [];
-  #hasNoFaults = true;
-
-  get rules(): readonly LinkRule[] {
-    return this.#rules;
-  }
-
-  /** Whether only the permanent rules are active. */
-  get hasNoFaults(): boolean {
-    return this.#hasNoFaults;
-  }
+  /** Read-only for callers. */
+  rules: readonly LinkRule[] = [];
+  /** Whether any rule besides the permanent ones is active. Read-only for callers. */
+  hasFaults = false;
 
   add(rule: LinkRule): void {
     assert(
-      rule.fault === PERMANENT || this.#rules.every((other) => other.fault !== rule.fault),
-      `fault ${rule.fault} is installed already`,
+      rule.faultId === PERMANENT || this.rules.every((other) => other.faultId !== rule.faultId),
+      `fault ${rule.faultId} is installed already`,
     );
-    const stageIndex = RULE_STAGES.indexOf(rule.stage);
-    const rulesBefore = this.#rules.filter((other) => RULE_STAGES.indexOf(other.stage) <= stageIndex);
-    const rulesAfter = this.#rules.filter((other) => RULE_STAGES.indexOf(other.stage) > stageIndex);
-    this.#set([...rulesBefore, rule, ...rulesAfter]);
+    // The sort is stable, so the new rule ends up last in its stage.
+    this.#set(
+      [...this.rules, rule].sort((a, b) => RULE_STAGES.indexOf(a.stage) - RULE_STAGES.indexOf(b.stage)),
+    );
   }
 
-  remove(faultNumber: number): void {
-    this.#set(this.#rules.filter((rule) => rule.fault !== faultNumber));
+  remove(faultId: number): void {
+    this.#set(this.rules.filter((rule) => rule.faultId !== faultId));
   }
 
   /** Removes all rules except the permanent ones. */
   clear(): void {
-    this.#set(this.#rules.filter((rule) => rule.fault === PERMANENT));
+    this.#set(this.rules.filter((rule) => rule.faultId === PERMANENT));
   }
 
   #set(rules: readonly LinkRule[]): void {
-    this.#rules = rules;
-    this.#hasNoFaults = rules.every((rule) => rule.fault === PERMANENT);
+    this.rules = rules;
+    this.hasFaults = rules.some((rule) => rule.faultId !== PERMANENT);
   }
 }
 
-/** Builds the rule for `linkFault`, restricted to the links that it names. `faultNumber` selects its random streams. */
+/** Builds the rule for `linkFault`, restricted to the links that it names. `faultId` selects its random streams. */
 export function createLinkRule(
   random: RandomStreams,
-  faultNumber: number,
+  faultId: number,
   linkFault: LinkFault,
   hostCount: number,
 ): LinkRule {
-  assert(Number.isSafeInteger(faultNumber) && faultNumber >= 0, `not the number of a fault: ${faultNumber}`);
+  assert(Number.isSafeInteger(faultId) && faultId >= 0, 'invalid fault ID:', faultId);
   const definition = getLinkFault(linkFault);
-  const stage = definition.stage(linkFault);
-  const decide = definition.createRule(
-    linkFault,
-    createRuleContext(random, `network/fault/${faultNumber}/${stage}`, hostCount),
-  );
-  if (!('links' in linkFault)) return { stage, fault: faultNumber, decide };
-  const links = new LinkMask(linkFault.links, hostCount);
-  return {
-    stage,
-    fault: faultNumber,
-    decide: (packet) => (links.covers(packet.from, packet.to) ? decide(packet) : 'pass'),
-  };
+  const stage = definition.pipelineStage(linkFault);
+  const context = createRuleContext(random, `network/fault/${faultId}/${stage}`, hostCount);
+  const decide = definition.createRule(linkFault, context);
+  if (!('links' in linkFault)) return { stage, faultId, decide };
+  const senders = createBitmap(linkFault.links.from, hostCount);
+  const receivers = createBitmap(linkFault.links.to, hostCount);
+  const decideOnLinks: PacketRule = (packet) =>
+    hasNode(senders, packet.from, hostCount) && hasNode(receivers, packet.to, hostCount)
+      ? decide(packet)
+      : 'pass';
+  return { stage, faultId, decide: decideOnLinks };
 }
 
 /** Creates the random sources for one rule. `streamName` is the path prefix of their streams. */
 function createRuleContext(random: RandomStreams, streamName: string, hostCount: number): RuleContext {
   return {
     hostCount,
-    getHost: (node) => hostNumber(node, hostCount),
-    share: (ratio) => {
+    getHostNumber: (nodeId) => hostNumber(nodeId, hostCount),
+    createSampler: (ratio) => {
       const share = new RandomShare(random.openStream(streamName), ratio);
       return (packet) => share.includes(packet);
     },
-    integerUpTo: (max) => {
+    createDelaySource: (maxTicks) => {
+      // Named after the field `by` of the `reorder` fault. Renaming a stream would change existing runs.
       const stream = random.openStream(`${streamName}/by`);
       return ({ from, to, sentAt, indexInTick }) =>
-        1 + scale(draw(stream, from, to, sentAt, indexInTick), max);
+        1 + scale(draw(stream, from, to, sentAt, indexInTick), maxTicks);
     },
-    latency: (shape) => openLatency(shape, random, streamName),
+    createLatencySource: (shape) => createLatencySource(shape, random, streamName),
   };
 }
 
-/** A set of directed links, stored as a bitmap of senders and one of receivers. An absent bitmap matches all hosts. */
-class LinkMask {
-  readonly #hostCount: number;
-  readonly #from: Uint8Array | undefined;
-  readonly #to: Uint8Array | undefined;
-
-  constructor(links: LinkSet, hostCount: number) {
-    this.#hostCount = hostCount;
-    this.#from = createBitmap(links.from, hostCount);
-    this.#to = createBitmap(links.to, hostCount);
-  }
-
-  /** Whether the set contains the link between the hosts of two nodes. */
-  covers(from: number, to: number): boolean {
-    return this.#has(this.#from, from) && this.#has(this.#to, to);
-  }
-
-  #has(bitmap: Uint8Array | undefined, node: number): boolean {
-    return bitmap === undefined || bitmap[hostNumber(node, this.#hostCount)] === 1;
-  }
+function hasNode(hostBitmap: Uint8Array | undefined, nodeId: number, hostCount: number): boolean {
+  return hostBitmap === undefined || hostBitmap[hostNumber(nodeId, hostCount)] === 1;
 }
 
 /** Returns an array that is 1 at each of these host numbers, or undefined for all hosts. */

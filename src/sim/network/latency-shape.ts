@@ -13,20 +13,29 @@ export type LatencySource = (packet: Packet) => number;
 /** Upper bound for a latency, in ticks. Keeps its products with 32-bit draws and table entries exact. */
 const MAX_LATENCY = 0x10_0000;
 
-/**
- * Creates a sampler of packet latencies for the given distribution.
- * @param name the path prefix of the sampler's random streams
- */
-export function openLatency(shape: LatencyShape, random: RandomStreams, name: string): LatencySource {
+/** Creates a sampler of packet latencies. `streamName` is the path prefix of its random streams. */
+export function createLatencySource(
+  shape: LatencyShape,
+  random: RandomStreams,
+  streamName: string,
+): LatencySource {
   switch (shape.kind) {
     case 'uniform':
-      return createUniformLatency(shape.min, shape.max, random.openStream(name));
+      return createUniformLatency(shape.min, shape.max, random.openStream(streamName));
     case 'exponential':
-      return createExponentialLatency(shape.mean, random.openStream(name));
+      return createExponentialLatency(shape.mean, random.openStream(streamName));
     case 'bimodal': {
-      const tail = new RandomShare(random.openStream(`${name}/tail`), shape.tail);
-      const fast = createUniformLatency(shape.fast.min, shape.fast.max, random.openStream(`${name}/fast`));
-      const slow = createUniformLatency(shape.slow.min, shape.slow.max, random.openStream(`${name}/slow`));
+      const tail = new RandomShare(random.openStream(`${streamName}/tail`), shape.tail);
+      const fast = createUniformLatency(
+        shape.fast.min,
+        shape.fast.max,
+        random.openStream(`${streamName}/fast`),
+      );
+      const slow = createUniformLatency(
+        shape.slow.min,
+        shape.slow.max,
+        random.openStream(`${streamName}/slow`),
+      );
       return (packet) => (tail.includes(packet) ? slow : fast)(packet);
     }
     default:
@@ -46,12 +55,14 @@ function createUniformLatency(min: number, max: number, stream: RandomStream): L
 }
 
 /** The resolution (12 bits) of both the position within a cell and the random rounding. */
-const STEPS = 4096;
+const STEPS_PER_CELL = 4096;
+/** The fixed-point scale of a sample. The factor 2 lets it address the middle of a step. */
+const SAMPLE_UNIT = 2 * STEPS_PER_CELL * EXPONENTIAL_UNIT;
 
 /**
  * Samples one tick plus an approximately exponential delay, with an overall mean of `mean` and a maximum
- * below 7.5 · `mean`. Of the 32 random bits, the top 8 pick a cell of `EXPONENTIAL_EDGES`, the next 12 a
- * point in that cell, and the low 12 decide whether to round up, so that rounding does not bias the mean.
+ * below 7.5 · `mean`, by interpolating in a table of the inverse CDF. Of the 32 random bits, the top 8 pick a
+ * cell, the next 12 a point in it, and the low 12 whether to round up, so that rounding is unbiased.
  */
 function createExponentialLatency(mean: number, stream: RandomStream): LatencySource {
   assert(
@@ -62,15 +73,11 @@ function createExponentialLatency(mean: number, stream: RandomStream): LatencySo
   return ({ from, to, sentAt, indexInTick }) => {
     const randomBits = draw(stream, from, to, sentAt, indexInTick);
     const cell = randomBits >>> 24;
-    const point = (randomBits >>> 12) & (STEPS - 1);
-    const rounding = randomBits & (STEPS - 1);
+    const point = (randomBits >>> 12) & (STEPS_PER_CELL - 1);
+    const rounding = randomBits & (STEPS_PER_CELL - 1);
     const edge = EXPONENTIAL_EDGES[cell] as number;
     const width = (EXPONENTIAL_EDGES[cell + 1] as number) - edge;
-    // Fixed point, in units of 1 / (2 · STEPS · EXPONENTIAL_UNIT). `2 * point + 1` selects the middle of a
-    // step.
-    const scaledDelay = meanExtraTicks * (2 * STEPS * edge + width * (2 * point + 1));
-    return (
-      1 + Math.floor((scaledDelay + (2 * rounding + 1) * EXPONENTIAL_UNIT) / (2 * STEPS * EXPONENTIAL_UNIT))
-    );
+    const scaledDelay = meanExtraTicks * (2 * STEPS_PER_CELL * edge + width * (2 * point + 1));
+    return 1 + Math.floor((scaledDelay + (2 * rounding + 1) * EXPONENTIAL_UNIT) / SAMPLE_UNIT);
   };
 }

@@ -1,6 +1,11 @@
-/** Size of a slot in 32-bit words: tick, sender, receiver, packet count. Four slots fill a cache line. */
+/** A slot has four 32-bit words: the tick, then the three below. Four slots fill a cache line. */
 const SLOT_WORDS = 4;
-const SLOTS_PER_HOST = 4;
+// `slot` is always the position of a slot's first word. Slots are aligned, so `slot | TO` is `slot + TO`.
+const FROM = 1;
+const TO = 2;
+const COUNT = 3;
+const INITIAL_SENDER_SHIFT = 2;
+const SLOTS_PER_HOST = 1 << INITIAL_SENDER_SHIFT;
 const MIN_HOSTS = 64;
 /** How many adjacent slots to probe before jumping elsewhere by double hashing. */
 const NEARBY_SLOTS = 4;
@@ -19,7 +24,7 @@ const NO_TICK = -1;
  */
 export class LinkCounter {
   /** Each sender has `2 ** #senderShift` adjacent home slots. */
-  #senderShift = 2;
+  #senderShift = INITIAL_SENDER_SHIFT;
   #table: Int32Array;
 
   /** @param hostCount the approximate number of senders */
@@ -30,44 +35,44 @@ export class LinkCounter {
   }
 
   /** Counts a packet and returns its index on this link in this tick, from 0. `tick` must never decrease. */
-  next(from: number, to: number, tick: number): number {
+  nextPacketIndex(from: number, to: number, tick: number): number {
     const table = this.#table;
     const senderShift = this.#senderShift;
     // The sender selects a run of slots, and the receiver's low bits one slot within it.
-    const homeSlotIndex = (from << senderShift) + (to & ((1 << senderShift) - 1));
-    // `<< 2` multiplies by `SLOT_WORDS`. Slots are aligned, so `slot | 1` is `slot + 1`.
-    const slot = (homeSlotIndex << 2) & (table.length - 1);
+    const homeSlotNumber = (from << senderShift) + (to & ((1 << senderShift) - 1));
+    // `<< 2` multiplies by `SLOT_WORDS`. With `| 0` below, it keeps this hot path in integer arithmetic.
+    const slot = (homeSlotNumber << 2) & (table.length - 1);
     if (table[slot] === tick) return this.#probe(slot, from, to, tick);
     table[slot] = tick;
-    table[slot | 1] = from | 0;
-    table[slot | 2] = to | 0;
-    table[slot | 3] = 1;
+    table[slot | FROM] = from | 0;
+    table[slot | TO] = to | 0;
+    table[slot | COUNT] = 1;
     return 0;
   }
 
-  /** Slow path of `next`, for when the home slot is already in use in this tick. */
+  /** Slow path of `nextPacketIndex`, for when the home slot is already in use in this tick. */
   #probe(firstSlot: number, from: number, to: number, tick: number): number {
     const table = this.#table;
     const positionMask = table.length - 1;
     let slot = firstSlot;
     for (let probeCount = 1; table[slot] === tick; probeCount += 1) {
-      if (table[slot | 1] === from && table[slot | 2] === to) {
-        const earlierPacketCount = table[slot | 3] as number;
-        table[slot | 3] = earlierPacketCount + 1;
+      if (table[slot | FROM] === from && table[slot | TO] === to) {
+        const earlierPacketCount = table[slot | COUNT] as number;
+        table[slot | COUNT] = earlierPacketCount + 1;
         return earlierPacketCount;
       }
       if (probeCount === MAX_PROBES) {
         this.#grow(tick);
-        return this.next(from, to, tick);
+        return this.nextPacketIndex(from, to, tick);
       }
       // After a few adjacent slots, jump by a link-specific odd stride to get out of a crowded region.
       if (probeCount < NEARBY_SLOTS) slot = (slot + SLOT_WORDS) & positionMask;
       else slot = (slot + (hashLink(from, to) | 1) * SLOT_WORDS) & positionMask;
     }
     table[slot] = tick;
-    table[slot | 1] = from;
-    table[slot | 2] = to;
-    table[slot | 3] = 1;
+    table[slot | FROM] = from;
+    table[slot | TO] = to;
+    table[slot | COUNT] = 1;
     return 0;
   }
 
@@ -78,8 +83,8 @@ export class LinkCounter {
     this.#senderShift += 1;
     for (let oldSlot = 0; oldSlot < oldTable.length; oldSlot += SLOT_WORDS) {
       if (oldTable[oldSlot] !== tick) continue;
-      for (let packetsLeft = oldTable[oldSlot | 3] as number; packetsLeft > 0; packetsLeft -= 1)
-        this.next(oldTable[oldSlot | 1] as number, oldTable[oldSlot | 2] as number, tick);
+      for (let packetsLeft = oldTable[oldSlot | COUNT] as number; packetsLeft > 0; packetsLeft -= 1)
+        this.nextPacketIndex(oldTable[oldSlot | FROM] as number, oldTable[oldSlot | TO] as number, tick);
     }
   }
 }

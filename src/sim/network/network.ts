@@ -11,7 +11,7 @@ import type { DropReason } from '../../trace/event.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { ActiveRules, createLinkRule, PERMANENT } from './active-rules.ts';
 import type { LatencySource } from './latency-shape.ts';
-import { openLatency } from './latency-shape.ts';
+import { createLatencySource } from './latency-shape.ts';
 import { LinkCounter } from './link-counter.ts';
 import { RandomShare } from './random-share.ts';
 
@@ -37,14 +37,14 @@ export interface PacketReceiver {
 export class Network {
   readonly #random: RandomStreams;
   readonly #hostCount: number;
-  /** Network-wide packet loss, set by `setLoss`. */
+  /** The random share of all packets that is lost, set by `setLoss`. */
   readonly #baseLoss: RandomShare;
-  /** The base latency, which latency faults override. */
-  readonly #latency: LatencySource;
+  /** Gives each packet its base latency, which latency faults override. */
+  readonly #getBaseLatency: LatencySource;
   /** The latency in ticks, if it is constant. */
   readonly #constantLatency: number | undefined;
   readonly #activeRules = new ActiveRules();
-  readonly #counter: LinkCounter;
+  readonly #packetCounter: LinkCounter;
   /** The latency of every packet while it is constant and there is no fault or loss, so that rules can be skipped. */
   #fastPathLatency: number | undefined;
   /** Packets held back by a `hold` fault, in the order sent. */
@@ -55,34 +55,32 @@ export class Network {
   constructor(random: RandomStreams, latency: LatencyShape, hostCount: number) {
     this.#random = random;
     this.#hostCount = hostCount;
-    this.#counter = new LinkCounter(hostCount);
-    const baseLoss = new RandomShare(random.openStream('network/loss'), NEVER);
-    this.#baseLoss = baseLoss;
+    this.#packetCounter = new LinkCounter(hostCount);
+    this.#baseLoss = new RandomShare(random.openStream('network/loss'), NEVER);
     this.#activeRules.add({
       stage: 'loss',
-      fault: PERMANENT,
-      decide: (packet) => (baseLoss.includes(packet) ? 'loss' : 'pass'),
+      faultId: PERMANENT,
+      decide: (packet) => (this.#baseLoss.includes(packet) ? 'loss' : 'pass'),
     });
-    const getLatency = openLatency(latency, random, 'network/latency');
-    this.#latency = getLatency;
+    this.#getBaseLatency = createLatencySource(latency, random, 'network/latency');
     this.#constantLatency =
       latency.kind === 'uniform' && latency.min === latency.max ? latency.min : undefined;
     this.#activeRules.add({
       stage: 'latency',
-      fault: PERMANENT,
+      faultId: PERMANENT,
       decide: (packet) => {
-        packet.latency = getLatency(packet);
+        packet.latency = this.#getBaseLatency(packet);
         return 'pass';
       },
     });
     this.#rulesChanged();
   }
 
-  /** Sends a packet and reports each resulting arrival or drop to `receiver`. `sentAt` must never decrease. */
-  send(from: number, to: number, sentAt: Tick, message: AnyMessage, receiver: PacketReceiver): void {
-    const indexInTick = this.#counter.next(from, to, sentAt);
+  /** Sends a packet and reports each resulting arrival or drop to `sink`. `sentAt` must never decrease. */
+  send(from: number, to: number, sentAt: Tick, message: AnyMessage, sink: PacketReceiver): void {
+    const indexInTick = this.#packetCounter.nextPacketIndex(from, to, sentAt);
     if (this.#fastPathLatency !== undefined) {
-      receiver.arrive(sentAt + this.#fastPathLatency, from, to, message, false);
+      sink.arrive(sentAt + this.#fastPathLatency, from, to, message, false);
       return;
     }
     const packet = this.#packet;
@@ -93,19 +91,18 @@ export class Network {
     packet.corrupt = false;
     packet.leavesAt = sentAt;
     packet.extraDelay = 0;
-    if (this.#activeRules.hasNoFaults) this.#applyPermanentRules(packet, message, receiver);
-    else this.#applyRules(packet, message, 0, receiver);
+    if (this.#activeRules.hasFaults) this.#applyRules(packet, message, 0, sink);
+    else this.#applyPermanentRules(packet, message, sink);
   }
 
   /**
    * Fast path for a multicast whose packets all arrive in the same tick. The caller schedules the delivery.
    * @returns the arrival tick, or undefined if the caller must `send` each packet separately
    */
-  sendToAll(from: number, to: readonly number[], sentAt: Tick): number | undefined {
+  tryFastMulticast(from: number, to: readonly number[], sentAt: Tick): number | undefined {
     if (this.#fastPathLatency === undefined) return undefined;
-    // Count the packets anyway, so that later ones in this tick get the same indexes as without the fast
-    // path.
-    for (const node of to) this.#counter.next(from, node, sentAt);
+    // Count the packets anyway, so that later ones in this tick get the same indexes as on the slow path.
+    for (const node of to) this.#packetCounter.nextPacketIndex(from, node, sentAt);
     return sentAt + this.#fastPathLatency;
   }
 
@@ -115,51 +112,51 @@ export class Network {
     this.#rulesChanged();
   }
 
-  /** Activates a fault. `faultNumber` must be unique among active faults, and selects its random streams. */
-  install(faultNumber: number, linkFault: LinkFault): void {
-    this.#activeRules.add(createLinkRule(this.#random, faultNumber, linkFault, this.#hostCount));
+  /** Activates a fault. `faultId` must be unique among active faults, and selects its random streams. */
+  installFault(faultId: number, linkFault: LinkFault): void {
+    this.#activeRules.add(createLinkRule(this.#random, faultId, linkFault, this.#hostCount));
     this.#rulesChanged();
   }
 
   /** Ends a fault, if it is active, and releases the packets that no other fault holds. */
-  remove(faultNumber: number, now: Tick, receiver: PacketReceiver): void {
-    this.#activeRules.remove(faultNumber);
+  removeFault(faultId: number, now: Tick, sink: PacketReceiver): void {
+    this.#activeRules.remove(faultId);
     this.#rulesChanged();
-    this.#releaseHeldPackets(now, receiver);
+    this.#releaseHeldPackets(now, sink);
   }
 
   /** Ends all faults and the network-wide loss. */
-  clear(now: Tick, receiver: PacketReceiver): void {
+  clearFaults(now: Tick, sink: PacketReceiver): void {
     this.#activeRules.clear();
     this.#baseLoss.set(NEVER);
     this.#rulesChanged();
-    this.#releaseHeldPackets(now, receiver);
+    this.#releaseHeldPackets(now, sink);
   }
 
   #rulesChanged(): void {
-    const needsRules = !this.#activeRules.hasNoFaults || !this.#baseLoss.isEmpty;
+    const needsRules = this.#activeRules.hasFaults || !this.#baseLoss.isEmpty;
     this.#fastPathLatency = needsRules ? undefined : this.#constantLatency;
   }
 
   /** Runs the held packets through the active rules again. A remaining rule may hold them once more. */
-  #releaseHeldPackets(now: Tick, receiver: PacketReceiver): void {
+  #releaseHeldPackets(now: Tick, sink: PacketReceiver): void {
     const heldPackets = this.#heldPackets;
     this.#heldPackets = [];
     for (const held of heldPackets) {
       held.packet.leavesAt = now;
-      this.#applyRules(held.packet, held.message, 0, receiver);
+      this.#applyRules(held.packet, held.message, 0, sink);
     }
   }
 
   /** Faster equivalent of `#applyRules` for the common case that no fault is active. */
-  #applyPermanentRules(packet: Packet, message: AnyMessage, receiver: PacketReceiver): void {
+  #applyPermanentRules(packet: Packet, message: AnyMessage, sink: PacketReceiver): void {
     const { from, to, sentAt } = packet;
-    if (this.#baseLoss.includes(packet)) return receiver.drop(from, to, message, 'loss');
-    receiver.arrive(sentAt + this.#latency(packet), from, to, message, false);
+    if (this.#baseLoss.includes(packet)) return sink.drop(from, to, message, 'loss');
+    sink.arrive(sentAt + this.#getBaseLatency(packet), from, to, message, false);
   }
 
   /** Runs a packet through the rules from index `firstRule` on, and delivers it if all of them pass it. */
-  #applyRules(packet: Packet, message: AnyMessage, firstRule: number, receiver: PacketReceiver): void {
+  #applyRules(packet: Packet, message: AnyMessage, firstRule: number, sink: PacketReceiver): void {
     const { rules } = this.#activeRules;
     for (let ruleIndex = firstRule; ruleIndex < rules.length; ruleIndex += 1) {
       const rule = rules[ruleIndex];
@@ -169,17 +166,17 @@ export class Network {
       if (verdict === 'hold') {
         this.#heldPackets.push({ packet: copyPacket(packet), message });
       } else if (verdict === 'duplicate') {
-        const copy = duplicatePacket(packet, rule.fault);
-        this.#applyRules(packet, message, ruleIndex + 1, receiver);
-        this.#applyRules(copy, message, ruleIndex + 1, receiver);
+        const copy = duplicatePacket(packet, rule.faultId);
+        this.#applyRules(packet, message, ruleIndex + 1, sink);
+        this.#applyRules(copy, message, ruleIndex + 1, sink);
       } else {
-        receiver.drop(packet.from, packet.to, message, verdict);
+        sink.drop(packet.from, packet.to, message, verdict);
       }
       return;
     }
-    assert(packet.latency >= 1, 'a packet arrives later than it was sent');
+    assert(packet.latency >= 1, 'a packet must take at least one tick');
     const arrivalTick = packet.leavesAt + packet.extraDelay + packet.latency;
-    receiver.arrive(arrivalTick, packet.from, packet.to, message, packet.corrupt);
+    sink.arrive(arrivalTick, packet.from, packet.to, message, packet.corrupt);
   }
 }
 
@@ -198,8 +195,9 @@ function copyPacket(original: Packet): Packet {
 }
 
 /** Copies a packet and gives the copy a new identity, so that it gets its own random draws. */
-function duplicatePacket(original: Packet, faultNumber: number): Packet {
+function duplicatePacket(original: Packet, faultId: number): Packet {
   const copy = copyPacket(original);
-  copy.indexInTick = absorb(original.indexInTick, faultNumber + 1);
+  // Any value that is unique to the fault would do, but changing this one would change existing runs.
+  copy.indexInTick = absorb(original.indexInTick, faultId + 1);
   return copy;
 }

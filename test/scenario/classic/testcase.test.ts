@@ -48,7 +48,7 @@ test('names that mean nothing in the key-value scenario are accepted and told', 
 test('messages that are to be lost with no probability are told to arrive', (t) => {
   const remarksOf = (more: string) => parseClassic(`MAX_NNB: 10\nDROP_MSG: 1\n${more}`, 'a.conf').remarks;
   for (const more of ['', 'MSG_DROP_PROB: 0.0\n'])
-    t.regex(remarksOf(more).join(), /^DROP_MSG loses nothing: /);
+    t.regex(remarksOf(more).join(), /^DROP_MSG has no effect, /);
   t.deepEqual(remarksOf('MSG_DROP_PROB: 0.1\n'), []);
 });
 

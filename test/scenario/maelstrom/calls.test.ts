@@ -88,5 +88,5 @@ test('partitions come and go while clients ask', (t) => {
 
 test('what clients ask of programs needs programs', (t) => {
   const text = JSON.stringify({ title: 'x', maelstrom: { workload: 'echo' } });
-  t.throws(() => readScenarioFile(text, 'x.json'), { message: /without a program/ });
+  t.throws(() => readScenarioFile(text, 'x.json'), { message: /need a program/ });
 });

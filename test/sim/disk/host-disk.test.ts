@@ -1,8 +1,5 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key } from '../../../src/core/ids.ts';
-import type { LogEntry } from '../../../src/core/log-entry.ts';
-import { lostEntry } from '../../../src/core/log-entry.ts';
 import { InvariantError } from '../../../src/lib/assert.ts';
 import { ratio } from '../../../src/lib/ratio.ts';
 import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';
@@ -39,7 +36,7 @@ test('an entry is durable after the latency of the disk, and lost in a crash bef
   node.crash();
   const recovery = node.restart();
   t.deepEqual(namesIn(recovery), ['a']);
-  t.like(recovery, { nextIndex: 1, torn: undefined, rotten: [] });
+  t.like(recovery, { nextIndex: 1, tornIndex: undefined, corruptIndexes: [] });
 });
 
 test('an entry that becomes durable in the tick of a crash is kept, even if the node was not notified', (t) => {
@@ -130,30 +127,30 @@ test('a crash leaves half of the first pending entry on a torn disk, and recover
   node.crash();
   const recovery = node.restart();
   t.deepEqual(namesIn(recovery), ['durable']);
-  t.like(recovery, { nextIndex: 1, torn: 1 });
+  t.like(recovery, { nextIndex: 1, tornIndex: 1 });
   node.append('again');
   node.run(20);
   node.crash();
   const second = node.restart();
   t.deepEqual(namesIn(second), ['durable', 'again']);
-  t.is(second.torn, undefined);
+  t.is(second.tornIndex, undefined);
 });
 
 test('nothing is torn without a pending entry, on a full disk, or once the disk is sound', (t) => {
   const idle = createNode(0, { kind: 'torn' });
   idle.append('a');
   idle.crash();
-  t.is(idle.restart().torn, undefined);
+  t.is(idle.restart().tornIndex, undefined);
   const full = createNode(1, { kind: 'torn' });
   full.set({ kind: 'full' });
   full.append('a');
   full.crash();
-  t.is(full.restart().torn, undefined);
+  t.is(full.restart().tornIndex, undefined);
   const healed = createNode(1, { kind: 'torn' });
   healed.set({ kind: 'sound' });
   healed.append('a');
   healed.crash();
-  t.is(healed.restart().torn, undefined);
+  t.is(healed.restart().tornIndex, undefined);
 });
 
 test('a disk can be slow and torn', (t) => {
@@ -161,7 +158,7 @@ test('a disk can be slow and torn', (t) => {
   node.set({ kind: 'slow', ticks: 10 });
   node.append('a');
   node.crash();
-  t.is(node.restart().torn, 0);
+  t.is(node.restart().tornIndex, 0);
 });
 
 const NAMES = Array.from({ length: 200 }, (_, n) => `entry ${n}`);
@@ -172,13 +169,13 @@ test('rot makes a share of the durable entries unreadable, reports each, and reu
   node.crash();
   const recovery = node.restart();
   t.true(
-    recovery.rotten.length > 8 && recovery.rotten.length < 35,
-    `${recovery.rotten.length} of 200 rotten`,
+    recovery.corruptIndexes.length > 8 && recovery.corruptIndexes.length < 35,
+    `${recovery.corruptIndexes.length} of 200 rotten`,
   );
   t.is(recovery.nextIndex, 200);
   t.deepEqual(
     namesIn(recovery),
-    NAMES.filter((_, index) => !recovery.rotten.includes(index)),
+    NAMES.filter((_, index) => !recovery.corruptIndexes.includes(index)),
   );
 });
 
@@ -188,7 +185,7 @@ test('which entries rot depends only on seed, host and index', (t) => {
     node.set({ kind: 'rot', ratio: ratio(1, 2) });
     appendAll(node, ...NAMES.slice(0, count));
     node.crash();
-    return node.restart().rotten;
+    return node.restart().corruptIndexes;
   };
   t.deepEqual(
     rotten(60),
@@ -206,7 +203,7 @@ test('rotten entries stay unreadable on a sound disk, and new entries are readab
   node.crash();
   const recovery = node.restart();
   t.deepEqual(namesIn(recovery), ['c']);
-  t.deepEqual(recovery.rotten, [0, 1]);
+  t.deepEqual(recovery.corruptIndexes, [0, 1]);
 });
 
 test('a wiped disk is empty, and swapped disks keep their rotten entries', (t) => {
@@ -220,10 +217,10 @@ test('a wiped disk is empty, and swapped disks keep their rotten entries', (t) =
   one.crash();
   other.crash();
   one.disk.swapWith(other.disk);
-  t.like(one.restart(), { entries: [{ kind: 'lost', key: undefined }], nextIndex: 1, rotten: [0] });
+  t.like(one.restart(), { entries: [{ kind: 'lost', key: undefined }], nextIndex: 1, corruptIndexes: [0] });
   one.crash();
   one.disk.wipe();
-  t.like(one.restart(), { entries: [], nextIndex: 0, torn: undefined, rotten: [] });
+  t.like(one.restart(), { entries: [], nextIndex: 0, tornIndex: undefined, corruptIndexes: [] });
 });
 
 test('a disk with pending entries cannot be read, wiped or swapped, and no index can be skipped', (t) => {
@@ -257,107 +254,6 @@ test('a crash between two syncs keeps all entries of the first and none of the s
   node.run(5);
   node.crash();
   t.deepEqual(namesIn(node.restart()), ['a', 'b']);
-});
-
-test('a snapshot replaces its entries only when it is durable; a crash before that finds the old log', (t) => {
-  const disk = new HostDisk(new RandomStreams(1), 1, 0);
-  for (const [index, name] of ['a', 'b', 'c'].entries()) {
-    disk.append(index, entry(name), 0);
-    disk.sync(index, 0);
-  }
-  disk.set({ kind: 'slow', ticks: 5 }, 0);
-  t.is(disk.snapshot(2, [entry('ab')], 0), 20);
-  t.false(disk.syncSnapshot(2, 19));
-  disk.crash(19);
-  t.deepEqual(namesIn(disk.recover()), ['a', 'b', 'c']);
-  disk.snapshot(2, [entry('ab')], 30);
-  t.true(disk.syncSnapshot(2, 50));
-  disk.crash(50);
-  t.deepEqual(namesIn(disk.recover()), ['ab', 'c']);
-  t.is(disk.recover().nextIndex, 3);
-});
-
-test('an incomplete snapshot is deleted, and the old one remains', (t) => {
-  const disk = new HostDisk(new RandomStreams(1), 1, 2);
-  disk.append(0, entry('a'), 0);
-  disk.sync(0, 2);
-  disk.set({ kind: 'torn' }, 2);
-  disk.snapshot(1, [entry('A')], 2);
-  disk.crash(3);
-  const recovery = disk.recover();
-  t.deepEqual(namesIn(recovery), ['a']);
-  t.true(recovery.snapshot.torn);
-  t.false(disk.recover().snapshot.torn);
-});
-
-test('a rotten entry of a snapshot is reported with its key, one of the log without', (t) => {
-  const disk = new HostDisk(new RandomStreams(1), 1, 0);
-  for (const [index, name] of ['a', 'b'].entries()) {
-    disk.append(index, entry(name), 0);
-    disk.sync(index, 0);
-  }
-  disk.snapshot(1, [entry('a')], 0);
-  disk.syncSnapshot(1, 0);
-  disk.crash(0);
-  disk.set({ kind: 'rot', ratio: ratio(1, 1) }, 0);
-  const { entries } = disk.recover((unreadable) => lostEntry(unreadable as LogEntry));
-  t.deepEqual(entries, [
-    { kind: 'lost', key: key('a') },
-    { kind: 'lost', key: undefined },
-  ]);
-});
-
-test('a stalled or full disk completes no snapshot until it is sound', (t) => {
-  for (const kind of ['stall', 'full'] as const) {
-    const disk = new HostDisk(new RandomStreams(1), 1, 1);
-    disk.set({ kind }, 0);
-    t.is(disk.snapshot(0, [], 0), undefined);
-    t.deepEqual(disk.set({ kind: 'sound' }, 9), [{ kind: 'snapshot', index: 0, durableAt: 13 }]);
-  }
-});
-
-test('an older copy of a disk has the entries that were durable when it was made', (t) => {
-  const disk = new HostDisk(new RandomStreams(1), 1, 0, 20);
-  const write = (index: number, name: string, now: number) => {
-    disk.append(index, entry(name), now);
-    disk.sync(index, now);
-  };
-  write(0, 'a', 10);
-  write(1, 'b', 20);
-  disk.snapshot(2, [entry('ab')], 30);
-  disk.syncSnapshot(2, 30);
-  write(2, 'c', 40);
-  disk.crash(45);
-  disk.restoreCopy(10);
-  t.deepEqual(namesIn(disk.recover()), ['ab']);
-  t.is(disk.recover().nextIndex, 2);
-  disk.restoreCopy(20);
-  t.deepEqual(namesIn(disk.recover()), ['a', 'b']);
-  write(2, 'd', 50);
-  disk.crash(60);
-  disk.restoreCopy(5);
-  t.deepEqual(namesIn(disk.recover()), ['a', 'b', 'd']);
-  t.throws(() => disk.restoreCopy(21), { instanceOf: InvariantError });
-});
-
-test('a host uses a copy of another disk until it stops, and then its own again', (t) => {
-  const [disk, other] = [1, 2].map((host) => new HostDisk(new RandomStreams(1), host, 0, 20));
-  if (disk === undefined || other === undefined) return t.fail();
-  const write = (to: HostDisk, index: number, name: string, now: number) => {
-    to.append(index, entry(name), now);
-    to.sync(index, now);
-  };
-  write(disk, 0, 'own', 10);
-  write(other, 0, 'a', 10);
-  write(other, 1, 'b', 20);
-  disk.crash(25);
-  disk.useCopyOf(other, 15);
-  t.deepEqual(namesIn(disk.recover()), ['a']);
-  write(disk, 1, 'c', 30);
-  disk.crash(40);
-  t.deepEqual(namesIn(disk.recover()), ['own']);
-  other.crash(40);
-  t.deepEqual(namesIn(other.recover()), ['a', 'b']);
 });
 
 type Step = 'append' | 'wait' | 'crash' | DiskFault;

@@ -45,8 +45,8 @@ export function simulateNetwork(experiment: Experiment): readonly Fate[] {
   const notebook = new FateRecorder();
   const end = Math.max(0, ...sendings.map(({ at }) => at), ...faults.map(({ until }) => until ?? 0));
   for (let now = 0; now <= end; now += 1) {
-    for (const { fault, linkFault, at = 0 } of faults) if (at === now) network.install(fault, linkFault);
-    for (const { fault, until } of faults) if (until === now) network.remove(fault, tick(now), notebook);
+    for (const { fault, linkFault, at = 0 } of faults) if (at === now) network.installFault(fault, linkFault);
+    for (const { fault, until } of faults) if (until === now) network.removeFault(fault, tick(now), notebook);
     for (const { at, from, to, label } of sendings)
       if (at === now) network.send(from, to, tick(now), createMessage(label), notebook);
   }

@@ -172,23 +172,23 @@ test('a held packet is cut off only by a partition that is active when it is rel
 test('clearing ends all faults and the loss of packets, and releases held packets', (t) => {
   const network = new Network(new RandomStreams(1), ONE_TICK, HOSTS);
   const notebook = new FateRecorder();
-  network.install(0, { kind: 'hold', links: { from: [1] } });
-  network.install(1, { kind: 'loss', links: EVERY_LINK, ratio: ALWAYS });
+  network.installFault(0, { kind: 'hold', links: { from: [1] } });
+  network.installFault(1, { kind: 'loss', links: EVERY_LINK, ratio: ALWAYS });
   network.setLoss(ALWAYS);
   network.send(1, 2, tick(0), createMessage(0), notebook);
   network.send(1, 3, tick(1), createMessage(1), notebook);
   t.deepEqual(notebook.fates, []);
-  network.clear(tick(4), notebook);
+  network.clearFaults(tick(4), notebook);
   network.send(3, 4, tick(4), createMessage(2), notebook);
   t.deepEqual(arrivals(notebook.fates), [5, 5, 5]);
 });
 
 test('removing an unknown fault does nothing, and installing a fault twice violates an assertion', (t) => {
   const network = new Network(new RandomStreams(1), ONE_TICK, HOSTS);
-  t.notThrows(() => network.remove(7, tick(0), new FateRecorder()));
+  t.notThrows(() => network.removeFault(7, tick(0), new FateRecorder()));
   const fault: LinkFault = { kind: 'hold', links: EVERY_LINK };
-  network.install(7, fault);
-  t.throws(() => network.install(7, fault), { instanceOf: InvariantError, message: /fault 7/ });
+  network.installFault(7, fault);
+  t.throws(() => network.installFault(7, fault), { instanceOf: InvariantError, message: /fault 7/ });
 });
 
 const IMPOSSIBLE: readonly (readonly [string, LinkFault])[] = [
@@ -204,7 +204,7 @@ const IMPOSSIBLE: readonly (readonly [string, LinkFault])[] = [
 
 for (const [what, linkFault] of IMPOSSIBLE) {
   test(`a fault with ${what} is refused`, (t) => {
-    t.throws(() => new Network(new RandomStreams(1), ONE_TICK, HOSTS).install(0, linkFault), {
+    t.throws(() => new Network(new RandomStreams(1), ONE_TICK, HOSTS).installFault(0, linkFault), {
       instanceOf: InvariantError,
     });
   });

@@ -4,14 +4,14 @@ import { InvariantError } from '../../../src/lib/assert.ts';
 import { ratio } from '../../../src/lib/ratio.ts';
 import type { LatencyShape } from '../../../src/scenario/faults/links/latency-shape.ts';
 import { EXPONENTIAL_EDGES, EXPONENTIAL_UNIT } from '../../../src/sim/network/exponential-table.ts';
-import { openLatency } from '../../../src/sim/network/latency-shape.ts';
+import { createLatencySource } from '../../../src/sim/network/latency-shape.ts';
 import { createPacket } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
 
 const MANY = 40_000;
 
 function samples(shape: LatencyShape): readonly number[] {
-  const source = openLatency(shape, new RandomStreams(17), 'network/latency');
+  const source = createLatencySource(shape, new RandomStreams(17), 'network/latency');
   return Array.from({ length: MANY }, (_, n) => source(createPacket(1, 2, tick(n), 0)));
 }
 
@@ -84,6 +84,6 @@ const IMPOSSIBLE: readonly LatencyShape[] = [
 
 for (const shape of IMPOSSIBLE) {
   test(`the latency ${JSON.stringify(shape)} is refused`, (t) => {
-    t.throws(() => openLatency(shape, new RandomStreams(1), 'x'), { instanceOf: InvariantError });
+    t.throws(() => createLatencySource(shape, new RandomStreams(1), 'x'), { instanceOf: InvariantError });
   });
 }

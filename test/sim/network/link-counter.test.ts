@@ -21,7 +21,7 @@ test('packets are numbered from 0 on each link in each tick', (t) => {
         }
         const before = model.get(`${from}>${to}`) ?? 0;
         model.set(`${from}>${to}`, before + 1);
-        if (counter.next(from, to, tick) !== before) wrong += 1;
+        if (counter.nextPacketIndex(from, to, tick) !== before) wrong += 1;
       });
       t.is(wrong, 0);
     }),
@@ -34,7 +34,7 @@ test('links are still counted separately after the table has grown', (t) => {
   const numbers = new Set<number>();
   for (let nth = 0; nth < 3; nth += 1)
     for (let from = 1; from <= 100; from += 1)
-      for (let to = 1; to <= 100; to += 1) numbers.add(counter.next(from, to, 7) - nth);
+      for (let to = 1; to <= 100; to += 1) numbers.add(counter.nextPacketIndex(from, to, 7) - nth);
   t.deepEqual([...numbers], [0]);
-  t.is(counter.next(5, 6, 8), 0, 'the next tick starts anew');
+  t.is(counter.nextPacketIndex(5, 6, 8), 0, 'the next tick starts anew');
 });

@@ -1,16 +1,12 @@
 import type { Steering } from '../../act.ts';
-import type { DrawFault } from '../../swarm/fault-slot.ts';
-import { compoundFault } from './compound-fault.ts';
+import type { FaultGenerator } from '../../swarm/fault-generator.ts';
+import { defineCompoundFault } from './compound-fault.ts';
 
 const COMMANDS: readonly Steering[] = ['cancel', 'halt', 'go-on'];
 
-/**
- * Defines the `change` entry of a scenario's `faults` list: an operator cancels, pauses (`halt`) or resumes
- * (`go-on`) a pending change of the ring's members.
- */
-export const change = compoundFault({
+/** The `change` entry of `faults`: an operator cancels, pauses or resumes a pending change of the ring. */
+export const ringChangeControl = defineCompoundFault({
   helpText: 'an operator cancels, pauses or resumes a pending change of the ring',
-  endedBy: 'nothing',
   fields: ({ required, oneOf }) => ({
     change: required(oneOf(COMMANDS), 'command; halt pauses the change, and go-on resumes it'),
   }),
@@ -18,11 +14,8 @@ export const change = compoundFault({
   isAllowedAfterHeal: true,
 });
 
-/**
- * Generator for swarms (random scenarios): pauses or cancels the change, then sends a resume when the period
- * ends.
- */
-export const drawChange: DrawFault = ({ period: { at, number }, followUp, draws }) => [
-  { entryKind: 'change', at, number, change: draws.coin('how') ? 'halt' : 'cancel' },
-  { entryKind: 'change', ...followUp, change: 'go-on' },
+/** Generator for swarms (random scenarios): pauses or cancels the ring change, and later resumes it. */
+export const drawRingChangeControl: FaultGenerator = ({ atStart, atEnd, random }) => [
+  { entryKind: 'change', ...atStart, change: random.coin('how') ? 'halt' : 'cancel' },
+  { entryKind: 'change', ...atEnd, change: 'go-on' },
 ];

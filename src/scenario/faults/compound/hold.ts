@@ -1,20 +1,22 @@
 import { chooseHosts } from '../../expand/choose-hosts.ts';
-import { installFaults } from '../../expand/expansion.ts';
-import { withVictim } from '../../swarm/fault-slot.ts';
+import { createFaultActs } from '../../expand/expansion.ts';
+import { withRandomVictim } from '../../swarm/fault-generator.ts';
 import type { LinkFault } from '../link-faults.ts';
-import { compoundFault } from './compound-fault.ts';
+import { defineCompoundFault } from './compound-fault.ts';
 
 /** Defines the `hold` fault of scenario files: packets from and to some hosts are buffered until the fault ends. */
-export const hold = compoundFault({
+export const hold = defineCompoundFault({
   helpText: 'packets from and to these hosts are buffered, and delivered in order when the fault ends',
   endedBy: 'until',
   fields: ({ fixedHosts, required }) => ({ hold: required(fixedHosts, 'affected hosts') }),
-  expand: (entry, firstNumber, context) =>
-    installFaults(entry, firstNumber, holdLinks(chooseHosts(entry.hold, context, firstNumber))),
+  expand: (entry, firstActNumber, context) => {
+    const hosts = chooseHosts(entry.hold, context, firstActNumber);
+    return createFaultActs(entry, firstActNumber, createHoldFaults(hosts));
+  },
 });
 
 /** Returns the two link faults that hold all outgoing and all incoming packets of `hosts`. */
-export function holdLinks(hosts: readonly number[]): readonly LinkFault[] {
+export function createHoldFaults(hosts: readonly number[]): readonly LinkFault[] {
   return [
     { kind: 'hold', links: { from: hosts } },
     { kind: 'hold', links: { to: hosts } },
@@ -22,6 +24,6 @@ export function holdLinks(hosts: readonly number[]): readonly LinkFault[] {
 }
 
 /** Generator for swarms (random scenarios): holds the packets of one host. */
-export const drawHold = withVictim(({ period, victim }) => [
+export const drawHold = withRandomVictim(({ period, victim }) => [
   { entryKind: 'hold', ...period, hold: [victim] },
 ]);

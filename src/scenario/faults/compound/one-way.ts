@@ -1,12 +1,12 @@
 import { chooseHosts } from '../../expand/choose-hosts.ts';
-import { installFaults } from '../../expand/expansion.ts';
-import { compoundFault } from './compound-fault.ts';
+import { createFaultActs } from '../../expand/expansion.ts';
+import { defineCompoundFault } from './compound-fault.ts';
 
 /**
  * Defines the `oneWay` fault of scenario files: an asymmetric partition that drops packets from the `from`
  * hosts to the `to` hosts, but not the reverse. A host on both sides counts as a sender.
  */
-export const oneWay = compoundFault({
+export const oneWay = defineCompoundFault({
   helpText: 'links are cut in one direction',
   endedBy: 'until-or-remove',
   fields: ({ fixedHosts, objectOf, required }) => ({
@@ -15,11 +15,11 @@ export const oneWay = compoundFault({
       'links to cut',
     ),
   }),
-  expand: (entry, firstNumber, context) => {
-    const from = chooseHosts(entry.oneWay.from, context, firstNumber, 'from');
-    const to = chooseHosts(entry.oneWay.to, context, firstNumber, 'to').filter(
-      (host) => !from.includes(host),
-    );
-    return installFaults(entry, firstNumber, [{ kind: 'partition', groups: [from, to], oneWay: true }]);
+  expand: (entry, firstActNumber, context) => {
+    // The last argument names the random stream, so that random senders and receivers are independent.
+    const senders = chooseHosts(entry.oneWay.from, context, firstActNumber, 'from');
+    const receivers = chooseHosts(entry.oneWay.to, context, firstActNumber, 'to');
+    const groups = [senders, receivers.filter((host) => !senders.includes(host))];
+    return createFaultActs(entry, firstActNumber, [{ kind: 'partition', groups, oneWay: true }]);
   },
 });

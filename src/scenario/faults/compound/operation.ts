@@ -5,7 +5,7 @@ import { must } from '../../../lib/assert.ts';
 import type { Act } from '../../act.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import type { ReportError } from '../../file/with-check.ts';
-import { compoundFault } from './compound-fault.ts';
+import { defineCompoundFault } from './compound-fault.ts';
 
 const VERBS = ['create', 'read', 'update', 'put', 'delete', 'cas'] as const;
 const MAX_VALUE_LENGTH = 100_000;
@@ -26,16 +26,12 @@ type OperationFields = { readonly [verb in (typeof VERBS)[number]]?: string } & 
 /** Placeholder for a request that the file does not number. `expandActs` assigns the real number. */
 export const UNNUMBERED_REQUEST = -1;
 
-/**
- * Defines the `operation` entry of a scenario's `faults` list: a client sends one request to the store at a
- * given tick. It is not a fault, but is scheduled like one.
- */
-export const operation = compoundFault({
+/** The `operation` entry of `faults`: a client sends one request to the store. It breaks nothing. */
+export const operation = defineCompoundFault({
   helpText: 'a client sends one request',
-  endedBy: 'nothing',
   fields: defineFields,
   expand: ({ at, operation: fields }) => {
-    const { by, expect, request = UNNUMBERED_REQUEST } = fields;
+    const { by: coordinator, expect, request = UNNUMBERED_REQUEST } = fields;
     const clientOperation = toOperation(fields);
     return [
       {
@@ -47,45 +43,27 @@ export const operation = compoundFault({
         expected: expect ?? getWrittenValue(clientOperation),
         // `expect: null` demands that the key is absent, whereas a missing `expect` demands nothing.
         ...(expect === null && clientOperation.kind === 'read' ? { absent: true } : {}),
-        ...(by === 'any' ? {} : { by }),
+        ...(coordinator === 'any' ? {} : { by: coordinator }),
       },
     ];
   },
   isAllowedAfterHeal: true,
 });
 
-function defineFields({
-  actNumber,
-  scalar,
-  withCheck,
-  choice,
-  objectOf,
-  host,
-  key,
-  consistencyLevel,
-  optional,
-  required,
-  duration,
-  text,
-  trueOnly,
-}: FieldKit) {
-  const value = text(MAX_VALUE_LENGTH);
+function defineFields(kit: FieldKit) {
+  const { choice, literal, objectOf, optional, required, scalar, text, withCheck } = kit;
+  const { actNumber: requestId, consistencyLevel, duration, host, key, trueFlag } = kit;
+  const value = text(0, MAX_VALUE_LENGTH);
   const nullOnly = scalar<null>((input) => (input === null ? null : undefined), {
     allowed: 'null',
     json: { type: 'null' },
   });
-  const anyHost = scalar<'any'>((input) => (input === 'any' ? 'any' : undefined), {
-    allowed: 'any or a host',
-    json: { const: 'any' },
-  });
-  const coordinator = choice('any or a host', [anyHost, host], (input) =>
-    typeof input === 'string' && input !== 'any' ? host : anyHost,
-  );
-  const expectSchema = choice('the value that it should find, or null', [value, nullOnly], (input) =>
-    input === null ? nullOnly : value,
-  );
   const valueOrNull = choice('a value, or null', [value, nullOnly], (input) =>
     input === null ? nullOnly : value,
+  );
+  const anyKeyword = literal('any', 'any or a host');
+  const coordinator = choice('any or a host', [anyKeyword, host], (input) =>
+    typeof input === 'string' && input !== 'any' ? host : anyKeyword,
   );
   const operationField = withCheck(
     objectOf({
@@ -99,37 +77,37 @@ function defineFields({
       value: optional(valueOrNull, 'value that create, update, put and cas write; null with cas only'),
       level: optional(consistencyLevel, 'consistency level; defaults to that of the cluster'),
       sloppy: optional(
-        trueOnly,
-        'count hints for absent replicas in the quorum of a write, giving up its guarantees',
+        trueFlag,
+        'let hints for absent replicas count toward the write quorum, which gives up its guarantees',
       ),
       ttl: optional(duration, 'time to live of the written value'),
       by: optional(coordinator, 'host that receives the request; any: a random live host', 'any'),
       expect: optional(
-        expectSchema,
+        valueOrNull,
         'value that a read must return, for the checker expected-reads; null: the key is absent',
       ),
-      request: optional(actNumber, 'number of the operation, from 0'),
+      request: optional(requestId, 'number of the operation, from 0'),
     }),
-    checkVerb,
+    checkFields,
   );
   return { operation: required(operationField, 'the request') };
 }
 
-/** Checks that the operation has exactly one verb, and only the fields that this verb takes. */
-function checkVerb(fields: OperationFields, reportError: ReportError): void {
+/** Checks that there is exactly one verb, with only its fields. Each error ends with what is allowed instead. */
+function checkFields(fields: OperationFields, reportError: ReportError): void {
   const [verb, secondVerb] = VERBS.filter((name) => fields[name] !== undefined);
   if (verb === undefined) return reportError([], 'the operation has no verb', ALLOWED_VERBS);
   if (secondVerb !== undefined)
     return reportError([secondVerb], `${verb} and ${secondVerb} in one operation`, ALLOWED_VERBS);
   const writesValue = verb !== 'read' && verb !== 'delete';
   if (writesValue && fields.expect !== undefined)
-    reportError(['expect'], `${verb} takes no expect`, 'expect with read');
+    reportError(['expect'], `${verb} takes no expect`, 'expect only in a read');
   if (verb === 'cas') {
     if (fields.from === undefined || fields.value === undefined)
       reportError(['cas'], 'cas needs from and value', 'both fields; null means that the key is absent');
     return;
   }
-  if (fields.from !== undefined) reportError(['from'], `${verb} takes no from`, 'from with cas');
+  if (fields.from !== undefined) reportError(['from'], `${verb} takes no from`, 'from only in a cas');
   if (writesValue && fields.value === undefined)
     reportError([verb], `${verb} needs a value`, 'a value in the same operation');
   if (writesValue && fields.value === null)
@@ -154,10 +132,7 @@ function toOperation(fields: OperationFields): Operation {
   };
 }
 
-/**
- * Builds the operation without the options that all verbs share. `checkVerb` has ensured that there is one
- * verb.
- */
+/** Builds the operation without the options that all verbs share. `checkFields` ensures exactly one verb. */
 function toBaseOperation(fields: OperationFields): Operation {
   const expiry = fields.ttl === undefined ? {} : { ttl: fields.ttl as Ticks };
   if (fields.cas !== undefined) {
@@ -173,9 +148,7 @@ function toBaseOperation(fields: OperationFields): Operation {
 }
 
 /** Converts a request back to the fields of a scenario file. */
-export function formatRequest(
-  act: Extract<Act, { readonly kind: 'request' }>,
-): Readonly<Record<string, unknown>> {
+export function toOperationFields(act: Extract<Act, { kind: 'request' }>): Readonly<Record<string, unknown>> {
   const { operation: clientOperation, by, expected: expectedResult, absent: expectsAbsent, request } = act;
   const writtenValue = getWrittenValue(clientOperation);
   const fields: Record<string, unknown> = { [clientOperation.kind]: clientOperation.key };

@@ -9,37 +9,40 @@ export const PARTITION_SHAPES = {
   'ring-of-majorities': 'each host reaches a different majority, counting itself',
   bridge: 'two groups that do not reach each other, and one host that both reach',
 };
-export type PartitionShape = keyof typeof PARTITION_SHAPES;
+type PartitionShape = keyof typeof PARTITION_SHAPES;
+export const SHAPE_NAMES = Object.keys(PARTITION_SHAPES) as readonly PartitionShape[];
 
 const ALL_PACKETS = { numerator: 1, denominator: 1 };
 
-export function createPartition(groups: readonly (readonly number[])[], oneWay: boolean): LinkFault {
-  return { kind: 'partition', groups, oneWay };
-}
-
-/** Returns the link faults that create a partition of the given shape, with hosts assigned to groups at random. */
+/**
+ * Returns the link faults that create a partition of the given shape, with hosts assigned to groups at
+ * random.
+ * @param oneWay cut only the links from earlier groups to later ones; files cannot ask this of the ring
+ * @param actNumber the ID of the act, which seeds the shuffle
+ */
 export function drawPartitionShape(
   shape: PartitionShape,
   oneWay: boolean,
-  firstNumber: number,
+  actNumber: number,
   context: ExpansionContext,
 ): readonly LinkFault[] {
-  const hosts = shuffle(listHosts(context), context, firstNumber, 'order');
+  const hosts = shuffle(listHosts(context), context, actNumber, 'order');
+  const splitInto = (...groups: (readonly number[])[]): readonly LinkFault[] => [
+    { kind: 'partition', groups, oneWay },
+  ];
   const hostCount = hosts.length;
   const minoritySize = Math.floor((hostCount - 1) / 2);
   switch (shape) {
     case 'majority':
-      return [createPartition([hosts.slice(0, minoritySize), hosts.slice(minoritySize)], oneWay)];
+      return splitInto(hosts.slice(0, minoritySize), hosts.slice(minoritySize));
     case 'minority': {
-      // With an odd number of hosts, the leftover host forms a third group, so that no group has a majority.
       const half = Math.floor(hostCount / 2);
       const groups = [hosts.slice(0, half), hosts.slice(half, 2 * half), hosts.slice(2 * half)];
-      const nonEmptyGroups = groups.filter((group) => group.length > 0);
-      return [createPartition(nonEmptyGroups, oneWay)];
+      return splitInto(...groups.filter((group) => group.length > 0));
     }
     case 'bridge':
       // The first host is in neither group, so it keeps its links to both.
-      return [createPartition([hosts.slice(1, 1 + minoritySize), hosts.slice(1 + minoritySize)], oneWay)];
+      return splitInto(hosts.slice(1, 1 + minoritySize), hosts.slice(1 + minoritySize));
     case 'ring-of-majorities':
       return createMajorityRing(hosts);
   }

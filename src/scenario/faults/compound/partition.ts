@@ -1,78 +1,43 @@
 import type { Key } from '../../../core/ids.ts';
 import { either } from '../../../lib/words.ts';
 import { createSelector, listHosts } from '../../expand/choose-hosts.ts';
-import type { ExpansionContext, UnnumberedAct } from '../../expand/expansion.ts';
-import { installFaults } from '../../expand/expansion.ts';
+import type { ExpansionContext, NetworkFault, Period } from '../../expand/expansion.ts';
+import { createFaultActs } from '../../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { ReportError } from '../../file/with-check.ts';
-import type { HostSelector } from '../../host-selector.ts';
-import type { DrawFault, DrawnEntry, FaultSlot } from '../../swarm/fault-slot.ts';
-import { drawTicks, drawVictims, withVictim } from '../../swarm/fault-slot.ts';
-import type { LinkFault } from '../link-faults.ts';
-import type { EntryTimes } from './compound-fault.ts';
-import { compoundFault } from './compound-fault.ts';
-import type { PartitionShape } from './partition-shapes.ts';
-import { createPartition, drawPartitionShape, PARTITION_SHAPES } from './partition-shapes.ts';
+import type { DrawnEntry, FaultGenerator, GeneratorContext } from '../../swarm/fault-generator.ts';
+import { drawDelayTicks, drawVictims, withRandomVictim } from '../../swarm/fault-generator.ts';
+import type { CommonEntryFields } from './compound-fault.ts';
+import { defineCompoundFault } from './compound-fault.ts';
+import { drawPartitionShape, SHAPE_NAMES } from './partition-shapes.ts';
 
-const SHAPES = Object.keys(PARTITION_SHAPES) as readonly PartitionShape[];
-const ALLOWED_VALUES = `groups of hosts [[n1], [n2, n3]], ${SHAPES.join(', ')}, { isolate: hosts } or { isolate-primary: key }`;
+const ALLOWED_VALUES = `groups of hosts [[n1], [n2, n3]], ${SHAPE_NAMES.join(', ')}, { isolate: hosts } or { isolate-primary: key }`;
 const PRIMARY_RANK = 0;
 
-type PartitionEntry = EntryTimes & FieldValues<ReturnType<typeof defineFields>>;
-type Period = { readonly at: number; readonly until?: number };
+type PartitionEntry = CommonEntryFields & FieldValues<ReturnType<typeof defineFields>>;
 
 /**
  * Defines the `partition` fault of scenario files. The groups are listed explicitly, drawn at random for a
  * named shape, or formed by isolating some hosts. With `flapping`, the partition repeatedly starts and heals.
  */
-export const partition = compoundFault({
-  helpText: `network partition: hosts of different groups do not reach each other; ${either(SHAPES)}: the groups are chosen at random`,
+export const partition = defineCompoundFault({
+  helpText: `network partition: hosts of different groups do not reach each other; ${either(SHAPE_NAMES)}: the groups are chosen at random`,
   endedBy: 'until-or-remove',
   fields: defineFields,
   check: (entry, reportError) => {
     if (entry.flapping !== undefined && entry.until === undefined)
-      reportError([], 'flapping without an end', 'flapping together with until');
+      reportError([], 'flapping needs an end tick', 'flapping together with until');
     if (entry.oneWay && entry.partition === 'ring-of-majorities')
-      reportError(['oneWay'], 'a ring of majorities cannot be one-way', 'false');
+      reportError(['oneWay'], 'a ring of majorities cannot be one-way', 'oneWay: false, or another shape');
   },
-  expand: (entry, firstNumber, context) => {
-    const periods = listPeriods(entry);
-    const { partition: layout, oneWay } = entry;
-    // An object is `{ isolate: hosts }` or `{ isolate-primary: key }`.
-    if (typeof layout === 'object' && !Array.isArray(layout)) {
-      const hosts: HostSelector =
-        'isolate' in layout
-          ? createSelector(layout.isolate, context, firstNumber)
-          : { kind: 'replicas', key: layout['isolate-primary'] as Key, ranks: [PRIMARY_RANK] };
-      return isolateHosts(entry, firstNumber, hosts, context, periods);
-    }
-    // A string names a shape, and an array lists the groups.
-    const faults =
-      typeof layout === 'string'
-        ? drawPartitionShape(layout, oneWay, firstNumber, context)
-        : [createPartition(layout, oneWay)];
-    return installForEachPeriod(entry, firstNumber, faults, periods);
-  },
+  expand: (entry, firstActNumber, context) =>
+    createFaultActs(entry, firstActNumber, createFaults(entry, firstActNumber, context), listPeriods(entry)),
 });
 
-function defineFields({
-  anyHosts,
-  scalar,
-  withCheck,
-  choice,
-  boolean,
-  objectOf,
-  key,
-  hostList,
-  listOf,
-  optional,
-  required,
-  duration,
-}: FieldKit) {
-  const shape = scalar<PartitionShape>((input) => SHAPES.find((name) => name === input), {
-    allowed: ALLOWED_VALUES,
-    json: { enum: SHAPES },
-  });
+function defineFields(kit: FieldKit) {
+  const { choice, listOf, objectOf, oneOf, optional, required, withCheck } = kit;
+  const { anyHosts, boolean, duration, hostList, key } = kit;
+  const shape = oneOf(SHAPE_NAMES, ALLOWED_VALUES);
   const groups = withCheck(
     listOf(hostList, 'at least two groups of hosts: [[n1], [n2, n3]]', 2),
     checkNoOverlap,
@@ -94,14 +59,14 @@ function defineFields({
     if (values.for >= values.every)
       reportError(
         ['for'],
-        'each partition lasts until the next one begins',
-        `less than every, ${values.every}`,
+        'each partition must end before the next one begins',
+        `less than the value of every (${values.every})`,
       );
   });
   return {
     partition: required(layout, ALLOWED_VALUES),
     oneWay: optional(boolean, 'cut only links from an earlier group to a later one', false),
-    flapping: optional(flapping, 'repeatedly start and heal the partition; needs until'),
+    flapping: optional(flapping, 'repeatedly start and heal the partition; needs `until`'),
   };
 }
 
@@ -115,51 +80,22 @@ function checkNoOverlap(groups: readonly (readonly number[])[], reportError: Rep
   });
 }
 
-/**
- * Returns the acts that cut `hosts` off from the rest in each period. Hosts with known numbers become an
- * ordinary partition; other selectors need an `isolate` act, which resolves them during the run.
- */
-function isolateHosts(
-  entry: PartitionEntry,
-  firstNumber: number,
-  hosts: HostSelector,
+/** Returns the network faults that form the partition. `actNumber`, the ID of its act, seeds random groups. */
+function createFaults(
+  { partition: layout, oneWay }: PartitionEntry,
+  actNumber: number,
   context: ExpansionContext,
-  periods: readonly Period[],
-): readonly UnnumberedAct[] {
-  if (hosts.kind === 'numbers') {
-    const otherHosts = listHosts(context).filter((host) => !hosts.numbers.includes(host));
-    return installForEachPeriod(
-      entry,
-      firstNumber,
-      [createPartition([hosts.numbers, otherHosts], entry.oneWay)],
-      periods,
-    );
-  }
-  // As in `installFaults`: a period takes an act number for its start and one for its end, and a fault's ID
-  // is the number of its start unless the file names it.
-  const numbersPerPeriod = entry.until === undefined ? 1 : 2;
-  return periods.flatMap(({ at, until }, index): readonly UnnumberedAct[] => {
-    const faultNumber = index === 0 ? (entry.fault ?? firstNumber) : firstNumber + index * numbersPerPeriod;
-    const install: UnnumberedAct = { kind: 'isolate', at, fault: faultNumber, hosts, oneWay: entry.oneWay };
-    return until === undefined
-      ? [install]
-      : [install, { kind: 'remove-fault', at: until, fault: faultNumber }];
-  });
-}
-
-/** Returns the acts that install `faults` at the start of each period and remove them at its end. */
-function installForEachPeriod(
-  entry: PartitionEntry,
-  firstNumber: number,
-  faults: readonly LinkFault[],
-  periods: readonly Period[],
-): readonly UnnumberedAct[] {
-  const acts: UnnumberedAct[] = [];
-  for (const period of periods) {
-    const faultId = entry.fault === undefined ? {} : { fault: entry.fault };
-    acts.push(...installFaults({ ...period, ...faultId }, firstNumber, faults, acts.length));
-  }
-  return acts;
+): readonly NetworkFault[] {
+  if (typeof layout === 'string') return drawPartitionShape(layout, oneWay, actNumber, context);
+  if (Array.isArray(layout)) return [{ kind: 'partition', groups: layout, oneWay }];
+  const hosts =
+    'isolate' in layout
+      ? createSelector(layout.isolate, context, actNumber)
+      : { kind: 'replicas' as const, key: layout['isolate-primary'] as Key, ranks: [PRIMARY_RANK] };
+  // Hosts whose numbers are not known yet need an `isolate` act, which selects them during the run.
+  if (hosts.kind !== 'numbers') return [{ kind: 'isolate', hosts, oneWay }];
+  const otherHosts = listHosts(context).filter((host) => !hosts.numbers.includes(host));
+  return [{ kind: 'partition', groups: [hosts.numbers, otherHosts], oneWay }];
 }
 
 /** Returns the periods in which the partition is active: a single one, unless it flaps. */
@@ -176,34 +112,34 @@ function listPeriods({ at, until, flapping }: PartitionEntry): readonly Period[]
 // Generators for swarms (randomly generated scenarios). Victims are the hosts that a swarm may disturb.
 
 /** Separates some victims from the untouched hosts. If every host is a victim, picks a random shape instead. */
-function drawPartitionFault(slot: FaultSlot): DrawnEntry {
+function drawPartitionEntry(context: GeneratorContext): DrawnEntry {
   const partition =
-    slot.untouched.length === 0
-      ? slot.draws.pick('shape', SHAPES)
-      : [[...drawVictims(slot)], [...slot.untouched]];
-  return { entryKind: 'partition', ...slot.period, partition, oneWay: false };
+    context.untouched.length === 0
+      ? context.random.pick('shape', SHAPE_NAMES)
+      : [[...drawVictims(context)], [...context.untouched]];
+  return { entryKind: 'partition', ...context.period, partition, oneWay: false };
 }
 
 /** A partition that lasts for the whole period. */
-export const drawPartition = withVictim((slot) => [drawPartitionFault(slot)]);
+export const drawPartition = withRandomVictim((context) => [drawPartitionEntry(context)]);
 
 /** A flapping partition that is active half of the time. */
-export const drawFlapping = withVictim((slot) => {
-  const halfPeriod = drawTicks(slot);
-  return [{ ...drawPartitionFault(slot), flapping: { every: 2 * halfPeriod, for: halfPeriod } }];
+export const drawFlapping = withRandomVictim((context) => {
+  const halfPeriod = drawDelayTicks(context);
+  return [{ ...drawPartitionEntry(context), flapping: { every: 2 * halfPeriod, for: halfPeriod } }];
 });
 
 /** Cuts one host off from all others. */
-export const drawIsolation = withVictim(({ period, victim }) => [
+export const drawIsolation = withRandomVictim(({ period, victim }) => [
   { entryKind: 'partition', ...period, partition: { isolate: [victim] }, oneWay: false },
 ]);
 
 /** Drops the outgoing packets of one host, which still receives. */
-export const drawOneWay = withVictim(({ period, victim }) => [
+export const drawOneWay = withRandomVictim(({ period, victim }) => [
   { entryKind: 'partition', ...period, partition: { isolate: [victim] }, oneWay: true },
 ]);
 
-/** Isolates the primary replica of key `k0`. That can be any host, not only a victim. */
-export const drawIsolatedPrimary: DrawFault = ({ period }) => [
+/** Isolates the primary replica of `k0`, which every workload uses. That can be any host, not only a victim. */
+export const drawIsolatedPrimary: FaultGenerator = ({ period }) => [
   { entryKind: 'partition', ...period, partition: { 'isolate-primary': 'k0' }, oneWay: false },
 ];

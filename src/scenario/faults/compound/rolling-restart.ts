@@ -1,15 +1,14 @@
+import type { UnnumberedAct } from '../../act.ts';
 import { chooseHosts } from '../../expand/choose-hosts.ts';
-import type { UnnumberedAct } from '../../expand/expansion.ts';
 import type { HostSelector } from '../../host-selector.ts';
-import { compoundFault } from './compound-fault.ts';
+import { defineCompoundFault } from './compound-fault.ts';
 
 /**
  * Defines the `rolling-restart` fault of scenario files: hosts crash and restart one at a time, as during an
  * upgrade. A host goes down every `every` ticks and stays down for `down` ticks.
  */
-export const rollingRestart = compoundFault({
+export const rollingRestart = defineCompoundFault({
   helpText: 'hosts restart one at a time',
-  endedBy: 'nothing',
   fields: ({ withCheck, fixedHosts, objectOf, optional, required, duration }) => {
     const timing = objectOf({
       every: required(duration, 'interval between two hosts'),
@@ -18,13 +17,17 @@ export const rollingRestart = compoundFault({
     });
     const checkedFields = withCheck(timing, ({ every, down }, reportError) => {
       if (down > every)
-        reportError(['down'], 'the next host goes down before this one is back', `at most every, ${every}`);
+        reportError(
+          ['down'],
+          'the next host would go down before this one is back',
+          `at most the value of every (${every})`,
+        );
     });
     return { 'rolling-restart': required(checkedFields, 'timing and order of the restarts') };
   },
-  expand: (entry, firstNumber, context) => {
+  expand: (entry, firstActNumber, context) => {
     const { every: intervalTicks, down: downTicks, hosts } = entry['rolling-restart'];
-    return chooseHosts(hosts, context, firstNumber).flatMap((host, index): readonly UnnumberedAct[] => {
+    return chooseHosts(hosts, context, firstActNumber).flatMap((host, index): readonly UnnumberedAct[] => {
       const at = entry.at + index * intervalTicks;
       const selector: HostSelector = { kind: 'numbers', numbers: [host] };
       return [

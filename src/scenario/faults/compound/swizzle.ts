@@ -1,12 +1,12 @@
 import { chooseHosts, shuffle } from '../../expand/choose-hosts.ts';
-import { installFaults } from '../../expand/expansion.ts';
-import { drawVictims, withVictim } from '../../swarm/fault-slot.ts';
-import { compoundFault } from './compound-fault.ts';
-import { holdLinks } from './hold.ts';
+import { createFaultActs } from '../../expand/expansion.ts';
+import { drawVictims, withRandomVictim } from '../../swarm/fault-generator.ts';
+import { defineCompoundFault } from './compound-fault.ts';
+import { createHoldFaults } from './hold.ts';
 
 /** Holding a host installs two link faults and removes both. */
 const ACTS_PER_HOST = 4;
-/** Counting the chosen hosts needs no real act number, which only decides which hosts they are. */
+/** An act number seeds which random hosts are chosen, but not how many, so any will do for counting them. */
 const ANY_ACT_NUMBER = 0;
 
 /**
@@ -14,9 +14,9 @@ const ANY_ACT_NUMBER = 0;
  * order, then releases them one by one in another order, ending at `until`. Modeled on FoundationDB's
  * "swizzle-clogging" (Zhou et al., SIGMOD 2021).
  */
-export const swizzle = compoundFault({
-  helpText: 'links of hosts are clogged one by one in random order, then released in another order',
-  endedBy: 'nothing',
+export const swizzle = defineCompoundFault({
+  helpText:
+    'packets of several hosts are held, one host at a time in random order, then released in another order',
   fields: ({ fixedHosts, optional, required, duration, until }) => ({
     swizzle: required(fixedHosts, 'affected hosts'),
     every: optional(duration, 'interval between two hosts', 50),
@@ -29,27 +29,28 @@ export const swizzle = compoundFault({
     if (until < minUntil)
       reportError(
         ['until'],
-        `no time to clog and unclog ${hostCount} hosts`,
-        `at least ${minUntil}, or a shorter every`,
+        `not enough time to hold and release ${hostCount} hosts`,
+        `at least ${minUntil}, or a smaller value for every`,
       );
   },
-  expand: (entry, firstNumber, context) => {
-    const hosts = chooseHosts(entry.swizzle, context, firstNumber);
-    const holdOrder = shuffle(hosts, context, firstNumber, 'order');
-    const releaseOrder = shuffle(hosts, context, firstNumber, 'second order');
+  expand: (entry, firstActNumber, context) => {
+    const hosts = chooseHosts(entry.swizzle, context, firstActNumber);
+    // The last argument names the random stream, so that the two orders are independent.
+    const holdOrder = shuffle(hosts, context, firstActNumber, 'order');
+    const releaseOrder = shuffle(hosts, context, firstActNumber, 'second-order');
     return holdOrder.flatMap((host, index) => {
       const at = entry.at + index * entry.every;
       // Releases count back from `until`, so that the last one happens exactly then.
       const laterReleaseCount = hosts.length - 1 - releaseOrder.indexOf(host);
       const until = entry.until - laterReleaseCount * entry.every;
-      return installFaults({ at, until }, firstNumber + ACTS_PER_HOST * index, holdLinks([host]));
+      return createFaultActs({ at, until }, firstActNumber + ACTS_PER_HOST * index, createHoldFaults([host]));
     });
   },
 });
 
 /** Generator for swarms (random scenarios): swizzles some hosts, unless the period is too short. */
-export const drawSwizzle = withVictim((slot) => {
-  const hosts = [...drawVictims(slot)];
-  const every = Math.floor((slot.period.until - slot.period.at) / (2 * hosts.length));
-  return every === 0 ? [] : [{ entryKind: 'swizzle', ...slot.period, swizzle: hosts, every }];
+export const drawSwizzle = withRandomVictim((context) => {
+  const hosts = [...drawVictims(context)];
+  const every = Math.floor((context.period.until - context.period.at) / (2 * hosts.length));
+  return every === 0 ? [] : [{ entryKind: 'swizzle', ...context.period, swizzle: hosts, every }];
 });

@@ -1,7 +1,7 @@
-import { withVictim } from '../../swarm/fault-slot.ts';
+import { withRandomVictim } from '../../swarm/fault-generator.ts';
 import { formatTicks } from '../format-fault.ts';
 import type { ClockFault } from './host-controls.ts';
-import { hostFault } from './host-fault.ts';
+import { defineHostFault } from './host-fault.ts';
 
 export interface SetClock {
   readonly kind: 'set-clock';
@@ -14,31 +14,22 @@ const MAX_OFFSET_TICKS = 1_000_000_000;
  * Defines the `clock` fault of scenario files: a host's clock gets an offset, drifts, jumps or freezes.
  * `sound` restores a healthy clock. `HostClock` in the simulator implements the effect.
  */
-export const clock = hostFault({
+export const clock = defineHostFault({
   kind: 'set-clock',
   helpText: 'the clock of a host is offset, drifts, jumps or freezes',
-  fields: ({
-    anyHosts,
-    withCheck,
-    objectOf,
-    requireOne,
-    optional,
-    clockRate,
-    required,
-    integer,
-    trueOnly,
-  }) => {
+  fields: ({ anyHosts, clockRate, integer, objectWithOneOf, optional, required, trueFlag }) => {
     const shift = integer(-MAX_OFFSET_TICKS, MAX_OFFSET_TICKS, 'ticks');
-    const clockFields = objectOf({
-      host: required(anyHosts, 'affected hosts'),
-      offset: optional(shift, 'constant offset; negative: behind'),
-      drift: optional(clockRate, 'speed; 11/10 is 10% fast'),
-      step: optional(shift, 'single jump; negative: backward'),
-      freeze: optional(trueOnly, 'stop the clock'),
-      sound: optional(trueOnly, 'restore a healthy clock'),
-    });
-    const checkedFields = withCheck(clockFields, requireOne(['offset', 'drift', 'step', 'freeze', 'sound']));
-    return { clock: required(checkedFields, 'affected hosts, and exactly one kind of fault') };
+    const clockFields = objectWithOneOf(
+      { host: required(anyHosts, 'affected hosts') },
+      {
+        offset: optional(shift, 'constant offset; negative: behind'),
+        drift: optional(clockRate, 'speed; 11/10 is 10% fast'),
+        step: optional(shift, 'single jump; negative: backward'),
+        freeze: optional(trueFlag, 'stop the clock'),
+        sound: optional(trueFlag, 'restore a healthy clock'),
+      },
+    );
+    return { clock: required(clockFields, 'affected hosts, and exactly one kind of fault') };
   },
   getHosts: (entry) => entry.clock.host,
   createAction: ({ clock: { offset, drift, step, freeze } }): SetClock => {
@@ -78,17 +69,14 @@ function setClock(fault: ClockFault): SetClock {
   return { kind: 'set-clock', clock: fault };
 }
 
-const MAX_DRAWN_SHIFT_TICKS = 1000;
-const MAX_DRAWN_DRIFT_PERCENT = 20;
+const DRAWN_SHIFT_TICKS = { min: -1000, max: 1000 };
+const DRAWN_DRIFT_PERCENT = { min: -20, max: 20 };
 
 /** Generator for swarms (random scenarios): gives one host's clock an offset, a step, a drift or a freeze. */
-export const drawClock = withVictim(({ period, victim, draws }) => {
-  const shift = draws.integer('ticks', { min: -MAX_DRAWN_SHIFT_TICKS, max: MAX_DRAWN_SHIFT_TICKS });
-  const driftPercent = draws.integer('drift', {
-    min: -MAX_DRAWN_DRIFT_PERCENT,
-    max: MAX_DRAWN_DRIFT_PERCENT,
-  });
+export const drawClock = withRandomVictim(({ period, victim, random }) => {
+  const shift = random.integer('ticks', DRAWN_SHIFT_TICKS);
+  const driftPercent = random.integer('drift', DRAWN_DRIFT_PERCENT);
   const drift = { numerator: 100 + driftPercent, denominator: 100 };
-  const clockFields = draws.pick('what', [{ offset: shift }, { step: shift }, { drift }, { freeze: true }]);
+  const clockFields = random.pick('what', [{ offset: shift }, { step: shift }, { drift }, { freeze: true }]);
   return [{ entryKind: 'clock', ...period, clock: { host: [victim], ...clockFields } }];
 });

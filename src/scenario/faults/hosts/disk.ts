@@ -1,9 +1,9 @@
 import { formatPercent } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import { withVictim } from '../../swarm/fault-slot.ts';
+import { withRandomVictim } from '../../swarm/fault-generator.ts';
 import { formatTicks } from '../format-fault.ts';
 import type { DiskFault } from './host-controls.ts';
-import { hostFault } from './host-fault.ts';
+import { defineHostFault } from './host-fault.ts';
 
 export interface SetDisk {
   readonly kind: 'set-disk';
@@ -12,27 +12,25 @@ export interface SetDisk {
 
 /**
  * Defines the `disk` fault of scenario files: a host's disk is slow, stalled or full, tears writes in a
- * crash, or corrupts entries (`rot`). `sound` restores a healthy disk. `HostDisk` in the simulator implements
- * the effect.
+ * crash, or corrupts entries (`rot`). `sound` restores a healthy disk. The simulator's `HostDisk` implements
+ * these.
  */
-export const disk = hostFault({
+export const disk = defineHostFault({
   kind: 'set-disk',
   helpText: 'the disk of a host is slow, full or damaged',
-  fields: ({ anyHosts, withCheck, objectOf, requireOne, optional, required, share, duration, trueOnly }) => {
-    const diskFields = objectOf({
-      host: required(anyHosts, 'affected hosts'),
-      slow: optional(duration, 'delay until entries are durable'),
-      stall: optional(trueOnly, 'no write becomes durable'),
-      full: optional(trueOnly, 'writes wait until there is space again'),
-      torn: optional(trueOnly, 'a crash leaves a half-written entry'),
-      rot: optional(share, 'share of durable entries that are corrupt at the next boot'),
-      sound: optional(trueOnly, 'restore a healthy disk'),
-    });
-    const checkedFields = withCheck(
-      diskFields,
-      requireOne(['slow', 'stall', 'full', 'torn', 'rot', 'sound']),
+  fields: ({ anyHosts, duration, objectWithOneOf, optional, required, share, trueFlag }) => {
+    const diskFields = objectWithOneOf(
+      { host: required(anyHosts, 'affected hosts') },
+      {
+        slow: optional(duration, 'delay until entries are durable'),
+        stall: optional(trueFlag, 'no write becomes durable, not even one in progress'),
+        full: optional(trueFlag, 'writes in progress complete; new ones wait for free space'),
+        torn: optional(trueFlag, 'a crash leaves a half-written entry'),
+        rot: optional(share, 'share of durable entries that are corrupt at the next boot'),
+        sound: optional(trueFlag, 'restore a healthy disk'),
+      },
     );
-    return { disk: required(checkedFields, 'affected hosts, and exactly one kind of fault') };
+    return { disk: required(diskFields, 'affected hosts, and exactly one kind of fault') };
   },
   getHosts: (entry) => entry.disk.host,
   createAction: ({ disk: { slow, stall, full, torn, rot } }): SetDisk => {
@@ -78,19 +76,23 @@ function setDisk(fault: DiskFault): SetDisk {
   return { kind: 'set-disk', disk: fault };
 }
 
+const DRAWN_DELAY_TICKS = { min: 1, max: 50 };
+/** Swarms corrupt one in this many entries. */
+const DRAWN_ROT_DENOMINATOR = { min: 1, max: 40 };
+
 /** Generator for swarms (random scenarios): any disk fault that loses no durable data. */
-export const drawDisk = withVictim(({ period, victim, draws }) => {
-  const slow = draws.integer('slow', { min: 1, max: 50 });
-  const variants = [{ slow }, { stall: true }, { full: true }, { torn: true }] as const;
-  const diskFields = draws.pick('what', variants);
+export const drawDisk = withRandomVictim(({ period, victim, random }) => {
+  const slow = random.integer('slow', DRAWN_DELAY_TICKS);
+  const diskFields = random.pick('what', [{ slow }, { stall: true }, { full: true }, { torn: true }]);
   return [{ entryKind: 'disk', ...period, disk: { host: [victim], ...diskFields } }];
 });
 
 /** Generator for swarms: bit rot combined with a crash, since a node only notices corruption when it restarts. */
-export const drawRot = withVictim(({ period, followUp, victim, draws }) => {
-  const rot = { numerator: 1, denominator: draws.integer('share', { min: 1, max: 40 }) };
+export const drawRot = withRandomVictim(({ period, atEnd, victim, random }) => {
+  const rot = { numerator: 1, denominator: random.integer('share', DRAWN_ROT_DENOMINATOR) };
   return [
     { entryKind: 'crash', ...period, crash: [victim], disk: 'kept' },
-    { entryKind: 'disk', ...period, number: followUp.number, disk: { host: [victim], rot } },
+    // Each entry needs an act number (ID) of its own, and that of `atEnd` is free.
+    { entryKind: 'disk', ...period, number: atEnd.number, disk: { host: [victim], rot } },
   ];
 });

@@ -1,5 +1,5 @@
-import { withVictim } from '../../swarm/fault-slot.ts';
-import { hostFault } from './host-fault.ts';
+import { withRandomVictim } from '../../swarm/fault-generator.ts';
+import { defineHostFault } from './host-fault.ts';
 
 export interface Dismiss {
   readonly kind: 'dismiss';
@@ -7,16 +7,13 @@ export interface Dismiss {
   readonly lost?: true;
 }
 
-/**
- * Defines the `dismiss` entry of a scenario's `faults` list: an operator asks another node to remove a host,
- * typically a dead one, from the ring.
- */
-export const dismiss = hostFault({
+/** The `dismiss` entry of `faults`: an operator has a host, typically a dead one, removed from the ring. */
+export const dismiss = defineHostFault({
   kind: 'dismiss',
   helpText: 'an operator removes hosts, typically dead ones, from the ring',
-  fields: ({ anyHosts, optional, required, trueOnly }) => ({
+  fields: ({ anyHosts, optional, required, trueFlag }) => ({
     dismiss: required(anyHosts, 'affected hosts'),
-    lost: optional(trueOnly, 'do not wait for records that only these hosts stored'),
+    lost: optional(trueFlag, 'do not wait for records that only these hosts stored'),
   }),
   getHosts: (entry) => entry.dismiss,
   createAction: ({ lost }): Dismiss => ({ kind: 'dismiss', ...(lost === true ? { lost } : {}) }),
@@ -24,11 +21,11 @@ export const dismiss = hostFault({
   apply: (controls, host, { lost }) => controls.dismiss(host, lost === true),
   isAllowedAfterHeal: true,
   affectsDownHosts: true,
-  // Torture runs, which use real processes, have no simulated operator to send the request.
+  // Runs on real processes have no simulated operator to send the request.
   getUnsupportedReason: () => 'operators of real clusters are not played yet',
 });
 
 /** Generator for swarms (random scenarios): removes one host from the ring. */
-export const drawDismiss = withVictim(({ period: { at, number }, victim }) => [
-  { entryKind: 'dismiss', at, number, dismiss: [victim] },
+export const drawDismiss = withRandomVictim(({ atStart, victim }) => [
+  { entryKind: 'dismiss', ...atStart, dismiss: [victim] },
 ]);

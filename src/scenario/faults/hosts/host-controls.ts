@@ -11,7 +11,7 @@ export interface HostControls<Host, Result> {
   restart(host: Host, disk: DiskAtRestart): Result;
   pause(host: Host): Result;
   resume(host: Host): Result;
-  /** Delays each incoming packet and request by `byTicks`. 0 ends the delay. */
+  /** Delays each incoming packet, request and timer by `byTicks`. 0 ends the delay. */
   slow(host: Host, byTicks: number): Result;
   setClock(host: Host, clock: ClockFault): Result;
   setDisk(host: Host, disk: DiskFault): Result;
@@ -19,10 +19,7 @@ export interface HostControls<Host, Result> {
   signal(host: Host, name: SignalName): Result;
   /** Asks the host to leave the ring. */
   leave(host: Host): Result;
-  /**
-   * Asks another host to remove this one from the ring.
-   * @param isLost whether the host and its records are declared permanently lost
-   */
+  /** Asks another host to remove this one from the ring. `isLost` declares its records permanently lost. */
   dismiss(host: Host, isLost: boolean): Result;
 }
 

@@ -62,8 +62,10 @@ export interface PlayerButton<Action> {
 }
 
 /** Identity function that infers the types of the callbacks from `fields`. */
-export function hostFault<Fields extends FieldSchemas, Action extends Tagged, End extends Tagged = never>(
-  fault: HostFault<Fields, Action, End>,
-): HostFault<Fields, Action, End> {
+export function defineHostFault<
+  Fields extends FieldSchemas,
+  Action extends Tagged,
+  End extends Tagged = never,
+>(fault: HostFault<Fields, Action, End>): HostFault<Fields, Action, End> {
   return fault;
 }

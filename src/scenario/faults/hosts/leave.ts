@@ -1,11 +1,8 @@
-import { withVictim } from '../../swarm/fault-slot.ts';
-import { hostFault } from './host-fault.ts';
+import { withRandomVictim } from '../../swarm/fault-generator.ts';
+import { defineHostFault } from './host-fault.ts';
 
-/**
- * Defines the `leave` entry of a scenario's `faults` list: a host hands its keys over and leaves the ring
- * gracefully.
- */
-export const leave = hostFault({
+/** The `leave` entry of `faults`: a host hands its keys over and leaves the ring gracefully. */
+export const leave = defineHostFault({
   kind: 'leave',
   helpText: 'hosts hand over their keys and leave the ring; needs the setting agreedRing',
   fields: ({ anyHosts, required }) => ({ leave: required(anyHosts, 'affected hosts') }),
@@ -13,11 +10,12 @@ export const leave = hostFault({
   createAction: () => ({ kind: 'leave' }) as const,
   formatEntry: (_, hosts) => ({ leave: hosts }),
   apply: (controls, host) => controls.leave(host),
+  // Leaving is a planned operation and breaks nothing.
   isAllowedAfterHeal: true,
 });
 
 /** Generator for swarms (random scenarios): a host leaves, then rejoins by restarting at the end of the period. */
-export const drawLeave = withVictim(({ period: { at, number }, followUp, victim }) => [
-  { entryKind: 'leave', at, number, leave: [victim] },
-  { entryKind: 'restart', ...followUp, restart: [victim], disk: 'kept' },
+export const drawLeave = withRandomVictim(({ atStart, atEnd, victim }) => [
+  { entryKind: 'leave', ...atStart, leave: [victim] },
+  { entryKind: 'restart', ...atEnd, restart: [victim], disk: 'kept' },
 ]);

@@ -1,8 +1,8 @@
-import { withVictim } from '../../swarm/fault-slot.ts';
-import { hostFault } from './host-fault.ts';
+import { withRandomVictim } from '../../swarm/fault-generator.ts';
+import { defineHostFault } from './host-fault.ts';
 
 /** Defines the `pause` fault of scenario files: the process freezes, as with SIGSTOP or a long garbage collection. */
-export const pause = hostFault({
+export const pause = defineHostFault({
   kind: 'pause',
   helpText: 'the process is paused: packets and timers wait',
   fields: ({ anyHosts, required }) => ({ pause: required(anyHosts, 'affected hosts') }),
@@ -15,12 +15,12 @@ export const pause = hostFault({
 });
 
 /** Generator for swarms (random scenarios): pauses one host. */
-export const drawPause = withVictim(({ period, victim }) => [
+export const drawPause = withRandomVictim(({ period, victim }) => [
   { entryKind: 'pause', ...period, pause: [victim] },
 ]);
 
 /** Defines the `resume` entry, which ends a pause. */
-export const resume = hostFault({
+export const resume = defineHostFault({
   kind: 'resume',
   helpText: 'a paused process continues',
   fields: ({ anyHosts, required }) => ({ resume: required(anyHosts, 'affected hosts') }),

@@ -1,7 +1,6 @@
-import { either } from '../../../lib/words.ts';
 import type { SignalName } from './host-controls.ts';
 import { SIGNAL_NAMES } from './host-controls.ts';
-import { hostFault } from './host-fault.ts';
+import { defineHostFault } from './host-fault.ts';
 
 export interface Signal {
   readonly kind: 'signal';
@@ -12,20 +11,13 @@ export interface Signal {
  * Defines the `signal` fault of scenario files: a simulated service (a Node.js program) receives a POSIX
  * signal, as when it is stopped for a deployment.
  */
-export const signal = hostFault({
+export const signal = defineHostFault({
   kind: 'signal',
   helpText:
     'the process of a service gets a signal, and exits unless it handles it; use restart to start it again',
-  fields: ({ anyHosts, required, optional, scalar }) => ({
+  fields: ({ anyHosts, required, optional, oneOf }) => ({
     signal: required(anyHosts, 'affected hosts'),
-    name: optional(
-      scalar<SignalName>((input) => SIGNAL_NAMES.find((name) => name === input), {
-        allowed: either(SIGNAL_NAMES),
-        json: { enum: SIGNAL_NAMES },
-      }),
-      'signal to send',
-      'SIGTERM',
-    ),
+    name: optional(oneOf(SIGNAL_NAMES), 'signal to send', 'SIGTERM'),
   }),
   getHosts: (entry) => entry.signal,
   createAction: ({ name }): Signal => ({ kind: 'signal', name }),

@@ -1,6 +1,6 @@
-import { drawTicks, withVictim } from '../../swarm/fault-slot.ts';
+import { drawDelayTicks, withRandomVictim } from '../../swarm/fault-generator.ts';
 import { formatTicks } from '../format-fault.ts';
-import { hostFault } from './host-fault.ts';
+import { defineHostFault } from './host-fault.ts';
 
 export interface Slow {
   readonly kind: 'slow';
@@ -9,7 +9,7 @@ export interface Slow {
 }
 
 /** Defines the `slow` fault of scenario files: a host handles each packet and request `by` ticks late. */
-export const slow = hostFault({
+export const slow = defineHostFault({
   kind: 'slow',
   helpText: 'a host handles all packets and requests late',
   fields: ({ anyHosts, durationOrZero, required }) => ({
@@ -28,6 +28,6 @@ export const slow = hostFault({
 });
 
 /** Generator for swarms (random scenarios): slows down one host. */
-export const drawSlow = withVictim((slot) => [
-  { entryKind: 'slow', ...slot.period, slow: [slot.victim], by: drawTicks(slot) },
+export const drawSlow = withRandomVictim((context) => [
+  { entryKind: 'slow', ...context.period, slow: [context.victim], by: drawDelayTicks(context) },
 ]);

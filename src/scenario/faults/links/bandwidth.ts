@@ -1,6 +1,6 @@
 import { assert } from '../../../lib/assert.ts';
 import { formatLinks } from '../format-fault.ts';
-import { linkFault } from './link-fault.ts';
+import { defineLinkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
 /** Each link carries `packetsPerTick` packets per tick. Up to `queue` more wait their turn; the rest are dropped. */
@@ -14,18 +14,14 @@ export interface Bandwidth {
 const DEFAULT_QUEUE_LENGTH = 1000;
 
 /** Defines the `bandwidth` fault of scenario files, which limits the throughput of network links. */
-export const bandwidth = linkFault({
+export const bandwidth = defineLinkFault({
   kind: 'bandwidth',
   helpText: 'the capacity of a link is limited',
-  fields: (kit) => {
-    const packetsPerTick = kit.integer(1, 1_000_000);
-    const capacity = kit.valueOrObject(
-      'packets a tick, or { packetsPerTick, queue }',
-      packetsPerTick,
-      kit.bandwidth,
-    );
+  fields: ({ bandwidth: capacityObject, integer, links, required, valueOrObject }) => {
+    const allowed = 'packets per tick, or { packetsPerTick, queue }';
+    const capacity = valueOrObject(allowed, integer(1, 1_000_000), capacityObject);
     const helpText = 'packets per tick; excess packets are queued, and dropped when the queue is full';
-    return { bandwidth: kit.required(capacity, helpText), ...kit.links };
+    return { bandwidth: required(capacity, helpText), ...links };
   },
   createFault: (entry, chooseLinks): Bandwidth => {
     const capacity = entry.bandwidth;
@@ -35,17 +31,14 @@ export const bandwidth = linkFault({
       : { kind: 'bandwidth', links, ...capacity };
   },
   formatEntry: ({ packetsPerTick, queue }, links) => ({ bandwidth: { packetsPerTick, queue }, ...links }),
-  stage: () => 'bandwidth',
+  pipelineStage: () => 'bandwidth',
   /**
    * Models a link as a sequence of departure slots, `rate` per tick. Each packet takes the link's next free
    * slot. This is the only stateful rule: a packet's fate depends on earlier packets on the same link.
    */
   createRule: ({ packetsPerTick: rate, queue: maxQueueLength }, { hostCount }) => {
-    assert(Number.isInteger(rate) && rate >= 1, `a link carries at least one packet a tick, not ${rate}`);
-    assert(
-      Number.isInteger(maxQueueLength) && maxQueueLength >= 0,
-      `not the length of a queue: ${maxQueueLength}`,
-    );
+    assert(Number.isInteger(rate) && rate >= 1, 'packetsPerTick must be a positive integer:', rate);
+    assert(Number.isInteger(maxQueueLength) && maxQueueLength >= 0, 'invalid queue length:', maxQueueLength);
     const nextSlotByLink = new Map<number, number>();
     return (packet) => {
       const linkKey = packet.from * (hostCount + 1) + packet.to;

@@ -1,5 +1,5 @@
 import { formatLinks } from '../format-fault.ts';
-import { linkFault } from './link-fault.ts';
+import { defineLinkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
 /** Buffers packets at the sender while any such fault covers their link, then releases them in order. */
@@ -9,11 +9,11 @@ export interface Hold {
 }
 
 /**
- * Defines the `clog` fault of scenario files, which stalls network links without losing packets. The compound
- * faults `hold` and `swizzle` are built from it.
+ * Defines the `clog` fault of scenario files, which stalls network links without losing packets. The entries
+ * `hold` and `swizzle`, which stall all links of some hosts, are built from it.
  */
-export const clog = linkFault({
-  // Scenario files call this fault `clog`; acts and traces call it `hold`.
+export const clog = defineLinkFault({
+  // The two names differ because both are released: `clog` in scenario files, `hold` in traces.
   kind: 'hold',
   helpText: 'packets on some links are buffered, and delivered in order when the fault ends',
   fields: ({ objectOf, links, required }) => ({
@@ -21,7 +21,7 @@ export const clog = linkFault({
   }),
   createFault: (entry, chooseLinks): Hold => ({ kind: 'hold', links: chooseLinks(entry.clog) }),
   formatEntry: (_, links) => ({ clog: links }),
-  stage: () => 'hold',
+  pipelineStage: () => 'hold',
   // The rule is called only for packets on the fault's links, and holds all of them.
   createRule: () => () => 'hold',
   describe: ({ links }, formatHosts) => `all packets held ${formatLinks(links, formatHosts)}`,

@@ -1,17 +1,12 @@
-import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
-import type { LinkSet } from './link-rule.ts';
+import type { ShareFault } from './link-fault.ts';
+import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
-/** The fraction `ratio` of packets arrives with a bad checksum. They appear in the trace but never reach the node. */
-export interface Corrupt {
-  readonly kind: 'corrupt';
-  readonly links: LinkSet;
-  readonly ratio: Ratio;
-}
+/** The selected packets arrive with a bad checksum. They appear in the trace but never reach the node. */
+export type Corrupt = ShareFault<'corrupt'>;
 
 /** Defines the `corrupt` fault of scenario files, which damages a random fraction of the packets on some links. */
-export const corrupt = linkFault({
+export const corrupt = defineLinkFault({
   kind: 'corrupt',
   helpText: 'packets arrive damaged and are discarded',
   fields: ({ links, required, share }) => ({ corrupt: required(share, 'share of packets'), ...links }),
@@ -21,9 +16,9 @@ export const corrupt = linkFault({
     ratio: entry.corrupt,
   }),
   formatEntry: ({ ratio }, links) => ({ corrupt: formatRatio(ratio), ...links }),
-  stage: () => 'corrupt',
+  pipelineStage: () => 'corrupt',
   createRule: ({ ratio }, context) => {
-    const isDamaged = context.share(ratio);
+    const isDamaged = context.createSampler(ratio);
     return (packet) => {
       // The packet travels on, and the receiving host discards it.
       if (isDamaged(packet)) packet.corrupt = true;
@@ -31,6 +26,7 @@ export const corrupt = linkFault({
     };
   },
   describe: (fault, formatHosts) => describeShare(fault, 'damaged', formatHosts),
+  // A damaged heartbeat is discarded, so the receiver waits for the next one.
   canDelayHeartbeats: () => true,
   severity: shareSeverity,
   // Real TCP discards a damaged segment and retransmits it, just like a lost one.

@@ -1,19 +1,14 @@
-import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import type { DrawFault } from '../../swarm/fault-slot.ts';
-import { drawShare } from '../../swarm/fault-slot.ts';
-import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
-import type { LinkSet } from './link-rule.ts';
+import type { FaultGenerator } from '../../swarm/fault-generator.ts';
+import { drawShare } from '../../swarm/fault-generator.ts';
+import type { ShareFault } from './link-fault.ts';
+import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
-/** The fraction `ratio` of packets arrives twice. Faults stack: two on one link can yield four copies. */
-export interface Duplicate {
-  readonly kind: 'duplicate';
-  readonly links: LinkSet;
-  readonly ratio: Ratio;
-}
+/** The selected packets arrive twice. Faults stack: two on one link can yield four copies. */
+export type Duplicate = ShareFault<'duplicate'>;
 
 /** Defines the `duplicate` fault of scenario files, which duplicates a random fraction of the packets on some links. */
-export const duplicate = linkFault({
+export const duplicate = defineLinkFault({
   kind: 'duplicate',
   helpText: 'packets arrive twice',
   fields: ({ links, required, share }) => ({ duplicate: required(share, 'share of packets'), ...links }),
@@ -23,19 +18,19 @@ export const duplicate = linkFault({
     ratio: entry.duplicate,
   }),
   formatEntry: ({ ratio }, links) => ({ duplicate: formatRatio(ratio), ...links }),
-  stage: () => 'duplicate',
+  pipelineStage: () => 'duplicate',
   createRule: ({ ratio }, context) => {
-    const isDuplicated = context.share(ratio);
+    const isDuplicated = context.createSampler(ratio);
     return (packet) => (isDuplicated(packet) ? 'duplicate' : 'pass');
   },
   describe: (fault, formatHosts) => describeShare(fault, 'delivered twice', formatHosts),
   canDelayHeartbeats: () => false,
   severity: shareSeverity,
-  // A string in place of a function is the reason why real connections cannot have this fault.
+  // Unsupported on real connections, for this reason.
   streamFault: 'TCP hands nothing over twice',
 });
 
 /** Generator for swarms (random scenarios). Duplication loses nothing, so it is applied to all links. */
-export const drawDuplicate: DrawFault = (slot) => [
-  { entryKind: 'duplicate', ...slot.period, duplicate: drawShare(slot, { maxPercent: 20 }) },
+export const drawDuplicate: FaultGenerator = (context) => [
+  { entryKind: 'duplicate', ...context.period, duplicate: drawShare(context, { maxPercent: 20 }) },
 ];

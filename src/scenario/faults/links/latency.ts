@@ -1,10 +1,10 @@
 import { formatPercent } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import type { DrawFault } from '../../swarm/fault-slot.ts';
-import { drawTicks } from '../../swarm/fault-slot.ts';
+import type { FaultGenerator } from '../../swarm/fault-generator.ts';
+import { drawDelayTicks } from '../../swarm/fault-generator.ts';
 import { formatLinks, formatTicks } from '../format-fault.ts';
 import type { LatencyShape, Span } from './latency-shape.ts';
-import { linkFault } from './link-fault.ts';
+import { defineLinkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
 /** Replaces the latency of some links. If several such faults cover a link, the last one installed wins. */
@@ -18,19 +18,19 @@ export interface Latency {
 const MAX_TAIL_FACTOR = 8;
 
 /** Defines the `latency` fault of scenario files, which changes the latency distribution of some links. */
-export const latency = linkFault({
+export const latency = defineLinkFault({
   kind: 'latency',
   helpText: 'the latency of links changes',
-  fields: (kit) => ({ latency: kit.required(kit.latency, 'new latency'), ...kit.links }),
+  fields: ({ latency: shape, links, required }) => ({ latency: required(shape, 'new latency'), ...links }),
   createFault: (entry, chooseLinks): Latency => ({
     kind: 'latency',
     links: chooseLinks(entry),
     shape: entry.latency,
   }),
-  formatEntry: ({ shape }, links) => ({ latency: formatLatency(shape), ...links }),
-  stage: () => 'latency',
+  formatEntry: ({ shape }, links) => ({ latency: toLatencyField(shape), ...links }),
+  pipelineStage: () => 'latency',
   createRule: ({ shape }, context) => {
-    const sampleLatency = context.latency(shape);
+    const sampleLatency = context.createLatencySource(shape);
     return (packet) => {
       packet.latency = sampleLatency(packet);
       return 'pass';
@@ -44,7 +44,7 @@ export const latency = linkFault({
 });
 
 /** Converts a latency distribution back to its syntax in a scenario file. */
-export function formatLatency(shape: LatencyShape): unknown {
+export function toLatencyField(shape: LatencyShape): unknown {
   switch (shape.kind) {
     case 'uniform':
       return shape.min === shape.max ? shape.min : { min: shape.min, max: shape.max };
@@ -89,6 +89,7 @@ export function estimateMaxLatency(shape: LatencyShape, tailFactor: number): num
 }
 
 /** Generator for swarms (random scenarios). Latency loses nothing, so it is applied to all links. */
-export const drawLatency: DrawFault = (slot) => [
-  { entryKind: 'latency', ...slot.period, latency: { kind: 'uniform', min: 1, max: drawTicks(slot) } },
-];
+export const drawLatency: FaultGenerator = (context) => {
+  const shape: LatencyShape = { kind: 'uniform', min: 1, max: drawDelayTicks(context) };
+  return [{ entryKind: 'latency', ...context.period, latency: shape }];
+};

@@ -27,8 +27,8 @@ export interface StreamFault {
 /** Defines how one kind of network fault behaves while it is installed, and how tools describe and shrink it. */
 export interface LinkFaultDefinition<Fault extends Tagged> {
   readonly kind: Fault['kind'];
-  /** Returns the stage at which the fault's rule runs. See `RULE_STAGES`. */
-  readonly stage: (fault: Fault) => RuleStage;
+  /** Returns where the fault's rule runs in the pipeline that each packet passes through. See `RULE_STAGES`. */
+  readonly pipelineStage: (fault: Fault) => RuleStage;
   /** Creates the per-packet rule. If the fault has `links`, the rule is only called for packets on those links. */
   readonly createRule: (fault: Fault, context: RuleContext) => PacketRule;
   /** Converts the fault back to an entry of a scenario file. `links` holds its `from` and `to` in file syntax. */
@@ -36,7 +36,7 @@ export interface LinkFaultDefinition<Fault extends Tagged> {
   /** Describes the fault as a phrase without a verb, such as `5% of packets lost everywhere`. */
   readonly describe: (fault: Fault, formatHosts: FormatHosts) => string;
   /**
-   * Returns whether the fault can delay heartbeats long enough that a healthy node is declared dead.
+   * Tells the checkers of failure detectors whether the fault can get a healthy node declared dead.
    * @param suspectAfterTicks ticks of silence before a node is suspected
    */
   readonly canDelayHeartbeats: (fault: Fault, suspectAfterTicks: number) => boolean;
@@ -66,25 +66,22 @@ export interface LinkFields {
 }
 
 /** Identity function that infers the types of the callbacks from `fields`. */
-export function linkFault<Fields extends FieldSchemas, Fault extends Tagged>(
+export function defineLinkFault<Fields extends FieldSchemas, Fault extends Tagged>(
   fault: SimpleLinkFault<Fields, Fault>,
 ): SimpleLinkFault<Fields, Fault> {
   return fault;
 }
 
-/** A fault that affects a random fraction (share) of the packets on some links. */
-interface ShareFault {
+/** A fault that affects a random share (`ratio`) of the packets on some links. */
+export interface ShareFault<Kind extends string = string> {
+  readonly kind: Kind;
   readonly links: LinkSet;
   readonly ratio: Ratio;
 }
 
 /** Implements `describe` for such a fault. `effect` says what happens to the packets, for example `lost`. */
-export function describeShare(
-  { links, ratio }: ShareFault,
-  effect: string,
-  formatHosts: FormatHosts,
-): string {
-  return `${formatPercent(ratio)} of packets ${effect} ${formatLinks(links, formatHosts)}`;
+export function describeShare(fault: ShareFault, effect: string, formatHosts: FormatHosts): string {
+  return `${formatPercent(fault.ratio)} of packets ${effect} ${formatLinks(fault.links, formatHosts)}`;
 }
 
 /** Implements `severity` for such a fault: weakens it by lowering the numerator of its ratio. */

@@ -64,13 +64,13 @@ export interface RuleContext {
   /** The number of hosts, which are numbered from 1. */
   readonly hostCount: number;
   /** Returns the number of the host on which a node runs. */
-  getHost(node: number): number;
+  getHostNumber(nodeId: number): number;
   /** Returns a predicate that selects the fraction `ratio` of packets. */
-  share(ratio: Ratio): (packet: Packet) => boolean;
-  /** Returns a function that draws an integer from 1 to `max` for each packet. */
-  integerUpTo(max: number): (packet: Packet) => number;
+  createSampler(ratio: Ratio): (packet: Packet) => boolean;
+  /** Returns a function that draws a delay from 1 to `maxTicks` for each packet. */
+  createDelaySource(maxTicks: number): (packet: Packet) => number;
   /** Returns a function that draws a latency, in ticks, for each packet. */
-  latency(shape: LatencyShape): (packet: Packet) => number;
+  createLatencySource(shape: LatencyShape): (packet: Packet) => number;
 }
 
 /** All directed links from a host in `from` to a host in `to`. An omitted side means all hosts. */

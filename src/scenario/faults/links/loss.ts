@@ -1,35 +1,36 @@
-import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import { drawShare, withVictim } from '../../swarm/fault-slot.ts';
-import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
-import type { LinkSet } from './link-rule.ts';
+import { drawShare, withRandomVictim } from '../../swarm/fault-generator.ts';
+import type { ShareFault } from './link-fault.ts';
+import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
-export interface Loss {
-  readonly kind: 'loss';
-  readonly links: LinkSet;
-  readonly ratio: Ratio;
-}
+export type Loss = ShareFault<'loss'>;
 
-/** Defines the `loss` fault of scenario files, which drops a random fraction of the packets on some links. */
-export const loss = linkFault({
+/**
+ * Defines the `loss` fault of scenario files, which drops a random share of the packets on some links. See
+ * `LinkFaultDefinition` for who uses each property.
+ */
+export const loss = defineLinkFault({
   kind: 'loss',
   helpText: 'packets are lost',
   fields: ({ links, required, share }) => ({ loss: required(share, 'share of packets'), ...links }),
   createFault: (entry, chooseLinks): Loss => ({ kind: 'loss', links: chooseLinks(entry), ratio: entry.loss }),
   formatEntry: ({ ratio }, links) => ({ loss: formatRatio(ratio), ...links }),
-  stage: () => 'loss',
+  pipelineStage: () => 'loss',
   createRule: ({ ratio }, context) => {
-    const isLost = context.share(ratio);
+    const isLost = context.createSampler(ratio);
     return (packet) => (isLost(packet) ? 'loss' : 'pass');
   },
   describe: (fault, formatHosts) => describeShare(fault, 'lost', formatHosts),
+  // A lost heartbeat leaves the receiver waiting for the next one.
   canDelayHeartbeats: () => true,
   severity: shareSeverity,
+  // On real connections, loss shows as retransmission.
   streamFault: ({ ratio }) => ({ lost: ratio }),
 });
 
 /** Generator for swarms (random scenarios): drops up to half of one host's outgoing or incoming packets. */
-export const drawLoss = withVictim((slot) => {
-  const side = slot.draws.coin('side') ? { from: [slot.victim] } : { to: [slot.victim] };
-  return [{ entryKind: 'loss', ...slot.period, loss: drawShare(slot, { maxPercent: 50 }), ...side }];
+export const drawLoss = withRandomVictim((context) => {
+  const direction = context.random.coin('side') ? { from: [context.victim] } : { to: [context.victim] };
+  const share = drawShare(context, { maxPercent: 50 });
+  return [{ entryKind: 'loss', ...context.period, loss: share, ...direction }];
 });

@@ -2,9 +2,8 @@ import { assert } from '../../../lib/assert.ts';
 import type { LinkFaultDefinition } from './link-fault.ts';
 
 /**
- * Cuts the links between hosts in different groups. Hosts in no group keep all their links, and packets
- * already in flight still arrive. With `oneWay`, only packets from an earlier group to a later one are
- * dropped.
+ * Cuts the links between hosts in different groups. Hosts in no group keep all their links, and packets in
+ * flight still arrive. With `oneWay`, only packets from an earlier group to a later one are dropped.
  */
 export interface Partition {
   readonly kind: 'partition';
@@ -12,7 +11,8 @@ export interface Partition {
   readonly oneWay: boolean;
 }
 
-const NO_GROUP = 0;
+/** What `findIndex` returns for a host that is in no group. */
+const NO_GROUP = -1;
 
 /** The network rule for partitions. The file syntax is defined in `compound/partition.ts`, which expands to this. */
 export const partition: LinkFaultDefinition<Partition> = {
@@ -21,10 +21,9 @@ export const partition: LinkFaultDefinition<Partition> = {
     partition: groups.map((group) => group.map((host) => `n${host}`)),
     ...(oneWay ? { oneWay } : {}),
   }),
-  stage: () => 'partition',
-  createRule: ({ groups, oneWay }, { hostCount, getHost }) => {
-    // Groups are numbered from 1, so that the array's default value means `NO_GROUP`.
-    const groupByHost = new Int32Array(hostCount + 1);
+  pipelineStage: () => 'partition',
+  createRule: ({ groups, oneWay }, { hostCount, getHostNumber }) => {
+    const groupByHost = new Int32Array(hostCount + 1).fill(NO_GROUP);
     for (const [index, group] of groups.entries()) {
       for (const host of group) {
         assert(
@@ -32,15 +31,14 @@ export const partition: LinkFaultDefinition<Partition> = {
           `no host ${host} among ${hostCount}`,
         );
         assert(groupByHost[host] === NO_GROUP, `host ${host} is in two groups of one partition`);
-        groupByHost[host] = index + 1;
+        groupByHost[host] = index;
       }
     }
     return (packet) => {
-      const fromGroup = groupByHost[getHost(packet.from)] as number;
-      const toGroup = groupByHost[getHost(packet.to)] as number;
-      if (fromGroup === NO_GROUP || toGroup === NO_GROUP || fromGroup === toGroup) return 'pass';
-      // A one-way partition lets packets from a later group to an earlier one through.
-      return oneWay && fromGroup > toGroup ? 'pass' : 'partition';
+      const fromGroup = groupByHost[getHostNumber(packet.from)] as number;
+      const toGroup = groupByHost[getHostNumber(packet.to)] as number;
+      // Any verdict but `pass` is the reason for dropping the packet.
+      return isCut(fromGroup, toGroup, oneWay) ? 'partition' : 'pass';
     };
   },
   describe: ({ groups, oneWay }, formatHosts) => {
@@ -53,10 +51,13 @@ export const partition: LinkFaultDefinition<Partition> = {
   streamFault: () => ({ isCut: true }),
 };
 
-/** Returns whether the partition drops packets from host `from` to host `to`. */
+/** Returns whether the partition drops packets from host `from` to host `to`. For use outside the simulator. */
 export function separates({ groups, oneWay }: Omit<Partition, 'kind'>, from: number, to: number): boolean {
-  const fromGroup = groups.findIndex((group) => group.includes(from));
-  const toGroup = groups.findIndex((group) => group.includes(to));
-  if (fromGroup === -1 || toGroup === -1) return false;
+  const findGroup = (host: number) => groups.findIndex((group) => group.includes(host));
+  return isCut(findGroup(from), findGroup(to), oneWay);
+}
+
+function isCut(fromGroup: number, toGroup: number, oneWay: boolean): boolean {
+  if (fromGroup === NO_GROUP || toGroup === NO_GROUP) return false;
   return oneWay ? fromGroup < toGroup : fromGroup !== toGroup;
 }

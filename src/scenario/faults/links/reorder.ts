@@ -1,25 +1,19 @@
 import { assert } from '../../../lib/assert.ts';
-import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import type { DrawFault } from '../../swarm/fault-slot.ts';
-import { drawShare, drawTicks } from '../../swarm/fault-slot.ts';
+import type { FaultGenerator } from '../../swarm/fault-generator.ts';
+import { drawDelayTicks, drawShare } from '../../swarm/fault-generator.ts';
 import { formatTicks } from '../format-fault.ts';
-import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
-import type { LinkSet } from './link-rule.ts';
+import type { ShareFault } from './link-fault.ts';
+import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
-/**
- * Delays the fraction `ratio` of packets by 1 to `by` ticks. The delay is added after any bandwidth queue, so
- * a delayed packet blocks no others.
- */
-export interface Reorder {
-  readonly kind: 'reorder';
-  readonly links: LinkSet;
-  readonly ratio: Ratio;
+/** Delays the selected packets. The delay is added after any bandwidth queue, so it blocks no other packets. */
+export interface Reorder extends ShareFault<'reorder'> {
+  /** The maximum delay, in ticks. */
   readonly by: number;
 }
 
 /** Defines the `reorder` fault of scenario files, which delays random packets so that later ones overtake them. */
-export const reorder = linkFault({
+export const reorder = defineLinkFault({
   kind: 'reorder',
   helpText: 'later packets overtake earlier ones',
   fields: ({ links, optional, required, share, duration }) => ({
@@ -34,14 +28,11 @@ export const reorder = linkFault({
     by: entry.by,
   }),
   formatEntry: ({ ratio, by }, links) => ({ reorder: formatRatio(ratio), by, ...links }),
-  stage: () => 'reorder',
+  pipelineStage: () => 'reorder',
   createRule: ({ ratio, by: maxDelayTicks }, context) => {
-    assert(
-      Number.isInteger(maxDelayTicks) && maxDelayTicks >= 1,
-      `a reordered packet is at least one tick late: ${maxDelayTicks}`,
-    );
-    const isLate = context.share(ratio);
-    const drawDelay = context.integerUpTo(maxDelayTicks);
+    assert(Number.isInteger(maxDelayTicks) && maxDelayTicks >= 1, 'the delay must be at least 1 tick');
+    const isLate = context.createSampler(ratio);
+    const drawDelay = context.createDelaySource(maxDelayTicks);
     return (packet) => {
       if (isLate(packet)) packet.extraDelay += drawDelay(packet);
       return 'pass';
@@ -51,11 +42,12 @@ export const reorder = linkFault({
     describeShare(fault, `delayed by up to ${formatTicks(fault.by)}`, formatHosts),
   canDelayHeartbeats: ({ by: maxDelayTicks }, suspectAfterTicks) => maxDelayTicks >= suspectAfterTicks,
   severity: shareSeverity,
-  // A string in place of a function is the reason why real connections cannot have this fault.
+  // Unsupported on real connections, for this reason.
   streamFault: 'TCP hands everything over in order',
 });
 
 /** Generator for swarms (random scenarios). Reordering loses nothing, so it is applied to all links. */
-export const drawReorder: DrawFault = (slot) => [
-  { entryKind: 'reorder', ...slot.period, reorder: drawShare(slot, { maxPercent: 20 }), by: drawTicks(slot) },
-];
+export const drawReorder: FaultGenerator = (context) => {
+  const share = drawShare(context, { maxPercent: 20 });
+  return [{ entryKind: 'reorder', ...context.period, reorder: share, by: drawDelayTicks(context) }];
+};

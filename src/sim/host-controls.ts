@@ -13,10 +13,10 @@ import type { HostedNode } from './hosted-node.ts';
 import type { World } from './world.ts';
 
 /**
- * Applies faults to simulated hosts and links, and records them in the trace. `FaultInjector` decides which
- * fault hits which host; this class is the simulator's implementation of the operations.
+ * Applies faults to simulated hosts and links, and records them in the trace. `ActRunner` decides which fault
+ * hits which host. In clock and disk faults, the kind `sound` means healthy.
  */
-export class Faults<Node extends HostedNode> implements HostControls<Host<Node>, void> {
+export class SimulatedHostControls<Node extends HostedNode> implements HostControls<Host<Node>, void> {
   readonly #world: World<Node>;
   readonly #recorder: Recorder;
 
@@ -67,23 +67,16 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     this.#world.hosting.remove?.(host.nodeId, host, isLost);
   }
 
-  /**
-   * Removes the host's node from the ring by sending an operator request to another live node.
-   * @param isLost whether the node and its data are declared permanently lost
-   */
+  /** Asks another live node to remove the host's node. `isLost` declares its data permanently lost. */
   dismiss(host: Host<Node>, isLost: boolean): void {
     const operatorHost = this.#world.liveHosts().find((candidate) => candidate !== host);
     if (operatorHost !== undefined) return this.#world.hosting.remove?.(host.nodeId, operatorHost, isLost);
-    this.#recorder.rare({
-      kind: 'act-skipped',
-      tick: this.#now,
-      act: 'dismiss',
-      reason: 'no other node is up',
-    });
+    const reason = 'no other node is up';
+    this.#recorder.rare({ kind: 'act-skipped', tick: this.#now, act: 'dismiss', reason });
   }
 
   setClock(host: Host<Node>, fault: ClockFault): void {
-    host.clock.set(fault, this.#now);
+    host.clock.applyFault(fault, this.#now);
     this.#recorder.rare({ kind: 'clock-changed', tick: this.#now, node: host.nodeId, fault: fault.kind });
     // The pending timers were queued for ticks that the old clock predicted.
     for (const [timer, due] of host.timers.inOrder()) this.#world.effects.scheduleTimer(host, timer, due);
@@ -94,27 +87,27 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     this.#world.effects.scheduleDiskEvents(host, host.disk.set(fault, this.#now));
   }
 
-  installFault(faultNumber: number, fault: LinkFault): void {
-    this.#world.network.install(faultNumber, fault);
-    const event = { kind: 'fault-installed', tick: this.#now, fault: faultNumber, name: fault.kind } as const;
+  installFault(faultId: number, fault: LinkFault): void {
+    this.#world.network.installFault(faultId, fault);
+    const event = { kind: 'fault-installed', tick: this.#now, fault: faultId, name: fault.kind } as const;
     this.#recorder.rare(fault.kind === 'partition' ? { ...event, groups: fault.groups } : event);
   }
 
-  removeFault(faultNumber: number): void {
-    this.#recorder.rare({ kind: 'fault-removed', tick: this.#now, fault: faultNumber });
-    this.#world.network.remove(faultNumber, this.#now, this.#world.effects);
+  removeFault(faultId: number): void {
+    this.#recorder.rare({ kind: 'fault-removed', tick: this.#now, fault: faultId });
+    this.#world.network.removeFault(faultId, this.#now, this.#world.effects);
   }
 
   /** Ends all faults: repairs the network, clocks and disks, resumes paused hosts and restarts crashed ones. */
   heal(): void {
     this.#recorder.rare({ kind: 'healed', tick: this.#now });
-    this.#world.network.clear(this.#now, this.#world.effects);
+    this.#world.network.clearFaults(this.#now, this.#world.effects);
     for (const host of this.#world.hosts) {
       this.setClock(host, { kind: 'sound' });
       this.setDisk(host, { kind: 'sound' });
-      host.slowByTicks = 0;
+      host.slowByTicks = 0; // The `healed` event implies this, so no `host-slowed` is recorded.
       this.resume(host);
-      // A clone must not survive the healing. Its crash brings back the host's own disk.
+      // A host that runs from a copy of another's disk must not go on. A crash brings back its own disk.
       if (host.copyOf !== undefined) this.crash(host);
       if (host.state === 'crashed') this.#world.start(host);
     }

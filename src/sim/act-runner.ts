@@ -6,8 +6,8 @@ import { formatSelector } from '../scenario/faults/format-fault.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
 import type { Recorder } from '../trace/recorder.ts';
-import { Faults } from './faults.ts';
 import type { Host } from './host.ts';
+import { SimulatedHostControls } from './host-controls.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { SelectedHosts } from './select-hosts.ts';
 import { selectHosts } from './select-hosts.ts';
@@ -20,34 +20,34 @@ type HostAct = Extract<Act, { readonly hosts: HostSelector }>;
  * simulated world. Called by `Simulation`. Random choices depend only on the seed and the act's number, so
  * removing one act does not change the draws of the others.
  */
-export class FaultInjector<Node extends HostedNode> {
+export class ActRunner<Node extends HostedNode> {
   readonly #world: World<Node>;
-  readonly #faults: Faults<Node>;
+  readonly #controls: SimulatedHostControls<Node>;
   readonly #recorder: Recorder;
   readonly #random: RandomStream;
   /** The hosts selected by each act, by act number. A later act can refer to them with a `chosen-by` selector. */
   readonly #selectedHosts = new Map<number, readonly Host<Node>[]>();
-  #hasPausedRingChange = false;
+  #wasRingChangeEverPaused = false;
 
   constructor(world: World<Node>, recorder: Recorder) {
     this.#world = world;
-    this.#faults = new Faults(world, recorder);
+    this.#controls = new SimulatedHostControls(world, recorder);
     this.#recorder = recorder;
     this.#random = world.random.openStream('scenario/acts');
   }
 
-  play(act: Act): void {
+  run(act: Act): void {
     const world = this.#world;
     switch (act.kind) {
       case 'set-loss':
         world.network.setLoss(act.loss);
         return this.#recorder.rare({ kind: 'loss-changed', tick: world.now, loss: act.loss });
       case 'install-fault':
-        return this.#faults.installFault(act.fault, act.linkFault);
+        return this.#controls.installFault(act.fault, act.linkFault);
       case 'remove-fault':
-        return this.#faults.removeFault(act.fault);
+        return this.#controls.removeFault(act.fault);
       case 'heal':
-        this.#faults.heal();
+        this.#controls.heal();
         return this.#resumeRingChange(act.number);
       case 'request':
         return this.#request(act);
@@ -56,7 +56,7 @@ export class FaultInjector<Node extends HostedNode> {
       case 'steer':
         return this.#controlRingChange(act.how, act.number);
       default:
-        return this.#playOnHosts(act);
+        return this.#runOnHosts(act);
     }
   }
 
@@ -66,21 +66,21 @@ export class FaultInjector<Node extends HostedNode> {
     this.#world.hosting.requests.play(act, coordinator);
   }
 
-  #playOnHosts(act: HostAct): void {
+  #runOnHosts(act: HostAct): void {
     // `isolate` selects hosts like a host fault, but acts on their links.
     const fault = act.kind === 'isolate' ? undefined : getHostFault(act);
     const selection = this.#selectHosts(act.hosts, fault?.affectsDownHosts === true, act.number);
-    if ('skipReason' in selection) return this.#skip(formatAct(act.kind, act.hosts), selection.skipReason);
+    if ('skipReason' in selection) return this.#skip(describeAct(act.kind, act.hosts), selection.skipReason);
     this.#selectedHosts.set(act.number, selection.hosts);
     if (act.kind === 'isolate') return this.#isolate(act, selection.hosts);
-    for (const host of selection.hosts) getHostFault(act).apply(this.#faults, host, act);
+    for (const host of selection.hosts) getHostFault(act).apply(this.#controls, host, act);
   }
 
   #controlRingChange(command: Steering, actNumber: number): void {
     const host = this.#drawLiveHost(actNumber);
     const isPending = host !== undefined && this.#world.hosting.controlRingChange?.(host, command) === true;
     if (!isPending) return this.#skip(`${command} a change`, 'none is pending');
-    if (command === 'halt') this.#hasPausedRingChange = true;
+    if (command === 'halt') this.#wasRingChangeEverPaused = true;
   }
 
   /**
@@ -88,7 +88,7 @@ export class FaultInjector<Node extends HostedNode> {
    * have been lost, because the node that received it can crash before telling the others.
    */
   #resumeRingChange(actNumber: number): void {
-    const host = this.#hasPausedRingChange ? this.#drawLiveHost(actNumber) : undefined;
+    const host = this.#wasRingChangeEverPaused ? this.#drawLiveHost(actNumber) : undefined;
     if (host !== undefined) this.#world.hosting.controlRingChange?.(host, 'go-on');
   }
 
@@ -96,7 +96,7 @@ export class FaultInjector<Node extends HostedNode> {
   #isolate(act: Extract<Act, { kind: 'isolate' }>, hosts: readonly Host<Node>[]): void {
     const otherHosts = this.#world.hosts.filter((host) => !hosts.includes(host));
     const groups = [hosts, otherHosts].map((group) => group.map(({ number }) => number));
-    this.#faults.installFault(act.fault, { kind: 'partition', groups, oneWay: act.oneWay });
+    this.#controls.installFault(act.fault, { kind: 'partition', groups, oneWay: act.oneWay });
   }
 
   #skip(act: string, reason: string): void {
@@ -105,7 +105,7 @@ export class FaultInjector<Node extends HostedNode> {
 
   #selectHosts(
     selector: HostSelector,
-    includesCrashed: boolean,
+    affectsDownHosts: boolean,
     actNumber: number,
   ): SelectedHosts<Host<Node>> {
     return selectHosts(selector, {
@@ -117,7 +117,7 @@ export class FaultInjector<Node extends HostedNode> {
           : [],
       replicas: 'key' in selector ? this.#findReplicas(selector.key, actNumber) : [],
       hostsByAct: this.#selectedHosts,
-      includesCrashed,
+      includesCrashed: affectsDownHosts,
     });
   }
 
@@ -138,8 +138,8 @@ export class FaultInjector<Node extends HostedNode> {
   }
 }
 
-/** Describes an act for the `act-skipped` trace event. */
-function formatAct(kind: string, hosts: HostSelector): string {
+/** Describes an act for the `act-skipped` trace event. The wording enters digests, so a crash stays `fail`. */
+function describeAct(kind: string, hosts: HostSelector): string {
   const verb = kind === 'crash' ? 'fail' : kind;
   return `${verb} ${hosts.kind === 'numbers' ? 'nodes' : formatSelector(hosts)}`;
 }
