@@ -50,8 +50,17 @@ export interface SweepSummary {
  * runs already in the journal, and aggregates the results.
  */
 export async function sweep(options: SweepOptions): Promise<SweepSummary> {
-  const { testcaseCount, seeds, workers, previous, journal, stop } = options;
-  const storedResults = Array.from({ length: testcaseCount }, (_, index) => selectResults(previous, index));
+  const {
+    testcaseCount,
+    seeds,
+    workers: workerCount,
+    previous: resumedJournal,
+    journal,
+    stop: signal,
+  } = options;
+  const storedResults = Array.from({ length: testcaseCount }, (_, index) =>
+    selectResults(resumedJournal, index),
+  );
   const tallies = storedResults.map(() => new TestcaseTally());
   const planned = countSeeds(seeds) * testcaseCount;
   const addToTally = (result: BatchResult): void => {
@@ -62,10 +71,10 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
   reportProgress();
   const backlog = new Backlog(
     storedResults.map((results) => findGaps(seeds, results)),
-    workers,
+    workerCount,
   );
   let endReason: SweepSummary['ended'] = 'finished';
-  if (backlog.remainingRuns > 0 && !stop.aborted) {
+  if (backlog.remainingRuns > 0 && !signal.aborted) {
     const execution = options.executor(backlog, (result, durationMs) => {
       backlog.recordDuration(result.testcase, countSeeds(result), durationMs);
       journal.add(result);
@@ -82,7 +91,7 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
 /** Waits for an execution, stopping it at the time limit or on abort, and returns why it ended. */
 async function waitForEnd(
   execution: Execution,
-  { stop, timeMs }: SweepOptions,
+  { stop: signal, timeMs: timeLimitMs }: SweepOptions,
 ): Promise<SweepSummary['ended']> {
   let endReason: SweepSummary['ended'] = 'finished';
   const stopFor = (reason: SweepSummary['ended']): void => {
@@ -90,14 +99,14 @@ async function waitForEnd(
     execution.stop();
   };
   const onAbort = (): void => stopFor('stopped');
-  stop.addEventListener('abort', onAbort);
-  const timer = timeMs === undefined ? undefined : setTimeout(() => stopFor('time'), timeMs);
+  signal.addEventListener('abort', onAbort);
+  const timer = timeLimitMs === undefined ? undefined : setTimeout(() => stopFor('time'), timeLimitMs);
   try {
     await execution.ended;
     return endReason;
   } finally {
     clearTimeout(timer);
-    stop.removeEventListener('abort', onAbort);
+    signal.removeEventListener('abort', onAbort);
   }
 }
 

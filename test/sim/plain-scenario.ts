@@ -35,12 +35,12 @@ export function plainScenario(
 /** A classic testcase of ten nodes, with these changes. */
 export function testcaseWith(change: Partial<ClassicTestcase>): ClassicTestcase {
   return {
-    nodes: 10,
+    nodeCount: 10,
     singleFailure: false,
     dropMessages: false,
     dropProbability: NEVER,
     crud: undefined,
-    remarks: [],
+    warnings: [],
     ...change,
   };
 }

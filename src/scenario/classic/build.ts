@@ -25,8 +25,8 @@ const DELETED_COUNT = 50;
  * operations.
  */
 export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario {
-  const { nodes, crud } = testcase;
-  const delay = getStartDelay(nodes);
+  const { nodeCount, crud } = testcase;
+  const delay = getStartDelay(nodeCount);
   const acts =
     crud === undefined ? createMembershipActs(testcase, seed) : numberRequests(createStoreActs(crud, seed));
   return {
@@ -37,14 +37,14 @@ export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario 
     seed,
     profile: 'classic',
     settings: chooseDetectorSettings(testcase),
-    hosts: Array.from({ length: nodes }, (_, index) => planHost(index)),
+    hosts: Array.from({ length: nodeCount }, (_, index) => planHost(index)),
     network: { latency: { kind: 'uniform', min: 1, max: 1 } },
     workload: undefined,
     acts: acts.map((act, number): Act => ({ ...act, at: act.at + delay, number })),
     heal: undefined,
     endTick: TIMELINE.end + delay,
     expectations: [],
-    remarks: testcase.remarks,
+    remarks: testcase.warnings,
   };
 }
 
@@ -67,10 +67,10 @@ function createMembershipActs(testcase: ClassicTestcase, seed: number): readonly
 }
 
 /** Picks the nodes to crash: a single random node, or half of all nodes, consecutive from a start in the lower half. */
-function drawVictims({ nodes, singleFailure }: ClassicTestcase, seed: number): readonly number[] {
+function drawVictims({ nodeCount, singleFailure }: ClassicTestcase, seed: number): readonly number[] {
   const dice = new Dice(openStream(seed, 'scenario/victims'));
-  if (singleFailure) return [dice.below(nodes) + 1];
-  const half = Math.floor(nodes / 2);
+  if (singleFailure) return [dice.below(nodeCount) + 1];
+  const half = Math.floor(nodeCount / 2);
   // A single node has no lower half, and `below` needs a positive bound.
   const firstIndex = half === 0 ? 0 : dice.below(half);
   return Array.from({ length: half }, (_, index) => firstIndex + index + 1);
@@ -157,8 +157,8 @@ function getGrading({ crud, singleFailure, dropMessages }: ClassicTestcase): Cla
   return singleFailure ? 'single-failure' : 'multi-failure';
 }
 
-function formatTitle({ crud, nodes, singleFailure, dropMessages }: ClassicTestcase): string {
-  const group = nodes === 1 ? 'one node' : `${nodes} nodes`;
+function formatTitle({ crud, nodeCount, singleFailure, dropMessages }: ClassicTestcase): string {
+  const group = nodeCount === 1 ? 'one node' : `${nodeCount} nodes`;
   if (crud !== undefined) return `${crud} in a group of ${group}`;
   const failure = singleFailure ? 'one node fails' : 'half of the nodes fail';
   return `${failure} in a group of ${group}${dropMessages ? ' that loses messages' : ''}`;

@@ -15,10 +15,10 @@ const MAX_WAVES_NODES = 1000;
  * tuning assumes what classic testcases guarantee: clocks agree and nodes never restart.
  */
 export function chooseDetectorSettings({
-  nodes: nodeCount,
+  nodeCount,
   crud,
   dropMessages,
-}: Pick<ClassicTestcase, 'nodes' | 'crud' | 'dropMessages'>): Partial<Settings> {
+}: Pick<ClassicTestcase, 'nodeCount' | 'crud' | 'dropMessages'>): Partial<Settings> {
   if (nodeCount <= MAX_HEARTBEAT_NODES) return {};
   // Only the membership test drops messages. A key-value (`crud`) test ignores `dropMessages`.
   const isMembershipTest = crud === undefined;

@@ -12,7 +12,7 @@ export type CrudTest = 'create' | 'read' | 'update' | 'delete';
 /** The settings of a classic `.conf` testcase. */
 export interface ClassicTestcase {
   /** MAX_NNB: the number of nodes. */
-  readonly nodes: number;
+  readonly nodeCount: number;
   /** SINGLE_FAILURE: crash one node instead of half of them. Membership test only. */
   readonly singleFailure: boolean;
   /** DROP_MSG: drop packets for a while. Membership test only. */
@@ -22,7 +22,7 @@ export interface ClassicTestcase {
   /** CRUD_TEST: which key-value test to run. If undefined, the membership test runs. */
   readonly crud: CrudTest | undefined;
   /** Warnings for the user about settings that were accepted but have no effect. */
-  readonly remarks: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 /** How to parse one setting. `parse` returns undefined for invalid text; `allowed` describes valid text in errors. */
@@ -82,7 +82,7 @@ export function parseClassic(text: string, file: string): ClassicTestcase {
   const read = <Name extends FieldName>(name: Name) =>
     parseField(lines.get(name), FIELDS[name], diagnostics) as FieldValue<Name>;
   const crud = read('CRUD_TEST');
-  const nodes = read('MAX_NNB');
+  const nodeCount = read('MAX_NNB');
   const testcase = {
     singleFailure: read('SINGLE_FAILURE') ?? false,
     dropMessages: read('DROP_MSG') ?? false,
@@ -97,11 +97,11 @@ export function parseClassic(text: string, file: string): ClassicTestcase {
     diagnostics.push({ place: { file, line: lastLine, column: 1 }, problem: 'MAX_NNB is missing', allowed });
   }
   throwIfErrors(diagnostics);
-  return { nodes: must(nodes, 'MAX_NNB'), ...testcase, remarks: listWarnings(testcase, lines) };
+  return { nodeCount: must(nodeCount, 'MAX_NNB'), ...testcase, warnings: listWarnings(testcase, lines) };
 }
 
 function listWarnings(
-  { crud, dropMessages, dropProbability }: Omit<ClassicTestcase, 'nodes' | 'remarks'>,
+  { crud, dropMessages, dropProbability }: Omit<ClassicTestcase, 'nodeCount' | 'warnings'>,
   lines: ReadonlyMap<string, ConfLine>,
 ): readonly string[] {
   if (crud !== undefined)

@@ -158,9 +158,10 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
   });
 }
 
-function toWatchSection({ watchers, selection, room, thinkTicks }: WatchPlan): Fields {
-  const { prefix, isSingleKey } = selection;
-  return { watchers, ...(isSingleKey === true ? { key: prefix } : { prefix }), room, think: thinkTicks };
+function toWatchSection(plan: WatchPlan): Fields {
+  const { prefix, isSingleKey } = plan.selection;
+  const keys = isSingleKey === true ? { key: prefix } : { prefix };
+  return { watchers: plan.watchers, ...keys, room: plan.room, think: plan.thinkTicks };
 }
 
 /**

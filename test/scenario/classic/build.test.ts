@@ -124,7 +124,7 @@ test('four nodes start in each tick, and the first one is the introducer', (t) =
   );
 });
 
-const LATE: readonly (readonly [nodes: number, late: number])[] = [
+const LATE: readonly (readonly [nodeCount: number, late: number])[] = [
   [1, 0],
   [200, 0],
   [201, 1],
@@ -134,9 +134,9 @@ const LATE: readonly (readonly [nodes: number, late: number])[] = [
   [10_000, 2_450],
 ];
 
-for (const [nodes, late] of LATE) {
-  test(`a group of ${nodes} plays everything ${late} ticks later`, (t) => {
-    const { acts, endTick, hosts } = buildClassic(testcaseWith({ nodes, crud: 'read' }), SEED);
+for (const [nodeCount, late] of LATE) {
+  test(`a group of ${nodeCount} plays everything ${late} ticks later`, (t) => {
+    const { acts, endTick, hosts } = buildClassic(testcaseWith({ nodeCount, crud: 'read' }), SEED);
     t.is(acts[0]?.at, 100 + late);
     t.is(acts.at(-1)?.at, 285 + late);
     t.is(endTick, 700 + late);
@@ -145,10 +145,10 @@ for (const [nodes, late] of LATE) {
 }
 
 test('above 1 000 nodes SWIM finds out who failed, unless messages get lost', (t) => {
-  const detectorOf = (nodes: number, dropMessages = false) =>
-    resolveSettings(buildClassic(testcaseWith({ nodes, dropMessages }), SEED)).detector;
+  const detectorOf = (nodeCount: number, dropMessages = false) =>
+    resolveSettings(buildClassic(testcaseWith({ nodeCount, dropMessages }), SEED)).detector;
   t.deepEqual(
-    [25, 26, 1_000, 1_001, 10_000].map((nodes) => detectorOf(nodes)),
+    [25, 26, 1_000, 1_001, 10_000].map((nodeCount) => detectorOf(nodeCount)),
     ['heartbeat', 'waves', 'waves', 'swim', 'swim'],
   );
   t.is(detectorOf(10_000, true), 'waves');
@@ -169,12 +169,12 @@ test('one node fails, any of the group', (t) => {
   );
 });
 
-for (const nodes of [1, 2, 3, 10, 11]) {
-  const half = Math.floor(nodes / 2);
-  test(`of ${nodes} nodes ${half} fail: consecutive ones, from any first one in the lower half`, (t) => {
+for (const nodeCount of [1, 2, 3, 10, 11]) {
+  const half = Math.floor(nodeCount / 2);
+  test(`of ${nodeCount} nodes ${half} fail: consecutive ones, from any first one in the lower half`, (t) => {
     const firsts = new Set<number>();
     for (let seed = 0; seed < 100; seed += 1) {
-      const failed = victims({ nodes }, seed);
+      const failed = victims({ nodeCount }, seed);
       const [from = 1] = failed;
       if (half > 0) firsts.add(from);
       t.deepEqual(

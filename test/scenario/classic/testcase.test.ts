@@ -8,17 +8,17 @@ import { testcaseWith } from '../../sim/plain-scenario.ts';
 const TENTH = { numerator: 1, denominator: 10 };
 
 const GOOD: Readonly<Record<string, readonly [text: string, change: Partial<ClassicTestcase>]>> = {
-  'the size alone': ['MAX_NNB: 7\n', { nodes: 7 }],
-  'the last line without end': ['MAX_NNB: 7', { nodes: 7 }],
-  'the smallest group': ['MAX_NNB: 1\n', { nodes: 1 }],
-  'the largest group': ['MAX_NNB: 10000\n', { nodes: 10_000 }],
+  'the size alone': ['MAX_NNB: 7\n', { nodeCount: 7 }],
+  'the last line without end': ['MAX_NNB: 7', { nodeCount: 7 }],
+  'the smallest group': ['MAX_NNB: 1\n', { nodeCount: 1 }],
+  'the largest group': ['MAX_NNB: 10000\n', { nodeCount: 10_000 }],
   'all of the membership scenario': [
     'MAX_NNB: 10\nSINGLE_FAILURE: 1\nDROP_MSG: 1\nMSG_DROP_PROB: 0.1\n',
     { singleFailure: true, dropMessages: true, dropProbability: TENTH },
   ],
   'names in any order': [
     'MSG_DROP_PROB: .5\nDROP_MSG: 0\nMAX_NNB: 3\nSINGLE_FAILURE: 0\n',
-    { nodes: 3, dropProbability: { numerator: 5, denominator: 10 } },
+    { nodeCount: 3, dropProbability: { numerator: 5, denominator: 10 } },
   ],
   'CRLF line ends': ['MAX_NNB: 10\r\nCRUD_TEST: READ\r\n', { crud: 'read' }],
   'a byte order mark': ['\uFEFFMAX_NNB: 10\nCRUD_TEST: UPDATE\n', { crud: 'update' }],
@@ -38,18 +38,18 @@ for (const [what, [text, change]] of Object.entries(GOOD)) {
 
 test('names that mean nothing in the key-value scenario are accepted and told', (t) => {
   const text = 'MAX_NNB: 10\nSINGLE_FAILURE: 1\nDROP_MSG: 1\nMSG_DROP_PROB: 0.1\nCRUD_TEST: READ\n';
-  const { remarks } = parseClassic(text, 'a.conf');
+  const { warnings } = parseClassic(text, 'a.conf');
   t.deepEqual(
-    remarks.map((remark) => remark.split(' ')[0]),
+    warnings.map((warning) => warning.split(' ')[0]),
     ['SINGLE_FAILURE', 'DROP_MSG', 'MSG_DROP_PROB'],
   );
 });
 
 test('messages that are to be lost with no probability are told to arrive', (t) => {
-  const remarksOf = (more: string) => parseClassic(`MAX_NNB: 10\nDROP_MSG: 1\n${more}`, 'a.conf').remarks;
+  const warningsOf = (more: string) => parseClassic(`MAX_NNB: 10\nDROP_MSG: 1\n${more}`, 'a.conf').warnings;
   for (const more of ['', 'MSG_DROP_PROB: 0.0\n'])
-    t.regex(remarksOf(more).join(), /^DROP_MSG has no effect, /);
-  t.deepEqual(remarksOf('MSG_DROP_PROB: 0.1\n'), []);
+    t.regex(warningsOf(more).join(), /^DROP_MSG has no effect, /);
+  t.deepEqual(warningsOf('MSG_DROP_PROB: 0.1\n'), []);
 });
 
 test('a lossless membership scenario knows no loss', (t) => {
