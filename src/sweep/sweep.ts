@@ -34,7 +34,7 @@ export interface SweepProgress {
 }
 
 export interface SweepSummary {
-  /** `time` if the time limit was reached, `stopped` if the sweep was aborted. */
+  /** Why the sweep ended: `time` if the time limit was reached, `stopped` if it was aborted. */
   readonly ended: 'finished' | 'time' | 'stopped';
   readonly seeds: SeedRange;
   /** Total number of runs in the sweep. */
@@ -50,8 +50,17 @@ export interface SweepSummary {
  * runs already in the journal, and aggregates the results.
  */
 export async function sweep(options: SweepOptions): Promise<SweepSummary> {
-  const { testcaseCount, seeds, workers, previous, journal, stop } = options;
-  const storedResults = Array.from({ length: testcaseCount }, (_, index) => selectResults(previous, index));
+  const {
+    testcaseCount,
+    seeds,
+    workers: workerCount,
+    previous: resumedJournal,
+    journal,
+    stop: signal,
+  } = options;
+  const storedResults = Array.from({ length: testcaseCount }, (_, index) =>
+    selectResults(resumedJournal, index),
+  );
   const tallies = storedResults.map(() => new TestcaseTally());
   const planned = countSeeds(seeds) * testcaseCount;
   const addToTally = (result: BatchResult): void => {
@@ -62,26 +71,27 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
   reportProgress();
   const backlog = new Backlog(
     storedResults.map((results) => findGaps(seeds, results)),
-    workers,
+    workerCount,
   );
-  let ended: SweepSummary['ended'] = 'finished';
-  if (backlog.remainingRuns > 0 && !stop.aborted) {
+  let endReason: SweepSummary['ended'] = 'finished';
+  if (backlog.remainingRuns > 0 && !signal.aborted) {
     const execution = options.executor(backlog, (result, durationMs) => {
       backlog.recordDuration(result.testcase, countSeeds(result), durationMs);
       journal.add(result);
       addToTally(result);
       reportProgress();
     });
-    ended = await waitForEnd(execution, options);
+    endReason = await waitForEnd(execution, options);
   }
   const { done } = sumProgress(tallies, planned);
-  return { ended, seeds, planned, left: planned - done, testcases: tallies.map((tally) => tally.summary()) };
+  const testcases = tallies.map((tally) => tally.summary());
+  return { ended: endReason, seeds, planned, left: planned - done, testcases };
 }
 
 /** Waits for an execution, stopping it at the time limit or on abort, and returns why it ended. */
 async function waitForEnd(
   execution: Execution,
-  { stop, timeMs }: SweepOptions,
+  { stop: signal, timeMs: timeLimitMs }: SweepOptions,
 ): Promise<SweepSummary['ended']> {
   let endReason: SweepSummary['ended'] = 'finished';
   const stopFor = (reason: SweepSummary['ended']): void => {
@@ -89,14 +99,14 @@ async function waitForEnd(
     execution.stop();
   };
   const onAbort = (): void => stopFor('stopped');
-  stop.addEventListener('abort', onAbort);
-  const timer = timeMs === undefined ? undefined : setTimeout(() => stopFor('time'), timeMs);
+  signal.addEventListener('abort', onAbort);
+  const timer = timeLimitMs === undefined ? undefined : setTimeout(() => stopFor('time'), timeLimitMs);
   try {
     await execution.ended;
     return endReason;
   } finally {
     clearTimeout(timer);
-    stop.removeEventListener('abort', onAbort);
+    signal.removeEventListener('abort', onAbort);
   }
 }
 
@@ -106,7 +116,7 @@ function selectResults(journal: StoredJournal | undefined, testcaseIndex: number
 }
 
 function sumProgress(tallies: readonly TestcaseTally[], planned: number): SweepProgress {
-  const sum = (getCount: (tally: TestcaseTally) => number): number =>
-    tallies.reduce((total, tally) => total + getCount(tally), 0);
-  return { done: sum(({ runs }) => runs), planned, failed: sum(({ failed }) => failed) };
+  const done = tallies.reduce((sum, { runCount }) => sum + runCount, 0);
+  const failed = tallies.reduce((sum, { failedCount }) => sum + failedCount, 0);
+  return { done, planned, failed };
 }
