@@ -4,7 +4,7 @@ import { EventTable } from '../check/history/event-table.ts';
 import { HistoryError } from '../check/history/history-error.ts';
 import { judgeEvents } from '../check/judge-events.ts';
 import type { CheckOptions } from '../check/judged-events.ts';
-import { CHECK_OPTIONS } from '../check/judged-events.ts';
+import { CHECK_OPTION_NAMES } from '../check/judged-events.ts';
 import type { ModelName } from '../check/models/judge.ts';
 import { modelNames } from '../check/models/judge.ts';
 import type { ClientOperation } from '../check/operation.ts';
@@ -56,7 +56,7 @@ export function checkHistory(
   history: string | Uint8Array | readonly object[],
   options: CheckOptions = {},
 ): CheckResult {
-  rejectUnknownOptions(options, CHECK_OPTIONS);
+  rejectUnknownOptions(options, CHECK_OPTION_NAMES);
   const { model, isolation } = options;
   if (model !== undefined && !modelNames.includes(model))
     throw badUsage(`model is ${model}; allowed: ${modelNames.join(', ')}`);

@@ -6,7 +6,7 @@ import type { Story } from '../explore/explain/story.ts';
 import { explainFailure } from '../explore/explain/story.ts';
 import type { JudgedRow } from '../explore/judge.ts';
 import { createRenamer } from '../explore/program-names.ts';
-import { count } from '../lib/words.ts';
+import { formatCount } from '../lib/words.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../report/terminal/story.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -32,7 +32,7 @@ export function explainRun(result: Omit<RunResult, 'explain'>, getRecording: () 
   const lines = [
     heading,
     ...checksToExplain.slice(0, MAX_CHECKS).flatMap((check) => wrapText(formatCheck(check), '  ', '    ')),
-    ...(omittedCount > 0 ? [`  … and ${count(omittedCount, 'check')} more`] : []),
+    ...(omittedCount > 0 ? [`  … and ${formatCount(omittedCount, 'check')} more`] : []),
   ];
   // Test runners append text to the last line. End with an empty line so the command can be copied cleanly.
   const footer = ['', `reproduce: ${command}`, ''];
@@ -99,7 +99,7 @@ function formatAbridgedStory(
     const omittedCount = steps.length - keptSteps.length;
     const lines = [
       ...formatSteps(keptSteps, PLAIN),
-      ...(omittedCount === 0 ? [] : [`  (${count(omittedCount, 'step')} left out)`]),
+      ...(omittedCount === 0 ? [] : [`  (${formatCount(omittedCount, 'step')} left out)`]),
     ];
     const omittableIndex = keptSteps.findIndex((step) => canOmit(step, lines.length));
     if (lines.length <= maxLines || omittableIndex === -1) return lines.map(createRenamer(scenario));

@@ -4,7 +4,7 @@
  */
 import { computeDigest } from '../cli/run/simulate-run.ts';
 import { badInput } from '../cli/user-error.ts';
-import { TIMER_NAMES } from '../core/timer.ts';
+import { TIMER_DECODERS } from '../core/timer.ts';
 import { recordRun } from '../explore/explain/recording.ts';
 import { startProtocol } from '../hosted/protocol/start-protocol.ts';
 import type { Protocol, ProtocolClass } from '../scenario/protocol.ts';
@@ -56,7 +56,7 @@ export function checkDeterministic(scenario: Scenario, digest: string): void {
 /** Runs the scenario twice more and describes the first differing event. Returns '' if there is none. */
 function describeFirstDifference(scenario: Scenario): string {
   const listEvents = (): readonly string[] =>
-    recordRun(scenario).events.map((event) => `tick ${event.tick}: ${formatEvent(event, TIMER_NAMES)}`);
+    recordRun(scenario).events.map((event) => `tick ${event.tick}: ${formatEvent(event, TIMER_DECODERS)}`);
   const [firstRun, secondRun] = [listEvents(), listEvents()];
   const index = firstRun.findIndex((line, index) => line !== secondRun[index]);
   return index === -1 ? '' : ` from here on:\n  ${firstRun[index]}\n  ${secondRun[index] ?? 'the end'}`;

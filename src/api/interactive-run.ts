@@ -1,5 +1,5 @@
 import { badInput, badUsage } from '../cli/user-error.ts';
-import { findEndlessTick, MACHINE_BUSY_MESSAGE } from '../hosted/protocol/time-limit.ts';
+import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../hosted/protocol/time-limit.ts';
 import { closeSimulation, endSimulation, openSimulation, simulate } from '../hosted/simulate.ts';
 import type { Act, Action } from '../scenario/act.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -189,7 +189,7 @@ export class InteractiveRun {
       seed: this.#scenario.seed,
       playTick: () => this.#playTick(),
     };
-    if (findEndlessTick(timedRun, shouldStop) === undefined) return;
+    if (playUntilOverOrHung(timedRun, shouldStop) === undefined) return;
     // A tick exceeded its real-time limit. The clock may or may not have advanced to it, so replay through
     // the next tick: that throws with the location of an endless loop. If it succeeds, the machine was merely
     // busy.

@@ -4,7 +4,7 @@ import type { HistoryEvent } from '../check/history/event.ts';
 import { formatLeadUp } from '../cli/explain/lead-up.ts';
 import { InternalError } from '../cli/internal-error.ts';
 import { runTestcase } from '../cli/run/run-testcase.ts';
-import { ClientHistory, chooseHistoryFamily } from '../explore/client-history.ts';
+import { ClientHistory, chooseHistoryModel } from '../explore/client-history.ts';
 import type { Recording } from '../explore/explain/recording.ts';
 import { recordRun } from '../explore/explain/recording.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
@@ -12,7 +12,7 @@ import { simulate } from '../hosted/simulate.ts';
 import { MAX_SEED } from '../lib/random.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
 import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
-import { SERVICES } from '../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../scenario/services.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
@@ -69,7 +69,7 @@ function runAndCheck(
   };
   const verdict = getVerdict(testcaseResult);
   // With services, a test could not call `history()` or `events()` after an `await`, so compute both now.
-  const hasServices = scenario.protocol?.file === SERVICES;
+  const hasServices = scenario.protocol?.file === SERVICES_PLACEHOLDER;
   const history = hasServices ? recordHistory(scenario) : undefined;
   if (hasServices) getRecording();
   const result = {
@@ -88,7 +88,7 @@ function runAndCheck(
 
 /** Repeats a run to collect its client history. */
 function recordHistory(scenario: InternalScenario): readonly HistoryEvent[] {
-  const clients = new ClientHistory(chooseHistoryFamily(scenario));
+  const clients = new ClientHistory(chooseHistoryModel(scenario));
   const history: HistoryEvent[] = [];
   const onRareEvent = (event: RareEvent): void => {
     const historyEvent = clients.add(event);

@@ -1,7 +1,7 @@
 /** Implements the library's `simulate`: runs a test function against a simulated cluster, once per seed. */
 import { badUsage } from '../cli/user-error.ts';
 import { judge } from '../explore/judge.ts';
-import { formatFields } from '../scenario/format/scenario.ts';
+import { toFileFields } from '../scenario/format/scenario.ts';
 import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import { SwarmRandom } from '../scenario/swarm/swarm-random.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
@@ -173,6 +173,6 @@ function withoutUnusedParts(scenario: InternalScenario): InternalScenario {
 /** Converts a recorded run to a scenario object that reproduces it without the test function. */
 function toScenarioObject(scenario: InternalScenario, { protocol }: SimulateOptions): Scenario {
   // The round trip through JSON drops the fields that are `undefined`.
-  const fields = JSON.parse(JSON.stringify(formatFields(scenario, 'exact'))) as Scenario;
+  const fields = JSON.parse(JSON.stringify(toFileFields(scenario, 'exact'))) as Scenario;
   return protocol === undefined ? fields : { ...fields, protocol };
 }

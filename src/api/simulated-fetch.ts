@@ -4,7 +4,7 @@
  */
 import type { Operation, OperationResult } from '../core/operation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { formatHostNames } from '../scenario/services.ts';
+import { nameServiceHosts } from '../scenario/services.ts';
 import { DEFAULT_PORT, encodeHttpRequest } from '../services/http/external-request.ts';
 import { DECOMPRESSORS } from '../services/http/fetch.ts';
 import type { ExternalResponse } from '../services/http/http-operation.ts';
@@ -63,7 +63,7 @@ function createSender(
   { hosts }: Scenario,
   connector: HostConnector,
 ): (request: BufferedRequest) => Promise<Response> {
-  const hostNames = formatHostNames(hosts);
+  const hostNames = nameServiceHosts(hosts);
   /** Round-robin counter for each name in a URL. */
   const requestCounts = new Map<string, number>();
 

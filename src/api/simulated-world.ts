@@ -7,7 +7,7 @@ import type { Operation, OperationResult } from '../core/operation.ts';
 import { writtenValue } from '../core/operation.ts';
 import { SIGNAL_NAMES } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { formatHostNames } from '../scenario/services.ts';
+import { nameServiceHosts } from '../scenario/services.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
 import type { AssertionRecorder } from './assertions.ts';
@@ -167,7 +167,7 @@ function createWorld(
     seed,
     nodes,
     client: createClient(sendWithTimeout, toNodeNumber),
-    hosts: formatHostNames(hosts),
+    hosts: nameServiceHosts(hosts),
     fetch: createSimulatedFetch(scenario, {
       isDown: (host) => run.getBootCount(host) === undefined,
       sendOperation: (operation, host) => sendOperation(operation, host, createFetchTimeout(run, host)),
@@ -187,7 +187,7 @@ function hasServices({ hosts }: Scenario): boolean {
 
 /** Returns a function that converts a `NodeName` to its number, and rejects an unknown one. */
 function createNodeResolver(scenario: Scenario): (node: NodeName) => number {
-  const names = formatHostNames(scenario.hosts);
+  const names = nameServiceHosts(scenario.hosts);
   const numbers = scenario.hosts.map(({ number }) => number);
   return (node) => {
     // Hosts are numbered from 1. Anything that is neither a name nor a number fails the check below.

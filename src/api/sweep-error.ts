@@ -1,5 +1,5 @@
 /** The result types of the library's `sweep`, and the error that reports its failures to a test runner. */
-import { count } from '../lib/words.ts';
+import { formatCount } from '../lib/words.ts';
 import { wrapText } from '../report/terminal/story.ts';
 import { withoutDefaults } from '../scenario/format/format.ts';
 import type { Scenario } from './scenario.ts';
@@ -70,13 +70,13 @@ function formatHeadline({ title, runs, failed }: SweepSummary): string {
   if (runs === 0) return `${title}: undecided, because no run finished in time`;
   // No run failed, so the error is about a check that had nothing to judge in any of them.
   return failed === 0
-    ? `${title}: undecided after ${count(runs, 'run')}`
-    : `${title}: ${failed} of ${count(runs, 'run')} did not pass`;
+    ? `${title}: undecided after ${formatCount(runs, 'run')}`
+    : `${title}: ${failed} of ${formatCount(runs, 'run')} did not pass`;
 }
 
 function formatOmittedFailures(failures: readonly SweepFailure[]): readonly string[] {
   const omittedCount = failures.length - MAX_FAILURES_SHOWN;
-  return omittedCount > 0 ? [`… and ${count(omittedCount, 'other kind')} of failures`] : [];
+  return omittedCount > 0 ? [`… and ${formatCount(omittedCount, 'other kind')} of failures`] : [];
 }
 
 function formatFailure(failure: SweepFailure): string {
@@ -84,7 +84,7 @@ function formatFailure(failure: SweepFailure): string {
   const seedList = `${seeds.slice(0, MAX_SEEDS_SHOWN).join(', ')}${seedCount > MAX_SEEDS_SHOWN ? ', …' : ''}`;
   return [
     ...wrapText(why, '', '  '),
-    ...(seeds.length === 0 ? [] : [`  ${count(seedCount, 'seed')}: ${seedList}`]),
+    ...(seeds.length === 0 ? [] : [`  ${formatCount(seedCount, 'seed')}: ${seedList}`]),
     `  reproduce: ${command}`,
     ...indent(formatCounterexample(failure), '  '),
   ].join('\n');

@@ -77,16 +77,16 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   const { testcases, ended: endReason } = await sweep({
     testcaseCount: 1,
     seeds,
-    workers,
-    timeMs: timeLimitMs,
+    workerCount: workers,
+    timeLimitMs,
     executor:
       inProcessProtocol === undefined
         ? createLocalExecutor([testcase], { workers, runTimeoutMs: timeout, stderr: 'ignore' })
         : createInProcessExecutor((_, seed) => runSeed(testcase, seed)),
-    stop: signal ?? new AbortController().signal,
+    signal: signal ?? new AbortController().signal,
     // The library's sweeps cannot be resumed, so they keep no journal.
     journal: { add: () => {} },
-    previous: undefined,
+    resumedJournal: undefined,
     onProgress: ({ done, planned, failed }) => onProgress({ done, wanted: planned, failed }),
   });
 
@@ -131,7 +131,7 @@ function createInProcessExecutor(run: RunSeed): Executor {
       for (let next = backlog.take(); next !== undefined; next = isStopped ? undefined : backlog.take())
         await runBatch(next.batch, run, {
           send: (report) => {
-            if (report.kind === 'ran' && !isStopped) onResult(report.result, report.millis);
+            if (report.kind === 'ran' && !isStopped) onResult(report.result, report.durationMs);
           },
         });
     };

@@ -10,7 +10,7 @@ import { isReadVerb } from './history/verb.ts';
 import { commonFamily, normalizeVerbs } from './history/verb-names.ts';
 import { isPresent } from './json-shapes.ts';
 import { canJudgeAsRegisters, judgeRegisters } from './judge-registers.ts';
-import type { CheckOptions, JudgedEvents, JudgedVerdict } from './judged-events.ts';
+import type { CheckOptions, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
 import type { ModelName } from './models/judge.ts';
 import { createNoModelError, guessModel, judgeModel } from './models/judge.ts';
 import type { ModelVerdict } from './models/object-model.ts';
@@ -22,7 +22,7 @@ import type { ClientOperation } from './operation.ts';
  * and runs that model's checker. Modifies `table` in place, so the same table cannot be checked twice.
  * @throws HistoryError if the events are not a valid history of the model
  */
-export function judgeEvents(table: EventTable, options: CheckOptions = {}): JudgedEvents {
+export function judgeEvents(table: EventTable, options: CheckOptions = {}): HistoryCheckResult {
   // Normalize the events.
   const notes = [...table.notes];
   normalizeVerbs(table, options.model?.endsWith('queue'));
@@ -68,8 +68,8 @@ export function judgeEvents(table: EventTable, options: CheckOptions = {}): Judg
  */
 function downgradeIfTruncated(
   { isTruncated, isOrderedByTime }: EventTable,
-  verdict: JudgedVerdict,
-): JudgedVerdict {
+  verdict: HistoryCheckVerdict,
+): HistoryCheckVerdict {
   // A whole operation can be lost only in formats with one record per operation, which are ordered by time.
   if (!isTruncated || !isOrderedByTime || verdict.kind !== 'broken' || verdict.anomaly === 'stale read')
     return verdict;
@@ -85,7 +85,7 @@ function downgradeIfVacuous(
   pairs: PairedEvents,
   calledVerbs: readonly string[],
   notes: string[],
-): JudgedVerdict {
+): HistoryCheckVerdict {
   const hasSucceeded = new Uint8Array(table.verbNames.length);
   forEachSuccess(table, pairs, (callRow) => {
     hasSucceeded[table.verb[callRow] ?? 0] = 1;
@@ -130,7 +130,7 @@ function judgeObjects(
   operations: readonly ClientOperation[],
   options: CheckOptions,
   notes: string[],
-): Pick<JudgedEvents, 'operations' | 'keys' | 'verdict'> {
+): Pick<HistoryCheckResult, 'operations' | 'keys' | 'verdict'> {
   const modelVerdict = judgeModel(model, operations, options);
   if (modelVerdict.kind === 'holds' && modelVerdict.note !== undefined) notes.push(modelVerdict.note);
   return {
@@ -140,7 +140,7 @@ function judgeObjects(
   };
 }
 
-function toJudgedVerdict(verdict: ModelVerdict): JudgedVerdict {
+function toJudgedVerdict(verdict: ModelVerdict): HistoryCheckVerdict {
   if (verdict.kind === 'holds') return { kind: verdict.kind };
   return verdict.kind === 'undecided' ? { kind: verdict.kind, why: verdict.reason } : verdict;
 }

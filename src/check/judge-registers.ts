@@ -13,7 +13,7 @@ import { toHistory } from './history/to-history.ts';
 import { ABSENT } from './history/value-table.ts';
 import { isReadVerb, MISMATCH, verbCode } from './history/verb.ts';
 import { isPresent } from './json-shapes.ts';
-import type { CheckOptions, JudgedEvents, JudgedVerdict } from './judged-events.ts';
+import type { CheckOptions, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
 import { addLongestOrder, checkLinearizable } from './linearizable/check.ts';
 import type { ModelName } from './models/judge.ts';
 import type { ClientOperation } from './operation.ts';
@@ -44,7 +44,7 @@ export function judgeRegisters(
   pairs: PairedEvents,
   options: CheckOptions,
   notes: string[],
-): Pick<JudgedEvents, 'operations' | 'keys' | 'verdict'> {
+): Pick<HistoryCheckResult, 'operations' | 'keys' | 'verdict'> {
   const recorded = resolveAbsentValues(toHistory(table, pairs), options, notes);
   const { history, initial } = resolveInitialValues(recorded, options, notes);
   const counts = { operations: recorded.size, keys: recorded.keys.length };
@@ -69,7 +69,7 @@ export function judgeRegisters(
   return { ...counts, verdict: { ...toVerdict(strictHistory, strictVerdict.witness), ...FAILED_CAS } };
 }
 
-type BrokenVerdict = Extract<JudgedVerdict, { kind: 'broken' }>;
+type BrokenVerdict = Extract<HistoryCheckVerdict, { kind: 'broken' }>;
 
 /**
  * Converts a witness to a verdict. The witness comes from a rewritten history, so its operations are looked

@@ -17,7 +17,7 @@ export interface CheckOptions extends ObjectOptions {
 }
 
 /** The set of option names, used to reject misspelled options from JavaScript callers. */
-export const CHECK_OPTIONS: Readonly<Record<keyof CheckOptions, true>> = {
+export const CHECK_OPTION_NAMES: Readonly<Record<keyof CheckOptions, true>> = {
   model: true,
   initial: true,
   absent: true,
@@ -28,7 +28,7 @@ export const CHECK_OPTIONS: Readonly<Record<keyof CheckOptions, true>> = {
 };
 
 /** `holds` means passed; a `Violation` has the kind `broken`. */
-export type JudgedVerdict =
+export type HistoryCheckVerdict =
   | { readonly kind: 'holds' }
   | { readonly kind: 'undecided'; readonly why: string }
   | (Violation & {
@@ -39,13 +39,13 @@ export type JudgedVerdict =
     });
 
 /** The result of `judgeEvents`: the verdict, plus what was checked. */
-export interface JudgedEvents {
+export interface HistoryCheckResult {
   readonly model: ModelName;
   /** Number of operations in the history. */
   readonly operations: number;
   /** Number of distinct keys. */
   readonly keys: number;
-  readonly verdict: JudgedVerdict;
+  readonly verdict: HistoryCheckVerdict;
   /** Assumptions made while interpreting the history, one sentence each. */
   readonly notes: readonly string[];
 }

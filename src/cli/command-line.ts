@@ -117,7 +117,7 @@ export async function runCommandLine(
   const markedArgs = markOperands(replaceDashWithStdin(expandHelpCommand(args)));
   rejectMisplacedCommand(markedArgs);
   const parser = createParser(markedArgs);
-  let status: ExitStatus = EXIT.holds;
+  let status: ExitStatus = EXIT.ok;
   for (const { run, ...declaration } of [
     ...COMMANDS,
     createHelpCommand(VISIBLE_COMMAND_NAMES),

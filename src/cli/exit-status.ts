@@ -1,9 +1,9 @@
 /** The exit statuses of all commands. */
 export const EXIT = {
   /** Success. If the command checks something, every expectation holds. */
-  holds: 0,
+  ok: 0,
   /** An expectation does not hold, or a request was refused. */
-  broken: 1,
+  failed: 1,
   /** Nothing failed, but there was too little evidence to pass. */
   undecided: 2,
   /** A testcase, or a file or address given in a flag, is unusable. */
@@ -16,10 +16,10 @@ export const EXIT = {
 
 export type ExitStatus = (typeof EXIT)[keyof typeof EXIT];
 
-export const EXIT_BY_VERDICT = { holds: EXIT.holds, broken: EXIT.broken, undecided: EXIT.undecided } as const;
+export const EXIT_BY_VERDICT = { holds: EXIT.ok, broken: EXIT.failed, undecided: EXIT.undecided } as const;
 
 /** Returns the exit status for the worst of several verdicts. */
 export function getWorstStatus(verdicts: readonly (keyof typeof EXIT_BY_VERDICT)[]): ExitStatus {
-  if (verdicts.includes('broken')) return EXIT.broken;
-  return verdicts.includes('undecided') ? EXIT.undecided : EXIT.holds;
+  if (verdicts.includes('broken')) return EXIT.failed;
+  return verdicts.includes('undecided') ? EXIT.undecided : EXIT.ok;
 }

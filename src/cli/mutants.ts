@@ -10,21 +10,21 @@ import { INSTALL_ROOT } from './home.ts';
 import { badInput, convertUserErrors } from './user-error.ts';
 
 /** The flags of the `mutants` command. */
-export interface MutantsRequest {
+export interface MutantsFlags {
   /** If empty, all mutants are tested. */
   readonly names: readonly string[];
   /** Test only the unmodified store, to confirm that the checkers report no false positives. */
-  readonly sound: boolean;
-  readonly seeds: number;
+  readonly unmodifiedOnly: boolean;
+  readonly seedCount: number;
   readonly shrink: boolean;
   readonly json: boolean;
   readonly markdown: boolean;
-  readonly colour: boolean | undefined;
+  readonly color: boolean | undefined;
 }
 
 /** The exports of `test/mutants/command.ts`. */
 export interface MutationTesting {
-  readonly testMutants: (request: MutantsRequest) => Promise<ExitStatus>;
+  readonly testMutants: (request: MutantsFlags) => Promise<ExitStatus>;
 }
 
 /**
@@ -32,7 +32,7 @@ export interface MutationTesting {
  * them. Only works in a checkout: mutants are built from source, and `test/mutants` is bundled on demand.
  * @throws UserError if the sources or esbuild are missing
  */
-export async function testMutants(request: MutantsRequest): Promise<ExitStatus> {
+export async function testMutants(request: MutantsFlags): Promise<ExitStatus> {
   const entry = join(INSTALL_ROOT, 'test/mutants/command.ts');
   if (!existsSync(entry))
     throw badInput(`${INSTALL_ROOT}: has no source code; mutants only work in a checkout of the repository`);

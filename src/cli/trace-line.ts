@@ -1,8 +1,8 @@
-import { TIMER_NAMES } from '../core/timer.ts';
+import { TIMER_DECODERS } from '../core/timer.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { formatEventLine } from '../trace/ndjson.ts';
 
 /** Formats an event as a line of `trace.ndjson`. */
 export function formatTraceLine(event: TraceEvent): string {
-  return formatEventLine(event, TIMER_NAMES);
+  return formatEventLine(event, TIMER_DECODERS);
 }

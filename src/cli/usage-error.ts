@@ -1,5 +1,5 @@
 import { findSimilarName } from '../lib/similar-name.ts';
-import { count } from '../lib/words.ts';
+import { formatCount } from '../lib/words.ts';
 import { hasCredentials } from './credentials.ts';
 
 /** Returns a friendlier message, or `undefined` to keep the original. */
@@ -22,7 +22,7 @@ const YARGS_MESSAGES: readonly (readonly [pattern: RegExp, reword: Reword])[] = 
     ([got, needed], { args }) => {
       const dashedArg = args.find((arg) => arg.length > 1 && arg.startsWith('-') && !arg.startsWith('--'));
       const hint = dashedArg === undefined ? '' : `; put an argument like ${dashedArg} after --`;
-      return `${args[0]} needs ${count(Number(needed), 'argument')}, and got ${got}${hint}`;
+      return `${args[0]} needs ${formatCount(Number(needed), 'argument')}, and got ${got}${hint}`;
     },
   ],
   [/^Missing required arguments?: (.+)$/, ([name]) => `--${name} is missing`],

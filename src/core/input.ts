@@ -26,7 +26,7 @@ export type Input =
       readonly operation: Operation;
     }
   /** A client sends a batch of operations. Each gets its own reply. */
-  | { readonly kind: 'requested-many'; readonly now: Tick; readonly requests: readonly Request[] }
+  | { readonly kind: 'requested-many'; readonly now: Tick; readonly requests: readonly BatchedRequest[] }
   /** A client asks for a page of keys. The node answers with `Effects.replyKeys`. */
   | {
       readonly kind: 'requested-keys';
@@ -48,7 +48,7 @@ export type Input =
   | { readonly kind: 'snapshotted'; readonly now: Tick; readonly upTo: number };
 
 /** One operation of a batch, with the ID that identifies its reply. */
-export interface Request {
+export interface BatchedRequest {
   readonly request: RequestId;
   readonly operation: Operation;
 }

@@ -8,7 +8,7 @@ import type { Identity } from './identity/identity.ts';
 import { KeyLister } from './listing/key-lister.ts';
 import type { MembershipListener } from './membership/detector.ts';
 import { Membership } from './membership/membership.ts';
-import { PLAIN_SEAT } from './membership/seat.ts';
+import { DEFAULT_SEAT } from './membership/seat.ts';
 import type { NodeOptions } from './node-options.ts';
 import { Ownership } from './ownership/ownership.ts';
 import { AntiEntropy } from './repair/anti-entropy.ts';
@@ -113,7 +113,7 @@ function createClusterParts(
   { log }: StorageParts,
   callbacks: NodeCallbacks,
 ): ClusterParts {
-  const { id, incarnation, seat = PLAIN_SEAT, introducers, settings, openStream } = options;
+  const { id, incarnation, seat = DEFAULT_SEAT, introducers, settings, openStream } = options;
   const knownMembers = settings.rememberMembers ? log.state.members : [];
   const membersBeforeRestart = new Map([...knownMembers].sort(([a], [b]) => a - b));
   const membership = new Membership(

@@ -136,7 +136,7 @@ export class Node {
   }
 
   /** Returns the keys of all records, including tombstones, in code-unit order. */
-  heldKeys(): readonly Key[] {
+  allKeys(): readonly Key[] {
     return this.#parts.store.keys();
   }
 
@@ -151,7 +151,7 @@ export class Node {
   }
 
   /** The number of records in the node's cache. */
-  get copyCount(): number {
+  get cachedRecordCount(): number {
     return this.#parts.caching?.cache.size ?? 0;
   }
 

@@ -21,12 +21,12 @@ type TimerPurpose = (typeof PURPOSES)[number];
  * Creates a timer ID by packing a purpose and an instance into one integer, which avoids an allocation per
  * timer. The instance is negative for the node's own requests.
  */
-export function timer(purpose: TimerPurpose, instance = 0): Timer {
+export function createTimerId(purpose: TimerPurpose, instance = 0): Timer {
   return (instance * PURPOSES.length + PURPOSES.indexOf(purpose)) as Timer;
 }
 
 /** The timer for the next gossip round. */
-export const GOSSIP_TIMER = timer('gossip');
+export const GOSSIP_TIMER = createTimerId('gossip');
 
 /** Extracts the purpose from a timer ID. */
 export function timerPurpose(timer: Timer): TimerPurpose | undefined {
@@ -40,5 +40,5 @@ export function timerInstance(timer: Timer): number {
 }
 
 /** For the event formatters of `src/trace`, which may import only types from the core. */
-export const TIMER_NAMES = { getPurpose: timerPurpose, getInstance: timerInstance };
-export type TimerNames = typeof TIMER_NAMES;
+export const TIMER_DECODERS = { getPurpose: timerPurpose, getInstance: timerInstance };
+export type TimerDecoders = typeof TIMER_DECODERS;

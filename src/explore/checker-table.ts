@@ -29,13 +29,13 @@ import type { Judgement } from '../check/trace/witness.ts';
 import { mergeVerdicts } from '../check/verdict.ts';
 import type { Key, RequestId } from '../core/ids.ts';
 import { requestId } from '../core/ids.ts';
-import { PLAIN_SEAT } from '../core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../core/membership/seat.ts';
 import type { Operation } from '../core/operation.ts';
 import { resolveSettings } from '../core/profiles.ts';
 import { Ring } from '../core/ring/ring.ts';
 import type { Settings } from '../core/settings.ts';
 import { assignSeats } from '../hosted/store/assign-seats.ts';
-import { count } from '../lib/words.ts';
+import { formatCount } from '../lib/words.ts';
 import type { CheckerName } from '../scenario/expectation.ts';
 import { parseShare } from '../scenario/file/exact-ratio.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -162,7 +162,7 @@ function createPreferenceListsFactory(
   // A "seat" is a host's zone and weight on the ring.
   const placements = assignSeats(scenario.hosts);
   const getPlacement = (member: number) =>
-    placements[hostNumber(member, placements.length) - 1] ?? PLAIN_SEAT;
+    placements[hostNumber(member, placements.length) - 1] ?? DEFAULT_SEAT;
   return (members) => {
     const ids = Int32Array.from(members);
     const ring = new Ring({ ids, seats: ids.map(getPlacement) }, tokensPerNode);
@@ -175,7 +175,7 @@ function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
   const history = clients.history();
   const records = checkNoFabricatedRecord(trace);
   const verdict = mergeVerdicts([toTraceVerdict(checkNoFabricatedValue(history), clients), records.verdict]);
-  const operations = count(history.size, 'operation');
+  const operations = formatCount(history.size, 'operation');
   // A survey is a dump of a node's final state. Without one, no records were checked.
-  return { verdict, seen: trace.surveys.length === 0 ? operations : `${operations}, ${records.seen}` };
+  return { verdict, seen: trace.finalStates.length === 0 ? operations : `${operations}, ${records.seen}` };
 }

@@ -18,7 +18,7 @@ export type HistoryModel = 'register' | 'kv';
 const REGISTER_VERBS: readonly Operation['kind'][] = ['read', 'put', 'cas'];
 
 /** Returns `register` if the scenario only uses read, put and compare-and-set, and `kv` otherwise. */
-export function chooseHistoryFamily({ workload, acts }: Scenario): HistoryModel {
+export function chooseHistoryModel({ workload, acts }: Scenario): HistoryModel {
   const usesRegisterVerbs = acts.every(
     (act) => act.kind !== 'request' || REGISTER_VERBS.includes(act.operation.kind),
   );

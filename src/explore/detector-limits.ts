@@ -8,7 +8,7 @@ import { maxRemovalTicks } from '../core/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../core/profiles.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
 import { getLinkFault, getLinks } from '../scenario/faults/link-faults.ts';
-import { separates } from '../scenario/faults/links/partition.ts';
+import { cutsLink } from '../scenario/faults/links/partition.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/node-ids.ts';
 
@@ -74,12 +74,12 @@ export function createFaultExcusePredicate(
     const memberHost = hostNumber(member, hostCount);
     const observerHost = hostNumber(observer, hostCount);
     // Only the trace of a partition has `groups`.
-    if (groups !== undefined) return separates({ groups, oneWay: false }, memberHost, observerHost);
+    if (groups !== undefined) return cutsLink({ groups, oneWay: false }, memberHost, observerHost);
     const fault = faultByKey.get(createKey(faultId, installTick));
     // Packet loss on all links is traced as a fault, but is no `install-fault` act.
     if (fault === undefined) return true;
     if (!getLinkFault(fault).canDelayHeartbeats(fault, minSilenceTicks)) return false;
-    if (fault.kind === 'partition') return separates({ ...fault, oneWay: false }, memberHost, observerHost);
+    if (fault.kind === 'partition') return cutsLink({ ...fault, oneWay: false }, memberHost, observerHost);
     // A side that is not given stands for all hosts.
     const { from: senders, to: receivers } = getLinks(fault);
     return (senders?.includes(memberHost) ?? true) || (receivers?.includes(observerHost) ?? true);

@@ -54,7 +54,7 @@ export function findDivergingRange(firstRun: RunDigests, secondRun: RunDigests):
  * Returns the first event after which the digests differ, or undefined if the range is identical in both
  * runs, which means that the earlier difference did not reproduce.
  */
-export function findDivergence(
+export function findDigestDivergence(
   firstEvents: readonly DigestedEvent[],
   secondEvents: readonly DigestedEvent[],
 ): Divergence | undefined {

@@ -32,7 +32,7 @@ export interface HostState {
  * Simulates a scenario through `tick`, and returns the state of one host, if there is such a host.
  * @param node a current node ID or a host number
  */
-export function findHostState(scenario: Scenario, tick: Tick, node: number): HostState | undefined {
+export function simulateHostState(scenario: Scenario, tick: Tick, node: number): HostState | undefined {
   // `endTick` is exclusive. Stopping there leaves the hosts as they were at the end of `tick`.
   const world = simulate({ ...scenario, endTick: tick + 1, expectations: [] }, new Recorder());
   const host = world.hosts.find(({ nodeId, number }) => nodeId === node || number === node);

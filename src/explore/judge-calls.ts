@@ -7,8 +7,8 @@ import type { Judgement } from '../check/trace/witness.ts';
 import { ISOLATION_LEVELS } from '../check/transactions/isolation.ts';
 import { broken, holds, vacuous } from '../check/verdict.ts';
 import type { Ratio } from '../lib/ratio.ts';
-import { count } from '../lib/words.ts';
-import type { MaelstromWorkload } from '../scenario/maelstrom/call-workload.ts';
+import { formatCount } from '../lib/words.ts';
+import type { WorkloadName } from '../scenario/maelstrom/call-workload.ts';
 import { WORKLOAD_NAMES } from '../scenario/maelstrom/call-workload.ts';
 import { getNodeName } from '../scenario/maelstrom/node-names.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -16,9 +16,7 @@ import { hostNumber } from '../sim/node-ids.ts';
 import type { CheckerInput } from './checker-input.ts';
 
 /** Creates one checker for each Maelstrom workload, keyed by workload name. */
-export function createWorkloadCheckers(): Readonly<
-  Record<MaelstromWorkload, (run: CheckerInput) => Judgement>
-> {
+export function createWorkloadCheckers(): Readonly<Record<WorkloadName, (run: CheckerInput) => Judgement>> {
   const entries = WORKLOAD_NAMES.map((workload) => [
     workload,
     ({ trace, scenario, wanted }: CheckerInput): Judgement => {
@@ -43,7 +41,7 @@ export function checkSuccessfulCalls({ calls }: TraceIndex, minShare: Ratio): Ju
   const { numerator, denominator } = minShare;
   const failedCalls = [...calls.values()].filter(({ returned }) => !isOk(returned?.event.text));
   const okCount = calls.size - failedCalls.length;
-  const summary = `${okCount} of ${count(calls.size, 'request')} ok`;
+  const summary = `${okCount} of ${formatCount(calls.size, 'request')} ok`;
   if (calls.size === 0) return { verdict: vacuous('no client sent a request'), seen: summary };
   // Cross-multiplied, so that the comparison of the fractions is exact.
   if (okCount * denominator >= numerator * calls.size) return { verdict: holds, seen: summary };

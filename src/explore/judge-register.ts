@@ -9,7 +9,7 @@ import type { HistoryWitness, Verdict } from '../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../check/verdict.ts';
 import type { Key } from '../core/ids.ts';
 import type { Level, Operation } from '../core/operation.ts';
-import { count } from '../lib/words.ts';
+import { formatCount } from '../lib/words.ts';
 import type { RareEvent } from '../trace/event.ts';
 import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';
@@ -78,7 +78,8 @@ function mergeJudgements(judgements: readonly Judgement[], unguaranteedKeyCount:
   const summaries = judgements.map(({ verdict, seen }) =>
     verdict.kind === 'undecided' ? verdict.reason : seen,
   );
-  if (unguaranteedKeyCount > 0) summaries.push(`${count(unguaranteedKeyCount, 'key')} without a guarantee`);
+  if (unguaranteedKeyCount > 0)
+    summaries.push(`${formatCount(unguaranteedKeyCount, 'key')} without a guarantee`);
   return {
     verdict: mergeVerdicts(nonVacuousVerdicts.length === 0 ? verdicts : nonVacuousVerdicts),
     seen: summaries.join('; '),
@@ -116,7 +117,7 @@ function checkModels(
       toTraceVerdict(checkModel(history, model, { budget: RUN_BUDGET, sessions }), clientHistory, model),
     ),
   );
-  const operations = count(history.size, 'operation');
+  const operations = formatCount(history.size, 'operation');
   if (verdict.kind !== 'broken') return { verdict, seen: `${operations}, ${models.join(' and ')}` };
   // Removing a member changes the replicas of keys, which is outside what `GUARANTEES` assumes.
   if (wanted === 'promised' && trace.faultAndMemberEvents.some(({ event }) => isRemoval(event)))

@@ -12,10 +12,10 @@ import {
   REQUIRED_STORE_CHECKERS,
 } from '../scenario/expectation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { SERVICES } from '../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../scenario/services.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
-import { ClientHistory, chooseHistoryFamily } from './client-history.ts';
+import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { formatFingerprint } from './fingerprint.ts';
 import { collectCalls } from './judge-calls.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
@@ -53,7 +53,7 @@ export class Judge {
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
-    this.#clients = new ClientHistory(chooseHistoryFamily(scenario));
+    this.#clients = new ClientHistory(chooseHistoryModel(scenario));
   }
 
   /** Records an event. Returns the resulting history event, or undefined if clients do not see it. */
@@ -120,7 +120,7 @@ function listRequiredCheckers(scenario: Scenario): readonly CheckerName[] {
   const checkers: CheckerName[] = [];
   // Check the assertions of services if they contain any, or if the scenario has no other expectation.
   const hasAssertions = protocol?.program?.hasAlways === true;
-  if (protocol?.file === SERVICES && (hasAssertions || expectations.length === 0))
+  if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || expectations.length === 0))
     checkers.push(...REQUIRED_SERVICE_CHECKERS);
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
   checkers.push(...REQUIRED_STORE_CHECKERS);

@@ -4,7 +4,7 @@
  */
 import { Grader } from '../check/points/grader.ts';
 import type { PointsTable } from '../check/points/points-table.ts';
-import type { ClassicSubject } from '../check/points/subject.ts';
+import type { ClassicTestcaseKind } from '../check/points/subject.ts';
 import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { DbgLog } from '../trace/classic/dbg-log.ts';
@@ -15,10 +15,10 @@ import { Recorder } from '../trace/recorder.ts';
 /** Grades the text of a `dbg.log`, which is fed in chunks. */
 export class LogGrader {
   readonly #grader: Grader;
-  readonly #reader = new LogReader((record) => this.#grader.add(record));
+  readonly #reader = new LogReader((record) => this.#grader.addRecord(record));
 
   /** @param subject which testcase the log belongs to, and so which points can be earned */
-  constructor(subject: ClassicSubject) {
+  constructor(subject: ClassicTestcaseKind) {
     this.#grader = new Grader(subject);
   }
 
@@ -29,7 +29,7 @@ export class LogGrader {
   /** Returns the points. Call it after the last chunk. */
   end(): PointsTable {
     this.#reader.end();
-    return this.#grader.table();
+    return this.#grader.grade();
   }
 }
 
@@ -38,7 +38,7 @@ export class RunGrader {
   readonly #logGrader: LogGrader;
   readonly #log = new DbgLog((chunk) => this.#logGrader.feed(chunk));
 
-  constructor(subject: ClassicSubject) {
+  constructor(subject: ClassicTestcaseKind) {
     this.#logGrader = new LogGrader(subject);
   }
 

@@ -4,17 +4,17 @@ import type { TraceEvent } from '../trace/event.ts';
 /** Statistics by which `torture` compares a simulated run with a real one. Arrays are ascending ticks. */
 export interface RunMeasurements {
   /** Number of operations. */
-  readonly requested: number;
-  readonly ok: number;
-  readonly failed: number;
+  readonly requestCount: number;
+  readonly okCount: number;
+  readonly failedCount: number;
   /** Operations with an unknown result or without a reply. */
-  readonly unknown: number;
+  readonly unknownCount: number;
   /** Latencies of successful reads and writes. */
-  readonly reads: readonly number[];
-  readonly writes: readonly number[];
+  readonly readLatencies: readonly number[];
+  readonly writeLatencies: readonly number[];
   /** Times from a crash until another node suspected or removed the crashed one, for each observer. */
-  readonly suspected: readonly number[];
-  readonly removed: readonly number[];
+  readonly suspicionDelays: readonly number[];
+  readonly removalDelays: readonly number[];
 }
 
 /** Computes `RunMeasurements` from the events of one run, which must be added in order. */
@@ -74,14 +74,14 @@ export class RunMeasurer {
   end(): RunMeasurements {
     const sortAscending = (delays: readonly number[]) => [...delays].sort((a, b) => a - b);
     return {
-      requested: this.#requestCount,
-      ok: this.#okCount,
-      failed: this.#failedCount,
-      unknown: this.#requestCount - this.#okCount - this.#failedCount,
-      reads: sortAscending(this.#readLatencies),
-      writes: sortAscending(this.#writeLatencies),
-      suspected: sortAscending(this.#suspicionDelays),
-      removed: sortAscending(this.#removalDelays),
+      requestCount: this.#requestCount,
+      okCount: this.#okCount,
+      failedCount: this.#failedCount,
+      unknownCount: this.#requestCount - this.#okCount - this.#failedCount,
+      readLatencies: sortAscending(this.#readLatencies),
+      writeLatencies: sortAscending(this.#writeLatencies),
+      suspicionDelays: sortAscending(this.#suspicionDelays),
+      removalDelays: sortAscending(this.#removalDelays),
     };
   }
 }

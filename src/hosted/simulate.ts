@@ -92,7 +92,7 @@ function startClients(scenario: Scenario, world: World<ServingNode>, recorder: R
     random: world.random,
     hostCount: hosts.length,
     // The scenario's scripted requests take the first IDs.
-    firstRequest: acts.filter((act) => act.kind === 'request').length,
+    firstRequestId: acts.filter((act) => act.kind === 'request').length,
     lastTick: getLastOperationTick(scenario),
   });
   requests.setClients(clients);

@@ -1,10 +1,10 @@
 /**
  * Hash functions built on 32-bit MurmurHash3 (Austin Appleby, public domain). To hash a sequence, start with
- * a seed, `absorb` each value, and call `finish`. Results are identical on every machine.
+ * a seed, `mixHash` each value, and call `finishHash`. Results are identical on every machine.
  */
 
 /** Mixes the low 32 bits of `word` into `hash`, and returns the new hash. */
-export function absorb(hash: number, word: number): number {
+export function mixHash(hash: number, word: number): number {
   // The multipliers and rotations (by 15 and 13 bits) are those of MurmurHash3's block step.
   const scrambled = Math.imul(word | 0, 0xcc9e2d51);
   const mixed = hash ^ Math.imul((scrambled << 15) | (scrambled >>> 17), 0x1b873593);
@@ -12,7 +12,7 @@ export function absorb(hash: number, word: number): number {
 }
 
 /** MurmurHash3's `fmix32`: makes every input bit affect every output bit. Returns a signed 32-bit integer. */
-export function finish(hash: number): number {
+export function finishHash(hash: number): number {
   let x = hash ^ (hash >>> 16);
   x = Math.imul(x, 0x85ebca6b);
   x ^= x >>> 13;
@@ -23,8 +23,8 @@ export function finish(hash: number): number {
 /** Hashes a string's UTF-16 code units. Returns a signed 32-bit integer, which V8 does not need to box. */
 export function hashText(text: string, seed: number): number {
   let hash = seed | 0;
-  for (let i = 0; i < text.length; i += 1) hash = absorb(hash, text.charCodeAt(i));
-  return finish(hash ^ text.length);
+  for (let i = 0; i < text.length; i += 1) hash = mixHash(hash, text.charCodeAt(i));
+  return finishHash(hash ^ text.length);
 }
 
 /** Hashes two arrays of equal length into 64 bits, returned as `[high, low]`. */
@@ -33,8 +33,8 @@ export function hashColumns(a: Int32Array, b: Int32Array): readonly [number, num
   // An arbitrary seed that makes the two halves independent.
   let low = 0x51ed270b;
   for (let row = 0; row < a.length; row += 1) {
-    high = absorb(absorb(high, a[row] as number), b[row] as number);
-    low = absorb(absorb(low, b[row] as number), a[row] as number);
+    high = mixHash(mixHash(high, a[row] as number), b[row] as number);
+    low = mixHash(mixHash(low, b[row] as number), a[row] as number);
   }
-  return [finish(high), finish(low)];
+  return [finishHash(high), finishHash(low)];
 }

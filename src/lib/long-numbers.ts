@@ -36,11 +36,11 @@ function isDigitOrPoint(charCode: number): boolean {
  * `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`.
  */
 export function quoteLongNumbers(text: string): string {
-  return text.replace(STRING_OR_NUMBER, (token) => (isRounded(token) ? `"${token}"` : token));
+  return text.replace(STRING_OR_NUMBER, (token) => (wouldBeRounded(token) ? `"${token}"` : token));
 }
 
 /** Returns whether `text` is a long decimal literal that does not survive a round trip through `Number`. */
-export function isRounded(text: string): boolean {
+export function wouldBeRounded(text: string): boolean {
   if (text.length <= EXACT_DIGITS || !/^-?\d+(\.\d+)?$/.test(text)) return false;
   const withoutTrailingZeros = text.includes('.') ? text.replace(/\.?0+$/, '') : text;
   return String(Number(text)) !== withoutTrailingZeros;

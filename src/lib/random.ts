@@ -1,6 +1,6 @@
 import alea from 'seedrandom/lib/alea.js';
 import { assert, must } from './assert.ts';
-import { absorb, finish } from './hash.ts';
+import { finishHash, mixHash } from './hash.ts';
 
 /**
  * The key of a named stream of deterministic random numbers.
@@ -34,8 +34,8 @@ export function openStream(seed: number, name: string): RandomStream {
  * what each coordinate means, and passes 0 for those that it does not need.
  */
 export function draw(stream: RandomStream, a: number, b: number, c: number, d: number): number {
-  const hash = absorb(absorb(absorb(absorb(stream.high, a), b), c), d);
-  return finish(hash ^ stream.low) >>> 0;
+  const hash = mixHash(mixHash(mixHash(mixHash(stream.high, a), b), c), d);
+  return finishHash(hash ^ stream.low) >>> 0;
 }
 
 /** Maps a random uint32 to an integer in [0, bound). The bias is below bound / 2^32. */

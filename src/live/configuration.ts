@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { findSimilarName } from '../lib/similar-name.ts';
 import type { NodeSetting } from './node-settings.ts';
-import { SETTINGS } from './node-settings.ts';
+import { NODE_SETTINGS } from './node-settings.ts';
 import { ServeError } from './serve-error.ts';
 
-type Settings = typeof SETTINGS;
+type Settings = typeof NODE_SETTINGS;
 
 /** A node's validated settings, with defaults applied. Those without a default may be undefined. */
 export type Configuration = {
@@ -15,7 +15,7 @@ export type Configuration = {
 
 type RawValues = Readonly<Record<string, unknown>>;
 
-const definitions = new Map<string, NodeSetting>(Object.entries(SETTINGS));
+const definitions = new Map<string, NodeSetting>(Object.entries(NODE_SETTINGS));
 
 const configurationSchema = v.strictObject(
   Object.fromEntries(
@@ -37,7 +37,7 @@ export interface ConfigurationSource {
 export function readConfiguration(sources: readonly ConfigurationSource[]): Configuration {
   const merged = Object.assign({}, ...sources.toReversed().map(({ values }) => values)) as RawValues;
   const result = v.safeParse(configurationSchema, merged);
-  // The schema is built at runtime from `SETTINGS`, so the compiler cannot infer its output.
+  // The schema is built at runtime from `NODE_SETTINGS`, so the compiler cannot infer its output.
   if (result.success) return result.output as Configuration;
   const invalidNames = result.issues.map(({ path }) => String(path?.[0]?.key));
   // The schema reports only the first unknown name.
@@ -69,7 +69,7 @@ export function toKebabCase(name: string): string {
 }
 
 /** Throws `ServeError` if the tokens are inconsistent, or other machines would have access without one. */
-export function checkAccess(configuration: Configuration, isLoopback: boolean): void {
+export function checkAccessSettings(configuration: Configuration, isLoopback: boolean): void {
   const { listen, token, readToken, insecure } = configuration;
   if (readToken !== undefined && token === undefined)
     throw new ServeError('--read-token needs a --token for clients that may write: give both');

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../core/ids.ts';
 import type { RecoveredLog } from '../core/log-entry.ts';
-import { PLAIN_SEAT } from '../core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../core/membership/seat.ts';
 import type { Note } from '../core/note.ts';
 import type { Tick } from '../core/time.ts';
 import { DEFAULT_REPLICAS } from './cluster-joiner.ts';
@@ -71,7 +71,7 @@ export class Incarnation {
     this.runtime = new Runtime(
       createNodeOptions(header, recovered),
       { ...environment, note: handleNote, flightRecorder: this.#flightRecorder },
-      { bootedAt: header.begun, requestIdBase: faultInjection?.requestIdBase ?? 0 },
+      { bootedAt: header.bootTick, requestIdBase: faultInjection?.requestIdBase ?? 0 },
     );
   }
 
@@ -103,13 +103,13 @@ function createHeader(
     nonce: boot.processNonce,
     introducers: boot.introducers,
     // Real nodes all have the default seat: no zone, and weight 1.
-    founders: folder.isFounder ? [{ id: folder.nodeId, seat: PLAIN_SEAT }] : [],
+    founders: folder.isFounder ? [{ id: folder.nodeId, seat: DEFAULT_SEAT }] : [],
     settings: {
       ...createCoreSettings(folder.replicationFactor ?? DEFAULT_REPLICAS, configuration),
       ...faultInjection?.settings,
     },
     seed: randomInt(MAX_RANDOM),
-    begun: now,
+    bootTick: now,
     nextIndex: boot.recovered.nextIndex,
   };
 }

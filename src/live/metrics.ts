@@ -73,7 +73,7 @@ export class Metrics {
       () => getSize()?.bytes ?? 0,
     );
     this.#addGauge('orrery_data_limit_bytes', 'Limit of that memory.', () => memory.limitBytes);
-    this.#addGauge('orrery_copies', 'Cached records.', () => node.core?.copyCount ?? 0);
+    this.#addGauge('orrery_copies', 'Cached records.', () => node.core?.cachedRecordCount ?? 0);
     this.#addGauge(
       'orrery_hints',
       'Hints: records kept for unresponsive replicas.',

@@ -28,7 +28,7 @@ export interface NodeSetting {
 export const MAX_REPLICAS = 7;
 
 /** All settings of a node, in `--help` order. `readConfiguration` validates user input against this table. */
-export const SETTINGS = {
+export const NODE_SETTINGS = {
   data: {
     type: textType('a folder'),
     help: 'data folder; without it, data is kept in memory only',

@@ -32,8 +32,8 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   // The core node only exists once the other owners have granted this process its node ID.
   if (runtime.core === undefined)
     return `it is waiting for replies of most other owners of the ring${failureSuffix}`;
-  if (runtime.gatedNode.isRelearning) return formatOutdatedDisk(node);
-  if (runtime.gatedNode.hasLosses) return formatDataLoss(runtime.core.epoch?.owners.length === 1);
+  if (runtime.gatedNode.isRecoveringOutdatedDisk) return formatOutdatedDisk(node);
+  if (runtime.gatedNode.hasLostEntries) return formatDataLoss(runtime.core.epoch?.owners.length === 1);
   if (!runtime.core.isOwner) return 'it is waiting for a part of the ring, on which the owners must agree';
   const { epoch } = runtime.core;
   const ownerCount = epoch?.owners.length ?? 0;

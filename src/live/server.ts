@@ -6,7 +6,7 @@ import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
 import type { Configuration } from './configuration.ts';
-import { checkAccess } from './configuration.ts';
+import { checkAccessSettings } from './configuration.ts';
 import { FaultInjection } from './fault-injection/fault-injection.ts';
 import { CHANNEL_OPTIONS } from './grpc/dialer.ts';
 import type { Frame } from './grpc/frame.ts';
@@ -44,9 +44,9 @@ export interface RunningServer {
   /** Undefined outside of torture tests. */
   readonly faultInjection: FaultInjection | undefined;
   /** Resolves with the error if the node fails fatally. */
-  readonly failed: Promise<Error>;
+  readonly whenFailed: Promise<Error>;
   /** Resolves when the node has left the ring on request. */
-  readonly left: Promise<void>;
+  readonly whenLeft: Promise<void>;
   /** Shuts down gracefully: drains requests in flight and flushes the log. */
   readonly close: () => Promise<void>;
 }
@@ -58,7 +58,7 @@ export interface RunningServer {
  */
 export async function openServer(configuration: Configuration, log: Log): Promise<RunningServer> {
   const { host, port: requestedPort } = splitAddress(configuration.listen);
-  checkAccess(configuration, isLoopback(host));
+  checkAccessSettings(configuration, isLoopback(host));
   const tls = TlsFiles.open(configuration, log);
   const maxMemoryBytes = getMemoryLimit(configuration.maxMemory);
   const { drill: faultOptionsJson, token } = configuration;
@@ -98,7 +98,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
       await tracing?.close();
       port.destroyConnections();
     };
-    return { address, node, faultInjection, failed: failure, left: departure, close };
+    return { address, node, faultInjection, whenFailed: failure, whenLeft: departure, close };
   } catch (error) {
     // Close whatever is open. Otherwise the process would stay alive and keep accepting connections.
     port.close();

@@ -1,4 +1,4 @@
-import { count } from '../lib/words.ts';
+import { formatCount } from '../lib/words.ts';
 import type { FailureGroup } from '../sweep/summary.ts';
 import type { SweepReport, SweptTestcaseReport } from './sweep-result.ts';
 
@@ -86,7 +86,7 @@ function formatSuite(
         '    </testcase>',
       ]),
       ...unjudged.map((claim) => {
-        const skipped = `<skipped message="nothing to judge in any of ${count(runCount, 'seed')}"/>`;
+        const skipped = `<skipped message="nothing to judge in any of ${formatCount(runCount, 'seed')}"/>`;
         return `    <testcase ${className} name="${escapeXml(claim)}">${skipped}</testcase>`;
       }),
       '  </testsuite>',
@@ -99,7 +99,7 @@ function formatGroup(
   { kind, count: seedCount, seeds }: FailureGroup,
   report: SweptTestcaseReport,
 ): readonly string[] {
-  const message = `${seedCount} of ${count(report.runs, 'seed')}, first ${seeds.join(', ')}`;
+  const message = `${seedCount} of ${formatCount(report.runs, 'seed')}, first ${seeds.join(', ')}`;
   const element = ELEMENT_BY_FAILURE_KIND[kind];
   const commands = escapeXml(seeds.map(report.commandFor).join('\n'));
   if (kind === 'undecided')

@@ -61,7 +61,7 @@ export interface ScenarioResult extends CommonResult {
   readonly source: string;
   /** One row per checker. */
   readonly rows: readonly JudgedRow[];
-  readonly answers: RequestCounts;
+  readonly requestCounts: RequestCounts;
   /** Statistics of client calls to external programs under test; undefined if the scenario runs none. */
   readonly calls?: CallMeasures | undefined;
   /** Undefined unless the scenario is graded. */
@@ -94,7 +94,7 @@ export function formatScenarioJson(
   result: ScenarioResult,
   formatEvent: (event: RareEvent) => unknown,
 ): string {
-  const { testcase, file, title, why, source, digest, messages, answers, points, calls } = result;
+  const { testcase, file, title, why, source, digest, messages, requestCounts, points, calls } = result;
   return toJsonText({
     schema: SCHEMA_VERSION,
     testcase,
@@ -113,7 +113,7 @@ export function formatScenarioJson(
       // `undelivered` is omitted: scenarios can duplicate packets, so sent minus received is not the number
       // lost.
       messages: { sent: messages.sent, received: messages.received },
-      operations: answers,
+      operations: requestCounts,
       ...(calls === undefined ? {} : { calls: { ...calls, latency: Object.fromEntries(calls.latency) } }),
     },
     ...getDiagnosticFields(result),

@@ -29,7 +29,7 @@ export type Action =
     }
   | (HostAction & { readonly hosts: HostSelector })
   /** Cancels, pauses or resumes the pending ring change, if there is one. */
-  | { readonly kind: 'steer'; readonly how: Steering }
+  | { readonly kind: 'steer'; readonly command: RingChangeCommand }
   /** Ends all faults: repairs the network, clocks and disks, brings all hosts up and resumes a paused ring change. */
   | { readonly kind: 'heal' }
   | {
@@ -61,4 +61,4 @@ export interface ProgramCall {
 }
 
 /** An operator command for a pending ring change: `halt` pauses it and `go-on` resumes it. */
-export type Steering = 'cancel' | 'halt' | 'go-on';
+export type RingChangeCommand = 'cancel' | 'halt' | 'go-on';

@@ -6,7 +6,7 @@ import type { ScenarioFile } from './file/scenario-fields.ts';
 import { planServices } from './file/service-fields.ts';
 import { MAELSTROM_SERVICES } from './maelstrom/services.ts';
 import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
-import { SERVICES } from './services.ts';
+import { SERVICES_PLACEHOLDER } from './services.ts';
 import { randomizeSwarm } from './swarm.ts';
 
 /** The value in `cluster.zones` for a host that has no zone. */
@@ -43,7 +43,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
 /** Returns the `protocol` field, which is absent when the hosts run the built-in store. */
 function planProtocol({ protocol, services, onError }: ScenarioFile): Pick<Scenario, 'protocol'> {
   // Each service names its own program, so their protocol's file is only a placeholder.
-  const source = services === undefined ? protocol : SERVICES;
+  const source = services === undefined ? protocol : SERVICES_PLACEHOLDER;
   if (source === undefined) return {};
   const customProtocol = typeof source === 'string' ? { file: source } : toCommandProtocol(source);
   return { protocol: onError === undefined ? customProtocol : { ...customProtocol, onError } };

@@ -1,5 +1,5 @@
 /** The checkers (functions that judge a finished run) that a scenario's `expect` section can name. */
-import type { MaelstromWorkload } from './maelstrom/call-workload.ts';
+import type { WorkloadName } from './maelstrom/call-workload.ts';
 import { WORKLOAD_NAMES } from './maelstrom/call-workload.ts';
 
 /** One entry of `expect`: the verdict that a checker must reach. */
@@ -53,7 +53,7 @@ export const CHECKER_MEANINGS = {
   kafka: 'each offset of a log has one message, and no reader misses any',
   'txn-list-append': 'transactions on lists have the claimed isolation level',
   'txn-rw-register': 'transactions on registers have the claimed isolation level',
-} satisfies Record<string, string> & Record<MaelstromWorkload, string>;
+} satisfies Record<string, string> & Record<WorkloadName, string>;
 
 export type CheckerName = keyof typeof CHECKER_MEANINGS;
 export const CHECKER_NAMES = Object.keys(CHECKER_MEANINGS) as readonly CheckerName[];

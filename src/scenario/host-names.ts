@@ -1,6 +1,6 @@
 import { getNodeName } from './maelstrom/node-names.ts';
 import type { Scenario } from './scenario.ts';
-import { formatHostNames } from './services.ts';
+import { nameServiceHosts } from './services.ts';
 
 /**
  * Returns the display names of a scenario's hosts, in order: n1, n2, … by default, shop1, shop2, … for a
@@ -8,7 +8,7 @@ import { formatHostNames } from './services.ts';
  */
 export function listHostNames({ hosts, protocol }: Pick<Scenario, 'hosts' | 'protocol'>): readonly string[] {
   const isMaelstromProgram = protocol?.speaks !== undefined;
-  if (!isMaelstromProgram) return formatHostNames(hosts);
+  if (!isMaelstromProgram) return nameServiceHosts(hosts);
   // Here `service` is one of Maelstrom's built-in services, which have their own names.
   const nodeCount = hosts.filter(({ service }) => service === undefined).length;
   return hosts.map(({ number, service }) => service ?? getNodeName(number, nodeCount));

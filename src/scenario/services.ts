@@ -1,5 +1,5 @@
 /** Stands in for `protocol.file` if hosts run services (ordinary servers), which each name their program. */
-export const SERVICES = 'services';
+export const SERVICES_PLACEHOLDER = 'services';
 
 /** The built-in simulated servers, with their default ports. */
 export const SERVER_PORTS = { redis: 6379 } as const;
@@ -72,7 +72,7 @@ const RUNTIME_NOTE_PREFIX =
 export function rewordForServices(line: string, hosts: readonly ServiceHost[]): string {
   const runsServices = hosts[0]?.process !== undefined;
   if (!runsServices) return line;
-  const names = formatHostNames(hosts);
+  const names = nameServiceHosts(hosts);
   return line
     .replace(DEFAULT_HOST_NAME, (defaultName, number) => names[Number(number) - 1] ?? defaultName)
     .replace(RUNTIME_NOTE_PREFIX, ' ')
@@ -80,7 +80,7 @@ export function rewordForServices(line: string, hosts: readonly ServiceHost[]): 
 }
 
 /** Names the hosts of a service `shop` shop1, shop2, …, and hosts without a service n1, n2, … */
-export function formatHostNames(hosts: readonly ServiceHost[]): readonly string[] {
+export function nameServiceHosts(hosts: readonly ServiceHost[]): readonly string[] {
   const counts = new Map<string, number>();
   return hosts.map(({ number, process }) => {
     if (process === undefined) return `n${number}`;

@@ -26,11 +26,11 @@ type WorkloadKind =
 /** Clients that subscribe to changes and send no other requests. */
 export interface WatchPlan {
   /** The number of watchers. */
-  readonly watchers: number;
+  readonly watcherCount: number;
   /** The key, or the prefix of the keys, to watch. */
   readonly selection: Selection;
   /** How many unprocessed events a watcher can buffer. */
-  readonly room: number;
+  readonly bufferSize: number;
   /** How long a watcher takes to process an event. */
   readonly thinkTicks: number;
 }

@@ -4,7 +4,7 @@ import { must } from '../lib/assert.ts';
 import type { Handlers, NodeContext } from '../scenario/protocol.ts';
 import type { NodeRuntime, ProtocolProgram } from '../scenario/protocol-program.ts';
 import type { ServiceHost } from '../scenario/services.ts';
-import { formatHostNames, getProgramKey } from '../scenario/services.ts';
+import { getProgramKey, nameServiceHosts } from '../scenario/services.ts';
 import { CommandProcess } from './command/command-process.ts';
 import type { ServerOptions, ServerProgram, StartServer } from './command/server-program.ts';
 import type { ServiceFolder } from './fs/service-folder.ts';
@@ -69,7 +69,7 @@ export function createServicesProgram(
   };
   return {
     start,
-    getHostName: (host, hosts) => formatHostNames(hosts)[host - 1],
+    getHostName: (host, hosts) => nameServiceHosts(hosts)[host - 1],
     runStep: (runtime, callback) => {
       const process = processes.get(runtime);
       currentRuntime = runtime;

@@ -1,7 +1,7 @@
 import { must } from '../lib/assert.ts';
 import type { RandomStream } from '../lib/random.ts';
 import { draw, scale } from '../lib/random.ts';
-import type { Act, Steering } from '../scenario/act.ts';
+import type { Act, RingChangeCommand } from '../scenario/act.ts';
 import { formatSelector } from '../scenario/faults/format-fault.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
@@ -41,7 +41,7 @@ export class ActRunner<Node extends HostedNode> {
     switch (act.kind) {
       case 'set-loss':
         world.network.setLoss(act.loss);
-        return this.#recorder.rare({ kind: 'loss-changed', tick: world.now, loss: act.loss });
+        return this.#recorder.recordRare({ kind: 'loss-changed', tick: world.now, loss: act.loss });
       case 'install-fault':
         return this.#controls.installFault(act.fault, act.linkFault);
       case 'remove-fault':
@@ -54,7 +54,7 @@ export class ActRunner<Node extends HostedNode> {
       case 'call':
         return world.hosting.requests.call?.(act, world.host(act.by));
       case 'steer':
-        return this.#controlRingChange(act.how, act.number);
+        return this.#controlRingChange(act.command, act.number);
       default:
         return this.#runOnHosts(act);
     }
@@ -63,7 +63,7 @@ export class ActRunner<Node extends HostedNode> {
   #request(act: Extract<Act, { kind: 'request' }>): void {
     const coordinator = act.by === undefined ? this.#drawLiveHost(act.number) : this.#world.host(act.by);
     if (coordinator === undefined) return this.#skip(act.operation.kind, 'no live node is left to ask');
-    this.#world.hosting.requests.play(act, coordinator);
+    this.#world.hosting.requests.sendScripted(act, coordinator);
   }
 
   #runOnHosts(act: HostAct): void {
@@ -76,7 +76,7 @@ export class ActRunner<Node extends HostedNode> {
     for (const host of selection.hosts) getHostFault(act).apply(this.#controls, host, act);
   }
 
-  #controlRingChange(command: Steering, actNumber: number): void {
+  #controlRingChange(command: RingChangeCommand, actNumber: number): void {
     const host = this.#drawLiveHost(actNumber);
     const isPending = host !== undefined && this.#world.hosting.controlRingChange?.(host, command) === true;
     if (!isPending) return this.#skip(`${command} a change`, 'none is pending');
@@ -100,7 +100,7 @@ export class ActRunner<Node extends HostedNode> {
   }
 
   #skip(act: string, reason: string): void {
-    this.#recorder.rare({ kind: 'act-skipped', tick: this.#world.now, act, reason });
+    this.#recorder.recordRare({ kind: 'act-skipped', tick: this.#world.now, act, reason });
   }
 
   #selectHosts(

@@ -33,10 +33,10 @@ export function prepareAndRecoverDisk(
       host.diskOwnerId = BLANK_DISK;
       break;
     case 'swapped':
-      swapDisks(host, getHost(diskAtRestart.with));
+      swapDisks(host, getHost(diskAtRestart.otherHost));
       break;
     case 'copied':
-      mountCopyOf(host, getHost(diskAtRestart.of), now - diskAtRestart.ticks);
+      mountCopyOf(host, getHost(diskAtRestart.sourceHost), now - diskAtRestart.ticks);
       break;
     case 'older':
       host.disk.restoreBackup(diskAtRestart.ticks);

@@ -41,9 +41,9 @@ export class EventQueue {
   now = 0;
   // The event that was last popped. Read-only for callers.
   kind = 0;
-  host = 0;
-  a = 0;
-  b = 0;
+  target = 0;
+  arg1 = 0;
+  arg2 = 0;
   #referenceHandle = NO_REFERENCE;
   /** The first `HORIZON` words hold each bucket's write position (0 if it is empty). The chunks follow. */
   #buffer = new Int32Array(INITIAL_WORDS);
@@ -88,9 +88,9 @@ export class EventQueue {
     this.#readPosition = position + EVENT_WORDS;
     this.#size -= 1;
     const kindAndReference = buffer[position | KIND_AND_REFERENCE] as number;
-    this.host = buffer[position] as number;
-    this.a = buffer[position | ARG1] as number;
-    this.b = buffer[position | ARG2] as number;
+    this.target = buffer[position] as number;
+    this.arg1 = buffer[position | ARG1] as number;
+    this.arg2 = buffer[position | ARG2] as number;
     this.kind = kindAndReference & KIND_MASK;
     this.#referenceHandle = kindAndReference >> KIND_BITS;
     return true;

@@ -41,20 +41,20 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
   pause(host: Host<Node>): void {
     if (host.state !== 'up') return;
     host.state = 'paused';
-    this.#recorder.rare({ kind: 'host-paused', tick: this.#now, node: host.nodeId });
+    this.#recorder.recordRare({ kind: 'host-paused', tick: this.#now, node: host.nodeId });
   }
 
   resume(host: Host<Node>): void {
     if (host.state !== 'paused') return;
     host.state = 'up';
-    this.#recorder.rare({ kind: 'host-resumed', tick: this.#now, node: host.nodeId });
+    this.#recorder.recordRare({ kind: 'host-resumed', tick: this.#now, node: host.nodeId });
     this.#world.requeueDeferredEvents(host);
   }
 
   /** Delays the host's packets, requests and timers by `byTicks` from now on. 0 ends the delay. */
   slow(host: Host<Node>, byTicks: number): void {
     host.slowByTicks = byTicks;
-    this.#recorder.rare({ kind: 'host-slowed', tick: this.#now, node: host.nodeId, byTicks });
+    this.#recorder.recordRare({ kind: 'host-slowed', tick: this.#now, node: host.nodeId, byTicks });
   }
 
   signal(host: Host<Node>, name: SignalName): void {
@@ -64,43 +64,54 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
   /** Asks the host's own node to leave the ring, handing over its data. */
   leave(host: Host<Node>): void {
     const isLost = false;
-    this.#world.hosting.remove?.(host.nodeId, host, isLost);
+    this.#world.hosting.removeNode?.(host.nodeId, host, isLost);
   }
 
   /** Asks another live node to remove the host's node. `isLost` declares its data permanently lost. */
   dismiss(host: Host<Node>, isLost: boolean): void {
     const operatorHost = this.#world.liveHosts().find((candidate) => candidate !== host);
-    if (operatorHost !== undefined) return this.#world.hosting.remove?.(host.nodeId, operatorHost, isLost);
+    if (operatorHost !== undefined)
+      return this.#world.hosting.removeNode?.(host.nodeId, operatorHost, isLost);
     const reason = 'no other node is up';
-    this.#recorder.rare({ kind: 'act-skipped', tick: this.#now, act: 'dismiss', reason });
+    this.#recorder.recordRare({ kind: 'act-skipped', tick: this.#now, act: 'dismiss', reason });
   }
 
   setClock(host: Host<Node>, fault: ClockFault): void {
     host.clock.applyFault(fault, this.#now);
-    this.#recorder.rare({ kind: 'clock-changed', tick: this.#now, node: host.nodeId, fault: fault.kind });
+    this.#recorder.recordRare({
+      kind: 'clock-changed',
+      tick: this.#now,
+      node: host.nodeId,
+      fault: fault.kind,
+    });
     // The pending timers were queued for ticks that the old clock predicted.
     for (const [timer, due] of host.timers.inOrder()) this.#world.effects.scheduleTimer(host, timer, due);
   }
 
   setDisk(host: Host<Node>, fault: DiskFault): void {
-    this.#recorder.rare({ kind: 'disk-changed', tick: this.#now, node: host.nodeId, fault: fault.kind });
-    this.#world.effects.scheduleDiskEvents(host, host.disk.set(fault, this.#now));
+    this.#recorder.recordRare({
+      kind: 'disk-changed',
+      tick: this.#now,
+      node: host.nodeId,
+      fault: fault.kind,
+    });
+    this.#world.effects.scheduleDiskEvents(host, host.disk.applyFault(fault, this.#now));
   }
 
   installFault(faultId: number, fault: LinkFault): void {
     this.#world.network.installFault(faultId, fault);
     const event = { kind: 'fault-installed', tick: this.#now, fault: faultId, name: fault.kind } as const;
-    this.#recorder.rare(fault.kind === 'partition' ? { ...event, groups: fault.groups } : event);
+    this.#recorder.recordRare(fault.kind === 'partition' ? { ...event, groups: fault.groups } : event);
   }
 
   removeFault(faultId: number): void {
-    this.#recorder.rare({ kind: 'fault-removed', tick: this.#now, fault: faultId });
+    this.#recorder.recordRare({ kind: 'fault-removed', tick: this.#now, fault: faultId });
     this.#world.network.removeFault(faultId, this.#now, this.#world.effects);
   }
 
   /** Ends all faults: repairs the network, clocks and disks, resumes paused hosts and restarts crashed ones. */
   heal(): void {
-    this.#recorder.rare({ kind: 'healed', tick: this.#now });
+    this.#recorder.recordRare({ kind: 'healed', tick: this.#now });
     this.#world.network.clearFaults(this.#now, this.#world.effects);
     for (const host of this.#world.hosts) {
       this.setClock(host, { kind: 'sound' });

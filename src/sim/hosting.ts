@@ -1,5 +1,5 @@
 import type { NodeId, Tick } from '../lib/numbers.ts';
-import type { Act, ProgramCall, Steering } from '../scenario/act.ts';
+import type { Act, ProgramCall, RingChangeCommand } from '../scenario/act.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/custom-protocol.ts';
 import type { Recovery } from './disk/disk-content.ts';
@@ -11,11 +11,11 @@ type RequestAct = Extract<Act, { readonly kind: 'request' }>;
 /** The simulated clients and operators, which send requests to nodes from outside the cluster. */
 export interface ExternalRequests<Node extends HostedNode> {
   /** Sends a client request that is scripted in the scenario to `host`. */
-  play(act: RequestAct, host: Host<Node>): void;
+  sendScripted(act: RequestAct, host: Host<Node>): void;
   /** Sends a Maelstrom-style call to the program on `host`. */
   call?(call: ProgramCall, host: Host<Node>): void;
   /** Called when a timer from `World.setClientTimer` fires. The implementation defines the kinds. */
-  onEventDue(timerKind: number, client: number, request: number): void;
+  onClientTimer(timerKind: number, client: number, request: number): void;
 }
 
 /**
@@ -31,9 +31,9 @@ export interface Hosting<Node extends HostedNode> {
   /** Returns the replicas of `key` according to `observer`, primary first. */
   getReplicas?(key: string, observer: Node): readonly NodeId[];
   /** Has an operator cancel, pause or resume the pending ring change. Returns whether one was pending. */
-  controlRingChange?(receiver: Host<Node>, command: Steering): boolean;
+  controlRingChange?(receiver: Host<Node>, command: RingChangeCommand): boolean;
   /** Sends a signal to the process on a host. */
   signal?(host: Host<Node>, name: SignalName): void;
   /** Has an operator remove a node from the ring. `isLost` declares its data permanently lost. */
-  remove?(node: NodeId, receiver: Host<Node>, isLost: boolean): void;
+  removeNode?(node: NodeId, receiver: Host<Node>, isLost: boolean): void;
 }

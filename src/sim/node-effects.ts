@@ -9,14 +9,14 @@ import { EVENT_KIND, NOT_DELAYED, UNUSED } from './event-kind.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { Host } from './host.ts';
 import type { HostEffects } from './hosted-node.ts';
-import type { Network, PacketReceiver } from './network/network.ts';
+import type { Network, PacketSink } from './network/network.ts';
 
 /**
  * Executes the side effects that a node requests during a step. Messages go to the network, writes to the
  * host's disk, and whatever completes later to the event queue (`EVENT_KIND` explains the arguments of
  * `push`). All nodes share one instance; `World` sets `steppingHost` to say who is calling.
  */
-export class NodeEffects implements HostEffects, PacketReceiver {
+export class NodeEffects implements HostEffects, PacketSink {
   /** The host whose node is currently running, or undefined between steps. */
   steppingHost: Host | undefined;
   readonly #queue: EventQueue;
@@ -33,7 +33,7 @@ export class NodeEffects implements HostEffects, PacketReceiver {
 
   send(to: NodeId, message: AnyMessage): void {
     const from = this.#currentHost().nodeId;
-    this.#recorder.sent(this.#now(), from, to, message);
+    this.#recorder.recordSent(this.#now(), from, to, message);
     this.#network.send(from, to, this.#now(), message, this);
   }
 
@@ -43,7 +43,7 @@ export class NodeEffects implements HostEffects, PacketReceiver {
     const arrivalTick = this.#network.tryFastMulticast(from, to, this.#now());
     if (arrivalTick === undefined) for (const receiver of to) this.send(receiver, message);
     else {
-      this.#recorder.sentAll(this.#now(), from, to, message);
+      this.#recorder.recordSentToAll(this.#now(), from, to, message);
       const multicast: Multicast = { to, message };
       this.#queue.push(arrivalTick, EVENT_KIND.multicastArrived, UNUSED, from, UNUSED, multicast);
     }
@@ -72,7 +72,7 @@ export class NodeEffects implements HostEffects, PacketReceiver {
   }
 
   note(note: AnyNote): void {
-    this.#recorder.noted(this.#now(), this.#currentHost().nodeId, note);
+    this.#recorder.recordNote(this.#now(), this.#currentHost().nodeId, note);
   }
 
   // `PacketSink` callbacks, called by the network.
@@ -83,7 +83,7 @@ export class NodeEffects implements HostEffects, PacketReceiver {
   }
 
   drop(from: NodeId, to: NodeId, message: AnyMessage, reason: DropReason): void {
-    this.#recorder.dropped(this.#now(), from, to, message, reason);
+    this.#recorder.recordDropped(this.#now(), from, to, message, reason);
   }
 
   // Also called by `SimulatedHostControls`, to reschedule events after a disk or clock fault.

@@ -30,7 +30,7 @@ export class Simulation<Node extends HostedNode> {
     this.world = new World(scenario, recorder, createHosting);
     this.#actRunner = new ActRunner(this.world, recorder);
     for (const { number } of scenario.hosts)
-      recorder.rare({ kind: 'host-created', tick: 0 as Tick, node: firstNodeId(number) });
+      recorder.recordRare({ kind: 'host-created', tick: 0 as Tick, node: firstNodeId(number) });
     this.#hostsByStartTick = [...scenario.hosts].sort(
       (a, b) => a.startTick - b.startTick || a.number - b.number,
     );
@@ -89,7 +89,7 @@ export class Simulation<Node extends HostedNode> {
       const view = node?.view?.();
       if (view === undefined || view.hasLeft === true) continue;
       const { members, records } = view;
-      this.#recorder.rare({ kind: 'surveyed', tick: this.world.now, node: nodeId, members, records });
+      this.#recorder.recordRare({ kind: 'surveyed', tick: this.world.now, node: nodeId, members, records });
     }
   }
 }

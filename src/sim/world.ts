@@ -76,7 +76,7 @@ export class World<Node extends HostedNode> {
   /** Processes all events of the current tick, including any that they queue for the same tick. */
   processDueEvents(): void {
     const queue = this.#queue;
-    while (queue.pop()) this.#dispatch(queue.kind, queue.host, queue.a, queue.b, queue.reference());
+    while (queue.pop()) this.#dispatch(queue.kind, queue.target, queue.arg1, queue.arg2, queue.reference());
   }
 
   /** Moves to the next tick. */
@@ -96,9 +96,9 @@ export class World<Node extends HostedNode> {
     host.incarnation += 1;
     host.openRequestCount = 0;
     host.node = this.hosting.boot(host, recovered, host.clock.read(this.now));
-    this.#recorder.rare({ kind: 'host-started', tick: this.now, node: host.nodeId });
+    this.#recorder.recordRare({ kind: 'host-started', tick: this.now, node: host.nodeId });
     if (host.copyOf !== undefined)
-      this.#recorder.rare({ kind: 'node-copied', tick: this.now, node: host.nodeId, of: host.copyOf });
+      this.#recorder.recordRare({ kind: 'node-copied', tick: this.now, node: host.nodeId, of: host.copyOf });
     this.#step(host, { kind: 'started', now: host.clock.read(this.now) });
   }
 
@@ -109,7 +109,7 @@ export class World<Node extends HostedNode> {
     host.timers.clear();
     host.deferredEvents.length = 0;
     host.disk.crash(this.now);
-    this.#recorder.rare({ kind: 'host-crashed', tick: this.now, node: host.nodeId });
+    this.#recorder.recordRare({ kind: 'host-crashed', tick: this.now, node: host.nodeId });
   }
 
   /** Schedules a restart in `after` ticks. It is skipped if the host has restarted by then. */
@@ -125,18 +125,18 @@ export class World<Node extends HostedNode> {
   }
 
   /** Calls the host's node synchronously, even if the host is paused. */
-  call(host: Host<Node>, request: NodeRequest<Node>): void {
+  callNode(host: Host<Node>, request: NodeRequest<Node>): void {
     request(this.#beginStep(host), host.clock.read(this.now));
     this.effects.steppingHost = undefined;
   }
 
   /** Delivers a request now. A paused or slow host defers it, and a host that is down drops it. */
-  request(host: Host<Node>, request: NodeRequest<Node>): void {
+  deliverRequest(host: Host<Node>, request: NodeRequest<Node>): void {
     this.#dispatch(EVENT_KIND.requestArrived, host.number, UNUSED, NOT_DELAYED, request);
   }
 
   /** Like `deliverRequest`, but queues the request for later in this tick, so it is safe to call during a step. */
-  requestNext(host: Host<Node>, request: NodeRequest<Node>): void {
+  queueRequest(host: Host<Node>, request: NodeRequest<Node>): void {
     this.#queue.push(this.now, EVENT_KIND.requestArrived, host.number, UNUSED, NOT_DELAYED, request);
   }
 
@@ -144,20 +144,20 @@ export class World<Node extends HostedNode> {
    * Schedules a call of `hosting.requests.onClientTimer` in `after` ticks. The three numbers are opaque to the
    * world, and fill the event's target and arguments; unlike a closure, they keep pending events cheap.
    */
-  scheduleRequestEvent(after: number, timerKind: number, client: number, request: number): void {
+  setClientTimer(after: number, timerKind: number, client: number, request: number): void {
     this.#queue.push(this.now + after, EVENT_KIND.clientTimerFired, timerKind, client, request, undefined);
   }
 
   #recordDamage(host: Host<Node>, recovery: Recovery): void {
     const damage = countDamage(recovery);
     if (damage.torn + damage.rotten > 0)
-      this.#recorder.rare({ kind: 'disk-damaged', tick: this.now, node: host.nodeId, ...damage });
+      this.#recorder.recordRare({ kind: 'disk-damaged', tick: this.now, node: host.nodeId, ...damage });
   }
 
   /** Routes an event to its host. A paused host defers it, and a slow one delays packets and requests. */
   #dispatch(kind: number, target: number, arg1: number, arg2: number, reference: unknown): void {
     if (kind === EVENT_KIND.multicastArrived) return this.#deliverAll(arg1, reference as Multicast);
-    if (kind === EVENT_KIND.clientTimerFired) return this.hosting.requests.onEventDue(target, arg1, arg2);
+    if (kind === EVENT_KIND.clientTimerFired) return this.hosting.requests.onClientTimer(target, arg1, arg2);
     // `target` is a node ID or a host number. Both work, since a host's number is its first node's ID.
     const host = this.getHostOfNode(target);
     if (host.state === 'paused') {
@@ -197,7 +197,7 @@ export class World<Node extends HostedNode> {
         if (host.state === 'crashed' && isSameBoot) this.start(host);
         return;
       case EVENT_KIND.requestArrived:
-        if (host.state === 'up') this.call(host, reference as NodeRequest<Node>);
+        if (host.state === 'up') this.callNode(host, reference as NodeRequest<Node>);
         return;
       default:
         assert(false, `unknown event ${kind}`);
@@ -206,22 +206,22 @@ export class World<Node extends HostedNode> {
 
   #fireTimer(host: Host<Node>, timer: Timer, generation: number): void {
     if (!host.timers.elapse(timer, generation)) return;
-    this.#recorder.elapsed(this.now, host.nodeId, timer, host.node?.timerName?.(timer));
+    this.#recorder.recordTimerFired(this.now, host.nodeId, timer, host.node?.timerName?.(timer));
     this.#step(host, { kind: 'elapsed', now: host.clock.read(this.now), timer });
     host.timers.removeIfFired(timer);
   }
 
   /** Makes a log entry durable, unless a fault has delayed it, and notifies the node. */
   #completeEntry(host: Host<Node>, index: number): void {
-    const nextWrites = host.disk.sync(index, this.now);
+    const nextWrites = host.disk.completeEntry(index, this.now);
     if (nextWrites === undefined) return;
     this.effects.scheduleDiskEvents(host, nextWrites);
-    this.#recorder.appended(this.now, host.nodeId, index);
+    this.#recorder.recordDurable(this.now, host.nodeId, index);
     this.#step(host, { kind: 'appended', now: host.clock.read(this.now), index });
   }
 
   #completeSnapshot(host: Host<Node>, upTo: number): void {
-    if (host.disk.syncSnapshot(upTo, this.now))
+    if (host.disk.completeSnapshot(upTo, this.now))
       this.#step(host, { kind: 'snapshotted', now: host.clock.read(this.now), upTo });
   }
 
@@ -229,7 +229,7 @@ export class World<Node extends HostedNode> {
     // A host that has lost its disk runs a new node, which does not get the packets of the old one.
     if (host.state !== 'up' || host.nodeId !== to)
       return this.effects.drop(from, to, message, 'receiver-down');
-    this.#recorder.received(this.now, to, from, message);
+    this.#recorder.recordReceived(this.now, to, from, message);
     this.#beginStep(host).receive(from, message, host.clock.read(this.now));
     this.effects.steppingHost = undefined;
   }

@@ -1,4 +1,4 @@
-import { absorb, finish } from '../lib/hash.ts';
+import { finishHash, mixHash } from '../lib/hash.ts';
 
 const TWO_TO_THE_32 = 2 ** 32;
 
@@ -15,8 +15,8 @@ export class DigestSum {
     const [high, low] = parseWords(digest);
     const hash = (initialState: number): number => {
       // A seed has up to 53 bits, so hash its low and high words separately.
-      const seeded = absorb(absorb(initialState, seed | 0), Math.floor(seed / TWO_TO_THE_32));
-      return finish(absorb(absorb(seeded, high), low));
+      const seeded = mixHash(mixHash(initialState, seed | 0), Math.floor(seed / TWO_TO_THE_32));
+      return finishHash(mixHash(mixHash(seeded, high), low));
     };
     // Two independent 32-bit hashes. The constants are SHA-256's initial values from √2 and √5.
     this.#add(hash(0x6a09e667), hash(0x3c6ef372));

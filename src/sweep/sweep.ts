@@ -12,16 +12,16 @@ export interface SweepOptions {
   /** The seeds to run each testcase with. */
   readonly seeds: SeedRange;
   /** Initial number of worker processes, used to size batches. */
-  readonly workers: number;
+  readonly workerCount: number;
   /** Decides where the runs execute. */
   readonly executor: Executor;
   /** Time limit for the whole sweep. */
-  readonly timeMs: number | undefined;
-  readonly stop: AbortSignal;
+  readonly timeLimitMs: number | undefined;
+  readonly signal: AbortSignal;
   /** Receives each result as it arrives. */
   readonly journal: Pick<Journal, 'add'>;
   /** The journal of an interrupted sweep. Seeds that it covers are skipped. */
-  readonly previous: StoredJournal | undefined;
+  readonly resumedJournal: StoredJournal | undefined;
   readonly onProgress: (progress: SweepProgress) => void;
 }
 
@@ -50,14 +50,7 @@ export interface SweepSummary {
  * runs already in the journal, and aggregates the results.
  */
 export async function sweep(options: SweepOptions): Promise<SweepSummary> {
-  const {
-    testcaseCount,
-    seeds,
-    workers: workerCount,
-    previous: resumedJournal,
-    journal,
-    stop: signal,
-  } = options;
+  const { testcaseCount, seeds, workerCount, resumedJournal, journal, signal } = options;
   const storedResults = Array.from({ length: testcaseCount }, (_, index) =>
     selectResults(resumedJournal, index),
   );
@@ -91,7 +84,7 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
 /** Waits for an execution, stopping it at the time limit or on abort, and returns why it ended. */
 async function waitForEnd(
   execution: Execution,
-  { stop: signal, timeMs: timeLimitMs }: SweepOptions,
+  { signal, timeLimitMs }: SweepOptions,
 ): Promise<SweepSummary['ended']> {
   let endReason: SweepSummary['ended'] = 'finished';
   const stopFor = (reason: SweepSummary['ended']): void => {

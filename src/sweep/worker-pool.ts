@@ -111,7 +111,7 @@ export class WorkerPool implements Execution {
       worker.isReady = true;
       this.#failedStarts = 0;
     } else {
-      const { result, millis: durationMs } = report;
+      const { result, durationMs } = report;
       worker.nextSeed = result.to + 1;
       this.#options.onResult(result, durationMs);
       // After a partial report, the worker is still busy with its batch.

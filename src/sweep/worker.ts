@@ -18,7 +18,7 @@ export type WorkerRequest =
 /** A batch may be reported in several `ran` messages, in seed order, each with how long its runs took. */
 export type WorkerReport =
   | { readonly kind: 'ready' }
-  | { readonly kind: 'ran'; readonly result: BatchResult; readonly millis: number };
+  | { readonly kind: 'ran'; readonly result: BatchResult; readonly durationMs: number };
 
 /** The worker's end of the IPC channel. */
 export interface WorkerChannel {
@@ -68,7 +68,7 @@ export async function runBatch(
       tally.add(runSeed(testcaseIndex, seed));
       const durationMs = performance.now() - startedAt;
       if (seed < to && durationMs < REPORT_INTERVAL_MS) continue;
-      channel.send({ kind: 'ran', result: tally.result(), millis: durationMs });
+      channel.send({ kind: 'ran', result: tally.result(), durationMs });
       return seed + 1;
     }
   };

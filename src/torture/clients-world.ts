@@ -45,7 +45,7 @@ export class LiveClientsWorld implements ClientsWorld {
   }
 
   /** Includes paused hosts: they accept connections, so a client cannot tell them from slow ones. */
-  reachable(): readonly number[] {
+  listRunningHosts(): readonly number[] {
     return this.#cluster.hosts
       .filter(({ state }) => state === 'up' || state === 'paused')
       .map(({ number }) => number);

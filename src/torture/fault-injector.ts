@@ -109,7 +109,7 @@ export class RealFaultInjector {
 
   async #injectHostFault(act: HostAct): Promise<void> {
     const fault = getHostFault(act);
-    const reason = fault.getUnsupportedReason?.(act);
+    const reason = fault.whyUnsupportedOnRealHosts?.(act);
     if (reason !== undefined) return this.#skip(act.kind, reason);
     const hosts = await this.#selectHostsOrSkip(act);
     if (hosts === undefined) return;

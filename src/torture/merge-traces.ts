@@ -9,7 +9,7 @@ import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 import type { TimedEvent, TortureResult } from './torture.ts';
 
 /** One run of a node's process, with the result of replaying its flight record (its recorded inputs). */
-export interface FlightOfIncarnation {
+export interface ReplayedProcessRun {
   readonly incarnation: StartedIncarnation;
   readonly replayed: ReplayedIncarnation;
 }
@@ -50,7 +50,7 @@ const DECIDED_RANK = 2;
  */
 export function mergeTraces(
   result: TortureResult,
-  flights: readonly FlightOfIncarnation[],
+  flights: readonly ReplayedProcessRun[],
 ): readonly RareEvent[] {
   const { events, startedAt, endTick } = result;
   const requestTimes = collectRequestTimes(events);
@@ -68,8 +68,8 @@ export function mergeTraces(
   ].sort((a, b) => a.position - b.position);
   // A `surveyed` event lists the members and records that a node has at the end.
   const finalRecords = flights.flatMap(({ incarnation, replayed }): RareEvent[] =>
-    result.isComplete && incarnation.isRunningAtEnd && replayed.survey !== undefined
-      ? [{ kind: 'surveyed', tick: tick(endTick), node: replayed.node, ...replayed.survey }]
+    result.isComplete && incarnation.isRunningAtEnd && replayed.finalState !== undefined
+      ? [{ kind: 'surveyed', tick: tick(endTick), node: replayed.node, ...replayed.finalState }]
       : [],
   );
   return [...positionedEvents.map(({ event }) => event), ...finalRecords];
@@ -80,7 +80,7 @@ export function mergeTraces(
  * about an internal request that has no such number are dropped.
  */
 function collectNotes(
-  flights: readonly FlightOfIncarnation[],
+  flights: readonly ReplayedProcessRun[],
   requestNumberById: ReadonlyMap<RequestId, number>,
 ): readonly TimedNote[] {
   return flights.flatMap(({ replayed: { node, notes } }) =>
@@ -116,7 +116,7 @@ function collectRequestTimes(events: readonly TimedEvent[]): ReadonlyMap<number,
  */
 function mapRequestNumbers(
   events: readonly TimedEvent[],
-  flights: readonly FlightOfIncarnation[],
+  flights: readonly ReplayedProcessRun[],
 ): ReadonlyMap<RequestId, number> {
   const readNumbers = new Set<number>();
   for (const { event } of events)

@@ -4,8 +4,8 @@ import { threshold } from '../lib/ratio.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
 import { getLinkFault, getLinks } from '../scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../scenario/faults/links/latency-shape.ts';
-import type { StreamFault } from '../scenario/faults/links/link-fault.ts';
-import { separates } from '../scenario/faults/links/partition.ts';
+import type { TcpEffect } from '../scenario/faults/links/link-fault.ts';
+import { cutsLink } from '../scenario/faults/links/partition.ts';
 
 /** Over TCP, a lost packet shows up as a retransmission delay, which is at least 200 ms in practice. */
 const RETRANSMISSION_MS = 200;
@@ -28,7 +28,7 @@ export class NetworkFaults {
   readonly #baseLatency: LatencyShape;
   readonly #randomStream: RandomStream;
   /** The active faults, by their number in the scenario. */
-  readonly #faults = new Map<number, { readonly fault: LinkFault; readonly effect: StreamFault }>();
+  readonly #faults = new Map<number, { readonly fault: LinkFault; readonly effect: TcpEffect }>();
 
   constructor(baseLatency: LatencyShape, randomStream: RandomStream) {
     this.#baseLatency = baseLatency;
@@ -37,10 +37,10 @@ export class NetworkFaults {
 
   /** Activates a fault and returns undefined, or returns the reason why it cannot apply to a TCP stream. */
   tryInstall(faultNumber: number, fault: LinkFault): string | undefined {
-    const { streamFault } = getLinkFault(fault);
+    const { tcpEffect } = getLinkFault(fault);
     // An unsupported kind of fault has the reason in place of a function.
-    if (typeof streamFault === 'string') return streamFault;
-    this.#faults.set(faultNumber, { fault, effect: streamFault(fault) });
+    if (typeof tcpEffect === 'string') return tcpEffect;
+    this.#faults.set(faultNumber, { fault, effect: tcpEffect(fault) });
     return undefined;
   }
 
@@ -85,7 +85,7 @@ export class NetworkFaults {
 }
 
 function affects(fault: LinkFault, sender: number, receiver: number): boolean {
-  if (fault.kind === 'partition') return separates(fault, sender, receiver);
+  if (fault.kind === 'partition') return cutsLink(fault, sender, receiver);
   const { from, to } = getLinks(fault);
   // A fault that names no senders or no receivers applies to all of them.
   return (from?.includes(sender) ?? true) && (to?.includes(receiver) ?? true);

@@ -5,7 +5,7 @@ import { TortureError } from './torture-error.ts';
 
 interface TorturePlanOptions {
   /** The number of hosts. Defaults to the scenario's. */
-  readonly nodes?: number | undefined;
+  readonly nodeCount?: number | undefined;
   /** How long faults are injected. Defaults to one pass through the scenario. */
   readonly timeMs?: number | undefined;
 }
@@ -53,7 +53,7 @@ export function planTorture(scenario: Scenario, options: TorturePlanOptions): Sc
     ...scenario,
     profile: 'lan',
     settings,
-    hosts: planHosts(scenario, options.nodes, repetition.msPerTick),
+    hosts: planHosts(scenario, options.nodeCount, repetition.msPerTick),
     workload: scenario.workload && adaptWorkload(scenario.workload, scenario, workloadMs),
     acts: [...acts, healAct],
     heal: { at: faultMs, convergeTicks: convergeMs },

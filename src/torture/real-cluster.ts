@@ -28,7 +28,7 @@ export interface StartedIncarnation {
   readonly host: number;
   readonly node: NodeId;
   /** The path of its flight record, the file of all its inputs. */
-  readonly flight: string;
+  readonly flightRecordPath: string;
   /** Whether the process was still running when the test ended. */
   isRunningAtEnd: boolean;
 }
@@ -189,7 +189,12 @@ export class RealCluster {
       environment: { ORRERY_DRILL: JSON.stringify(this.#createFaultOptions(host)) },
       logPath: join(folder, `${name}.log`),
     });
-    this.incarnations.push({ host: host.number, node: host.node, flight: recordPath, isRunningAtEnd: false });
+    this.incarnations.push({
+      host: host.number,
+      node: host.node,
+      flightRecordPath: recordPath,
+      isRunningAtEnd: false,
+    });
     this.record({ kind: 'host-started', tick: this.now, node: host.node });
     if (host.copyOf !== undefined)
       this.record({ kind: 'node-copied', tick: this.now, node: host.node, of: host.copyOf.node });
@@ -254,7 +259,7 @@ export class RealCluster {
       host.node = nodeId(host.number + (host.nodeIdCount - 1) * this.hosts.length);
     }
     if (disk.kind !== 'copied') return;
-    const original = this.host(disk.of);
+    const original = this.host(disk.sourceHost);
     // A host cannot impersonate itself, nor a host that is itself running on a copy.
     if (original === host || original.copyOf !== undefined) return;
     const copyName = formatFolderName({ ...host, copyOf: original });

@@ -1,5 +1,5 @@
 import type { Act, Action } from '../scenario/act.ts';
-import { isEndAct, isEndOf } from '../scenario/faults/end-acts.ts';
+import { endsFaultOf, isFaultEnding } from '../scenario/faults/end-acts.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
 
@@ -68,7 +68,7 @@ function shiftSelector(hosts: HostSelector, actOffset: number): HostSelector {
 /** Returns acts, at tick `at`, that end every fault that `acts` leaves active. */
 function planCleanupActs(acts: readonly Act[], at: number): readonly Act[] {
   const unendedActs = acts.filter(
-    (act, index) => !acts.slice(index + 1).some((later) => isEndOf(later, act)),
+    (act, index) => !acts.slice(index + 1).some((later) => endsFaultOf(later, act)),
   );
   // Keyed by JSON to drop duplicates.
   const endActions = new Map(
@@ -82,7 +82,7 @@ function planCleanupActs(acts: readonly Act[], at: number): readonly Act[] {
 function getEndAction(act: Act): readonly Action[] {
   if (act.kind === 'install-fault' || act.kind === 'isolate')
     return [{ kind: 'remove-fault', fault: act.fault }];
-  if (!('hosts' in act) || isEndAct(act)) return [];
+  if (!('hosts' in act) || isFaultEnding(act)) return [];
   const endAction = getHostFault(act).endAction?.();
   if (endAction === undefined) return [];
   // Hosts that are picked at run time are referred to through the act that picked them.

@@ -22,17 +22,17 @@ export interface ReplayedIncarnation {
     readonly operation: Operation;
   }[];
   /** Messages sent and received, and inputs replayed. */
-  readonly sent: number;
-  readonly received: number;
-  readonly inputs: number;
+  readonly sentCount: number;
+  readonly receivedCount: number;
+  readonly inputCount: number;
   /** The final hash of all inputs and effects. */
   readonly digest: string;
   /** How many recorded digests the replay was compared with. */
-  readonly checkedDigests: number;
+  readonly checkedDigestCount: number;
   /** The number of inputs before the first digest mismatch; undefined if the replay matched throughout. */
-  readonly firstDifferenceAt: number | undefined;
+  readonly inputCountAtMismatch: number | undefined;
   /** The node's final member list and stored records; undefined if it had left the ring. */
-  readonly survey:
+  readonly finalState:
     | { readonly members: readonly number[]; readonly records: readonly SurveyedRecord[] }
     | undefined;
 }

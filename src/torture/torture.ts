@@ -37,7 +37,7 @@ export interface TortureResult {
   /** The faults as they were really injected. The simulator can replay them. */
   readonly injected: readonly Act[];
   /** Descriptions of the nodes that exited unexpectedly, or were not ready at the end. */
-  readonly unexpectedExits: readonly string[];
+  readonly problems: readonly string[];
   /** False if the run was aborted. */
   readonly isComplete: boolean;
 }
@@ -83,7 +83,7 @@ export async function torture(options: TortureOptions): Promise<TortureResult> {
     injected: injectedActs,
     startedAt,
     endTick,
-    unexpectedExits: problems,
+    problems,
     isComplete: !signal.aborted,
   };
 }
@@ -121,7 +121,7 @@ async function playScenario(
   );
   const faultInjector = new RealFaultInjector(cluster, seed, ({ request, operation, by: namedHost }) => {
     // Without a named host, spread the requests over the reachable ones. If there are none, use the first.
-    const reachable = world.reachable();
+    const reachable = world.listRunningHosts();
     const host = cluster.host(namedHost ?? reachable[request % Math.max(1, reachable.length)] ?? 1);
     world.sendScriptedRequest(host, request, operation);
   });
@@ -129,7 +129,7 @@ async function playScenario(
     const clients = new Clients(workload, world, {
       random: new RandomStreams(seed),
       hostCount: cluster.hosts.length,
-      firstRequest: firstWorkloadRequest,
+      firstRequestId: firstWorkloadRequest,
       lastTick: getLastOperationTick(scenario),
     });
     world.setClients(clients);

@@ -1,4 +1,4 @@
-import { absorb, finish } from '../lib/hash.ts';
+import { finishHash, mixHash } from '../lib/hash.ts';
 
 /** The number of events between checkpoints. Must be a power of two. */
 const CHECKPOINT_EVENTS = 4096;
@@ -88,7 +88,7 @@ export class Digest {
   /** Returns the digest of all events so far, as 16 hex digits. */
   toString(): string {
     this.flush();
-    return toHex(finish(this.#high ^ this.#eventCount)) + toHex(finish(this.#low));
+    return toHex(finishHash(this.#high ^ this.#eventCount)) + toHex(finishHash(this.#low));
   }
 
   #hashFullBuffer(tick: number): void {
@@ -109,8 +109,8 @@ export class Digest {
       const tickAndKind = buffer[offset] as number;
       const nodes = buffer[offset | 1] as number;
       const content = buffer[offset | 2] as number;
-      high = absorb(absorb(absorb(high, tickAndKind), nodes), content);
-      low = absorb(low, high ^ LOW_HALF_SALT);
+      high = mixHash(mixHash(mixHash(high, tickAndKind), nodes), content);
+      low = mixHash(low, high ^ LOW_HALF_SALT);
     }
     this.#high = high;
     this.#low = low;

@@ -12,7 +12,7 @@ import type { AnyMessage, AnyNote } from './custom-protocol.ts';
 export type DropReason = 'loss' | 'receiver-down' | 'partition' | 'corrupt' | 'queue-full';
 
 /** One entry in the trace of a run. `tick` is simulation time, and `node` is the node at which it happened. */
-export type TraceEvent = RareEvent | PacketEvent;
+export type TraceEvent = RareEvent | FrequentEvent;
 
 /**
  * The events that users and checkers care about: faults, requests, replies and notes. They are far less
@@ -120,7 +120,7 @@ export interface SurveyedRecord extends StoredRecord {
 }
 
 /** High-volume events: packets, timers and disk syncs. Allocated as objects only if a listener wants them. */
-export type PacketEvent = { readonly tick: Tick; readonly node: NodeId } & (
+export type FrequentEvent = { readonly tick: Tick; readonly node: NodeId } & (
   | { readonly kind: 'sent'; readonly to: NodeId; readonly message: AnyMessage }
   | {
       readonly kind: 'dropped';

@@ -9,7 +9,7 @@ import type { SingleMessage } from '../core/message.ts';
 import type { Note } from '../core/note.ts';
 import type { Operation, OperationResult } from '../core/operation.ts';
 import type { WatchEvent } from '../core/watch/watch-event.ts';
-import { absorb, hashText } from '../lib/hash.ts';
+import { hashText, mixHash } from '../lib/hash.ts';
 import type { AnyNote } from './custom-protocol.ts';
 import type { RareEvent } from './event.ts';
 import { hashListing, selection, watchPosition } from './fields/listing.ts';
@@ -72,23 +72,23 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   compare: 11,
   compared: ({ round, ring, counter, settled, nodes, slices, omittedSlices }) => {
     // `settled` is packed into the low bit of the counter.
-    const headerHash = absorb(absorb(absorb(12, round), ring), counter * 2 + (settled ? 1 : 0));
+    const headerHash = mixHash(mixHash(mixHash(12, round), ring), counter * 2 + (settled ? 1 : 0));
     const withSlices = slices.reduce((hash, { slice, floor, entries }) => {
-      const withFloor = absorb(absorb(hash, slice), floor === undefined ? 0 : hashVersion(floor));
+      const withFloor = mixHash(mixHash(hash, slice), floor === undefined ? 0 : hashVersion(floor));
       return entries.reduce(keyVersion.digest, withFloor);
     }, headerHash);
     return nodes.reduce(
-      (hash, { treeNode, high, low }) => absorb(absorb(absorb(hash, treeNode), high), low),
-      omittedSlices.reduce(absorb, withSlices),
+      (hash, { treeNode, high, low }) => mixHash(mixHash(mixHash(hash, treeNode), high), low),
+      omittedSlices.reduce(mixHash, withSlices),
     );
   },
   // Caches.
   borrow: [81, 'key', 'queryNumber', 'incarnation', 'isRead', 'known'],
   lent: ({ queryNumber, incarnation, record, isUnchanged, willNotify }) => {
-    const hash = absorb(absorb(82, queryNumber), incarnation);
-    const withRecord = absorb(hash, record === undefined ? 0 : hashRecord(record));
+    const hash = mixHash(mixHash(82, queryNumber), incarnation);
+    const withRecord = mixHash(hash, record === undefined ? 0 : hashRecord(record));
     // The two flags are packed into bits 1 and 0.
-    return absorb(withRecord, (isUnchanged === true ? 2 : 0) + (willNotify ? 1 : 0));
+    return mixHash(withRecord, (isUnchanged === true ? 2 : 0) + (willNotify ? 1 : 0));
   },
   revoke: 83,
   revoked: 84,
@@ -107,19 +107,20 @@ const hashOperationNote =
   (seed: number) =>
   ({ request, verb, key, value, success, version, cached }: OperationNote): number => {
     const contentHash = hashText(verb, hashText(key, hashText(value ?? '', value === null ? 1 : 0)));
-    const hash = absorb(absorb(absorb(seed, request), success ? 1 : 0), contentHash);
-    const withVersion = absorb(hash, version === undefined ? 0 : hashVersion(version));
-    return cached === true ? absorb(withVersion, 1) : withVersion;
+    const hash = mixHash(mixHash(mixHash(seed, request), success ? 1 : 0), contentHash);
+    const withVersion = mixHash(hash, version === undefined ? 0 : hashVersion(version));
+    return cached === true ? mixHash(withVersion, 1) : withVersion;
   };
 
 /** Custom hash layouts for notes, the events that nodes report about themselves. */
 export const LEGACY_NOTE_HASHES: LegacyHashLayouts<AnyNote> = {
   'operation-judged': hashOperationNote(0x17),
   'operation-decided': hashOperationNote(0x18),
-  'hint-dropped': ({ owner, key, reason }) => absorb(absorb(0x43, owner), hashText(key, hashText(reason, 0))),
+  'hint-dropped': ({ owner, key, reason }) =>
+    mixHash(mixHash(0x43, owner), hashText(key, hashText(reason, 0))),
   // The 0 separates the current owners from the next ones.
   'epoch-adopted': ({ epoch, owners, target = [] }) =>
-    [...owners, 0, ...target].reduce(absorb, absorb(0x45, epoch)),
+    [...owners, 0, ...target].reduce(mixHash, mixHash(0x45, epoch)),
   'owners-given-up': [0x46, 'arcs', 'owners'],
   'lease-waited-out': [0x48, 'holder', 'key'],
   'copy-kept': [0x4a, 'prefetched', 'key'],
@@ -136,7 +137,7 @@ export const LEGACY_EVENT_HASHES: LegacyHashLayouts<RareEvent, 'kind' | 'tick' |
   'clock-changed': 0,
   'disk-changed': 0,
   'disk-damaged': ({ torn, rotten }) => (torn << 16) ^ rotten,
-  'fault-installed': ({ fault, name, groups = [] }) => groups.flat().reduce(absorb, hashText(name, fault)),
+  'fault-installed': ({ fault, name, groups = [] }) => groups.flat().reduce(mixHash, hashText(name, fault)),
   'fault-removed': ({ fault }) => fault,
   healed: 0,
   'loss-changed': ({ loss }) => loss.numerator ^ (loss.denominator << 8),
@@ -146,8 +147,8 @@ export const LEGACY_EVENT_HASHES: LegacyHashLayouts<RareEvent, 'kind' | 'tick' |
   'act-skipped': [0, 'reason', 'act'],
   surveyed: ({ members, records }) =>
     records.reduce(
-      (hash, record) => absorb(record.replicas.reduce(absorb, hash), hashRecord(record)),
-      members.reduce(absorb, members.length),
+      (hash, record) => mixHash(record.replicas.reduce(mixHash, hash), hashRecord(record)),
+      members.reduce(mixHash, members.length),
     ),
   'keys-requested': ({ listing, request }) => hashListing(listing) ^ request,
   'keys-replied': ({ page, request }) => {
@@ -166,9 +167,9 @@ function hashOperation(operation: Operation): number {
   const baseHash = hashText(operation.kind, hashText(operation.key, hashText(value, 12)));
   const withExpected = operation.kind === 'cas' ? hashText(operation.expected ?? '', baseHash) : baseHash;
   const withLevel = operation.level === undefined ? withExpected : hashText(operation.level, withExpected);
-  const hash = operation.sloppy === true ? absorb(withLevel, 1) : withLevel;
+  const hash = operation.sloppy === true ? mixHash(withLevel, 1) : withLevel;
   const ttl = 'ttl' in operation ? operation.ttl : undefined;
-  return ttl === undefined ? hash : absorb(hash, ttl);
+  return ttl === undefined ? hash : mixHash(hash, ttl);
 }
 
 function hashOutcome(outcome: OperationResult): number {
@@ -180,5 +181,5 @@ function hashWatchEvent(event: WatchEvent): number {
   if (event.kind === 'reached') return watchPosition.digest(2, event.position);
   const { key, value, version } = event;
   const hash = hashText(key, hashText(value ?? '', value === null ? 1 : 0));
-  return absorb(hash, version === undefined ? 0 : hashVersion(version));
+  return mixHash(hash, version === undefined ? 0 : hashVersion(version));
 }

@@ -1,5 +1,5 @@
 import type { Message, SingleMessage } from '../core/message.ts';
-import { absorb, hashText } from '../lib/hash.ts';
+import { hashText, mixHash } from '../lib/hash.ts';
 import type { AnyMessage } from './custom-protocol.ts';
 import { flag, uint } from './fields/basic.ts';
 import { list, maybe } from './fields/compound.ts';
@@ -60,7 +60,7 @@ export const messageField: Field<Message> = {
     if (epoch !== undefined) content.inEpoch = epoch;
     return content;
   },
-  digest: (hash, message) => absorb(hash, hashMessage(message)),
+  digest: (hash, message) => mixHash(hash, hashMessage(message)),
   toJson: (message) => {
     const { kind, inEpoch: epoch } = message;
     const content =
@@ -84,9 +84,9 @@ export function hashMessage(message: AnyMessage): number {
   if (message.kind === 'guest') return hashText(message.text, CUSTOM_MESSAGE_SEED);
   const hash =
     message.kind === 'bundle'
-      ? message.messages.reduce((seed, part) => absorb(seed, hashMessage(part)), BUNDLE_SEED)
+      ? message.messages.reduce((seed, part) => mixHash(seed, hashMessage(part)), BUNDLE_SEED)
       : hashSingleMessage(message);
-  return message.inEpoch === undefined ? hash : absorb(hash, message.inEpoch);
+  return message.inEpoch === undefined ? hash : mixHash(hash, message.inEpoch);
 }
 
 /** Returns a short description of a message. That of a custom protocol (`guest`) is its JSON. */

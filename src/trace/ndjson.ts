@@ -1,20 +1,20 @@
-import type { TimerNames } from '../core/timer.ts';
+import type { TimerDecoders } from '../core/timer.ts';
 import type { TraceEvent } from './event.ts';
 import { messageToJson } from './message.ts';
 import { rareEventToJson } from './rare-event.ts';
 
-export type { TimerNames };
+export type { TimerDecoders };
 
 /**
  * Serializes an event as one line of `trace.ndjson`, without the newline. Keys have a fixed order: `kind`,
  * `tick`, `node`, then the event's own.
  * @param timers decodes the store's numeric timer IDs into a purpose and an instance
  */
-export function formatEventLine(event: TraceEvent, timers: TimerNames): string {
+export function formatEventLine(event: TraceEvent, timers: TimerDecoders): string {
   return JSON.stringify(eventToJson(event, timers));
 }
 
-function eventToJson(event: TraceEvent, timers: TimerNames): object {
+function eventToJson(event: TraceEvent, timers: TimerDecoders): object {
   const { kind, tick } = event;
   switch (event.kind) {
     case 'sent':

@@ -7,7 +7,7 @@ import { verb } from './fields/operation.ts';
 import { value, version } from './fields/record.ts';
 import type { VariantTable } from './fields/table.ts';
 import { createUnionHasher, unionFromTable } from './fields/table.ts';
-import { keyName, nodeName, valueName, versionName } from './format/name.ts';
+import { formatKey, formatValue, formatVersion, nodeName } from './format/name.ts';
 import { LEGACY_NOTE_HASHES } from './legacy-hashes.ts';
 
 /** The fields shared by a replica's verdict on an operation (`judged`) and its coordinator's (`decided`). */
@@ -99,23 +99,23 @@ export const NOTES: VariantTable<AnyNote> = {
   'record-dropped': {
     code: 0x1a,
     fields: { key },
-    format: (note) => `dropped its surplus copy of ${keyName(note.key)}`,
+    format: (note) => `dropped its surplus copy of ${formatKey(note.key)}`,
   },
   'record-expired': {
     code: 0x52,
     fields: { key, version },
-    format: (note) => `deletes ${keyName(note.key)}, which has expired, as ${versionName(note.version)}`,
+    format: (note) => `deletes ${formatKey(note.key)}, which has expired, as ${formatVersion(note.version)}`,
   },
   'tombstone-purged': {
     code: 0x50,
     fields: { key, version },
-    format: (note) => `purged the tombstone of ${keyName(note.key)} (${versionName(note.version)})`,
+    format: (note) => `purged the tombstone of ${formatKey(note.key)} (${formatVersion(note.version)})`,
   },
   'value-refuted': {
     code: 0x51,
     fields: { key, version },
     format: (note) =>
-      `dropped ${keyName(note.key)} as ${versionName(note.version)}, whose tombstone was purged`,
+      `dropped ${formatKey(note.key)} as ${formatVersion(note.version)}, whose tombstone was purged`,
   },
   'log-shortened': {
     code: 0x40,
@@ -130,12 +130,12 @@ export const NOTES: VariantTable<AnyNote> = {
   'hint-kept': {
     code: 0x42,
     fields: { owner: node, key },
-    format: (note) => `keeps a hint of ${keyName(note.key)} for ${nodeName(note.owner)}`,
+    format: (note) => `keeps a hint of ${formatKey(note.key)} for ${nodeName(note.owner)}`,
   },
   'hint-dropped': {
     code: 0x43,
     fields: { owner: node, key, reason: oneOf(['full', 'expired', 'owner-left']) },
-    format: (note) => `drops its hint of ${keyName(note.key)} for ${nodeName(note.owner)}: ${note.reason}`,
+    format: (note) => `drops its hint of ${formatKey(note.key)} for ${nodeName(note.owner)}: ${note.reason}`,
   },
   'hints-sent': {
     code: 0x44,
@@ -160,22 +160,22 @@ export const NOTES: VariantTable<AnyNote> = {
   'copy-kept': {
     code: 0x4a,
     fields: { key, prefetched: flag },
-    format: (note) => `caches a copy of ${keyName(note.key)}${note.prefetched ? ', prefetched' : ''}`,
+    format: (note) => `caches a copy of ${formatKey(note.key)}${note.prefetched ? ', prefetched' : ''}`,
   },
   'copy-evicted': {
     code: 0x47,
     fields: { key },
-    format: (note) => `evicts its cached copy of ${keyName(note.key)}`,
+    format: (note) => `evicts its cached copy of ${formatKey(note.key)}`,
   },
   'record-evicted': {
     code: 0x49,
     fields: { key },
-    format: (note) => `is full, and evicts ${keyName(note.key)}`,
+    format: (note) => `is full, and evicts ${formatKey(note.key)}`,
   },
   'lease-waited-out': {
     code: 0x48,
     fields: { key, holder: node },
-    format: (note) => `waited until the lease of ${nodeName(note.holder)} on ${keyName(note.key)} was over`,
+    format: (note) => `waited until the lease of ${nodeName(note.holder)} on ${formatKey(note.key)} was over`,
   },
   // The remaining kinds come from custom protocols. Here a `claim` is the message of an assertion.
   said: { code: 0x60, fields: { text }, format: (note) => note.text },
@@ -201,8 +201,8 @@ export const hashNote = createUnionHasher(NOTES, LEGACY_NOTE_HASHES);
 
 function formatOperation(note: Extract<Note, { readonly kind: `operation-${string}` }>): string {
   const { verb, key, value, version, cached, success, request } = note;
-  const versionText = version === undefined ? '' : ` as ${versionName(version)}`;
+  const versionText = version === undefined ? '' : ` as ${formatVersion(version)}`;
   const sourceText = cached === true ? ' from its cache' : '';
   const result = success ? 'success' : 'fail';
-  return `${verb} ${keyName(key)} = ${valueName(value)}${versionText}${sourceText}: ${result} (operation ${request})`;
+  return `${verb} ${formatKey(key)} = ${formatValue(value)}${versionText}${sourceText}: ${result} (operation ${request})`;
 }

@@ -10,7 +10,7 @@ import { RECORD_FIELDS, value } from './fields/record.ts';
 import type { VariantTable } from './fields/table.ts';
 import { createUnionHasher, formatByTable, unionFromTable } from './fields/table.ts';
 import { formatListing, formatSelection } from './format/listing.ts';
-import { bodyName, nodeName } from './format/name.ts';
+import { formatProgramBody, nodeName } from './format/name.ts';
 import { formatOperation, formatOutcome, formatWatchEvent } from './format/operation.ts';
 import { LEGACY_EVENT_HASHES } from './legacy-hashes.ts';
 import { hashNote, NOTES, noteField } from './note.ts';
@@ -144,7 +144,7 @@ export const RARE_EVENTS: VariantTable<RareEvent, 'kind' | 'tick' | 'node'> = {
     code: 30,
     fields: { client: uint, call: uint, text, isFinal: optional(trueIfPresent) },
     format: (event) =>
-      `client ${event.client} calls ${nodeName(event.node)}: ${bodyName(event.text)} (call ${event.call})`,
+      `client ${event.client} calls ${nodeName(event.node)}: ${formatProgramBody(event.text)} (call ${event.call})`,
   },
   returned: {
     code: 31,
@@ -152,7 +152,7 @@ export const RARE_EVENTS: VariantTable<RareEvent, 'kind' | 'tick' | 'node'> = {
     format: (event) =>
       event.text === undefined
         ? `client ${event.client} gives up on call ${event.call} to ${nodeName(event.node)}`
-        : `${nodeName(event.node)} replies to call ${event.call}: ${bodyName(event.text)}`,
+        : `${nodeName(event.node)} replies to call ${event.call}: ${formatProgramBody(event.text)}`,
   },
 };
 

@@ -59,7 +59,7 @@ export class Recorder {
     this.digest = new Digest(options.reader);
   }
 
-  sent(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage): void {
+  recordSent(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage): void {
     // Cache the hash, because a gossip round sends the same message to several peers.
     if (message !== this.#lastSentMessage) {
       this.#lastSentMessage = message;
@@ -71,24 +71,25 @@ export class Recorder {
   }
 
   /** Records a multicast as one packet per receiver. */
-  sentAll(tick: Tick, node: NodeId, to: readonly NodeId[], message: AnyMessage): void {
-    for (let index = 0; index < to.length; index += 1) this.sent(tick, node, to[index] as NodeId, message);
+  recordSentToAll(tick: Tick, node: NodeId, to: readonly NodeId[], message: AnyMessage): void {
+    for (let index = 0; index < to.length; index += 1)
+      this.recordSent(tick, node, to[index] as NodeId, message);
   }
 
-  dropped(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage, reason: DropReason): void {
+  recordDropped(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage, reason: DropReason): void {
     this.digest.add(DROPPED, tick, node, to, DROP_CODES[reason]);
     this.#onEvent?.({ kind: 'dropped', tick, node, to, message, reason });
   }
 
   /** Records a delivery. The message is not hashed again, since `sent` has done that. */
-  received(tick: Tick, node: NodeId, from: NodeId, message: AnyMessage): void {
+  recordReceived(tick: Tick, node: NodeId, from: NodeId, message: AnyMessage): void {
     this.digest.add(RECEIVED, tick, node, from, NONE);
     this.receivedCount += 1;
     this.#onEvent?.({ kind: 'received', tick, node, from, message });
   }
 
   /** Records that a timer fired. Only timers of custom protocols have a `name`. */
-  elapsed(tick: Tick, node: NodeId, timer: Timer, name?: string): void {
+  recordTimerFired(tick: Tick, node: NodeId, timer: Timer, name?: string): void {
     this.digest.add(ELAPSED, tick, node, timer, NONE);
     if (this.#onEvent === undefined) return;
     const event = { kind: 'elapsed', tick, node, timer } as const;
@@ -96,7 +97,7 @@ export class Recorder {
   }
 
   /** Records that a log entry became durable. */
-  appended(tick: Tick, node: NodeId, index: number): void {
+  recordDurable(tick: Tick, node: NodeId, index: number): void {
     this.digest.add(APPENDED, tick, node, index, NONE);
     this.#onEvent?.({ kind: 'appended', tick, node, index });
   }
@@ -105,7 +106,7 @@ export class Recorder {
    * Records a note: an event that a node reports about itself. Large clusters produce millions of suspicion
    * notes, so those skip `onRareEvent`, like packets do.
    */
-  noted(tick: Tick, node: NodeId, note: AnyNote): void {
+  recordNote(tick: Tick, node: NodeId, note: AnyNote): void {
     this.digest.add(RARE, tick, node, RARE_EVENTS.noted.code, hashNote(note));
     const isFrequent = note.kind === 'member-suspected' || note.kind === 'member-cleared';
     const onRareEvent = isFrequent ? undefined : this.#onRareEvent;
@@ -117,7 +118,7 @@ export class Recorder {
   }
 
   /** Records any event other than a packet, a timer, a durable log entry or a note. */
-  rare(event: RareEvent): void {
+  recordRare(event: RareEvent): void {
     const node = 'node' in event ? event.node : NONE;
     this.digest.add(RARE, event.tick, node, RARE_EVENTS[event.kind].code, hashRareEvent(event));
     this.#onRareEvent?.(event);

@@ -5,9 +5,9 @@ import type { Json as Value } from '../../src/lib/json.ts';
 import { canonicalJson } from '../../src/lib/json.ts';
 import { CHECKER_MEANINGS } from '../../src/scenario/expectation.ts';
 import { MAX_HOST_COUNT } from '../../src/scenario/file/cluster-fields.ts';
-import { createFaultForms } from '../../src/scenario/file/fault-field.ts';
+import { createEntrySchemas } from '../../src/scenario/file/fault-field.ts';
 import { scenarioJsonSchema } from '../../src/scenario/file/help.ts';
-import { hostSchemas } from '../../src/scenario/file/hosts.ts';
+import { createHostSchemas } from '../../src/scenario/file/hosts.ts';
 import { latency } from '../../src/scenario/file/network-fields.ts';
 import { createOutline, toJsonSchema } from '../../src/scenario/file/outline.ts';
 import { share } from '../../src/scenario/file/scalars.ts';
@@ -27,9 +27,9 @@ interface Field extends Json {
   readonly required?: readonly string[];
 }
 
-const hosts = hostSchemas(MAX_HOST_COUNT);
+const hosts = createHostSchemas(MAX_HOST_COUNT);
 const { properties: parts = {} } = scenarioJsonSchema() as Field;
-const forms = Object.entries(createFaultForms(MAX_HOST_COUNT)).map(
+const forms = Object.entries(createEntrySchemas(MAX_HOST_COUNT)).map(
   ([what, { helpText: meaning, schema }]) => ({
     name: `${typeName(what)}Fault`,
     meaning,

@@ -12,12 +12,12 @@ const SEED = 1;
 
 /** Lets everything pass: neither fingerprints nor a digest are made. */
 class Mute extends Recorder {
-  override sent(): void {}
-  override dropped(): void {}
-  override received(): void {}
-  override elapsed(): void {}
-  override appended(): void {}
-  override rare(): void {}
+  override recordSent(): void {}
+  override recordDropped(): void {}
+  override recordReceived(): void {}
+  override recordTimerFired(): void {}
+  override recordDurable(): void {}
+  override recordRare(): void {}
 }
 
 function scenarioOf(conf: string): Scenario {

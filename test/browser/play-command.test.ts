@@ -66,7 +66,7 @@ test('an invalid change is refused', async (t) => {
       temporaryFolder(t),
     );
     t.is(status, 64);
-    t.true(stderr.startsWith(`--change is '${change}'; allowed: entries of faults as JSON`), stderr);
+    t.true(stderr.startsWith(`--change is '${change}'; allowed: faults as JSON`), stderr);
   }
 });
 
@@ -127,7 +127,7 @@ inBrowser('an asynchronous protocol has the same digest in the page as on the co
 inBrowser('a link to a custom protocol that is not served says how to run it', async (t) => {
   const text = readFileSync(join(testcases, OWN), 'utf8');
   const { page } = await open(formatFragment({ file: OWN, text, seed: 4, digest: undefined }));
-  await page.getByText('forgetful-register.ts is not here: run the testcase').waitFor();
+  await page.getByText('forgetful-register.ts is not loaded; run the testcase').waitFor();
   t.pass();
   await page.close();
 });

@@ -4,10 +4,10 @@ import { addRecord } from '../../src/check/formats/record.ts';
 import { EventTable } from '../../src/check/history/event-table.ts';
 import { HistoryError } from '../../src/check/history/history-error.ts';
 import { judgeEvents } from '../../src/check/judge-events.ts';
-import type { CheckOptions, JudgedEvents } from '../../src/check/judged-events.ts';
+import type { CheckOptions, HistoryCheckResult } from '../../src/check/judged-events.ts';
 import type { Json } from '../../src/lib/json.ts';
 
-function judge(records: readonly RawRecord[], options?: CheckOptions): JudgedEvents {
+function judge(records: readonly RawRecord[], options?: CheckOptions): HistoryCheckResult {
   const table = new EventTable();
   for (const [i, record] of records.entries()) addRecord(table, record, i + 1);
   return judgeEvents(table, options);

@@ -176,7 +176,7 @@ const MISTAKES: readonly (readonly [string, Readonly<Record<string, string>>, Re
   [
     'a loop of promises without end',
     { 'nodes/answer.ts': `${ANSWER}setTimeout(async () => { for (;;) await 1; });\n` },
-    /^node 1, tick 1: it runs without end and never waits/m,
+    /^node 1, tick 1: the protocol is in an endless loop of promises or callbacks, and never waits/m,
   ],
   [
     'a loop without end',
@@ -220,12 +220,12 @@ const MISTAKES: readonly (readonly [string, Readonly<Record<string, string>>, Re
   [
     'a claim about replicas',
     { 'own.yaml': SCENARIO.replace('register:', 'convergence: holds, register:') },
-    /^own\.yaml:9:\d+: convergence judges only the store, but the hosts run \S+; allowed: register/,
+    /^own\.yaml:9:\d+: convergence applies only to the built-in store, but the hosts run \S+; allowed: register/,
   ],
   [
     'settings of the store',
     { 'own.yaml': `${SCENARIO}settings: { readWriteBack: off }\n` },
-    /^own\.yaml:10:\d+: settings of the store, but the hosts run/,
+    /^own\.yaml:10:\d+: settings applies only to the built-in store, but the hosts run/,
   ],
 ];
 

@@ -34,7 +34,7 @@ test('shrink writes a small testcase that fails in the same way', async (t) => {
   const small = readFileSync(join(folder, SMALL), 'utf8');
   t.true(stdout.includes(small));
   const head =
-    /^title: A packet that is lost is never missed\nwhy: >-\n {2}Somebody else .*Not kept here: convergence, /s;
+    /^title: A packet that is lost is never missed\nwhy: >-\n {2}Somebody else .*Violation:\s+convergence,\s/s;
   t.regex(small, head);
   t.is((await follow([SMALL, '--quiet'], folder)).status, 1);
 });

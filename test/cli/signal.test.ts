@@ -16,6 +16,6 @@ test('a run prints a signal among its acts, and a scenario without services refu
   t.regex((await follow(['shop.yaml'], folder)).stdout, /tick 50 +shop1 gets SIGTERM\n/);
   t.regex(
     (await follow(['store.yaml'], folder)).stderr,
-    /a signal without services; allowed: crash or restart/,
+    /only services can receive signals; allowed: crash or restart/,
   );
 });

@@ -1,6 +1,6 @@
 import type { HeartbeatList } from '../../src/core/membership/heartbeat-list.ts';
 import type { Waves } from '../../src/core/membership/waves/waves.ts';
-import { absorb, hashText } from '../../src/lib/hash.ts';
+import { hashText, mixHash } from '../../src/lib/hash.ts';
 
 /**
  * Freezes a value with everything in it. Typed arrays cannot be frozen, so `hashArrays` before and after shows
@@ -17,12 +17,12 @@ export function freezeDeep<T>(value: T): T {
 /** A hash of the contents of all typed arrays inside a value. */
 export function hashArrays(value: unknown): number {
   if (typeof value !== 'object' || value === null) return 0;
-  if (value instanceof Int32Array) return value.reduce(absorb, value.length);
+  if (value instanceof Int32Array) return value.reduce(mixHash, value.length);
   // Several lists may share one block of memory, of which only this list's part must stay unchanged.
   if ('start' in value && 'words' in value) {
     const list = value as HeartbeatList | Waves;
     const size = 'memberRows' in list ? 2 * list.memberRows.ids.length : list.count * list.wordsPerWave;
     return hashArrays(list.words.slice(list.start, list.start + size));
   }
-  return Object.entries(value).reduce((h, [name, part]) => absorb(hashText(name, h), hashArrays(part)), 1);
+  return Object.entries(value).reduce((h, [name, part]) => mixHash(hashText(name, h), hashArrays(part)), 1);
 }

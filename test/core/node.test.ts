@@ -1,9 +1,9 @@
 import test from 'ava';
 import { nodeId } from '../../src/core/ids.ts';
-import { PLAIN_SEAT } from '../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../src/core/membership/seat.ts';
 import type { Message } from '../../src/core/message.ts';
 import { LAN } from '../../src/core/profiles.ts';
-import { timer } from '../../src/core/timer.ts';
+import { createTimerId } from '../../src/core/timer.ts';
 import { freezeDeep, hashArrays } from './freeze.ts';
 import { createIntroducer, LoneNode } from './lone-node.ts';
 import type { Effect } from './recorded-effects.ts';
@@ -18,7 +18,7 @@ function playInputs(node: LoneNode): readonly Effect[] {
   effects.push(...node.request(0, { kind: 'create', key, value: 'a' }), ...node.appended(0));
   for (node.now = 1; node.now < 40; node.now += 1) {
     effects.push(...node.receive(2, { kind: 'join', incarnation: 1, beat: node.now + 1 }));
-    effects.push(...node.elapse(timer('gossip')), ...node.elapse(timer('stabilize')));
+    effects.push(...node.elapse(createTimerId('gossip')), ...node.elapse(createTimerId('stabilize')));
   }
   return effects;
 }
@@ -56,13 +56,13 @@ test('an operation fails at its time-out if all other replicas are dead', (t) =>
     ['fetch', 'fetch', 'set-timer'],
   );
   node.now += 30;
-  const ended = node.elapse(timer('operation', 9));
+  const ended = node.elapse(createTimerId('operation', 9));
   t.deepEqual(ended.at(-1), {
     kind: 'reply',
     request: 9,
     outcome: { kind: 'failed', reason: 'unavailable' },
   } as Effect);
-  t.deepEqual(node.elapse(timer('operation', 9)), []);
+  t.deepEqual(node.elapse(createTimerId('operation', 9)), []);
 });
 
 test('freezing covers every part of a message, except numbers in typed arrays, which are hashed', (t) => {
@@ -78,7 +78,7 @@ test('a node that restarts knows the replicas of a key when it has heard the inc
     kind: 'member' as const,
     member: nodeId(id),
     present: true,
-    seat: PLAIN_SEAT,
+    seat: DEFAULT_SEAT,
   }));
   const node = new LoneNode(1, 1, LAN, { entries: members, nextIndex: 2 });
   node.start();

@@ -1,5 +1,5 @@
 import type { PointsTable } from '../../src/check/points/points-table.ts';
-import { findSubject } from '../../src/check/points/subject.ts';
+import { findTestcaseKind } from '../../src/check/points/subject.ts';
 import { simulateRun } from '../../src/cli/run/simulate-run.ts';
 import type { Testcase } from '../../src/cli/testcase/testcase.ts';
 import { LogGrader } from '../../src/explore/run-grader.ts';
@@ -27,7 +27,7 @@ export function sealedRuns(testcase: Named): readonly SealedRun[] {
 }
 
 function runOf({ name, build }: Named, seed: number): SealedRun {
-  const judge = new LogGrader(must(findSubject(name), `subject of ${name}`));
+  const judge = new LogGrader(must(findTestcaseKind(name), `subject of ${name}`));
   const { digest } = simulateRun(build(seed), { dbgLog: (chunk) => judge.feed(chunk) });
   return { seed, digest: digest.toString(), points: judge.end() };
 }

@@ -2,13 +2,13 @@ import test from 'ava';
 import { MAX_HOST_COUNT } from '../../src/scenario/file/cluster-fields.ts';
 import { createOutline } from '../../src/scenario/file/outline.ts';
 import { readScenarioFile } from '../../src/scenario/file/read.ts';
-import { scenarioFields } from '../../src/scenario/file/scenario-fields.ts';
+import { createScenarioSchema } from '../../src/scenario/file/scenario-fields.ts';
 import { blocksIn } from './markdown.ts';
 import { pages, readPage } from './pages.ts';
 
 /** Names with which a scenario, or a part of one, begins; other YAML is a matter of other programs. */
-const outline = createOutline(scenarioFields(MAX_HOST_COUNT));
-const FIELDS = outline.kind === 'group' ? outline.fields.map(({ name }) => name) : [];
+const outline = createOutline(createScenarioSchema(MAX_HOST_COUNT));
+const FIELDS = outline.kind === 'object' ? outline.fields.map(({ name }) => name) : [];
 
 test('scenarios in the docs load, and so do parts of them below a title', (t) => {
   const scenarios = pages.flatMap((path) =>

@@ -2,7 +2,7 @@ import test from 'ava';
 import type { HistoryEvent } from '../../src/check/history/event.ts';
 import { operationAt } from '../../src/check/history/history.ts';
 import type { HistoryModel } from '../../src/explore/client-history.ts';
-import { ClientHistory, chooseHistoryFamily } from '../../src/explore/client-history.ts';
+import { ClientHistory, chooseHistoryModel } from '../../src/explore/client-history.ts';
 import type { RareEvent } from '../../src/trace/event.ts';
 import { decided, gaveUp, replied, requested, sloppy } from '../check/trace/operation-events.ts';
 import { atTick, parseOperation } from '../check/trace/trace-events.ts';
@@ -166,9 +166,9 @@ test('a session has all processes of one client', (t) => {
 });
 
 test('keys are registers if they are only read and put', (t) => {
-  t.is(chooseHistoryFamily(createScenario()), 'register');
-  t.is(chooseHistoryFamily(createScenario({ workload: { kind: 'churn' } })), 'kv');
-  t.is(chooseHistoryFamily({ ...createScenario(), workload: undefined }), 'kv');
+  t.is(chooseHistoryModel(createScenario()), 'register');
+  t.is(chooseHistoryModel(createScenario({ workload: { kind: 'churn' } })), 'kv');
+  t.is(chooseHistoryModel({ ...createScenario(), workload: undefined }), 'kv');
   const create = {
     kind: 'request',
     at: 5,
@@ -176,9 +176,9 @@ test('keys are registers if they are only read and put', (t) => {
     operation: parseOperation('create a'),
     expected: 'a',
   } as const;
-  t.is(chooseHistoryFamily(createScenario({ actions: [create] })), 'kv');
+  t.is(chooseHistoryModel(createScenario({ actions: [create] })), 'kv');
   t.is(
-    chooseHistoryFamily(createScenario({ actions: [{ ...create, operation: parseOperation('put a') }] })),
+    chooseHistoryModel(createScenario({ actions: [{ ...create, operation: parseOperation('put a') }] })),
     'register',
   );
 });

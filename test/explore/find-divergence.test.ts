@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { DigestedEvent, RunDigests } from '../../src/explore/find-divergence.ts';
 import {
-  findDivergence,
+  findDigestDivergence,
   findDivergingRange,
   findVisibleDivergence,
 } from '../../src/explore/find-divergence.ts';
@@ -32,17 +32,21 @@ test('after the last common checkpoint, the diverging range ends with the longer
 
 test('the first divergence is the first event after which the digests differ', (t) => {
   const here = lines(['a1', 'b1', 'c1'], 5);
-  t.is(findDivergence(here, here), undefined);
-  t.deepEqual(findDivergence(here, lines(['a1', 'x1', 'c2'], 5)), { event: 6, here: 'b', there: 'x' });
+  t.is(findDigestDivergence(here, here), undefined);
+  t.deepEqual(findDigestDivergence(here, lines(['a1', 'x1', 'c2'], 5)), { event: 6, here: 'b', there: 'x' });
 });
 
 test('the first visible divergence may follow the first different digest', (t) => {
   const here = lines(['a1', 'b1', 'c1']);
   const there = lines(['a1', 'b2', 'x2']);
-  t.deepEqual(findDivergence(here, there), { event: 2, here: 'b', there: 'b' });
+  t.deepEqual(findDigestDivergence(here, there), { event: 2, here: 'b', there: 'b' });
   t.deepEqual(findVisibleDivergence(here, there), { event: 3, here: 'c', there: 'x' });
 });
 
 test('a shorter run diverges at its end', (t) => {
-  t.deepEqual(findDivergence(lines(['a']), lines(['a', 'b'])), { event: 2, here: undefined, there: 'b' });
+  t.deepEqual(findDigestDivergence(lines(['a']), lines(['a', 'b'])), {
+    event: 2,
+    here: undefined,
+    there: 'b',
+  });
 });

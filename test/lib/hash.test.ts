@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { absorb, finish, hashText } from '../../src/lib/hash.ts';
+import { finishHash, hashText, mixHash } from '../../src/lib/hash.ts';
 import { anyText } from './any-text.ts';
 
 /** Published vectors of MurmurHash3 x86 32-bit: words of the input, its length in bytes, seed → hash. */
@@ -15,13 +15,13 @@ const VECTORS: readonly (readonly [words: readonly number[], bytes: number, seed
 
 for (const [words, bytes, seed, hash] of VECTORS) {
   test(`hashing [${words.join()}] with seed ${seed.toString(16)} gives the result of MurmurHash3`, (t) => {
-    t.is(finish(words.reduce(absorb, seed) ^ bytes) >>> 0, hash);
+    t.is(finishHash(words.reduce(mixHash, seed) ^ bytes) >>> 0, hash);
   });
 }
 
 test('the finaliser maps different words to different hashes', (t) => {
   const seen = new Set<number>();
-  for (let word = -5_000; word < 5_000; word += 1) seen.add(finish(word));
+  for (let word = -5_000; word < 5_000; word += 1) seen.add(finishHash(word));
   t.is(seen.size, 10_000);
 });
 
@@ -29,7 +29,7 @@ test('changing one bit of a word changes about half of the bits of its hash', (t
   let flipped = 0;
   for (let bit = 0; bit < 32; bit += 1) {
     for (let word = 0; word < 100; word += 1) {
-      flipped += countOnes(finish(absorb(1, word)) ^ finish(absorb(1, word ^ (1 << bit))));
+      flipped += countOnes(finishHash(mixHash(1, word)) ^ finishHash(mixHash(1, word ^ (1 << bit))));
     }
   }
   const mean = flipped / 3200;

@@ -50,7 +50,7 @@ test.serial('a watch ends when its reader has exited', async (t) => {
 test.serial('a number that would change as a 64-bit float is not sent', async (t) => {
   const [status, output] = await run(cluster.node(1), 'put', 'big', '12345678901234567890');
   t.is(status, 3);
-  t.regex(output, /write it as a text, '"12345678901234567890"'/);
+  t.regex(output, /write it as a string, '"12345678901234567890"'/);
 });
 
 test.serial('a paused owner is listed as down by each command that lists nodes', async (t) => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { parseAllDocuments } from 'yaml';
 import { formatVariableName } from '../../src/cli/live/configure.ts';
-import { SETTINGS } from '../../src/live/node-settings.ts';
+import { NODE_SETTINGS } from '../../src/live/node-settings.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
@@ -52,7 +52,7 @@ test('the pods of the Kubernetes example join each other by names that exist bef
 });
 
 test('all settings in the examples of deployments exist', (t) => {
-  const known = new Set(Object.keys(SETTINGS).map(formatVariableName));
+  const known = new Set(Object.keys(NODE_SETTINGS).map(formatVariableName));
   const files = [
     'docs/deploy/kubernetes.yaml',
     'docs/deploy/orrery.service',

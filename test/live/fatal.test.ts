@@ -91,13 +91,13 @@ for (const signal of ['SIGTERM', 'SIGINT'] as const)
   });
 
 test.serial('a node has failed after a step that throws, and processes no further input', async (t) => {
-  const { address, node, failed } = await openLoneServer(t);
+  const { address, node, whenFailed } = await openLoneServer(t);
   const step = () => {
     throw new Error('planted');
   };
   Object.assign(node.runtime?.core ?? {}, { step });
   void send('GET', `http://${address}/kv/k`);
-  t.is((await failed).message, 'planted');
+  t.is((await whenFailed).message, 'planted');
   const { status, body } = await send('GET', `http://${address}/health`);
   t.deepEqual([status, (JSON.parse(body) as { detail: string }).detail], [503, 'planted']);
   t.is((await send('GET', `http://${address}/kv/k`)).status, 503);

@@ -14,7 +14,7 @@ export async function openLoneServer(
   t: ExecutionContext,
   overrides: Readonly<Record<string, unknown>> = {},
   log: Log = silent,
-): Promise<Pick<RunningServer, 'address' | 'close' | 'node' | 'failed' | 'faultInjection'>> {
+): Promise<Pick<RunningServer, 'address' | 'close' | 'node' | 'whenFailed' | 'faultInjection'>> {
   const longTimeouts = { operationTimeoutMs: 5_000, requestTimeoutMs: 60_000 };
   const settings = { listen: '127.0.0.1:0', replicas: 1, ...longTimeouts, ...overrides };
   const server = await openServer(readConfiguration([{ formatName: (name) => name, values: settings }]), log);
@@ -24,9 +24,9 @@ export async function openLoneServer(
     return closed;
   };
   t.teardown(close);
-  void server.failed.then((error) => t.log(error));
-  const { address, node, failed, faultInjection } = server;
-  return { address, close, node, failed, faultInjection };
+  void server.whenFailed.then((error) => t.log(error));
+  const { address, node, whenFailed, faultInjection } = server;
+  return { address, close, node, whenFailed, faultInjection };
 }
 
 /** A log that collects its entries from level info up, as lines such as `warn message {"field":1}`. */

@@ -125,7 +125,7 @@ test('a cluster prints the address of its page if the page is built', async (t) 
   const cluster = new Running(args);
   await cluster.says('ready; Ctrl-C stops it');
   t.is(await cluster.stop(), 0);
-  t.is(cluster.output.includes('see it'), existsSync(join(repositoryRoot, 'dist/site/live.html')));
+  t.is(cluster.output.includes('  dashboard '), existsSync(join(repositoryRoot, 'dist/site/live.html')));
 });
 
 test('a write whose client gave up while the node was paused does not happen; other clients get a reply', async (t) => {

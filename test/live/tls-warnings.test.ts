@@ -167,12 +167,17 @@ test.serial('the library and the CLI each name their own setting when TLS does n
   const [secure, plain] = [await serve({}), (await openLoneServer(t)).address];
   const down = `127.0.0.1:${await freePorts(1)}`;
   for (const [address, ca, libraryAdvice, flagAdvice] of [
-    [secure, undefined, /closed.*use TLS, give .* as ca$/, /closed.*use TLS, give .* with --tls-ca$/],
-    [plain, root, /without TLS: leave out ca,/, /without TLS: leave out --tls-ca/],
-    [secure, issue(t, 'other'), /trusted .*: give the CA .* as ca$/, /: give the CA .* with --tls-ca$/],
+    [
+      secure,
+      undefined,
+      /closed.*use TLS, pass .* in the option ca$/,
+      /closed.*use TLS, give .* with --tls-ca$/,
+    ],
+    [plain, root, /without TLS: leave out the option ca,/, /without TLS: leave out --tls-ca/],
+    [secure, issue(t, 'other'), /trusted .*: pass the CA .* option ca$/, /: give the CA .* with --tls-ca$/],
     [await serve({ ip: '127.0.0.2' }), root, /: use an address that/, /: give --at an address that/],
     [await serve({ validUntil: YESTERDAY }), root, /: renew .* machine$/, /: renew .* machine$/],
-    [down, root, /or name others$/, /or name others with --at$/],
+    [down, root, /addresses in the option nodes$/, /other addresses with --at$/],
   ] as const) {
     // The node that is down fails last, and must not hide the reason.
     const nodes = [...new Set([address, down])];

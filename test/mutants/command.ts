@@ -1,6 +1,6 @@
 import type { ExitStatus } from '../../src/cli/exit-status.ts';
 import { EXIT } from '../../src/cli/exit-status.ts';
-import type { MutantsRequest } from '../../src/cli/mutants.ts';
+import type { MutantsFlags } from '../../src/cli/mutants.ts';
 import { out } from '../../src/cli/output.ts';
 import { choosePaint } from '../../src/cli/paint.ts';
 import { ProgressLine } from '../../src/cli/progress-line.ts';
@@ -21,10 +21,10 @@ const SHRINK_RUNS = 5000;
  * Runs the hunts for each mutant until a checker reports it. Then runs all hunts on the unchanged core, under as many
  * seeds, to rule out false alarms.
  */
-export async function testMutants(request: MutantsRequest): Promise<ExitStatus> {
-  const mutants = request.sound ? [] : findMutants(request.names);
+export async function testMutants(request: MutantsFlags): Promise<ExitStatus> {
+  const mutants = request.unmodifiedOnly ? [] : findMutants(request.names);
   const bundler = new CoreBundler();
-  const paint = await choosePaint(request.colour);
+  const paint = await choosePaint(request.color);
   const progress = new ProgressLine(mutants.length + 1);
   const fates: MutantResult[] = [];
   for (const mutant of mutants) {
@@ -32,7 +32,9 @@ export async function testMutants(request: MutantsRequest): Promise<ExitStatus> 
     fates.push(await testMutant(bundler, mutant, request));
   }
   progress.step('the core as it is');
-  const seeds = request.sound ? request.seeds : fates.reduce((most, fate) => Math.max(most, fate.seeds), 1);
+  const seeds = request.unmodifiedOnly
+    ? request.seedCount
+    : fates.reduce((most, fate) => Math.max(most, fate.seeds), 1);
   const script = await bundler.script(undefined);
   const hunts = HUNTS.map(({ name }) => name);
   const baseline = await runInWorker(script, { kind: 'hunt', hunts, seeds }, () => false);
@@ -42,21 +44,21 @@ export async function testMutants(request: MutantsRequest): Promise<ExitStatus> 
   else
     for (const line of request.markdown ? formatMutantsPage(report) : formatMutants(report, paint))
       out.line(line);
-  if (report.sound.catches.length > 0) return EXIT.broken;
+  if (report.sound.catches.length > 0) return EXIT.failed;
   return fates.every(({ mutant, catches }) => mutant.escapes !== undefined || catches.length > 0)
-    ? EXIT.holds
-    : EXIT.broken;
+    ? EXIT.ok
+    : EXIT.failed;
 }
 
 async function testMutant(
   bundler: CoreBundler,
   mutant: Mutant,
-  request: MutantsRequest,
+  request: MutantsFlags,
 ): Promise<MutantResult> {
   const script = await bundler.script(mutant);
   const hunted = await runInWorker(
     script,
-    { kind: 'hunt', hunts: listHunts(mutant), seeds: request.seeds },
+    { kind: 'hunt', hunts: listHunts(mutant), seeds: request.seedCount },
     (finding) => finding.kind === 'hunted' && finding.catches.length > 0,
   );
   const catches = listCatches(hunted);

@@ -1,4 +1,4 @@
-import { count } from '../../src/lib/words.ts';
+import { formatCount } from '../../src/lib/words.ts';
 import type { MutantResult, MutantsReport } from './table.ts';
 import { getEscapeReason, listCheckers } from './table.ts';
 
@@ -16,7 +16,7 @@ export function formatMutantsPage({ fates, sound }: MutantsReport): readonly str
     '| --- | --- | --- | --- |',
     ...caught.map(formatRow),
     '',
-    `${caught.length} of ${fates.length}. Of the core as it is ${formatBaseline(sound)}, in all hunts under ${count(sound.seeds, 'seed')}.`,
+    `${caught.length} of ${fates.length}. Of the core as it is ${formatBaseline(sound)}, in all hunts under ${formatCount(sound.seeds, 'seed')}.`,
     ...(escaped.length === 0 ? [] : ['', '| not reported | seeds | why |', '| --- | --- | --- |']),
     ...escaped.map((fate) => `| \`${fate.mutant.name}\` | ${fate.seeds} | ${getEscapeReason(fate.mutant)} |`),
   ];
@@ -28,5 +28,5 @@ function formatRow({ mutant, seeds, catches }: MutantResult): string {
 
 function formatBaseline({ catches }: MutantsReport['sound']): string {
   if (catches.length === 0) return 'nothing is reported';
-  return count(catches.length, 'false alarm is reported', 'false alarms are reported');
+  return formatCount(catches.length, 'false alarm is reported', 'false alarms are reported');
 }

@@ -1,4 +1,4 @@
-import { count } from '../../src/lib/words.ts';
+import { formatCount } from '../../src/lib/words.ts';
 import type { Paint } from '../../src/report/terminal/paint.ts';
 import { formatSize } from '../../src/report/terminal/shrink.ts';
 import type { Cell } from '../../src/report/terminal/table.ts';
@@ -34,9 +34,9 @@ export function formatMutants({ fates, sound }: MutantsReport, paint: Paint): re
     ...fates.flatMap(formatShrunk),
     ...escaped.map(
       ({ mutant, seeds }) =>
-        `  ${mutant.name} escaped under ${count(seeds, 'seed')}: ${getEscapeReason(mutant)}`,
+        `  ${mutant.name} escaped under ${formatCount(seeds, 'seed')}: ${getEscapeReason(mutant)}`,
     ),
-    `  ${count(fates.length - escaped.length, 'mutant')} of ${fates.length} caught`,
+    `  ${formatCount(fates.length - escaped.length, 'mutant')} of ${fates.length} caught`,
     formatBaseline(sound, paint),
     ...formatTimes(fates),
   ];
@@ -93,7 +93,7 @@ function formatTimes(fates: readonly MutantResult[]): readonly string[] {
 
 function formatBaseline({ seeds, catches }: MutantsReport['sound'], paint: Paint): string {
   if (catches.length === 0)
-    return `  ${paint.good('nothing')} is reported of the core as it is, under ${count(seeds, 'seed')}`;
+    return `  ${paint.good('nothing')} is reported of the core as it is, under ${formatCount(seeds, 'seed')}`;
   const all = catches.map(({ hunt, seed, fingerprint }) => `${hunt}, seed ${seed}: ${fingerprint}`);
   return `  ${paint.bad('false alarms')} of the core as it is: ${all.join('; ')}`;
 }

@@ -94,7 +94,7 @@ test('names of JUnit tests do not contain the number of seeds, which is a proper
 });
 
 test('a claim that was vacuous under some seeds is distinguished from one that was vacuous under all', (t) => {
-  const traces = { folder: 'out', resume: 'again', shrunk: [] };
+  const traces = { folder: 'out', resumeCommand: 'again', shrunkPaths: [] };
   const lines = formatSweep(REPORT, { runs: 1, elapsedMs: 1 }, traces, PLAIN);
   t.true(lines.includes('  –  a<b: convergence: nothing to judge in 3 of 9 seeds'), lines.join('\n'));
   t.true(lines.includes('  ?  calm: no-resurrection: nothing to judge in any of 9 seeds'));

@@ -1,13 +1,13 @@
 import test from 'ava';
 import { checkHistory } from '../../src/api/check.ts';
 import { PLAIN } from '../../src/report/terminal/paint.ts';
-import { formatScenarioHead } from '../../src/report/terminal/scenario.ts';
+import { formatScenarioHeader } from '../../src/report/terminal/scenario.ts';
 
 const RED = '\u001b[31m';
 
 test('control characters of a scenario do not reach the terminal', (t) => {
   const texts = { title: `a ${RED}title`, why: `a ${RED}reason`, source: `a ${RED}source` };
-  const lines = formatScenarioHead({ testcase: 'x', ...texts, seed: 1, remarks: [] }, PLAIN);
+  const lines = formatScenarioHeader({ testcase: 'x', ...texts, seed: 1, remarks: [] }, PLAIN);
   t.deepEqual(lines, ['x  a �[31mtitle, seed 1', '  why     a �[31mreason', '  source  a �[31msource']);
 });
 

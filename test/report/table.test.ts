@@ -1,5 +1,5 @@
 import test from 'ava';
-import { count, list, ranges } from '../../src/lib/words.ts';
+import { formatCount, formatRanges, joinWithAnd } from '../../src/lib/words.ts';
 import { formatTable } from '../../src/report/terminal/table.ts';
 
 test('columns are as wide as their widest cell without colours, and no line ends in spaces', (t) => {
@@ -15,11 +15,11 @@ test('columns are as wide as their widest cell without colours, and no line ends
 
 test('nouns agree with their number', (t) => {
   t.deepEqual(
-    [0, 1, 2].map((n) => count(n, 'key')),
+    [0, 1, 2].map((n) => formatCount(n, 'key')),
     ['0 keys', '1 key', '2 keys'],
   );
-  t.deepEqual([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(list), ['', 'a', 'a and b', 'a, b and c']);
-  t.deepEqual([[3], [2, 1], [5, 3, 4, 1], [1, 2, 3, 7, 8]].map(ranges), [
+  t.deepEqual([[], ['a'], ['a', 'b'], ['a', 'b', 'c']].map(joinWithAnd), ['', 'a', 'a and b', 'a, b and c']);
+  t.deepEqual([[3], [2, 1], [5, 3, 4, 1], [1, 2, 3, 7, 8]].map(formatRanges), [
     '3',
     '1 and 2',
     '1 and 3–5',

@@ -119,9 +119,13 @@ function action(nodes: number, operation: fc.Arbitrary<Operation>): fc.Arbitrary
       hosts: whom,
       disk: fc.oneof(
         fc.record({ kind: fc.constantFrom('kept' as const, 'lost' as const) }),
-        fc.record({ kind: fc.constant('swapped' as const), with: fc.integer({ min: 1, max: nodes }) }),
+        fc.record({ kind: fc.constant('swapped' as const), otherHost: fc.integer({ min: 1, max: nodes }) }),
         fc.record({ kind: fc.constant('older' as const), ticks }),
-        fc.record({ kind: fc.constant('copied' as const), of: fc.integer({ min: 1, max: nodes }), ticks }),
+        fc.record({
+          kind: fc.constant('copied' as const),
+          sourceHost: fc.integer({ min: 1, max: nodes }),
+          ticks,
+        }),
       ),
     }),
     fc.record({ kind: fc.constant('slow' as const), hosts: whom, byTicks: fc.nat(100) }),

@@ -109,7 +109,9 @@ function lossesOf(
   const { numbers: hosts } = act.hosts;
   if (act.kind === 'set-disk' && act.disk.kind === 'rot') return [{ kind: 'rot', hosts }];
   if (act.kind !== 'restart' || act.disk.kind === 'kept') return [];
-  return [{ kind: act.disk.kind, hosts: act.disk.kind === 'swapped' ? [...hosts, act.disk.with] : hosts }];
+  return [
+    { kind: act.disk.kind, hosts: act.disk.kind === 'swapped' ? [...hosts, act.disk.otherHost] : hosts },
+  ];
 }
 
 test('everything drawn ends by heal', (t) => {

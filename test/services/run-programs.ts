@@ -5,7 +5,7 @@ import type { ExecutionContext } from 'ava';
 import { loadTestcase } from '../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
-import { formatHostNames } from '../../src/scenario/services.ts';
+import { nameServiceHosts } from '../../src/scenario/services.ts';
 import { runInMacrotask } from '../../src/sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../../src/trace/event.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
@@ -47,7 +47,7 @@ export function runPrograms(
 }
 
 export async function runScenario(scenario: Scenario): Promise<PrintedRun> {
-  const names = formatHostNames(scenario.hosts);
+  const names = nameServiceHosts(scenario.hosts);
   const printed: string[] = [];
   const onRareEvent = (event: RareEvent): void => {
     if (event.kind !== 'noted' || event.note.kind !== 'said') return;

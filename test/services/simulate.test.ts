@@ -36,7 +36,7 @@ test('a test that expects claims fails if no run reaches one of its goals', asyn
   const readHosts = ({ hosts }: { readonly hosts: readonly string[] }) => assert.equal(hosts.length, 2);
   await t.notThrowsAsync(simulate({ services, seeds: 2 }, readHosts));
   await t.throwsAsync(simulate({ services, seeds: 2, expect: { always: 'holds' } }, readHosts), {
-    message: 'nothing to judge in any run, though the test expects it: always',
+    message: 'the test expects checks that had nothing to check in any run: always',
   });
   await t.notThrowsAsync(
     simulate({ services, seeds: 2, expect: { always: 'holds' } }, async ({ fetch }) => {

@@ -9,7 +9,7 @@ import { EventQueue } from '../../src/sim/event-queue.ts';
  */
 function popAll(queue: EventQueue): readonly number[] {
   const popped: number[] = [];
-  while (queue.pop()) popped.push(queue.a);
+  while (queue.pop()) popped.push(queue.arg1);
   return popped;
 }
 
@@ -49,7 +49,7 @@ test('an event that is added for the current tick comes last in it', (t) => {
   queue.push(0, 1, 1, 10, 0, undefined);
   queue.push(0, 1, 1, 11, 0, undefined);
   t.true(queue.pop());
-  t.is(queue.a, 10);
+  t.is(queue.arg1, 10);
   queue.push(0, 1, 1, 12, 0, undefined);
   t.deepEqual(popAll(queue), [11, 12]);
 });
@@ -60,7 +60,7 @@ test('the values of an event remain until the next one is popped', (t) => {
   queue.push(0, 7, 2 ** 31 - 1, -5, 2 ** 31 - 1, message);
   queue.push(0, 1, 1, 1, 1, undefined);
   t.true(queue.pop());
-  t.deepEqual([queue.kind, queue.host, queue.a, queue.b], [7, 2 ** 31 - 1, -5, 2 ** 31 - 1]);
+  t.deepEqual([queue.kind, queue.target, queue.arg1, queue.arg2], [7, 2 ** 31 - 1, -5, 2 ** 31 - 1]);
   t.is(queue.reference(), message);
   t.true(queue.pop());
   t.is(queue.reference(), undefined);
@@ -75,9 +75,9 @@ test('memory is reused, and events do not mix, however many there are', (t) => {
   const { capacity } = queue;
   for (let round = 0; round < 50; round += 1) {
     while (queue.pop()) {
-      const { host, a, b } = queue;
-      if (host !== a || a !== b) t.fail(`an event holds ${host}, ${a}, ${b}`);
-      queue.push(queue.now + 2, 1, a, a, a, undefined);
+      const { target, arg1, arg2 } = queue;
+      if (target !== arg1 || arg1 !== arg2) t.fail(`an event holds ${target}, ${arg1}, ${arg2}`);
+      queue.push(queue.now + 2, 1, arg1, arg1, arg1, undefined);
     }
     queue.advance();
   }

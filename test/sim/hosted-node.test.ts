@@ -33,7 +33,7 @@ function run(drafts: readonly Draft[]): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
   const recorder = new Recorder({ onEvent: (event) => events.push(event) });
   new Simulation<Greeter>(plainScenario(3, drafts), recorder, (world) => ({
-    requests: { play: () => {}, onEventDue: () => {} },
+    requests: { sendScripted: () => {}, onClientTimer: () => {} },
     boot: ({ number }) => new Greeter(world.effects, world.host((number % 3) + 1).nodeId),
   })).run();
   return events;
@@ -50,7 +50,7 @@ test('any class that can step and receive can run on a host', (t) => {
 test('acts on replicas and ring changes are skipped for software without them', (t) => {
   const events = run([
     { kind: 'crash', at: 5, hosts: { kind: 'replicas', key: key('k'), ranks: [0] } },
-    { kind: 'steer', at: 6, how: 'halt' },
+    { kind: 'steer', at: 6, command: 'halt' },
     { kind: 'leave', at: 7, hosts: { kind: 'numbers', numbers: [2] } },
   ]);
   t.deepEqual(

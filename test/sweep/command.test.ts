@@ -105,7 +105,7 @@ test('--shrink reports that missed points of a classic testcase cannot be shrunk
   t.is(status, 1);
   t.regex(
     stderr,
-    /^lossy: missed points cannot be shrunk; to see which: \S+ explain lossy\.conf --seed 3\n$/,
+    /^lossy: missed points cannot be shrunk; to see which points: \S+ explain lossy\.conf --seed 3\n$/,
   );
 });
 
@@ -122,7 +122,7 @@ test.serial('a sweep that was killed, and one ended by Ctrl-C, resume to the sam
   const stopped = await interrupt([...args, '--resume'], folder, journal, 'SIGINT');
   t.is(stopped.status, 1, stopped.stdout);
   t.regex(stopped.stdout, /\n {2}broken: \d+ runs, \d+ runs left: stopped\n/);
-  t.regex(stopped.stdout, /\n {2}go on +\S*Application sweep failing\.yaml --seeds 1\.\.200 .*--resume\n/);
+  t.regex(stopped.stdout, /\n {2}resume +\S*Application sweep failing\.yaml --seeds 1\.\.200 .*--resume\n/);
   const alone = ['sweep', 'failing.yaml', '--seeds', '200', '--workers', '1', '--json'];
   const rest = await follow([...alone, '--resume'], folder);
   const whole = await follow([...alone, '--out', 'elsewhere'], folder);

@@ -93,7 +93,7 @@ test('a queue with a wrong URL, without Redis or without its packages is refused
       64,
       /^--queue has something other than the number of a database after the host; allowed/,
     ],
-    [['--queue', 'redis://h', '--workers', '2'], 64, /^--workers is for this machine/],
+    [['--queue', 'redis://h', '--workers', '2'], 64, /^--workers has no effect with --queue/],
     [
       ['--queue', 'redis://127.0.0.1:1'],
       3,

@@ -44,12 +44,12 @@ export async function sweepScripted(
   const summary = await sweep({
     testcaseCount: testcases.length,
     seeds,
-    workers,
-    timeMs,
+    workerCount: workers,
+    timeLimitMs: timeMs,
     executor: options.executor ?? pool,
-    stop: options.stop ?? new AbortController().signal,
+    signal: options.stop ?? new AbortController().signal,
     journal: { add: (result) => void results.push(result) },
-    previous: past === undefined ? undefined : journalOf(past),
+    resumedJournal: past === undefined ? undefined : journalOf(past),
     onProgress: ({ done }) => options.onDone?.(done),
   });
   return { summary, results };

@@ -39,9 +39,9 @@ test('the plan of a drill is a scenario that the simulator can run, too', (t) =>
 });
 
 test('a cluster smaller than the scenario requires is refused, and a larger one gets additional nodes', (t) => {
-  t.throws(() => planTorture(read('testcases/consistency/no-increment-is-lost.yaml'), { nodes: 2 }), {
+  t.throws(() => planTorture(read('testcases/consistency/no-increment-is-lost.yaml'), { nodeCount: 2 }), {
     instanceOf: TortureError,
     message: /--nodes is 2, but the scenario refers to n3; allowed: 3 or more/,
   });
-  t.is(planTorture(read(), { nodes: 7 }).hosts.length, 7);
+  t.is(planTorture(read(), { nodeCount: 7 }).hosts.length, 7);
 });

@@ -24,7 +24,7 @@ function createReader(kind: number, numbers: readonly number[]): ByteReader {
     uint: () => 1 + (next() % 3),
     int32: next,
     text: () => TEXTS[next() % TEXTS.length] ?? '',
-    count: () => next() % 3,
+    readLength: () => next() % 3,
     refuse: (what) => {
       throw new RefusedValueError(what);
     },

@@ -4,7 +4,7 @@ import test from 'ava';
 import { nodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import { tick } from '../../src/core/time.ts';
-import { TIMER_NAMES } from '../../src/core/timer.ts';
+import { TIMER_DECODERS } from '../../src/core/timer.ts';
 import { Reader } from '../../src/live/codec/reader.ts';
 import { Writer } from '../../src/live/codec/writer.ts';
 import type { RareEvent, TraceEvent } from '../../src/trace/event.ts';
@@ -79,7 +79,7 @@ const EVENTS_OF_ALL_KINDS: readonly TraceEvent[] = [
 
 test('events are formatted in trace.ndjson as in release 0.1.0', (t) => {
   t.deepEqual(
-    EVENTS_OF_ALL_KINDS.map((event) => formatEventLine(event, TIMER_NAMES)),
+    EVENTS_OF_ALL_KINDS.map((event) => formatEventLine(event, TIMER_DECODERS)),
     RECORDED.lines,
   );
 });
@@ -94,9 +94,9 @@ test('digests are those of release 0.1.0, so that its flight records can be repl
  */
 function computeDigest(event: TraceEvent): string {
   const recorder = new Recorder();
-  if (event.kind === 'received') recorder.sent(event.tick, event.from, event.node, event.message);
-  else if (event.kind === 'noted') recorder.noted(event.tick, event.node, event.note);
-  else if (isRare(event)) recorder.rare(event);
+  if (event.kind === 'received') recorder.recordSent(event.tick, event.from, event.node, event.message);
+  else if (event.kind === 'noted') recorder.recordNote(event.tick, event.node, event.note);
+  else if (isRare(event)) recorder.recordRare(event);
   return recorder.digest.toString();
 }
 

@@ -4,7 +4,7 @@ import { nodeId, requestId } from '../../src/core/ids.ts';
 import { createMemberRows, NO_NEWS } from '../../src/core/membership/heartbeat-list.ts';
 import type { Message } from '../../src/core/message.ts';
 import { tick } from '../../src/core/time.ts';
-import { TIMER_NAMES, timer } from '../../src/core/timer.ts';
+import { createTimerId, TIMER_DECODERS } from '../../src/core/timer.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { formatEventLine } from '../../src/trace/ndjson.ts';
 
@@ -15,7 +15,7 @@ const version = { counter: 5, writer: nodeId(2), incarnation: 1 };
 const record = { key, version, value: 'v' };
 
 function formatLine(event: TraceEvent): string {
-  return formatEventLine(event, TIMER_NAMES);
+  return formatEventLine(event, TIMER_DECODERS);
 }
 
 const EVENTS: readonly (readonly [TraceEvent, string])[] = [
@@ -52,7 +52,7 @@ const EVENTS: readonly (readonly [TraceEvent, string])[] = [
     '{"kind":"act-skipped","tick":1,"act":"fail","reason":"nobody"}',
   ],
   [
-    { kind: 'elapsed', ...tickAndNode, timer: timer('operation', 7) },
+    { kind: 'elapsed', ...tickAndNode, timer: createTimerId('operation', 7) },
     '{"kind":"elapsed","tick":1,"node":2,"timer":"operation","instance":7}',
   ],
   [{ kind: 'appended', ...tickAndNode, index: 4 }, '{"kind":"appended","tick":1,"node":2,"index":4}'],

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
-import type { Call, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
+import type { CallEvents, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 
 /** The body of a Maelstrom message, such as `{ type: 'read', key: 1 }`. */
@@ -25,7 +25,7 @@ const DEFINITE_ERRORS = new Set<Json | undefined>([
 
 /** One call, with its request and reply parsed. */
 export interface CallRecord {
-  readonly events: Call;
+  readonly events: CallEvents;
   readonly request: MessageBody;
   /** Undefined unless the request succeeded. */
   readonly reply: MessageBody | undefined;

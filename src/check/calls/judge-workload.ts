@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { ModelName } from '../models/judge.ts';
@@ -53,10 +53,10 @@ export function judgeWorkload(
   isolation: IsolationLevel,
 ): Judgement {
   const successCount = calls.filter(({ reply }) => reply !== undefined).length;
-  const seen = `${count(calls.length, 'request')}, ${successCount} ok`;
+  const seen = `${formatCount(calls.length, 'request')}, ${successCount} ok`;
   if (calls.length === 0) return { verdict: vacuous('no client sent a request'), seen };
   if (successCount === 0)
-    return { verdict: vacuous(`none of ${count(calls.length, 'request')} succeeded`), seen };
+    return { verdict: vacuous(`none of ${formatCount(calls.length, 'request')} succeeded`), seen };
   return { verdict: WORKLOAD_CHECKERS[workload](calls, isolation), seen };
 }
 

@@ -1,6 +1,6 @@
 import type { Json } from '../../lib/json.ts';
 import { tryParseJson } from '../../lib/json.ts';
-import { isRounded } from '../../lib/long-numbers.ts';
+import { wouldBeRounded } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { findCanonicalName } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
@@ -112,7 +112,7 @@ function parseCell(cell: string): Json | undefined {
   if (cell === '') return undefined;
   // Clojure and Go print null as `nil`. A number that a double would round stays a string.
   if (cell === 'nil') return null;
-  if (isRounded(cell)) return cell;
+  if (wouldBeRounded(cell)) return cell;
   // Numbers with more than 15 integer digits or with leading zeros (`007`) stay strings.
   if (!/^(-?(0|[1-9]\d{0,14})(\.\d+)?|true|false|null|[[{].*)$/s.test(cell)) return cell;
   // Text that only looks like JSON, such as `[draft]`, stays a string.

@@ -27,7 +27,7 @@ export class EventTable {
   readonly verbNames: string[] = [''];
   readonly keyNames: (string | undefined)[] = [undefined];
   /** Process names. Names may repeat: concurrent operations of one client get separate processes. */
-  readonly processes: ProcessName[] = [];
+  readonly processNames: ProcessName[] = [];
   readonly #verbNumbers = new Map<string | undefined, number>([[undefined, UNNAMED]]);
   readonly #keyNumbers = new Map<string, number>();
   readonly #processNumbers = new Map<ProcessName, number>();
@@ -111,7 +111,7 @@ export class EventTable {
   }
 
   processAt(row: number): ProcessName {
-    return this.processes[this.process[row] ?? 0] ?? '';
+    return this.processNames[this.process[row] ?? 0] ?? '';
   }
 
   /** Returns the outcome that a completion reports: unknown for an `info`, and for a negative row. */
@@ -156,13 +156,13 @@ export class EventTable {
   }
 
   /** Forgets all process names, so that later events get new processes even if they reuse a name. */
-  renewProcesses(): void {
+  forgetProcessNames(): void {
     this.#processNumbers.clear();
   }
 
   /** Adds a process without looking up its name, and returns its number. */
   addProcess(name: ProcessName): number {
-    return this.processes.push(name) - 1;
+    return this.processNames.push(name) - 1;
   }
 
   findOrAddKey(key: string): number {

@@ -23,7 +23,7 @@ export function pairEvents(table: EventTable): PairedEvents {
   const { size, type, process } = table;
   const callRows = new Int32Array(countCalls(table));
   const endRows = new Int32Array(callRows.length).fill(NO_END);
-  const openIdByProcess = new Int32Array(table.processes.length).fill(NO_OPERATION);
+  const openIdByProcess = new Int32Array(table.processNames.length).fill(NO_OPERATION);
   let operationCount = 0;
   for (let row = 0; row < size; row++) {
     const processIndex = process[row] ?? 0;

@@ -31,7 +31,7 @@ export function toHistory(table: EventTable, pairs: PairedEvents): History {
     ...createColumns(size),
     call: callRows,
     keys: isKeyed ? table.keyNames.slice(1) : implicitKeys,
-    processes: table.processes,
+    processes: table.processNames,
     values: table.valueTable,
   };
   // The fallback to `read` is never used: `findCommonFamily` throws if a call has an unknown verb.

@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { holds } from '../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { classifyQueueOperations, queueVerbs } from './queue/queue-operations.ts';
@@ -52,7 +52,7 @@ function judgeTotals(operations: ObjectHistory, options: ModelOptions): ModelVer
   if (example === undefined) return holds;
   const [value, dequeueCount] = example;
   const otherElements =
-    duplicates.length === 1 ? '' : `, as did ${count(duplicates.length - 1, 'other element')}`;
+    duplicates.length === 1 ? '' : `, as did ${formatCount(duplicates.length - 1, 'other element')}`;
   return {
     kind: 'holds',
     note: `${value} came out ${dequeueCount} times, more often than it went in${otherElements} (--model unordered-queue forbids that)`,

@@ -3,7 +3,7 @@
  * for joins, for completeness (every failed node is removed in time), and for accuracy (no live node is
  * removed).
  */
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { MAX_DETAILED_GROUP as LOG_WRITER_LIMIT } from '../../trace/classic/log-line.ts';
 import { getRemovalTimeLimit } from './deadlines.ts';
 import type { LoggedCluster } from './logged-cluster.ts';
@@ -105,7 +105,7 @@ function findWrongFailures(cluster: LoggedCluster, plan: MembershipPlan): ClaimR
     };
   if (plan.failureCounts.includes(failures.length)) return undefined;
   return {
-    violation: `${count(failures.length, 'node')} failed at ${plan.failTick} instead of ${plan.failureCounts.join(' or ')}`,
+    violation: `${formatCount(failures.length, 'node')} failed at ${plan.failTick} instead of ${plan.failureCounts.join(' or ')}`,
   };
 }
 
@@ -137,7 +137,7 @@ function judgeRemovals(cluster: LoggedCluster, log: MembershipLog, plan: Members
     }
   }
   return violations.finding(
-    `${count(survivors.length, 'survivor')} removed ${count(failures.length, 'node')}`,
+    `${formatCount(survivors.length, 'survivor')} removed ${formatCount(failures.length, 'node')}`,
   );
 }
 

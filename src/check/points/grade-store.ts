@@ -2,7 +2,7 @@
  * Grades the classic key-value testcases (CREATE, DELETE, READ and UPDATE) for the strict `Grader`; see
  * docs/grading.md. `grade…` returns rows of points, `judge…` the result of one claim, `find…` a violation.
  */
-import type { AnswerRecord, OperationRecord } from '../../trace/classic/log-record.ts';
+import type { RequestRecord, ResultRecord } from '../../trace/classic/log-record.ts';
 import { getStartDelay } from './deadlines.ts';
 import type { ExpectedResults } from './judge-operation.ts';
 import { judgeOperation } from './judge-operation.ts';
@@ -128,7 +128,7 @@ function judgeStep(step: GradedStep, verb: 'read' | 'update', log: StoreLog): Cl
 
 /** Identifies one scripted operation in the log. */
 interface OperationQuery {
-  readonly verb: OperationRecord['verb'];
+  readonly verb: RequestRecord['verb'];
   readonly tick: number;
   /** Stray results that are logged before this tick count against the operation. */
   readonly endTick: number;
@@ -198,6 +198,6 @@ function findWrongCreation(
 }
 
 /** Returns the nodes that logged a success. */
-function findSuccessfulNodes(results: readonly AnswerRecord[]): ReadonlySet<number> {
+function findSuccessfulNodes(results: readonly ResultRecord[]): ReadonlySet<number> {
   return new Set(results.filter(({ success }) => success).map(({ node }) => node));
 }

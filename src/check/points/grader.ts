@@ -14,7 +14,7 @@ import { OperationLog } from './operation-log.ts';
 import type { PointsRow, PointsTable } from './points-table.ts';
 import { createPointsTable } from './points-table.ts';
 import { listGradedSteps } from './store-rubric.ts';
-import type { ClassicSubject } from './subject.ts';
+import type { ClassicTestcaseKind } from './subject.ts';
 
 /**
  * Grades a run of a classic (`*.conf`) testcase from its `dbg.log` alone, using the strict rules. Call `add`
@@ -22,24 +22,24 @@ import type { ClassicSubject } from './subject.ts';
  * `table`. `CourseGrader` is the lenient alternative.
  */
 export class Grader {
-  readonly #subject: ClassicSubject;
+  readonly #subject: ClassicTestcaseKind;
   readonly #cluster = new LoggedCluster();
   readonly #operations = new OperationLog();
   readonly #membershipLog = new MembershipLog(this.#cluster);
 
-  constructor(subject: ClassicSubject) {
+  constructor(subject: ClassicTestcaseKind) {
     this.#subject = subject;
   }
 
   /** Creates a grader from a complete log, whose records may be in any order. */
-  static fromRecords(subject: ClassicSubject, records: Iterable<LogRecord>): Grader {
+  static fromRecords(subject: ClassicTestcaseKind, records: Iterable<LogRecord>): Grader {
     const grader = new Grader(subject);
     for (const record of [...records].sort((a, b) => getSortPosition(a) - getSortPosition(b)))
-      grader.add(record);
+      grader.addRecord(record);
     return grader;
   }
 
-  add(record: LogRecord): void {
+  addRecord(record: LogRecord): void {
     switch (record.kind) {
       case 'app':
       case 'failed':
@@ -69,7 +69,7 @@ export class Grader {
     return findLastActTick(this.#subject) + getStartDelay(this.#cluster.size);
   }
 
-  table(): PointsTable {
+  grade(): PointsTable {
     return createPointsTable(this.#rows());
   }
 
@@ -112,7 +112,7 @@ function getSortPosition({ kind, tick }: LogRecord): number {
 }
 
 /** Returns the tick of a testcase's last scripted action, before adding `getStartDelay`. */
-export function findLastActTick(subject: ClassicSubject): number {
+export function findLastActTick(subject: ClassicTestcaseKind): number {
   switch (subject) {
     case 'create':
       return CREATE_TICK;

@@ -1,4 +1,4 @@
-import type { AnswerRecord } from '../../trace/classic/log-record.ts';
+import type { ResultRecord } from '../../trace/classic/log-record.ts';
 import { RESULT_TICKS } from './deadlines.ts';
 import type { LoggedCluster } from './logged-cluster.ts';
 import { formatAddress } from './logged-cluster.ts';
@@ -51,7 +51,7 @@ export function judgeOperation(
 }
 
 /** Summarizes results as, for example, `2 server success + 1 server fail`. */
-function formatCounts(results: readonly AnswerRecord[], role: string): string {
+function formatCounts(results: readonly ResultRecord[], role: string): string {
   const successCount = results.filter(({ success }) => success).length;
   const failureCount = results.length - successCount;
   if (failureCount === 0) return successCount === 0 ? `no ${role}` : `${successCount} ${role} success`;
@@ -61,7 +61,7 @@ function formatCounts(results: readonly AnswerRecord[], role: string): string {
 }
 
 function findResultViolation(
-  result: AnswerRecord,
+  result: ResultRecord,
   { request }: LoggedOperation,
   cluster: LoggedCluster,
 ): string | undefined {
@@ -80,7 +80,7 @@ function findResultViolation(
 }
 
 /** Returns the value that a result line must show. Deletes and failed reads show none. */
-function findExpectedValue({ verb, success }: AnswerRecord, value: string | null): string | null {
+function findExpectedValue({ verb, success }: ResultRecord, value: string | null): string | null {
   return verb === 'delete' || (verb === 'read' && !success) ? null : value;
 }
 

@@ -1,12 +1,12 @@
-import type { AnswerRecord, LogRecord, OperationRecord } from '../../trace/classic/log-record.ts';
+import type { LogRecord, RequestRecord, ResultRecord } from '../../trace/classic/log-record.ts';
 import { getOrAdd } from '../collections.ts';
 import { RESULT_TICKS } from './deadlines.ts';
 
 /** A client operation with the results that nodes logged for it. */
 export interface LoggedOperation {
-  readonly request: OperationRecord;
-  readonly serverResults: readonly AnswerRecord[];
-  readonly coordinatorResults: readonly AnswerRecord[];
+  readonly request: RequestRecord;
+  readonly serverResults: readonly ResultRecord[];
+  readonly coordinatorResults: readonly ResultRecord[];
 }
 
 /**
@@ -18,7 +18,7 @@ export interface LoggedOperation {
 export class OperationLog {
   readonly #operations: OperationResults[] = [];
   readonly #byVerbAndKey = new Map<string, OperationResults[]>();
-  readonly #unmatched: AnswerRecord[] = [];
+  readonly #unmatched: ResultRecord[] = [];
 
   add(record: LogRecord): void {
     if (record.kind === 'operation') {
@@ -34,17 +34,17 @@ export class OperationLog {
   }
 
   /** Returns the operations with this verb that were issued at `tick`, in log order. */
-  at(tick: number, verb: OperationRecord['verb']): readonly LoggedOperation[] {
+  at(tick: number, verb: RequestRecord['verb']): readonly LoggedOperation[] {
     return this.#operations.filter(({ request }) => request.tick === tick && request.verb === verb);
   }
 
   /** Returns the results in the ticks [from, before) that match no operation. */
-  findUnmatched(from: number, before: number): readonly AnswerRecord[] {
+  findUnmatched(from: number, before: number): readonly ResultRecord[] {
     return this.#unmatched.filter(({ tick }) => tick >= from && tick < before);
   }
 
   /** Returns the mutable list of operations with this verb and key, newest first. */
-  #findOrAddOperationList({ verb, key }: OperationRecord | AnswerRecord): OperationResults[] {
+  #findOrAddOperationList({ verb, key }: RequestRecord | ResultRecord): OperationResults[] {
     return getOrAdd(this.#byVerbAndKey, `${verb} ${key}`, () => []);
   }
 
@@ -52,7 +52,7 @@ export class OperationLog {
    * Returns the operation that a result belongs to. IDs can collide if each node counts its own, so this
    * prefers the newest operation that is still waiting for such a result.
    */
-  #findOperation(result: AnswerRecord): OperationResults | undefined {
+  #findOperation(result: ResultRecord): OperationResults | undefined {
     const sameKeyOperations = this.#findOrAddOperationList(result);
     const withTransId = sameKeyOperations.filter(({ transId }) => transId === result.transId);
     const candidates = [...withTransId, ...sameKeyOperations.filter(({ transId }) => transId === undefined)];
@@ -61,23 +61,23 @@ export class OperationLog {
 }
 
 class OperationResults implements LoggedOperation {
-  readonly request: OperationRecord;
-  readonly serverResults: AnswerRecord[] = [];
-  readonly coordinatorResults: AnswerRecord[] = [];
+  readonly request: RequestRecord;
+  readonly serverResults: ResultRecord[] = [];
+  readonly coordinatorResults: ResultRecord[] = [];
   /** The ID of the first result. Undefined until there is one. */
   transId: number | undefined;
 
-  constructor(request: OperationRecord) {
+  constructor(request: RequestRecord) {
     this.request = request;
   }
 
-  add(result: AnswerRecord): void {
+  add(result: ResultRecord): void {
     this.transId ??= result.transId;
     (result.kind === 'server' ? this.serverResults : this.coordinatorResults).push(result);
   }
 
   /** Returns true if the result is within the deadline and this node has not logged such a result yet. */
-  expects({ kind, node, tick }: AnswerRecord): boolean {
+  expects({ kind, node, tick }: ResultRecord): boolean {
     if (tick > this.request.tick + RESULT_TICKS) return false;
     if (kind === 'coordinator') return node === this.request.node && this.coordinatorResults.length === 0;
     return this.serverResults.every((server) => server.node !== node);

@@ -2,7 +2,7 @@
  * Identifies one of the seven classic testcases: the `*.conf` runs of the assignments of the course Cloud
  * Computing Concepts, which are graded in points.
  */
-export type ClassicSubject =
+export type ClassicTestcaseKind =
   | 'create'
   | 'read'
   | 'update'
@@ -12,7 +12,7 @@ export type ClassicSubject =
   | 'lossy-single-failure';
 
 /** Keyed by the testcase's file name, without the extension. */
-export const SUBJECTS: Readonly<Record<string, ClassicSubject>> = {
+export const TESTCASE_KIND_BY_FILE_NAME: Readonly<Record<string, ClassicTestcaseKind>> = {
   create: 'create',
   read: 'read',
   update: 'update',
@@ -23,6 +23,6 @@ export const SUBJECTS: Readonly<Record<string, ClassicSubject>> = {
 };
 
 /** Returns the testcase with this file name, if there is one. */
-export function findSubject(name: string): ClassicSubject | undefined {
-  return Object.hasOwn(SUBJECTS, name) ? SUBJECTS[name] : undefined;
+export function findTestcaseKind(name: string): ClassicTestcaseKind | undefined {
+  return Object.hasOwn(TESTCASE_KIND_BY_FILE_NAME, name) ? TESTCASE_KIND_BY_FILE_NAME[name] : undefined;
 }

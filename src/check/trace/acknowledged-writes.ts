@@ -1,5 +1,5 @@
 import type { Version } from '../../core/version.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { findMax, groupBy } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided, vacuous } from '../verdict.ts';
@@ -30,7 +30,7 @@ import {
  */
 export function checkAcknowledgedWrites(trace: TraceIndex): Judgement {
   const { writes, unversionedCount } = findAcknowledgedWrites(trace);
-  const seen = count(writes.length + unversionedCount, 'acknowledged write');
+  const seen = formatCount(writes.length + unversionedCount, 'acknowledged write');
   return { verdict: checkEachKey(trace, writes, unversionedCount), seen };
 }
 
@@ -40,7 +40,7 @@ function checkEachKey(
   unversionedCount: number,
 ): Verdict<TraceWitness> {
   if (writes.length + unversionedCount === 0) return vacuous('no write was acknowledged');
-  if (trace.surveys.length === 0) return undecided('no live node reported its state at the end');
+  if (trace.finalStates.length === 0) return undecided('no live node reported its state at the end');
   const copies = findCopiesByKey(trace);
   const tombstones = new PurgedTombstones(trace);
   const requestsByVersion = new RequestsByVersion(trace);
@@ -58,7 +58,7 @@ function checkEachKey(
   }
   return unversionedCount === 0
     ? holds
-    : undecided(`the trace lacks the versions of ${count(unversionedCount, 'acknowledged write')}`);
+    : undecided(`the trace lacks the versions of ${formatCount(unversionedCount, 'acknowledged write')}`);
 }
 
 /** Returns a witness if the final record is missing, older than `write`, or differs only in its value. */

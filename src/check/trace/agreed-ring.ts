@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/ids.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { findMax, groupBy } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
@@ -40,7 +40,7 @@ export function checkAgreedRing(
       findUnsettledEnd(adoptions, trace);
     if (witness !== undefined) verdict = broken(witness);
   }
-  return { verdict, seen: count(epochCount, 'epoch') };
+  return { verdict, seen: formatCount(epochCount, 'epoch') };
 }
 
 /** Returns the first adoption of each epoch number by any node. */
@@ -100,7 +100,7 @@ function findUnannouncedOwners(firstAdoptions: ReadonlyMap<number, AdoptedEpoch>
 function findUnsettledEnd(adoptions: readonly AdoptedEpoch[], trace: TraceIndex): TraceWitness | undefined {
   const latestAdoptions = new Map(adoptions.map((adoption) => [adoption.event.node, adoption]));
   // Only live nodes report a final state.
-  const finalAdoptions = trace.surveys.flatMap(({ node }) => latestAdoptions.get(node) ?? []);
+  const finalAdoptions = trace.finalStates.flatMap(({ node }) => latestAdoptions.get(node) ?? []);
   const newestAdoption = findMax(finalAdoptions, (a, b) => a.note.epoch - b.note.epoch);
   if (newestAdoption === undefined) return undefined;
   if (newestAdoption.note.target !== undefined)

@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { IndexedNote, TraceIndex } from './trace-index.ts';
@@ -25,5 +25,8 @@ export function checkAgreement({ protocolDecisions: decisions }: TraceIndex): Ju
         events: [firstDecision.event, decision.event],
       });
   }
-  return { verdict, seen: `${count(firstDecisions.size, 'matter')}, ${count(decisions.length, 'decision')}` };
+  return {
+    verdict,
+    seen: `${formatCount(firstDecisions.size, 'matter')}, ${formatCount(decisions.length, 'decision')}`,
+  };
 }

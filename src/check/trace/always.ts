@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
@@ -7,7 +7,7 @@ import type { Judgement } from './witness.ts';
 export function checkAlways({ failedAssertions: [firstFailure], passedAssertions }: TraceIndex): Judgement {
   if (firstFailure === undefined) {
     const verdict = passedAssertions.size === 0 ? vacuous('no node reached an assertion (`always`)') : holds;
-    return { verdict, seen: `${count(passedAssertions.size, 'assertion')}, and none failed` };
+    return { verdict, seen: `${formatCount(passedAssertions.size, 'assertion')}, and none failed` };
   }
   const { claim, place } = firstFailure.note;
   const why = `${claim}: the condition is false (${place})`;

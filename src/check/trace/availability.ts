@@ -1,5 +1,5 @@
 import type { Ratio } from '../../lib/ratio.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import { isDefiniteAnswer, listRequestAndReply } from './trace-index.ts';
@@ -22,7 +22,7 @@ export function checkAvailability(trace: TraceIndex, options: AvailabilityOption
   const requests = [...trace.requests.values()].filter(({ requested }) => requested.length > 0);
   const answeredRequests = requests.filter(isAnswered);
   const firstUnanswered = requests.find((request) => !isAnswered(request));
-  const seen = `${answeredRequests.length} of ${count(requests.length, 'operation')} answered`;
+  const seen = `${answeredRequests.length} of ${formatCount(requests.length, 'operation')} answered`;
   if (!hasIntactMajority)
     return { verdict: vacuous('faults touched a majority of some key’s replicas'), seen };
   // Cross-multiply to compare the fractions exactly.

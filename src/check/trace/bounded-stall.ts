@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided } from '../verdict.ts';
 import type { FaultInterval } from './fault-timeline.ts';
@@ -46,9 +46,9 @@ export function checkBoundedStall(trace: TraceIndex, { maxTicks }: StallOptions)
     if (replyTick !== undefined) slowestTicks = Math.max(slowestTicks, replyTick - requestTick);
     if (verdict.kind === 'holds') verdict = checkRequest(request, maxTicks);
   }
-  const seen = `${count(checkedCount, 'operation')} at survivors`;
+  const seen = `${formatCount(checkedCount, 'operation')} at survivors`;
   if (checkedCount === 0) return { verdict: undecided('no coordinator that stayed up got a request'), seen };
-  return { verdict, seen: `${seen}, the slowest took ${count(slowestTicks, 'tick')}` };
+  return { verdict, seen: `${seen}, the slowest took ${formatCount(slowestTicks, 'tick')}` };
 }
 
 function checkRequest(request: RequestEvents, maxTicks: number): Verdict<TraceWitness> {

@@ -1,6 +1,6 @@
 import type { Key } from '../../core/ids.ts';
 import { compareText } from '../../lib/order.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided, vacuous } from '../verdict.ts';
@@ -24,7 +24,7 @@ export interface ListingOptions {
  */
 export function checkCompleteListings(trace: TraceIndex, { settleTicks }: ListingOptions): Judgement {
   const pages = collectPages(trace);
-  const seen = count(pages.length, 'page');
+  const seen = formatCount(pages.length, 'page');
   if (pages.length === 0) return { verdict: undecided('no listing of keys was answered'), seen };
   const malformed = findMalformedPage(pages, trace);
   if (malformed !== undefined) return { verdict: broken(malformed), seen };
@@ -36,7 +36,10 @@ export function checkCompleteListings(trace: TraceIndex, { settleTicks }: Listin
       seen,
     };
   const { verdict, keyCount } = checkCompleteness(settledPages, findPermanentWrites(trace));
-  return { verdict, seen: `${seen}, ${settledPages.length} of them checked for ${count(keyCount, 'key')}` };
+  return {
+    verdict,
+    seen: `${seen}, ${settledPages.length} of them checked for ${formatCount(keyCount, 'key')}`,
+  };
 }
 
 /** A successful reply to a listing request. */

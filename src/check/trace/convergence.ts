@@ -1,5 +1,5 @@
 import type { Key, NodeId } from '../../core/ids.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { FinalCopy } from './final-copies.ts';
 import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
@@ -15,7 +15,7 @@ import { compareVersions, formatVersion } from './writes.ts';
  * tombstone that it has already purged. `checkExactReplicas` also checks the number of replicas.
  */
 export function checkConvergence(trace: TraceIndex): Judgement {
-  const liveNodes = new Set(trace.surveys.map(({ node }) => node));
+  const liveNodes = new Set(trace.finalStates.map(({ node }) => node));
   return checkEachFinalKey(trace, (key, copies, tombstones) => {
     // Each copy lists the nodes that its holder takes for the key's replicas.
     const liveReplicas = copies
@@ -39,7 +39,7 @@ export function checkEachFinalKey(
   ) => TraceWitness | undefined,
 ): Judgement {
   const copiesByKey = findCopiesByKey(trace);
-  const seen = count(copiesByKey.size, 'key');
+  const seen = formatCount(copiesByKey.size, 'key');
   const ringVerdict = checkRingAgreement(trace).verdict;
   if (ringVerdict.kind !== 'holds') return { verdict: ringVerdict, seen };
   if (copiesByKey.size === 0) return { verdict: vacuous('no live node holds any key'), seen };

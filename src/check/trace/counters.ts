@@ -1,5 +1,5 @@
 import type { Key } from '../../core/ids.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { findMax, getOrAdd } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided, vacuous } from '../verdict.ts';
@@ -28,7 +28,7 @@ export function checkCounters(trace: TraceIndex): Judgement {
   const unknownCount = allIncrements.reduce((sum, { unknown }) => sum + unknown.length, 0);
   return {
     verdict: checkEachCounter(trace, incrementsByKey),
-    seen: `${count(okCount, 'increment')}, ${unknownCount} unknown`,
+    seen: `${formatCount(okCount, 'increment')}, ${unknownCount} unknown`,
   };
 }
 
@@ -37,7 +37,7 @@ function checkEachCounter(
   incrementsByKey: ReadonlyMap<Key, Increments>,
 ): Verdict<TraceWitness> {
   if (incrementsByKey.size === 0) return vacuous('no client incremented a counter');
-  if (trace.surveys.length === 0) return undecided('no live node reported its state at the end');
+  if (trace.finalStates.length === 0) return undecided('no live node reported its state at the end');
   const copies = findCopiesByKey(trace);
   for (const [key, increments] of incrementsByKey) {
     const finalCopy = findNewestReplicaCopy(copies.get(key));

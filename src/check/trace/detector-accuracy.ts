@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/ids.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
@@ -51,7 +51,7 @@ export function checkDetectorAccuracy(trace: TraceIndex, options: AccuracyOption
     else if (verdict.kind === 'holds')
       verdict = broken(createWitness(event, member, findStart(trace, member, tick)));
   }
-  return { verdict, seen: `${count(removalCount, 'removal')}, ${excusedCount} excused by faults` };
+  return { verdict, seen: `${formatCount(removalCount, 'removal')}, ${excusedCount} excused by faults` };
 }
 
 function createWitness(

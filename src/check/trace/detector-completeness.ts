@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/ids.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
@@ -74,7 +74,7 @@ function formatRemovalDelays(removalDelays: readonly number[]): string {
   const max = sorted[sorted.length - 1];
   if (max === undefined) return 'no removals';
   const median = sorted[Math.floor((sorted.length - 1) / 2)] ?? max;
-  return `${count(sorted.length, 'removal')}, at most ${max} ticks, median ${median}`;
+  return `${formatCount(sorted.length, 'removal')}, at most ${max} ticks, median ${median}`;
 }
 
 /** Snapshots of every node's member list, taken at the end of selected ticks. */

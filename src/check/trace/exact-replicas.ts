@@ -23,7 +23,7 @@ export interface ReplicaOptions {
  */
 export function checkExactReplicas(trace: TraceIndex, { replicas }: ReplicaOptions): Judgement {
   // Used only once all nodes are known to agree on the members, so any node's list will do.
-  const expectedCount = Math.min(replicas, trace.surveys[0]?.members.length ?? 0);
+  const expectedCount = Math.min(replicas, trace.finalStates[0]?.members.length ?? 0);
   return checkEachFinalKey(
     trace,
     (key, copies, tombstones) =>

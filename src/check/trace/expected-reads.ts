@@ -1,5 +1,5 @@
 import type { RequestId } from '../../core/ids.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { getReadValue } from './trace-index.ts';
@@ -14,7 +14,7 @@ export function checkExpectedReads(
   expected: ReadonlyMap<RequestId, string | null>,
 ): Judgement {
   if (expected.size === 0) return { verdict: vacuous('the scenario expects no value of any read'), seen: '' };
-  const seen = count(expected.size, 'read');
+  const seen = formatCount(expected.size, 'read');
   for (const [request, expectedValue] of expected) {
     const { requested = [], replied = [] } = trace.requests.get(request) ?? {};
     const outcome = replied[0]?.event.outcome;

@@ -18,7 +18,7 @@ export interface FinalCopy {
 /** Groups the final records of all live nodes by key, with the keys sorted. */
 export function findCopiesByKey(trace: TraceIndex): ReadonlyMap<Key, readonly FinalCopy[]> {
   const copies = new Map<Key, FinalCopy[]>();
-  for (const finalState of trace.surveys) {
+  for (const finalState of trace.finalStates) {
     const { node } = finalState;
     for (const record of finalState.records)
       addToList(copies, record.key, { node, record, isReplica: record.replicas.includes(node), finalState });

@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { findMax } from '../collections.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import { countMissedWrites, countNewReplicas } from './movement-needs.ts';
@@ -26,11 +26,11 @@ export function checkMinimalMovement(trace: TraceIndex, options: MovementOptions
   const missedWriteCount = countMissedWrites(trace);
   const necessaryCount = newReplicaCount + missedWriteCount;
   const sentCount = trace.transfers.reduce((total, { note }) => total + note.records, 0);
-  const seen = `${count(sentCount, 'record')} sent, ${newReplicaCount} for new replicas and ${missedWriteCount} for missed writes`;
+  const seen = `${formatCount(sentCount, 'record')} sent, ${newReplicaCount} for new replicas and ${missedWriteCount} for missed writes`;
   if (sentCount === 0 && necessaryCount === 0) return { verdict: vacuous('no record had to move'), seen };
   if (sentCount * 100 <= necessaryCount * MAX_SENT_PERCENT) return { verdict: holds, seen };
   const largestTransfer = findMax(trace.transfers, (a, b) => a.note.records - b.note.records);
-  const why = `rebalancing sent ${count(sentCount, 'record')} where ${necessaryCount} were needed`;
+  const why = `rebalancing sent ${formatCount(sentCount, 'record')} where ${necessaryCount} were needed`;
   const events = largestTransfer === undefined ? [] : [largestTransfer.event];
   return { verdict: broken({ kind: 'more records sent than needed', why, events }), seen };
 }

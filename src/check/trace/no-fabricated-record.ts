@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
 import type { FinalCopy } from './final-copies.ts';
@@ -14,7 +14,7 @@ export function checkNoFabricatedRecord(trace: TraceIndex): Judgement {
   const copies = [...findCopiesByKey(trace).values()].flat();
   return {
     verdict: checkEachCopy(copies, new WrittenValues(trace)),
-    seen: count(copies.length, 'copy', 'copies'),
+    seen: formatCount(copies.length, 'copy', 'copies'),
   };
 }
 

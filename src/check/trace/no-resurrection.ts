@@ -1,6 +1,6 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { RareEvent, SurveyedRecord } from '../../trace/event.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided, vacuous } from '../verdict.ts';
@@ -22,7 +22,7 @@ import { compareVersions, findAcknowledgedWrites, formatVersion, newestWriteByKe
  */
 export function checkNoResurrection(trace: TraceIndex): Judgement {
   const deletions = findDeletions(trace);
-  return { verdict: checkDeletions(trace, deletions), seen: count(deletions.size, 'deleted key') };
+  return { verdict: checkDeletions(trace, deletions), seen: formatCount(deletions.size, 'deleted key') };
 }
 
 /** A delete or expiry, after which no older version of the key may survive. */
@@ -38,7 +38,7 @@ interface Deletion {
 }
 
 function checkDeletions(trace: TraceIndex, deletions: ReadonlyMap<Key, Deletion>): Verdict<TraceWitness> {
-  if (trace.surveys.length === 0) return undecided('no live node reported its state at the end');
+  if (trace.finalStates.length === 0) return undecided('no live node reported its state at the end');
   if (deletions.size === 0) return vacuous('no key was deleted for good');
   const copies = findCopiesByKey(trace);
   for (const [key, deletion] of deletions) {

@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { broken, holds } from '../verdict.ts';
 import type { IndexedEvent, IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
@@ -10,7 +10,7 @@ import { compareVersions } from './writes.ts';
  * not applied by any replica. A client never times out after its reply. Having no reply at all is allowed.
  */
 export function checkOneOutcome(trace: TraceIndex): Judgement {
-  const seen = count(trace.requests.size, 'operation');
+  const seen = formatCount(trace.requests.size, 'operation');
   for (const request of trace.requests.values()) {
     const violation = findViolation(request);
     if (violation !== undefined) return { verdict: broken(createWitness(request, violation)), seen };

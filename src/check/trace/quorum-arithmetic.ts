@@ -1,5 +1,5 @@
 import type { Operation } from '../../core/operation.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
 import type { CreatePreferenceLists } from './preference-lists.ts';
@@ -52,7 +52,7 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
         : findViolation(request, decision, findQuorums(decision, operation), required);
     if (witness !== undefined) verdict = broken(witness);
   }
-  return { verdict, seen: count(successCount, 'success', 'successes') };
+  return { verdict, seen: formatCount(successCount, 'success', 'successes') };
 }
 
 function createMissingDecisionWitness(request: RequestEvents): TraceWitness {
@@ -87,7 +87,7 @@ function findViolation(
     const voteCount = voters.filter((node) => mayInclude(replicas, node)).length;
     if (voteCount >= needed) continue;
     const kind = `a ${note.verb === 'read' ? 'read' : 'write'} without a quorum`;
-    return createWitness(kind, `succeeded with ${count(voteCount, 'replica')} of ${needed} required`);
+    return createWitness(kind, `succeeded with ${formatCount(voteCount, 'replica')} of ${needed} required`);
   }
   if (note.verb !== 'read' || votes.some((vote) => vote.note.value === note.value)) return undefined;
   return createWitness('a read value that no replica had', `returned '${note.value}', which no replica had`);

@@ -1,5 +1,5 @@
 import { must } from '../../lib/assert.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { groupBy } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
 import type { FinalState, TraceIndex } from './trace-index.ts';
@@ -20,11 +20,11 @@ export function checkRingAgreement(
   trace: TraceIndex,
   { clusterOf = () => '' }: AgreementOptions = {},
 ): Judgement {
-  const seen = count(trace.surveys.length, 'ring view');
-  if (trace.surveys.length === 0)
+  const seen = formatCount(trace.finalStates.length, 'ring view');
+  if (trace.finalStates.length === 0)
     return { verdict: undecided('no live node reported its state at the end'), seen };
   // A witness needs only the member lists.
-  const views = trace.surveys.map((state) => ({ ...state, records: [] }));
+  const views = trace.finalStates.map((state) => ({ ...state, records: [] }));
   for (const [cluster, clusterViews] of groupBy(views, ({ node }) => clusterOf(node))) {
     const witness = findViolation(clusterViews, (node) => clusterOf(node) === cluster);
     if (witness !== undefined) return { verdict: broken(witness), seen };

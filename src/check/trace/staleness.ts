@@ -1,6 +1,6 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { addToList, findMax } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
 import type { Decision, RequestEvents, TraceIndex } from './trace-index.ts';
@@ -44,8 +44,8 @@ export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOpti
   if (readCount === 0) return { verdict: undecided('no read was answered'), seen: '' };
   const stalestRead = findMax(staleReads, (a, b) => a.ageTicks - b.ageTicks);
   const oldestText =
-    stalestRead === undefined ? '' : `, the oldest by ${count(stalestRead.ageTicks, 'tick')}`;
-  const seen = `${count(readCount, 'read')}, ${staleReads.length} stale${oldestText}`;
+    stalestRead === undefined ? '' : `, the oldest by ${formatCount(stalestRead.ageTicks, 'tick')}`;
+  const seen = `${formatCount(readCount, 'read')}, ${staleReads.length} stale${oldestText}`;
   // A read requested in the tick of the write's acknowledgment has age 0, so the limit 0 is a special case.
   const isTooOld = stalestRead !== undefined && (maxAgeTicks === 0 || stalestRead.ageTicks > maxAgeTicks);
   return { verdict: isTooOld ? broken(createWitness(stalestRead)) : holds, seen };
@@ -136,7 +136,7 @@ function createWitness({ read, write, ageTicks }: StaleRead): TraceWitness {
   const readNote = read.decided.at(-1)?.note;
   return {
     kind: 'a stale read',
-    why: `operation ${read.id} (read of ${readNote?.key}) answered '${readNote?.value}', which was outdated for ${count(ageTicks, 'tick')} by operation ${write.request.id}`,
+    why: `operation ${read.id} (read of ${readNote?.key}) answered '${readNote?.value}', which was outdated for ${formatCount(ageTicks, 'tick')} by operation ${write.request.id}`,
     events: [...write.request.replied, ...read.requested, ...read.decided, ...read.replied].map(
       ({ event }) => event,
     ),

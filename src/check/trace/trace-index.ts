@@ -44,7 +44,7 @@ export interface RequestEvents {
 }
 
 /** A client's request to an external (Maelstrom) program, and its reply. */
-export interface Call {
+export interface CallEvents {
   readonly called: IndexedEvent<EventOf<'called'>>;
   /** Undefined until the call returns or times out. */
   returned: IndexedEvent<EventOf<'returned'>> | undefined;
@@ -54,7 +54,7 @@ export interface Call {
 export class TraceIndex {
   /** Key-value requests by ID. */
   readonly requests = new Map<RequestId, RequestEvents>();
-  readonly surveys: FinalState[] = [];
+  readonly finalStates: FinalState[] = [];
   /** Host and network events, plus the `member-joined` and `member-removed` notes. */
   readonly faultAndMemberEvents: IndexedEvent[] = [];
   /** The batches of records that nodes sent each other to rebalance. */
@@ -76,7 +76,7 @@ export class TraceIndex {
   /** Watches being opened and closed, and the changes they delivered. */
   readonly watches: IndexedEvent<EventOf<'watch-opened' | 'watch-told' | 'watch-closed'>>[] = [];
   /** Calls to external programs by call number, in order. */
-  readonly calls = new Map<number, Call>();
+  readonly calls = new Map<number, CallEvents>();
   /** The first `healed` event, which marks the end of all faults. */
   healed: IndexedEvent<EventOf<'healed'>> | undefined;
   /** The tick of the latest event. */
@@ -106,7 +106,7 @@ export class TraceIndex {
         this.#originalNodes.set(event.node, event.of);
         return;
       case 'surveyed':
-        this.surveys.push(event);
+        this.finalStates.push(event);
         return;
       case 'keys-requested':
       case 'keys-replied':

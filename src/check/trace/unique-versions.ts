@@ -1,7 +1,7 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { must } from '../../lib/assert.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { getOrAdd, groupBy } from '../collections.ts';
 import { broken, holds } from '../verdict.ts';
@@ -24,7 +24,10 @@ export function checkUniqueVersions(trace: TraceIndex): Judgement {
   const { versionCount, reuse } = findReusedVersion(trace);
   const decisions = listDecidedWrites(trace);
   const witness = reuse ?? findWrongWriter(decisions) ?? findDecreasingVersion(decisions);
-  return { verdict: witness === undefined ? holds : broken(witness), seen: count(versionCount, 'version') };
+  return {
+    verdict: witness === undefined ? holds : broken(witness),
+    seen: formatCount(versionCount, 'version'),
+  };
 }
 
 /** One appearance of a version of a key. */

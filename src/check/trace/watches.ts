@@ -1,6 +1,6 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { addToList, getOrAdd } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
@@ -42,7 +42,7 @@ interface Watcher {
 export function checkWatches(trace: TraceIndex): Judgement {
   const watchers = collectWatchers(trace);
   const changes = [...watchers.values()].flatMap(({ received }) => [...received.values()].flat());
-  const seen = `${count(changes.length, 'change')} sent to ${count(watchers.size, 'watcher')}`;
+  const seen = `${formatCount(changes.length, 'change')} sent to ${formatCount(watchers.size, 'watcher')}`;
   if (changes.length === 0) return { verdict: undecided('no watcher received a change'), seen };
   return { verdict: checkEachWatcher(trace, [...watchers.values()]), seen };
 }

@@ -4,7 +4,7 @@ import type { Answer } from '../../client/answer.ts';
 import type { Client } from '../../client/client.ts';
 import { UnansweredError } from '../../client/errors.ts';
 import { compareText } from '../../lib/order.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { findProblemMessage, formatResponse, withRequestErrors } from '../client/request.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
@@ -32,10 +32,10 @@ export async function snapshotCluster(client: Client, file: string): Promise<Exi
     if (err.isTerminal) err.write(`${ERASE_LINE}${text}`);
   };
   const keyCount = await writeSnapshot(file, readPages(client), (keysSoFar) =>
-    showProgress(`  ${count(keysSoFar, 'key')}`),
+    showProgress(`  ${formatCount(keysSoFar, 'key')}`),
   ).finally(() => showProgress(''));
-  out.line(`${file}: ${count(keyCount, 'key')}`);
-  return EXIT.holds;
+  out.line(`${file}: ${formatCount(keyCount, 'key')}`);
+  return EXIT.ok;
 }
 
 /**
@@ -69,7 +69,7 @@ export async function restoreToCluster(
     if (failure === undefined) return;
     if (!(failure.reason instanceof UserError)) throw failure.reason;
     throw badInput(
-      `${failure.reason.message}\n${file}: stopped with ${writtenCount} of ${count(keyCount, 'key')} written; ` +
+      `${failure.reason.message}\n${file}: stopped with ${writtenCount} of ${formatCount(keyCount, 'key')} written; ` +
         'fix the cause, then run the same command again, which starts over from the first key',
     );
   };
@@ -82,9 +82,9 @@ export async function restoreToCluster(
   }
   await putBatch(batch);
   out.line(
-    `${file}: ${count(writtenCount, 'key')} written${existingCount > 0 ? `, ${existingCount} existed and are unchanged` : ''}`,
+    `${file}: ${formatCount(writtenCount, 'key')} written${existingCount > 0 ? `, ${existingCount} existed and are unchanged` : ''}`,
   );
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 /** One key of a page: its value, its absence, or a failed read. */

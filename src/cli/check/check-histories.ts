@@ -2,7 +2,7 @@
 import type { EventTable } from '../../check/history/event-table.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
-import type { CheckedHistory, UnreadFile } from '../../report/terminal/check.ts';
+import type { CheckedHistory, UnreadableFile } from '../../report/terminal/check.ts';
 import { UserError } from '../user-error.ts';
 import { HistoryReader } from './history-reader.ts';
 import type { InputFile } from './input-files.ts';
@@ -29,7 +29,7 @@ export function checkHistory(
 
 export interface CheckedFiles {
   readonly histories: readonly CheckedHistory[];
-  readonly unreadableFiles: readonly UnreadFile[];
+  readonly unreadableFiles: readonly UnreadableFile[];
   readonly nonHistoryFiles: readonly string[];
   /** Whether the files appear to hold different clients of the same run, and should be merged. */
   readonly isOneRun: boolean;
@@ -38,7 +38,7 @@ export interface CheckedFiles {
 /** Checks each file as a separate history. An unreadable file does not stop the others from being checked. */
 export function checkSeparately(inputs: readonly InputFile[], options: CheckOptions): CheckedFiles {
   const histories: CheckedHistory[] = [];
-  const unreadableFiles: UnreadFile[] = [];
+  const unreadableFiles: UnreadableFile[] = [];
   const nonHistoryFiles: string[] = [];
   const activities: ClientActivity[] = [];
   for (const { path, isFromFolder } of inputs) {
@@ -65,8 +65,8 @@ interface ClientActivity {
   readonly lastTime: number;
 }
 
-function measureActivity({ timeSpan: [firstTime, lastTime], processes }: EventTable): ClientActivity {
-  return { clients: new Set(processes), firstTime, lastTime };
+function measureActivity({ timeSpan: [firstTime, lastTime], processNames }: EventTable): ClientActivity {
+  return { clients: new Set(processNames), firstTime, lastTime };
 }
 
 /** Heuristic: files are one run if they overlap in time and share no client. Separate runs reuse names. */

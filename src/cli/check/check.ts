@@ -6,8 +6,8 @@ import type { ClientOperation } from '../../check/operation.ts';
 import type { Json } from '../../lib/json.ts';
 import { formatHistoryPage } from '../../report/html/history-page.ts';
 import type { CheckedHistory } from '../../report/terminal/check.ts';
-import { formatCheck, formatChecks } from '../../report/terminal/check.ts';
-import { describeHistory } from '../../report/terminal/history-report.ts';
+import { formatCheck, formatCheckedFiles } from '../../report/terminal/check.ts';
+import { createHistoryReport } from '../../report/terminal/history-report.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT, EXIT_BY_VERDICT, getWorstStatus } from '../exit-status.ts';
 import { version } from '../home.ts';
@@ -48,12 +48,12 @@ export async function check(options: CheckCommandOptions): Promise<ExitStatus> {
     );
   if (histories.length + unreadableFiles.length === 0)
     throw badInput(`${options.paths.join(', ')}: none of ${nonHistoryFiles.length} files is a history`);
-  const summary = { checked: histories, unread: unreadableFiles, others: nonHistoryFiles };
+  const summary = { checked: histories, unreadableFiles, emptyFiles: nonHistoryFiles };
   if (options.json) out.json([...histories.map(toHistoryJson), ...unreadableFiles]);
-  else out.lines(formatChecks(summary, await choosePaint(options.color)));
+  else out.lines(formatCheckedFiles(summary, await choosePaint(options.color)));
   const status = getWorstStatus(histories.map(({ judged }) => judged.verdict.kind));
   // Only a violation takes precedence over an unreadable file.
-  return unreadableFiles.length > 0 && status !== EXIT.broken ? EXIT.badInput : status;
+  return unreadableFiles.length > 0 && status !== EXIT.failed ? EXIT.badInput : status;
 }
 
 async function checkAsOneHistory(
@@ -115,6 +115,6 @@ function toOperationsJson(
 
 /** Writes an HTML report with the verdict and a diagram of the history's events. */
 function writeHistoryPage(path: string, checked: CheckedHistory, events: EventTable): void {
-  const page = formatHistoryPage(describeHistory(checked, events), version, pageParts());
+  const page = formatHistoryPage(createHistoryReport(checked, events), version, pageParts());
   explainFailedWrite(path, 'choose another file with --report FILE', () => writeFileSync(path, page));
 }

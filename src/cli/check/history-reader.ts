@@ -42,7 +42,7 @@ export class HistoryReader {
         : Math.max(previousFile.linesBefore, this.table.line[this.table.size - 1] ?? 0);
     this.#files.push({ path, linesBefore });
     // Clients in different files are distinct, even if they have the same name, so forget the names so far.
-    this.table.renewProcesses();
+    this.table.forgetProcessNames();
     const reader = new EventReader(this.table, linesBefore + 1);
     const sizeBefore = this.table.size;
     let isFirstChunk = true;

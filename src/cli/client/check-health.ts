@@ -24,9 +24,9 @@ export async function checkHealth(listen: string, path: '/health' | '/ready'): P
   const address = getLocalAddress(host, port);
   const httpReply = await probe('http', address, path);
   const reply = httpReply === 'closed' ? await probe('https', address, path) : httpReply;
-  if (typeof reply === 'object' && reply.status === 200) return EXIT.holds;
+  if (typeof reply === 'object' && reply.status === 200) return EXIT.ok;
   err.line(`${address}: ${describeReply(reply)}`);
-  return EXIT.broken;
+  return EXIT.failed;
 }
 
 function probe(scheme: 'http' | 'https', address: string, path: string): Promise<Reply> {

@@ -1,6 +1,6 @@
 /** Formats the JSON responses of `/status`, `/nodes` and `/ring` as tables for the terminal. */
 
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { formatTable } from '../../report/terminal/table.ts';
 
 /** The formatter for each route. Each returns no lines if the body has an unexpected shape. */
@@ -64,7 +64,7 @@ function formatNodeStatus(node: NodeStatusResponse): readonly string[] {
   const { keys: keyCount, copies: cachedCount, hints: hintCount, storage, epoch, members } = node;
   return [
     `node ${node.node_id} of ${node.cluster}: ${withSpaces(node.status)}, storage ${storage}`,
-    `${count(keyCount, 'key')}, ${count(cachedCount, 'cached copy', 'cached copies')}, ${count(hintCount, 'hint')}`,
+    `${formatCount(keyCount, 'key')}, ${formatCount(cachedCount, 'cached copy', 'cached copies')}, ${formatCount(hintCount, 'hint')}`,
     ...formatNodes({ epoch, nodes: members }),
   ];
 }
@@ -84,7 +84,7 @@ function formatControllerStatus({
 
 /** Formats the effective replication factor, which is capped by the number of nodes. */
 function formatReplicas(nodeCount: number, replicationFactor: number): string {
-  const copies = `${count(Math.min(nodeCount, replicationFactor), 'copy', 'copies')} of each key`;
+  const copies = `${formatCount(Math.min(nodeCount, replicationFactor), 'copy', 'copies')} of each key`;
   return nodeCount < replicationFactor ? `${copies} (${replicationFactor} with more nodes)` : copies;
 }
 

@@ -1,6 +1,6 @@
 /** Implements `add-node` and `remove-node`: requests a ring change, then polls until it completes. */
 import type { Client } from '../../client/client.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
@@ -53,7 +53,7 @@ async function findTooFewNodesWarning(client: Client, leavingNode: number): Prom
   // Only a node reports an ID of its own. Otherwise this is the controller, which `add-node` needs.
   const isTalkingToNode = 'node_id' in status.body;
   const command = isTalkingToNode ? 'serve --join, or add-node if there is a controller' : 'add-node';
-  return `${count(remainingCount, 'node')} will be left for ${replicationFactor} copies of each key: start another one with ${command}`;
+  return `${formatCount(remainingCount, 'node')} will be left for ${replicationFactor} copies of each key: start another one with ${command}`;
 }
 
 /** Polls `/ring` and prints its progress until no change is pending and `isDone` returns true. */
@@ -66,7 +66,7 @@ async function waitForChange(client: Client, isDone: (ring: RingResponse) => boo
     lastPrinted = progressLine;
     if (status === 200 && isRing(body) && body.pending === null && isDone(body)) {
       out.lines(table);
-      return EXIT.holds;
+      return EXIT.ok;
     }
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }

@@ -79,8 +79,8 @@ const FLAG_ADVICE: Partial<Record<Advice, string>> = {
 
 /** A missing key (404) or an unmet condition (409, 412) is a failure. After a 5xx, the outcome is unknown. */
 function exitStatusFor(status: number): ExitStatus {
-  if (status < 300) return EXIT.holds;
-  if (status === 404 || status === 409 || status === 412) return EXIT.broken;
+  if (status < 300) return EXIT.ok;
+  if (status === 404 || status === 409 || status === 412) return EXIT.failed;
   return status >= 500 ? EXIT.undecided : EXIT.badInput;
 }
 

@@ -40,7 +40,7 @@ export async function shell(client: Client): Promise<ExitStatus> {
   }
   lines.close();
   out.lines(latencies.format());
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 async function runLine(

@@ -29,7 +29,7 @@ export async function watch(
   } catch (error) {
     throw error instanceof WatchRefusedError ? badInput(formatProblem(error.status, error.message)) : error;
   }
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 function formatTarget(target: Watched): string {

@@ -53,5 +53,5 @@ async function printScenarioFormat({ json }: { readonly json: boolean }): Promis
   const { formatScenarioHelp, scenarioJsonSchema } = await import('../../scenario/file/help.ts');
   if (json) out.json(scenarioJsonSchema());
   else out.write(wrapLines(formatScenarioHelp(), HELP_COLUMNS));
-  return EXIT.holds;
+  return EXIT.ok;
 }

@@ -33,6 +33,6 @@ export const mutantsCommand = defineCommand({
   run: async ({ names = [], seeds, sound, shrink, json, markdown, color }) => {
     const seedCount = parseInteger(seeds, '--seeds', 1, MAX_SEEDS);
     const { testMutants } = await import('../mutants.ts');
-    return testMutants({ names, sound, seeds: seedCount, shrink, json, markdown, colour: color });
+    return testMutants({ names, unmodifiedOnly: sound, seedCount, shrink, json, markdown, color });
   },
 });

@@ -1,9 +1,9 @@
 /** Generates the flags of `serve` and `cluster` from the table of settings in `live/node-settings.ts`. */
 import type { Argv, Options } from 'yargs';
-import { either } from '../../lib/words.ts';
+import { joinWithOr } from '../../lib/words.ts';
 import { toKebabCase } from '../../live/configuration.ts';
 import type { NodeSetting } from '../../live/node-settings.ts';
-import { SETTINGS } from '../../live/node-settings.ts';
+import { NODE_SETTINGS } from '../../live/node-settings.ts';
 import { BOOLEAN_TYPE } from '../../live/value-types.ts';
 import type { GlobalFlags } from './flags.ts';
 import { textFlag } from './flags.ts';
@@ -26,7 +26,7 @@ function declareSettings(
   parser: Argv<GlobalFlags>,
   isIncluded: (scope: NodeSetting['scope']) => boolean,
 ): Argv<GlobalFlags> {
-  const settings = Object.entries<NodeSetting>(SETTINGS).filter(([, { scope }]) => isIncluded(scope));
+  const settings = Object.entries<NodeSetting>(NODE_SETTINGS).filter(([, { scope }]) => isIncluded(scope));
   return settings.reduce(
     (declaration, [name, setting]) => declaration.option(toKebabCase(name), toFlag(setting)),
     parser,
@@ -35,7 +35,7 @@ function declareSettings(
 
 function toFlag({ type, help, defaultValue, defaultText }: NodeSetting): Options {
   if (type === BOOLEAN_TYPE) return { type: 'boolean', describe: help };
-  const describe = type.choices === undefined ? help : `${help}: ${either(type.choices)}`;
+  const describe = type.choices === undefined ? help : `${help}: ${joinWithOr(type.choices)}`;
   const isDefaultPrintable = typeof defaultValue === 'string' || typeof defaultValue === 'number';
   return textFlag(describe, defaultText ?? (isDefaultPrintable ? String(defaultValue) : undefined));
 }

@@ -51,7 +51,7 @@ export const tortureCommand = defineCommand({
     const { runTorture } = await import('../torture/torture.ts');
     const verdict = await runTorture({
       file: locateTestcase(scenario),
-      nodes: nodes === undefined ? undefined : parseInteger(nodes, '--nodes', 1, MAX_NODES),
+      nodeCount: nodes === undefined ? undefined : parseInteger(nodes, '--nodes', 1, MAX_NODES),
       timeMs: time === undefined ? undefined : parseDuration(time, '--time'),
       seed: seed === undefined ? undefined : parseSeed(seed),
       storage,

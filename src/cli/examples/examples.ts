@@ -1,6 +1,6 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, extname, join, relative } from 'node:path';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
@@ -27,7 +27,7 @@ export async function listOrCopyExamples({ names, destinationFolder }: ExamplesO
   if (destinationFolder !== undefined) copyExamples(names.length > 0 ? names : ['.'], destinationFolder);
   else if (names.length > 0) printTitles(namedExamples);
   else printOverview(listExamples());
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 /** Returns the examples at or below the path `name`, or throws a `UserError` if there are none. */
@@ -42,7 +42,7 @@ function findExamples(name: string): readonly string[] {
 function printOverview(paths: readonly string[]): void {
   printTitles(paths.filter((path) => !path.includes('/')));
   for (const [folder, scenarioCount] of countByFolder(paths))
-    out.line(`${folder}/\n    ${count(scenarioCount, 'scenario')}`);
+    out.line(`${folder}/\n    ${formatCount(scenarioCount, 'scenario')}`);
 }
 
 function countByFolder(paths: readonly string[]): ReadonlyMap<string, number> {

@@ -2,7 +2,11 @@
 import type { OperationResult } from '../../core/operation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ExternalResponse } from '../../services/http/http-operation.ts';
-import { EXTERNAL_NOTE, formatRequestLine, HTTP_KEY } from '../../services/http/http-operation.ts';
+import {
+  EXTERNAL_NOTE_PATTERN,
+  formatRequestLine,
+  HTTP_KEY_PATTERN,
+} from '../../services/http/http-operation.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 
@@ -14,7 +18,7 @@ export function formatHttpEvent(event: TraceEvent, { acts, hosts }: Scenario): s
   // The event has only a request number. The operation is among the scenario's scheduled actions, `acts`.
   const act = acts.find((candidate) => candidate.kind === 'request' && candidate.request === event.request);
   // An HTTP operation encodes its method and path in its key.
-  const [, method, path = ''] = HTTP_KEY.exec(act?.kind === 'request' ? act.operation.key : '') ?? [];
+  const [, method, path = ''] = HTTP_KEY_PATTERN.exec(act?.kind === 'request' ? act.operation.key : '') ?? [];
   if (method === undefined) return undefined;
   const exchange = `${nodeName(event.node)}: ${formatRequestLine(method, path)}`;
   return event.kind === 'requested'
@@ -24,7 +28,7 @@ export function formatHttpEvent(event: TraceEvent, { acts, hosts }: Scenario): s
 
 /** Whether the event is a service's log line (`said`) about a request that has an event of its own. */
 export function isDuplicateNote(event: TraceEvent): boolean {
-  return event.kind === 'noted' && event.note.kind === 'said' && EXTERNAL_NOTE.test(event.note.text);
+  return event.kind === 'noted' && event.note.kind === 'said' && EXTERNAL_NOTE_PATTERN.test(event.note.text);
 }
 
 function formatResult(result: OperationResult): string {

@@ -1,5 +1,5 @@
 /** Formats the events that led up to an error, for `explain` and for the library's error messages. */
-import { TIMER_NAMES } from '../../core/timer.ts';
+import { TIMER_DECODERS } from '../../core/timer.ts';
 import { findEventsBeforeError } from '../../explore/explain/before-error.ts';
 import { formatFault } from '../../explore/explain/format-faults.ts';
 import { createRenamer } from '../../explore/program-names.ts';
@@ -35,7 +35,7 @@ export function formatEvents(
     const description = isFault ? formatFault(event, scenario) : formatHttpEvent(event, scenario);
     return isFault && description === undefined
       ? []
-      : [formatEventLine(event, TIMER_NAMES, paint, description)];
+      : [formatEventLine(event, TIMER_DECODERS, paint, description)];
   });
   // Show hosts under the names that the user knows, such as shop1 instead of n1.
   return lines.map(createRenamer(scenario));

@@ -47,7 +47,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   const progress = new ProgressLine(maxRuns);
   const result = await runGuarded(formatRunCommand(file, seed, 'explore'), () =>
     exploreSchedules(scenario, {
-      deviations: maxDeviations,
+      maxDeviations,
       maxDelayTicks,
       firstTick,
       maxSchedules: maxRuns,
@@ -58,7 +58,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   if (result.kind === 'too-many') throw badInput(explainTooManyRuns(result.about, options));
   out.lines(formatExploration(result, paint));
   // No run has failed. `met` says whether the runs had enough evidence to meet the expectations.
-  if (result.kind === 'explored') return result.met === 'undecided' ? EXIT.undecided : EXIT.holds;
+  if (result.kind === 'explored') return result.met === 'undecided' ? EXIT.undecided : EXIT.ok;
 
   const failingPath = join(outFolder, 'explore', `${name}-${result.scenario.seed}.yaml`);
   const failingText = formatScenario(relocateScenarioPaths(result.scenario, file, failingPath));

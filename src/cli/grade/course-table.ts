@@ -2,7 +2,7 @@
 import { CourseGrader } from '../../check/points/course/course-grader.ts';
 import type { PointsTable } from '../../check/points/points-table.ts';
 import { isMissed } from '../../check/points/points-table.ts';
-import { findSubject } from '../../check/points/subject.ts';
+import { findTestcaseKind } from '../../check/points/subject.ts';
 import type { Verdict } from '../../explore/verdict.ts';
 import { must } from '../../lib/assert.ts';
 import type { LogResult } from './grade-log.ts';
@@ -56,7 +56,7 @@ export function createUnreadableResult(testcase: string, reason: string): Testca
 /** @param hint what the student handed in instead */
 export function createMissingResult(testcase: string, hint?: string): TestcaseResult {
   // An empty grader yields the testcase's total points, which do not depend on the number of nodes.
-  const { total } = new CourseGrader(must(findSubject(testcase), testcase), /* nodes */ 1).table();
+  const { total } = new CourseGrader(must(findTestcaseKind(testcase), testcase), /* nodes */ 1).grade();
   const text = hint === undefined ? 'no log' : `no log; ${hint}`;
   return { testcase, verdict: 'missing', points: { earned: 0, gradable: total, total }, remarks: [{ text }] };
 }

@@ -2,13 +2,13 @@
  * Formats the grades of `grade --log FOLDER`, for the terminal and as CSV: one row per student or log, and
  * one column of points per testcase.
  */
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { formatCsv } from '../../report/csv.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
-import { formatShare } from '../../report/terminal/points.ts';
+import { formatPointsScore } from '../../report/terminal/points.ts';
 import type { Cell } from '../../report/terminal/table.ts';
 import { formatTable } from '../../report/terminal/table.ts';
-import { printable } from '../../trace/format/name.ts';
+import { sanitize } from '../../trace/format/name.ts';
 import type { CourseRow, CourseVerdict, Remark, TestcaseResult } from './course-table.ts';
 import { COURSE_VERDICTS, sumPoints, worstVerdict } from './course-table.ts';
 
@@ -41,10 +41,10 @@ export function formatCourse(courseRows: readonly CourseRow[], paint: Paint): re
     return [
       { text: '' },
       marks[worstVerdict(results)],
-      { text: printable(path ?? student) },
+      { text: sanitize(path ?? student) },
       createPointsCell(results),
       ...(testcases.length > 0 ? results.map((result) => createPointsCell([result])) : []),
-      { text: printable(remark ?? ''), paint: paint.faint },
+      { text: sanitize(remark ?? ''), paint: paint.faint },
     ];
   });
   return [
@@ -80,7 +80,7 @@ export function formatCourseCsv(courseRows: readonly CourseRow[]): string {
       worstVerdict(results),
       ...(testcases.length > 0 ? results.map(({ points }) => points?.earned ?? '') : []),
       remarks.join('; '),
-    ].map((value) => (typeof value === 'string' ? printable(value) : value));
+    ].map((value) => (typeof value === 'string' ? sanitize(value) : value));
   });
   return formatCsv([header, ...rows]);
 }
@@ -104,7 +104,7 @@ function groupRemarks(results: readonly TestcaseResult[], format: (remark: Remar
 
 function createPointsCell(results: readonly TestcaseResult[]): Cell {
   const sum = sumPoints(results);
-  return { text: sum === undefined ? '' : formatShare(sum), right: true };
+  return { text: sum === undefined ? '' : formatPointsScore(sum), right: true };
 }
 
 /** Formats a summary such as `4 logs: 1 unreadable, 1 failed, 2 passed; 86 of 120 points`. */
@@ -117,5 +117,5 @@ function formatTotals(courseRows: readonly CourseRow[]): string {
   const readable = courseRows.flatMap(({ results }) => results).filter(({ points }) => points !== undefined);
   const { earned = 0, gradable = 0 } = sumPoints(readable) ?? {};
   const unit = listTestcaseColumns(courseRows).length > 0 ? 'student' : 'log';
-  return `${count(courseRows.length, unit)}: ${counts.join(', ')}; ${earned} of ${gradable} points`;
+  return `${formatCount(courseRows.length, unit)}: ${counts.join(', ')}; ${earned} of ${gradable} points`;
 }

@@ -6,9 +6,9 @@
  *     cleo/dbg.log     holds "unnamed" runs, whose testcases are guessed from their content
  */
 import { basename, relative, resolve } from 'node:path';
-import { SUBJECTS } from '../../check/points/subject.ts';
+import { TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
 import { compareText } from '../../lib/order.ts';
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import { badUsage } from '../user-error.ts';
 import type { GradedCourse, TestcaseResult } from './course-table.ts';
 import { createMissingResult, createResult, createUnreadableResult } from './course-table.ts';
@@ -38,7 +38,9 @@ export function gradeAllTestcases(folder: LogFolder, rules: GradingRules): Grade
   // The assigned testcases are those that anyone named a log after or, failing that, those that were guessed.
   const testcases =
     namedLogs.length > 0
-      ? Object.keys(SUBJECTS).filter((testcase) => namedLogs.some((log) => log.testcase === testcase))
+      ? Object.keys(TESTCASE_KIND_BY_FILE_NAME).filter((testcase) =>
+          namedLogs.some((log) => log.testcase === testcase),
+        )
       : listCandidateTestcases(files.flatMap(({ unnamedRuns }) => unnamedRuns));
   if (testcases.length === 0)
     throw badUsage(
@@ -98,13 +100,13 @@ function summarizeLogs(
   if (logs.length === 1) return createResult(log);
   // Remarks are sent to students, so their paths are relative to the course folder.
   const paths = logs.map(({ path }) => relative(folder.path, path));
-  return createUnreadableResult(testcase, `${list(paths)}: keep only one of these logs`);
+  return createUnreadableResult(testcase, `${joinWithAnd(paths)}: keep only one of these logs`);
 }
 
 /** Says which testcases a student's first unnamed log appears to be for, to help explain a missing log. */
 function describeUnnamedLog(studentFiles: readonly SubmittedFile[]): string | undefined {
   const runs = studentFiles.find(({ unnamedRuns }) => unnamedRuns.length > 0)?.unnamedRuns ?? [];
-  return runs[0] && `${runs[0].relativePath} is a log of ${list(listCandidateTestcases(runs))}`;
+  return runs[0] && `${runs[0].relativePath} is a log of ${joinWithAnd(listCandidateTestcases(runs))}`;
 }
 
 /** Lists the students: everyone with a log, plus every subfolder without one. */

@@ -6,13 +6,13 @@ import { CourseGrader } from '../../check/points/course/course-grader.ts';
 import { Grader } from '../../check/points/grader.ts';
 import type { PointsTable } from '../../check/points/points-table.ts';
 import { isMissed } from '../../check/points/points-table.ts';
-import { findSubject } from '../../check/points/subject.ts';
+import { findTestcaseKind } from '../../check/points/subject.ts';
 import type { Verdict } from '../../explore/verdict.ts';
 import { getPointsVerdict } from '../../explore/verdict.ts';
 import { must } from '../../lib/assert.ts';
-import { count } from '../../lib/words.ts';
-import type { LineNumbers } from '../../trace/classic/line-range.ts';
-import { LineRange } from '../../trace/classic/line-range.ts';
+import { formatCount } from '../../lib/words.ts';
+import type { LineRange } from '../../trace/classic/line-range.ts';
+import { LineRangeFilter } from '../../trace/classic/line-range.ts';
 import type { LogRecord } from '../../trace/classic/log-record.ts';
 import { LogReader } from '../../trace/classic/read-log.ts';
 import type { LoggedRun } from '../../trace/classic/run-finder.ts';
@@ -45,9 +45,9 @@ export interface GradingRules {
 }
 
 /** The line range of one run in a log that contains several. */
-type RunLines = LineNumbers & Partial<Pick<LoggedRun, 'gluedLine'>>;
+type RunLines = LineRange & Partial<Pick<LoggedRun, 'gluedLine'>>;
 
-const ALL_LINES: RunLines = { from: 1, before: Number.POSITIVE_INFINITY };
+const ALL_LINES: RunLines = { firstLine: 1, endLine: Number.POSITIVE_INFINITY };
 
 /**
  * Like `gradeLog`, but returns an error instead of throwing it, so that the other logs are still graded.
@@ -65,9 +65,9 @@ export function tryGradeLog(log: SubmittedLog, rules: GradingRules, lines?: RunL
 /** @throws UserError if the file cannot be read or has no records */
 export function gradeLog(log: SubmittedLog, rules: GradingRules, lines = ALL_LINES): GradedLog {
   const { grader, reader, lastTick } = readIntoGrader(log, rules, lines);
-  const { recordCount, unknownLineCount: unparsedLineCount, isCutOff } = reader;
+  const { recordCount, unknownLineCount: unparsedLineCount, isTruncated } = reader;
   const { loggedNodeCount: nodeCount, lastActTick: lastStepTick } = grader;
-  const points = grader.table();
+  const points = grader.grade();
   const remarks: string[] = [];
   let verdict = getPointsVerdict(points);
   // A small cluster must not pass by skipping the criteria that need more nodes.
@@ -75,11 +75,11 @@ export function gradeLog(log: SubmittedLog, rules: GradingRules, lines = ALL_LIN
   if (!hasAllPoints && nodeCount > 0 && nodeCount < rules.requiredNodeCount) {
     if (verdict === 'holds') verdict = 'undecided';
     remarks.push(
-      `${count(nodeCount, 'node')} instead of ${rules.requiredNodeCount}: too few to grade every criterion; --nodes ${nodeCount} if that was the assignment`,
+      `${formatCount(nodeCount, 'node')} instead of ${rules.requiredNodeCount}: too few to grade every criterion; --nodes ${nodeCount} if that was the assignment`,
     );
   }
   // A truncated log could explain the missed points.
-  if (verdict === 'broken' && isCutOff)
+  if (verdict === 'broken' && isTruncated)
     remarks.push('the last line has no line end: the log may have been cut off');
   if (verdict === 'broken' && lastTick <= lastStepTick)
     remarks.push(`the log ends at tick ${lastTick}; the last step of the testcase begins at ${lastStepTick}`);
@@ -88,7 +88,7 @@ export function gradeLog(log: SubmittedLog, rules: GradingRules, lines = ALL_LIN
 
 /** Streams the given lines of a log into the grader that the rules call for. */
 function readIntoGrader({ path, testcase }: SubmittedLog, rules: GradingRules, lines: RunLines) {
-  const subject = must(findSubject(testcase), testcase);
+  const subject = must(findTestcaseKind(testcase), testcase);
   return readLogFile(path, (readChunks) => {
     // The partial-credit grader takes records as they stream by. The strict one needs them all at once.
     const partialGrader = rules.strict ? undefined : new CourseGrader(subject, rules.requiredNodeCount);
@@ -97,11 +97,11 @@ function readIntoGrader({ path, testcase }: SubmittedLog, rules: GradingRules, l
     const onRecord = (record: LogRecord): void => {
       lastTick = Math.max(lastTick, record.tick);
       if (partialGrader === undefined) records.push(record);
-      else partialGrader.add(record);
+      else partialGrader.addRecord(record);
     };
     const reader = new LogReader(onRecord, partialGrader?.addLine.bind(partialGrader), lines.gluedLine);
-    const range = new LineRange(lines);
-    readChunks((chunk) => reader.feed(range.take(chunk)));
+    const range = new LineRangeFilter(lines);
+    readChunks((chunk) => reader.feed(range.filter(chunk)));
     reader.end();
     if (reader.recordCount === 0) throw notALogError(path);
     return { grader: partialGrader ?? Grader.fromRecords(subject, records), reader, lastTick };

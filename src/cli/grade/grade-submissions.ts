@@ -1,9 +1,9 @@
 /** Implements `grade --log`: grades the log of a student's program (`dbg.log`), or a folder of such logs. */
 import { parse } from 'node:path';
-import { findSubject, SUBJECTS } from '../../check/points/subject.ts';
-import { count } from '../../lib/words.ts';
+import { findTestcaseKind, TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
-import { formatPoints, formatTotal } from '../../report/terminal/points.ts';
+import { formatPointsTable, formatTotal } from '../../report/terminal/points.ts';
 import { MAX_GROUP_SIZE } from '../../scenario/classic/testcase.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT, EXIT_BY_VERDICT } from '../exit-status.ts';
@@ -34,11 +34,11 @@ export interface SubmissionOptions extends Pick<GradingRules, 'strict'> {
 
 const DEFAULT_NODE_COUNT = '10';
 const EXIT_BY_COURSE_VERDICT = { ...EXIT_BY_VERDICT, missing: EXIT.undecided, unreadable: EXIT.badInput };
-const TESTCASE_NAMES = Object.keys(SUBJECTS).join(', ');
+const TESTCASE_NAMES = Object.keys(TESTCASE_KIND_BY_FILE_NAME).join(', ');
 
 export async function gradeSubmissions(options: SubmissionOptions): Promise<ExitStatus> {
   const { path, testcase, nodes = DEFAULT_NODE_COUNT, strict, format } = options;
-  if (testcase !== undefined && findSubject(testcase) === undefined)
+  if (testcase !== undefined && findTestcaseKind(testcase) === undefined)
     throw badUsage(`--as is '${testcase}'; allowed: ${TESTCASE_NAMES}`);
   const rules = { requiredNodeCount: parseInteger(nodes, '--nodes', 1, MAX_GROUP_SIZE), strict };
   const folder = openLogFolder(path);
@@ -72,10 +72,11 @@ async function gradeSingleLog(options: SubmissionOptions, rules: GradingRules): 
 
 function formatLog(log: GradedLog, paint: Paint): readonly string[] {
   const { path, testcase, verdict, recordCount, unparsedLineCount, remarks, points } = log;
-  const unparsed = unparsedLineCount === 0 ? '' : `, ${count(unparsedLineCount, 'line')} not understood`;
+  const unparsed =
+    unparsedLineCount === 0 ? '' : `, ${formatCount(unparsedLineCount, 'line')} not understood`;
   return [
-    `${paint.strong(path)}  graded as ${testcase}: ${count(recordCount, 'record')}${unparsed}`,
-    ...formatPoints(points, paint),
+    `${paint.strong(path)}  graded as ${testcase}: ${formatCount(recordCount, 'record')}${unparsed}`,
+    ...formatPointsTable(points, paint),
     `  ${verdict}: ${formatTotal(points)}`,
     ...remarks.map((remark) => `  ${remark}`),
   ];

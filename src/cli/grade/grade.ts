@@ -54,8 +54,8 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
 
 /** A seed that did not pass, although it missed no points, had nothing to grade and counts as undecided. */
 function chooseExitStatus(grades: readonly Grade[]): ExitStatus {
-  if (grades.some(({ missed }) => missed.length > 0)) return EXIT.broken;
-  return grades.every(({ held: passedCount, runs }) => passedCount === runs) ? EXIT.holds : EXIT.undecided;
+  if (grades.some(({ missed }) => missed.length > 0)) return EXIT.failed;
+  return grades.every(({ held: passedCount, runs }) => passedCount === runs) ? EXIT.ok : EXIT.undecided;
 }
 
 /** Throws if a path contains only scenarios, which have no points. */

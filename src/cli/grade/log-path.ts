@@ -1,8 +1,8 @@
 /** Infers the testcase and the student from the path of a submitted log. */
 import { parse, sep } from 'node:path';
-import { SUBJECTS } from '../../check/points/subject.ts';
+import { TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
 
-const TESTCASE_NAMES = Object.keys(SUBJECTS);
+const TESTCASE_NAMES = Object.keys(TESTCASE_KIND_BY_FILE_NAME);
 /** The "student" of a log whose path names none. */
 export const NO_STUDENT = '';
 /** Every program writes its log as `dbg.log`, so this name identifies nobody. */

@@ -1,8 +1,8 @@
 /** Grades student logs whose paths do not name a testcase, by guessing the testcase from their content. */
-import { SUBJECTS } from '../../check/points/subject.ts';
-import { list } from '../../lib/words.ts';
+import { TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import type { LoggedRun } from '../../trace/classic/run-finder.ts';
-import { RunFinder } from '../../trace/classic/run-finder.ts';
+import { LogRunSplitter } from '../../trace/classic/run-finder.ts';
 import { UserError } from '../user-error.ts';
 import type { GradingRules, LogResult } from './grade-log.ts';
 import { tryGradeLog } from './grade-log.ts';
@@ -24,7 +24,7 @@ export interface UnnamedRun {
 export function findRuns(path: string, relativePath: string): readonly UnnamedRun[] {
   try {
     const runs = readLogFile(path, (readChunks) => {
-      const finder = new RunFinder();
+      const finder = new LogRunSplitter();
       readChunks((chunk) => finder.feed(chunk));
       return finder.end();
     });
@@ -41,7 +41,7 @@ export function findRuns(path: string, relativePath: string): readonly UnnamedRu
  * Guesses a run's testcase from its operations and failed nodes. Every store testcase starts with creates, so
  * the other verb identifies it. Packet loss is invisible in a log, so one failed node fits two testcases.
  */
-function guessTestcases({ verbs, failed: failedNodes }: LoggedRun): readonly string[] {
+function guessTestcases({ verbs, failedNodes }: LoggedRun): readonly string[] {
   // The store testcases are named after their verbs.
   const otherVerbs = [...verbs].filter((verb) => verb !== 'create');
   if (otherVerbs.length > 0) return otherVerbs.length === 1 ? otherVerbs : [];
@@ -52,7 +52,9 @@ function guessTestcases({ verbs, failed: failedNodes }: LoggedRun): readonly str
 
 /** Returns the union of the runs' candidate testcases, in their standard order. */
 export function listCandidateTestcases(runs: readonly UnnamedRun[]): readonly string[] {
-  return Object.keys(SUBJECTS).filter((name) => runs.some(({ candidates }) => candidates.includes(name)));
+  return Object.keys(TESTCASE_KIND_BY_FILE_NAME).filter((name) =>
+    runs.some(({ candidates }) => candidates.includes(name)),
+  );
 }
 
 /**
@@ -84,6 +86,6 @@ export function gradeUnnamedRuns(
   const error =
     candidates.length > 1
       ? `a run in ${relativePath} may be of ${candidates.join(' or ')}; name each log after its testcase`
-      : `${matchingRuns.length} runs of ${testcase} in ${list(logPaths)}; keep one`;
+      : `${matchingRuns.length} runs of ${testcase} in ${joinWithAnd(logPaths)}; keep one`;
   return { path, testcase, error };
 }

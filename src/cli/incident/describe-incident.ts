@@ -1,10 +1,10 @@
-import { PLAIN_SEAT } from '../../core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../core/membership/seat.ts';
 import type { Recording } from '../../explore/explain/recording.ts';
 import { describeRecording } from '../../explore/recorded/describe-recording.ts';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { must } from '../../lib/assert.ts';
 import type { NodeFault } from '../../live/controller/fault-log.ts';
-import type { FlightEvents } from '../../live/flight/read-events.ts';
+import type { NodeRecording } from '../../live/flight/read-events.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { mergeFlights } from './merge-flights.ts';
 
@@ -14,7 +14,7 @@ export interface RecordedIncident {
   /** Start of the time window, as a Unix time. */
   readonly startMicros: number;
   /** The events replayed from the nodes' flight records (their recorded inputs). Never empty. */
-  readonly flights: readonly FlightEvents[];
+  readonly flights: readonly NodeRecording[];
   readonly faults: readonly NodeFault[];
   /** Notes on gaps in the records. */
   readonly remarks: readonly string[];
@@ -65,7 +65,7 @@ export function createIncidentRun({
   // Restore each node's seat (zone and weight), so that the player draws the ring correctly.
   const founders = flights.flatMap((flight) => flight.founders);
   const seats = scenario.hosts.map(
-    ({ number }) => founders.find(({ id }) => id === number)?.seat ?? PLAIN_SEAT,
+    ({ number }) => founders.find(({ id }) => id === number)?.seat ?? DEFAULT_SEAT,
   );
   return { ...run, playback: { ...run.playback, ring: { ...run.playback.ring, seats } } };
 }

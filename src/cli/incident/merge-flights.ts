@@ -3,7 +3,7 @@ import { requestId } from '../../core/ids.ts';
 import { tick } from '../../core/time.ts';
 import { must } from '../../lib/assert.ts';
 import type { NodeFault } from '../../live/controller/fault-log.ts';
-import type { FlightEvent, FlightEvents } from '../../live/flight/read-events.ts';
+import type { FlightEvent, NodeRecording } from '../../live/flight/read-events.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { hashMessage } from '../../trace/message.ts';
 
@@ -19,7 +19,7 @@ const MAX_CLOCK_SKEW_MICROS = 5_000;
  * @param originMicros the time of tick 0, in Unix microseconds
  */
 export function mergeFlights(
-  flights: readonly FlightEvents[],
+  flights: readonly NodeRecording[],
   faults: readonly NodeFault[],
   originMicros: number,
 ): readonly TraceEvent[] {
@@ -42,7 +42,7 @@ export function mergeFlights(
 
 /** Creates the events of each node's process (started, paused, resumed, crashed), sorted by time. */
 function createLifecycleEvents(
-  flights: readonly FlightEvents[],
+  flights: readonly NodeRecording[],
   faults: readonly NodeFault[],
   originMicros: number,
 ): readonly FlightEvent[] {

@@ -1,5 +1,5 @@
 import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import type { Incident } from '../../live/controller/incident.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
@@ -38,8 +38,8 @@ export async function printIncident(flightPath: string, incident: Incident): Pro
   const remarks =
     missingNodes.length === 0
       ? []
-      : [`${list(missingNodes.map((id) => `n${id}`))} left no record of this time`];
+      : [`${joinWithAnd(missingNodes.map((id) => `n${id}`))} left no record of this time`];
   const run = createIncidentRun({ title: `Fault of n${node}`, startMicros, flights, faults, remarks });
   out.line(formatRecordedRun(run));
-  return EXIT.holds;
+  return EXIT.ok;
 }

@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 import { isLoopback, splitAddress } from '../../live/address.ts';
 import { DEFAULT_REPLICAS } from '../../live/cluster-joiner.ts';
 import type { Configuration } from '../../live/configuration.ts';
-import { checkAccess } from '../../live/configuration.ts';
+import { checkAccessSettings } from '../../live/configuration.ts';
 import { Controller } from '../../live/controller/controller.ts';
 import type { Worker } from '../../live/controller/worker.ts';
 import { ServeError } from '../../live/serve-error.ts';
@@ -40,7 +40,7 @@ export async function runCluster(flags: Flags): Promise<ExitStatus> {
     const plan = { ...clusterSettings, replicas, dataFolder };
     await runUntilStopped(await openController(plan, configuration), plan, configuration);
     out.line(dataFolder === undefined ? 'stopped' : `stopped; everything is kept in ${dataFolder}`);
-    return EXIT.holds;
+    return EXIT.ok;
   } catch (error) {
     throw error instanceof ServeError ? badInput(error.message) : error;
   }
@@ -61,22 +61,22 @@ function openController(
   configuration: Configuration,
 ): Promise<Controller> {
   const { token, readToken, compat, maxValueBytes, flight: flightPath } = configuration;
-  checkAccess(configuration, isLoopback(splitAddress(configuration.listen).host));
+  checkAccessSettings(configuration, isLoopback(splitAddress(configuration.listen).host));
   const tls = TlsFiles.open(configuration);
   if (dataFolder !== undefined) makeDataFolder(dataFolder);
   return Controller.open({
     host,
     port,
-    nodes: nodeCount,
+    initialNodeCount: nodeCount,
     replicas,
-    data: dataFolder,
+    dataFolder,
     token,
     readToken,
-    report: printWorkerEvent,
+    reportEvent: printWorkerEvent,
     reportError: (error) => err.line(`internal error while handling a request: ${inspect(error)}`),
     compat,
     tls,
-    site: SITE_FOLDER,
+    siteFolder: SITE_FOLDER,
     maxValueBytes,
     launch: createNodeLauncher(configuration, dataFolder),
     replayIncident: flightPath === undefined ? undefined : (incident) => replayIncident(flightPath, incident),

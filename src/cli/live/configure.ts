@@ -5,7 +5,7 @@ import { parseDocument } from 'yaml';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import type { Configuration, ConfigurationSource } from '../../live/configuration.ts';
 import { readConfiguration, toKebabCase } from '../../live/configuration.ts';
-import { SETTINGS } from '../../live/node-settings.ts';
+import { NODE_SETTINGS } from '../../live/node-settings.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import { readEnvironmentVariable } from '../environment.ts';
 import { parseInteger } from '../parse-number.ts';
@@ -25,7 +25,7 @@ export type Flags = Readonly<Record<string, unknown>>;
 
 /** Settings that only `cluster` has. A config file may mix them with node settings. */
 const CLUSTER_SETTINGS = ['nodes', 'host', 'port'] as const;
-const SETTING_NAMES: readonly string[] = [...Object.keys(SETTINGS), ...CLUSTER_SETTINGS];
+const SETTING_NAMES: readonly string[] = [...Object.keys(NODE_SETTINGS), ...CLUSTER_SETTINGS];
 /** Maximum number of nodes that `cluster` starts on one machine. */
 export const MAX_NODES = 64;
 const MAX_PORT = 65_535;

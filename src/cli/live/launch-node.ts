@@ -6,16 +6,16 @@ import { toKebabCase } from '../../live/configuration.ts';
 import type { ControllerOptions } from '../../live/controller/worker-pool.ts';
 import { getRecordPath } from '../../live/flight/record-files.ts';
 import type { NodeSetting } from '../../live/node-settings.ts';
-import { SETTINGS } from '../../live/node-settings.ts';
+import { NODE_SETTINGS } from '../../live/node-settings.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../home.ts';
 import { err } from '../output.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import { formatVariableName } from './configure.ts';
 
 /** Settings that have the same value on every node of a cluster. */
-const SHARED_SETTINGS = (Object.entries(SETTINGS) as readonly [keyof Configuration, NodeSetting][]).filter(
-  ([, { scope }]) => scope === undefined,
-);
+const SHARED_SETTINGS = (
+  Object.entries(NODE_SETTINGS) as readonly [keyof Configuration, NodeSetting][]
+).filter(([, { scope }]) => scope === undefined);
 
 /**
  * Returns the function that the controller calls to spawn a node, as a `serve` child process.

@@ -35,10 +35,10 @@ export async function formatNodeTable(pool: WorkerPool): Promise<readonly string
   const answer = await pool.requestFromAny('/ring');
   const { members } = answer?.status === 200 ? (JSON.parse(answer.body) as RingResponse) : { members: [] };
   const header = ['node', 'id', 'address', 'pid', 'state', 'starts', 'ring', 'share'];
-  const rows = pool.workers.map(({ number, node, address, pid, state, startCount }) => {
-    const member = members.find(({ node_id: id }) => id === node);
+  const rows = pool.workers.map(({ number, nodeId, address, pid, state, startCount }) => {
+    const member = members.find(({ node_id: id }) => id === nodeId);
     const share = member && formatPercent(member.share);
-    return [`n${number}`, node, address, pid, state, startCount, member?.state, share];
+    return [`n${number}`, nodeId, address, pid, state, startCount, member?.state, share];
   });
   return formatIndentedTable([header, ...rows]);
 }

@@ -1,5 +1,5 @@
 import { createServer } from 'node:net';
-import { ranges } from '../../lib/words.ts';
+import { formatRanges } from '../../lib/words.ts';
 import { isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
@@ -16,7 +16,9 @@ export async function waitForPorts(host: string, ports: readonly number[]): Prom
     if (unavailablePorts.length === 0) return;
     const code = errorCodes.find((candidate) => candidate !== undefined);
     if (code !== 'EADDRINUSE' || performance.now() > deadline)
-      throw badInput(`cannot listen on ${host}, port ${ranges(unavailablePorts)}: ${formatAdvice(code)}`);
+      throw badInput(
+        `cannot listen on ${host}, port ${formatRanges(unavailablePorts)}: ${formatAdvice(code)}`,
+      );
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }

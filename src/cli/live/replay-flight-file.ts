@@ -50,21 +50,21 @@ export function replayFlightFile(
         ? {}
         : { onEvent: (event) => onEvent({ ...event, tick: tick(event.tick - firstTick) }) }),
     });
-    const { head, node } = replayed;
+    const { header, node } = replayed;
     return {
-      node: head.id,
-      incarnation: head.incarnation,
-      startedAt: head.begun,
+      node: header.id,
+      incarnation: header.incarnation,
+      startedAt: header.bootTick,
       endedAt: replayed.endedAt,
       notes,
       requests,
-      sent: replayed.sent,
-      received: replayed.received,
-      inputs: replayed.inputs,
+      sentCount: replayed.sentCount,
+      receivedCount: replayed.receivedCount,
+      inputCount: replayed.inputCount,
       digest: replayed.digest,
-      checkedDigests: replayed.checkedDigests,
-      firstDifferenceAt: replayed.firstDifferenceAt,
-      survey: surveyNode(node),
+      checkedDigestCount: replayed.checkedDigestCount,
+      inputCountAtMismatch: replayed.inputCountAtMismatch,
+      finalState: surveyNode(node),
     };
   } catch (error) {
     if (error instanceof CorruptDataError)
@@ -75,10 +75,10 @@ export function replayFlightFile(
 }
 
 /** Lists the node's final keys and members, as the simulator does at the end of a run. */
-function surveyNode(node: Node | undefined): ReplayedIncarnation['survey'] {
+function surveyNode(node: Node | undefined): ReplayedIncarnation['finalState'] {
   // A node that has left and handed over all its keys is no longer part of the cluster's state.
-  if (node === undefined || (node.hasLeft && node.heldKeys().length === 0)) return undefined;
-  const records = node.heldKeys().flatMap((key) => {
+  if (node === undefined || (node.hasLeft && node.allKeys().length === 0)) return undefined;
+  const records = node.allKeys().flatMap((key) => {
     const record = node.getRecord(key);
     const replicas: readonly NodeId[] = node.getReplicas(key);
     return record === undefined ? [] : [{ ...record, replicas }];

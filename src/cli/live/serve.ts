@@ -47,7 +47,7 @@ export async function serve(flags: Flags): Promise<ExitStatus> {
     const server = await Promise.race([openServerOrReportFailure(configuration, log), crashed.then(rethrow)]);
     isUp = true;
     await serveUntilStopped(server, log, { stopped, crashed });
-    return EXIT.holds;
+    return EXIT.ok;
   } catch (error) {
     exitWithin(FAILURE_VISIBLE_MS);
     if (!(error instanceof ServeError || error instanceof UserError)) throw error;
@@ -66,8 +66,8 @@ async function serveUntilStopped(
   if (faultInjection !== undefined)
     process.on('message', (command) => faultInjection.apply(command as FaultCommand));
   process.send?.({ kind: 'listening', address: server.address, node: server.node.id });
-  const leftRing = server.left.then(() => 'it has left the ring');
-  const failed = Promise.race([server.failed, crashed]).then((error) => {
+  const leftRing = server.whenLeft.then(() => 'it has left the ring');
+  const failed = Promise.race([server.whenFailed, crashed]).then((error) => {
     log.error({ why: error.message }, 'the node cannot go on');
     server.node.fail(error);
     return rethrow(error);

@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { readConfiguration } from '../../live/configuration.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import type { InitialValue } from '../../live/storage/offline.ts';
@@ -29,12 +29,12 @@ export async function snapshotDataFolder(dataFolder: string, file: string): Prom
     }
   }
   const keyCount = await writeSnapshot(file, [parseRecords()]);
-  out.line(`${file}: ${count(keyCount, 'key')} of ${count(nodeCount, 'stopped node')}`);
+  out.line(`${file}: ${formatCount(keyCount, 'key')} of ${formatCount(nodeCount, 'stopped node')}`);
   if (corruptCount > 0)
     out.line(
       `${corruptCount} entries are damaged; those that no other node holds are missing in the snapshot`,
     );
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 /** Implements `restore --data`: creates the data folder of a new cluster's first node from a snapshot. */
@@ -51,9 +51,9 @@ export async function restoreToDataFolder(
   const diskStorage = storage === 'memory' ? undefined : storage;
   makeFolder(dataFolder);
   await withUserErrors(dataFolder, () => restoreFolder(dataFolder, cluster, diskStorage, readValues(file)));
-  out.line(`${dataFolder}: ${count(keyCount, 'key')}; to begin a cluster with them:`);
+  out.line(`${dataFolder}: ${formatCount(keyCount, 'key')}; to begin a cluster with them:`);
   out.line(`  ${applicationCommand()} serve --data ${quote(dataFolder)}`);
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 async function* readValues(file: string): AsyncGenerator<InitialValue> {

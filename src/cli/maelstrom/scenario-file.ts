@@ -1,12 +1,12 @@
 import { ISOLATION_LEVELS } from '../../scenario/file/expectation-fields.ts';
-import type { MaelstromWorkload, TopologyName } from '../../scenario/maelstrom/call-workload.ts';
+import type { TopologyName, WorkloadName } from '../../scenario/maelstrom/call-workload.ts';
 import { parseInteger } from '../parse-number.ts';
 import { quote } from '../quote.ts';
 import { badUsage } from '../user-error.ts';
 
 /** The flags of `maelstrom test`, which mirror those of Jepsen's Maelstrom. Numbers are still unparsed. */
 export interface MaelstromOptions {
-  readonly workload: MaelstromWorkload;
+  readonly workload: WorkloadName;
   /** The program's path as the user typed it. */
   readonly bin: string;
   /** The same path, relative to the scenario file. */

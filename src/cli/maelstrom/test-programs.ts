@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Document } from 'yaml';
-import { formatDocument } from '../../scenario/format/format.ts';
-import { printable } from '../../trace/format/name.ts';
+import { stringifyYaml } from '../../scenario/format/format.ts';
+import { sanitize } from '../../trace/format/name.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { makeFolder } from '../make-folder.ts';
@@ -35,19 +35,19 @@ export async function runMaelstromTests(options: MaelstromCommandOptions): Promi
   const testCount = parseInteger(options.testCount, '--test-count', 1, MAX_TEST_COUNT);
   const file = join(options.out, 'maelstrom', `${options.workload}.yaml`);
   const program = formatProgramPath(dirname(file), options.bin);
-  const text = formatDocument(new Document(createScenarioFile({ ...options, program })));
+  const text = stringifyYaml(new Document(createScenarioFile({ ...options, program })));
   makeFolder(dirname(file));
   writeFileSync(file, text);
   for (let seed = firstSeed; seed < firstSeed + testCount; seed += 1) {
     const trace = options.logNetSend || options.logNetRecv;
     const status = await run({ paths: [file], seed, outFolder: options.out, trace, color: options.color });
     if (options.logStderr) printLogs(join(options.out, testcaseName(file), `${seed}`, 'node-logs'));
-    if (status === EXIT.holds) continue;
+    if (status === EXIT.ok) continue;
     out.line(`  explain ${formatRunCommand(file, seed, 'explain')}`);
     out.line(`  shrink  ${formatRunCommand(file, seed, 'shrink')}`);
     return status;
   }
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 /** Prints what each node wrote to stderr. */
@@ -55,7 +55,7 @@ function printLogs(folder: string): void {
   if (!existsSync(folder)) return;
   for (const name of readdirSync(folder).sort())
     for (const line of readFileSync(join(folder, name), 'utf8').split('\n').filter(Boolean))
-      out.line(`  ${basename(name, '.log')}  ${printable(line)}`);
+      out.line(`  ${basename(name, '.log')}  ${sanitize(line)}`);
 }
 
 /** Returns the path relative to `folder`. The leading dot prevents a lookup in PATH, as in Maelstrom. */

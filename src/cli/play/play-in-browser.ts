@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
 import type { Change } from '../../explore/recorded/change.ts';
 import { serveFile } from '../../live/static-folder.ts';
-import { SERVICES } from '../../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
@@ -55,7 +55,7 @@ export async function playInBrowser({ target, seed, changes, port }: PlayOptions
   await stopped;
   server.closeAllConnections();
   server.close();
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 /** Serves the routes that simulate the run, its custom protocol, and the player's static files. */
@@ -89,7 +89,7 @@ function choosePagePath(run: OpenedRun | undefined, changes: readonly Change[]):
 
 /** Whether the run uses services or external programs (`speaks`), which a browser cannot simulate. */
 function needsNodeJs({ scenario: { protocol } }: OpenedRun): boolean {
-  return protocol?.file === SERVICES || protocol?.speaks !== undefined;
+  return protocol?.file === SERVICES_PLACEHOLDER || protocol?.speaks !== undefined;
 }
 
 /** Bundles the run's custom protocol, if any, as an ES module. On a build error, prints it instead. */

@@ -11,7 +11,7 @@ import { badInput } from '../user-error.ts';
 import { ALLOWED_BUILTINS } from './builtin-modules.ts';
 import { SOURCE_MAP_PREFIX } from './bundle.ts';
 import { findAssertions } from './find-assertions.ts';
-import { endsInTime, findStuckLine } from './watchdog.ts';
+import { findStuckLine, runWithTimeLimit } from './watchdog.ts';
 
 /**
  * Suffix of a bundle's file name, which identifies its stack frames. The name starts with the protocol's
@@ -93,7 +93,7 @@ export function openBundle(
     ...createProgram(evaluate, name, realm, ALLOWED_BUILTINS),
     locateError,
     ...findAssertions(bundleSource),
-    runWithTimeLimit: endsInTime,
+    runWithTimeLimit,
     locateEndlessLoop: (work) => {
       const stack = findStuckLine(filename, work);
       return stack === undefined ? undefined : locateError({ stack });

@@ -2,7 +2,7 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import { moveCommand } from '../../programs/command-words.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ProcessPlan } from '../../scenario/services.ts';
-import { SERVICES } from '../../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 
 /**
  * Rewrites the relative paths in a scenario (its protocol, program or services), so that they still resolve
@@ -14,7 +14,7 @@ export function relocateScenarioPaths(scenario: Scenario, fromFile: string, toFi
   const from = resolve(dirname(fromFile));
   const to = resolve(dirname(toFile));
   // Services have only a placeholder in `protocol.file`. Their paths are in the hosts.
-  if (protocol.file === SERVICES && protocol.speaks === undefined) {
+  if (protocol.file === SERVICES_PLACEHOLDER && protocol.speaks === undefined) {
     const hosts = scenario.hosts.map((host) =>
       host.process ? { ...host, process: moveProcess(host.process, from, to) } : host,
     );

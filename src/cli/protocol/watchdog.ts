@@ -34,7 +34,7 @@ let cachedEstimate = { expiresAt: 0, slowdown: 1 };
  * @param limitMs the limit on an idle machine; it is stretched under load
  * @returns false if `work` was terminated
  */
-export function endsInTime(work: (isLate: () => boolean) => void, limitMs: number): boolean {
+export function runWithTimeLimit(work: (isLate: () => boolean) => void, limitMs: number): boolean {
   if (isWatchActive || isDebugged()) {
     work(() => false);
     return true;
@@ -129,7 +129,7 @@ export function findStuckLine(script: string, work: () => void): string | undefi
   session.post('Profiler.startPreciseCoverage', { callCount: true });
   session.post('Profiler.stopPreciseCoverage');
   session.post('Profiler.start');
-  const hasEnded = endsInTime(work, PROFILE_MS);
+  const hasEnded = runWithTimeLimit(work, PROFILE_MS);
   let position = '';
   // An in-process session calls back synchronously.
   session.post('Profiler.stop', (error, { profile }) => {

@@ -1,7 +1,7 @@
-import { TIMER_NAMES } from '../../core/timer.ts';
+import { TIMER_DECODERS } from '../../core/timer.ts';
 import type { EventFilter } from '../../explore/select-events.ts';
 import { EventSelection } from '../../explore/select-events.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../report/terminal/replay.ts';
 import type { ReplayedIncarnation } from '../../torture/replayed-incarnation.ts';
@@ -42,7 +42,7 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
   if (replayed === undefined) throw badInput(`${recordFile}: no such file${suggestFile(recordFile)}`);
   if (requestedNode !== undefined && requestedNode !== replayed.node)
     throw badUsage(`--node is n${requestedNode}; allowed: n${replayed.node}, which wrote this record`);
-  printAll(events, (event) => formatEventLine(event, TIMER_NAMES, paint), paint);
+  printAll(events, (event) => formatEventLine(event, TIMER_DECODERS, paint), paint);
   // `--node` also asks for the node's state.
   if (requestedNode !== undefined) {
     const lastTick = replayed.endedAt - replayed.startedAt;
@@ -52,23 +52,23 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
 }
 
 function printSummary(replayed: ReplayedIncarnation, paint: Paint): ExitStatus {
-  const { node, incarnation, digest, firstDifferenceAt: differingInput } = replayed;
-  const counts = `${count(replayed.inputs, 'input')}, ${count(replayed.sent, 'message')} sent`;
+  const { node, incarnation, digest, inputCountAtMismatch: differingInput } = replayed;
+  const counts = `${formatCount(replayed.inputCount, 'input')}, ${formatCount(replayed.sentCount, 'message')} sent`;
   out.line(`${paint.strong(`node ${node}, incarnation ${incarnation}`)}  ${counts}, digest ${digest}`);
   if (differingInput === undefined) {
-    out.line(`  the replay matches the record in ${count(replayed.checkedDigests, 'digest')}`);
-    return EXIT.holds;
+    out.line(`  the replay matches the record in ${formatCount(replayed.checkedDigestCount, 'digest')}`);
+    return EXIT.ok;
   }
   const difference = `the replay differs from the record before input ${differingInput}`;
   out.line(paint.bad(`  ${difference}; another version may have written it`));
-  return EXIT.broken;
+  return EXIT.failed;
 }
 
 /** Returns the node's state after its last input, in the form of a simulated host's. It lists no timers. */
 function createFinalState(replayed: ReplayedIncarnation): Parameters<typeof formatNodeState>[0] {
-  const { node, startedAt, endedAt, survey } = replayed;
+  const { node, startedAt, endedAt, finalState } = replayed;
   // `survey` (the node's final members and records) is undefined if the node had left the ring.
-  const { members = [], records = [] } = survey ?? {};
+  const { members = [], records = [] } = finalState ?? {};
   return {
     host: node,
     identity: node,

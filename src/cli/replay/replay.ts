@@ -1,8 +1,8 @@
 import { tick as tickOf } from '../../core/time.ts';
-import { TIMER_NAMES } from '../../core/timer.ts';
+import { TIMER_DECODERS } from '../../core/timer.ts';
 import { EVENT_KINDS } from '../../explore/event-kinds.ts';
 import type { HostState } from '../../explore/host-state.ts';
-import { findHostState } from '../../explore/host-state.ts';
+import { simulateHostState } from '../../explore/host-state.ts';
 import { createRenamer } from '../../explore/program-names.ts';
 import type { EventFilter } from '../../explore/select-events.ts';
 import { EventSelection } from '../../explore/select-events.ts';
@@ -14,7 +14,7 @@ import { formatEventLine, formatNodeState } from '../../report/terminal/replay.t
 import { formatHeadline } from '../../report/terminal/run.ts';
 import { listHostNames } from '../../scenario/host-names.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { SERVICES } from '../../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import type { ExitStatus } from '../exit-status.ts';
@@ -78,13 +78,13 @@ async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<E
 
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
   const renameHosts = createRenamer(scenario);
-  const format = (event: TraceEvent) => renameHosts(formatEventLine(event, TIMER_NAMES, paint));
+  const format = (event: TraceEvent) => renameHosts(formatEventLine(event, TIMER_DECODERS, paint));
   if (process.stdin.isTTY === true && out.isTerminal)
     await stepThrough(events, format, describeNodeAt, paint);
   else printAll(events, format, paint);
   out.lines(finalState);
   if (errors[0] !== undefined) throw errors[0];
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 function checkFilters({ from, until, kinds = [] }: ReplayOptions): void {
@@ -140,7 +140,7 @@ function simulateUntil(
   errors: CustomProtocolError[],
 ): HostState | undefined {
   try {
-    const state = findHostState(scenario, tickOf(tick), node);
+    const state = simulateHostState(scenario, tickOf(tick), node);
     if (state !== undefined) return state;
     throw badUsage(`--node is n${node}; allowed: n1 to n${scenario.hosts.length}`);
   } catch (error) {
@@ -157,7 +157,7 @@ function findNode(name: string, scenario: Scenario): number {
   const host = names.indexOf(name) + 1;
   if (host > 0) return host;
   // Services have names, so a list of them helps more than "not an integer".
-  if (scenario.protocol?.file === SERVICES && !/^n?\d+$/.test(name))
+  if (scenario.protocol?.file === SERVICES_PLACEHOLDER && !/^n?\d+$/.test(name))
     throw badUsage(`--node is '${name}'; allowed: ${names.join(', ')}`);
   return parseNode(name);
 }

@@ -17,9 +17,9 @@ import {
 } from '../../explore/recorded/describe-recording.ts';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
-import { followRecords } from '../../explore/recorded/stored-records.ts';
+import { simulateStoredRecords } from '../../explore/recorded/stored-records.ts';
 import { getScenarioVerdict } from '../../explore/verdict.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { ReportContent, ReportRow } from '../../report/html/page.ts';
 import { formatPage } from '../../report/html/page.ts';
 import { formatTotal } from '../../report/terminal/points.ts';
@@ -85,7 +85,7 @@ function createContent(report: RunReport, folder: string): ReportContent {
     testcase: testcase.name,
     file: formatPathFromRun(testcase.file, folder),
     title: scenario.title,
-    why: scenario.why,
+    purpose: scenario.why,
     source: scenario.source,
     seed: scenario.seed,
     version,
@@ -101,8 +101,9 @@ function createContent(report: RunReport, folder: string): ReportContent {
     story: story === undefined ? stories[0] : renameNodesInStory(story, renameHosts),
     odds: estimate && { ...estimate, rise: findSteepestRise(estimate.odds) },
     command,
-    play: playCommand,
-    run: playerRun === undefined ? '' : deflateRawSync(formatRecordedRun(playerRun)).toString('base64'),
+    playCommand,
+    encodedRun:
+      playerRun === undefined ? '' : deflateRawSync(formatRecordedRun(playerRun)).toString('base64'),
   };
 }
 
@@ -118,15 +119,15 @@ function toPlayerRun(recording: Recording, isReal: boolean): RecordedRun {
   const { keys } = run.playback;
   const isAffordable = keys.length * scenario.hosts.length * scenario.endTick <= MAX_LOOKUPS;
   const failedKeys = run.findings.findings.flatMap(({ key }) => key ?? []).slice(0, MAX_FAILED_KEYS);
-  return { ...run, stored: followRecords(scenario, isAffordable ? keys : [...new Set(failedKeys)]) };
+  return { ...run, stored: simulateStoredRecords(scenario, isAffordable ? keys : [...new Set(failedKeys)]) };
 }
 
 function createPointsRow({ claim, points, earned, gradable, seen }: PointsRow): ReportRow {
   const met = gradable && earned === points;
   const gradedVerdict = met ? 'holds' : 'broken';
   const verdict = gradable ? gradedVerdict : 'undecided';
-  const resultText = gradable ? count(earned, 'point') : verdict;
-  return { claim, wanted: count(points, 'point'), found: resultText, verdict, met, seen, why: '' };
+  const resultText = gradable ? formatCount(earned, 'point') : verdict;
+  return { claim, wanted: formatCount(points, 'point'), found: resultText, verdict, met, seen, why: '' };
 }
 
 function createClaimRow(

@@ -1,5 +1,5 @@
 import { describeFault } from '../../explore/explain/describe-fault.ts';
-import { ranges } from '../../lib/words.ts';
+import { formatRanges } from '../../lib/words.ts';
 import type { ActDetails } from '../../report/terminal/act-formatter.ts';
 import { formatSelector } from '../../scenario/faults/format-fault.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -22,7 +22,7 @@ export function createActDetails(scenario: Scenario): ActDetails {
 
 /** Formats node numbers as `node 3` or `nodes 1–3 and 5`. */
 function formatNodes(numbers: readonly number[]): string {
-  return `node${numbers.length === 1 ? '' : 's'} ${ranges(numbers)}`;
+  return `node${numbers.length === 1 ? '' : 's'} ${formatRanges(numbers)}`;
 }
 
 /** Explains how the target of a crash was selected; undefined if the scenario simply named it. */

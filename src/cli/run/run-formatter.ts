@@ -7,9 +7,9 @@ import { getLastOperationTick } from '../../hosted/clients/clients.ts';
 import { must } from '../../lib/assert.ts';
 import type { ScenarioResult } from '../../report/result.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
-import { formatShare } from '../../report/terminal/points.ts';
-import { formatClassicHead, formatClassicResult } from '../../report/terminal/run.ts';
-import { formatScenarioHead, formatScenarioResult, formatScore } from '../../report/terminal/scenario.ts';
+import { formatPointsScore } from '../../report/terminal/points.ts';
+import { formatClassicHeader, formatClassicResult } from '../../report/terminal/run.ts';
+import { formatScenarioHeader, formatScenarioResult, formatScore } from '../../report/terminal/scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 
@@ -35,19 +35,19 @@ export interface RunFormatter {
 
 const classicFormatter: RunFormatter = {
   formatHead: (testcase, { title, seed, remarks }, paint) =>
-    formatClassicHead({ testcase, title, seed, remarks }, paint),
+    formatClassicHeader({ testcase, title, seed, remarks }, paint),
 
   formatResult({ result, folder, copiedLogs, command }, paint) {
     const points = must(result.points, 'points');
     return formatClassicResult({ ...result, points }, { logs: copiedLogs, folder, command }, paint);
   },
 
-  formatScore: ({ points }) => formatShare(must(points, 'points')),
+  formatScore: ({ points }) => formatPointsScore(must(points, 'points')),
 };
 
 const scenarioFormatter: RunFormatter = {
   formatHead: (testcase, { title, why, source, seed, remarks }, paint) =>
-    formatScenarioHead({ testcase, title, why, source, seed, remarks }, paint),
+    formatScenarioHeader({ testcase, title, why, source, seed, remarks }, paint),
 
   formatResult({ scenario, result, folder, command }, paint) {
     const { workload } = scenario;
@@ -55,7 +55,7 @@ const scenarioFormatter: RunFormatter = {
       operations: workload.operations,
       lastTick: getLastOperationTick(scenario),
     };
-    const clientLoad = { clients: workload?.clients ?? 0, planned: plannedRequests };
+    const clientLoad = { clientCount: workload?.clients ?? 0, planned: plannedRequests };
     return formatScenarioResult(result, clientLoad, { files: `all of it in ${folder}`, command }, paint);
   },
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import { formatHistoryEvent } from '../../check/history/event.ts';
-import { ClientHistory, chooseHistoryFamily } from '../../explore/client-history.ts';
+import { ClientHistory, chooseHistoryModel } from '../../explore/client-history.ts';
 import { Judge } from '../../explore/judge.ts';
 import { LogGrader } from '../../explore/run-grader.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../../explore/verdict.ts';
@@ -61,7 +61,7 @@ export function runTestcase(plan: RunPlan): ScenarioResult {
     rows: judgement?.rows ?? [],
     points,
     // `answers` and `calls` are the released names of these fields.
-    answers: requestCounts,
+    requestCounts,
     ...(callDurations === undefined ? {} : { calls: callDurations }),
     ...simulatedRun,
   };
@@ -86,7 +86,7 @@ function executeAndRecord(
 ): ExecutedRun {
   const { scenario, execute = simulateRun } = plan;
   // Converts trace events to client history events. A judge already does this, so reuse it if there is one.
-  const historyBuilder = judge ?? new ClientHistory(chooseHistoryFamily(scenario));
+  const historyBuilder = judge ?? new ClientHistory(chooseHistoryModel(scenario));
   const requestCounter = new RequestCounter();
   const skippedActs: SkippedAct[] = [];
   const files = folder === undefined ? undefined : openFiles(folder, plan);

@@ -1,7 +1,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createRenamer, isServiceHostEvent } from '../../explore/program-names.ts';
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import { ActFormatter } from '../../report/terminal/act-formatter.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import type { RunSummary } from '../../report/terminal/run.ts';
@@ -109,6 +109,8 @@ function copyLogs(folder: string): readonly string[] {
   }
   const reasons = [...new Set(failures.values())].join(', ');
   if (failures.size > 0)
-    err.line(`cannot copy ${list([...failures.keys()])} to the working directory: ${reasons}; see ${folder}`);
+    err.line(
+      `cannot copy ${joinWithAnd([...failures.keys()])} to the working directory: ${reasons}; see ${folder}`,
+    );
   return CLASSIC_LOG_NAMES.filter((name) => !failures.has(name));
 }

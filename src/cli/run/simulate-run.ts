@@ -60,8 +60,11 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
     for (const chunk of messageCounter.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
     lines.flush();
   }
-  const { sentCount: sent, receivedCount: received } = recorder;
-  return { digest: recorder.digest, messages: { sent, received, undelivered: sent - received } };
+  const { sentCount, receivedCount } = recorder;
+  return {
+    digest: recorder.digest,
+    messages: { sent: sentCount, received: receivedCount, undelivered: sentCount - receivedCount },
+  };
 }
 
 /** Simulates a scenario without any output, and returns the digest (hash) of its events. */

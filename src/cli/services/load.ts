@@ -14,12 +14,12 @@ import type { StartServer } from '../../services/command/server-program.ts';
 import type { ServiceBundle } from '../../services/create-program.ts';
 import { createServicesProgram } from '../../services/create-program.ts';
 import { ServiceFolder } from '../../services/fs/service-folder.ts';
-import { findGlobals } from '../../services/process/globals.ts';
+import { findMentionedGlobals } from '../../services/process/globals.ts';
 import { ServiceProcess } from '../../services/process/service-process.ts';
 import { BUNDLE_SUFFIX } from '../../services/process/stack.ts';
 import { INSTALL_ROOT } from '../home.ts';
 import { findAssertions } from '../protocol/find-assertions.ts';
-import { endsInTime, findStuckLine } from '../protocol/watchdog.ts';
+import { findStuckLine, runWithTimeLimit } from '../protocol/watchdog.ts';
 import { badInput } from '../user-error.ts';
 import type { BundledService } from './bundle.ts';
 import { bundleService } from './bundle.ts';
@@ -83,7 +83,7 @@ function createCommandStarter({ command, folder, prepare }: ExternalCommand): St
 function loadBundle(key: string, service: BundledService): ServiceBundle {
   const { script, entryPath: program, projectRoot, packageFolders: packages } = service;
   const serviceFolder =
-    projectRoot === undefined ? undefined : new ServiceFolder(projectRoot, { program, packages });
+    projectRoot === undefined ? undefined : new ServiceFolder(projectRoot, { entryFile: program, packages });
   return { evaluate: compile(key, script), serviceFolder };
 }
 
@@ -95,7 +95,7 @@ function createWatchdog(
   const runAsService = <T>(work: () => T): T =>
     ServiceProcess.runWithServiceSettings(work, (stack) => locator.translateStack(stack));
   return {
-    runWithTimeLimit: (work, limitMs) => runAsService(() => endsInTime(work, limitMs + extraTimeMs)),
+    runWithTimeLimit: (work, limitMs) => runAsService(() => runWithTimeLimit(work, limitMs + extraTimeMs)),
     locateEndlessLoop: (work) => {
       const position = runAsService(() => findStuckLine(BUNDLE_SUFFIX, work));
       // `locateError` expects a stack trace, so format the position as a frame.
@@ -117,7 +117,7 @@ function compile(key: string, script: string): ServiceBundle['evaluate'] {
   const body = script.replaceAll(INDIRECT_EVAL, '(0, globalThis.eval)(');
   const globalsBinding = GLOBAL_ASSIGNMENT.test(body)
     ? 'with (globals)'
-    : `const { ${findGlobals(body).join(', ')} } = globals;`;
+    : `const { ${findMentionedGlobals(body).join(', ')} } = globals;`;
   // The wrapper mimics Node's CommonJS loader, with the service as the main module.
   const wrapped = `((globals, require) => { const module = { exports: {} }; require.main = module; ${globalsBinding}
 (function (module, exports) { ${body}

@@ -69,7 +69,7 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
         ? `not minimal: stopped after ${formatDuration(options.timeLimitMs)}; --time allows more`
         : `not minimal: stopped after ${options.maxRuns} runs; --runs allows more`,
     );
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 function createLimits({ maxRuns, timeLimitMs }: ShrinkCommandOptions, progress: ProgressLine): ShrinkOptions {

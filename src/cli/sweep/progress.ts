@@ -45,8 +45,8 @@ export class ProgressPrinter {
   #print(): void {
     if (this.#lastProgress === undefined) return;
     const text = formatProgress(this.#lastProgress, this.throughput, {
-      timeMs: this.#timeLimitMs,
-      workers: this.#workerCount,
+      timeLimitMs: this.#timeLimitMs,
+      workerCount: this.#workerCount,
     });
     if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);
     else err.line(text);

@@ -43,5 +43,5 @@ export async function runWorkerCommand({ queueUrl, workers, leaseMs }: WorkerFla
     process.off('SIGINT', abort);
     process.off('SIGTERM', abort);
   }
-  return EXIT.holds;
+  return EXIT.ok;
 }

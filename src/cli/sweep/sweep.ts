@@ -55,11 +55,11 @@ export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
   await write(summaryPath(folder), formatSweepJson(report));
   if (flags.junit !== undefined) await write(flags.junit, formatJUnit(report, progress.throughput.elapsedMs));
   const shouldShrink = flags.shrink && summary.ended !== 'stopped';
-  const shrunk = shouldShrink
+  const shrunkPaths = shouldShrink
     ? await withIoErrorMessage(folder, () => shrinkFailures(report, testcases, folder, flags))
     : [];
 
-  const hints = { folder, resume: formatResumeCommand(flags), shrunk };
+  const hints = { folder, resumeCommand: formatResumeCommand(flags), shrunkPaths };
   if (flags.json) out.write(formatSweepJson(report));
   else out.lines(formatSweep(report, progress.throughput, hints, paint));
   return report.verdict === 'crashed' ? EXIT.internalError : EXIT_BY_VERDICT[report.verdict];
@@ -124,15 +124,15 @@ async function runSweep(
       testcaseCount: testcases.length,
       seeds: header.seeds,
       journal,
-      timeMs: flags.timeLimitMs,
-      previous,
+      timeLimitMs: flags.timeLimitMs,
+      resumedJournal: previous,
       // With a queue, the real count is only known once workers connect.
-      workers: broker === undefined ? flags.workers : 1,
+      workerCount: broker === undefined ? flags.workers : 1,
       executor:
         broker === undefined
           ? createLocalExecutor(testcases, flags)
           : startQueueExecutor(flags, header, broker, progress),
-      stop: abortController.signal,
+      signal: abortController.signal,
       onProgress: (state) => progress.update(state),
     });
   } finally {

@@ -31,7 +31,7 @@ export async function runSweepWorker(): Promise<never> {
     return (index, seed) => runSeed(must(testcases[index], `testcase ${index}`), seed);
   });
   await once(process, 'disconnect');
-  process.exit(EXIT.holds);
+  process.exit(EXIT.ok);
 }
 
 /**

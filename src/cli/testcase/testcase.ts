@@ -7,7 +7,7 @@ import { readScenarioFile } from '../../scenario/file/read.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from '../../scenario/read.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { SERVICES } from '../../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
 import { isUserError } from '../internal-error.ts';
 import { bundleProtocol } from '../protocol/bundle.ts';
@@ -91,7 +91,7 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
   if (services !== undefined) {
     const bundle = source.program ?? bundleServices(file, services);
     // Services have no protocol file, so the placeholder `SERVICES` stands in for its name.
-    return addHostedCode(testcase, protocol ?? SERVICES, loadServices(bundle), bundle);
+    return addHostedCode(testcase, protocol ?? SERVICES_PLACEHOLDER, loadServices(bundle), bundle);
   }
   // Without a protocol of their own, the nodes run the built-in store.
   if (protocol === undefined) return testcase;

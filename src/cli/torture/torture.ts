@@ -7,10 +7,10 @@ import { DEFAULT_STORAGE } from '../../live/storage/engine.ts';
 import type { ScenarioResult } from '../../report/result.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatComparison } from '../../report/terminal/run-comparison.ts';
-import { formatScenarioHead, formatScenarioResult } from '../../report/terminal/scenario.ts';
+import { formatScenarioHeader, formatScenarioResult } from '../../report/terminal/scenario.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { FlightOfIncarnation } from '../../torture/merge-traces.ts';
+import type { ReplayedProcessRun } from '../../torture/merge-traces.ts';
 import { mergeTraces } from '../../torture/merge-traces.ts';
 import { planTorture } from '../../torture/plan.ts';
 import type { TortureResult } from '../../torture/torture.ts';
@@ -39,7 +39,7 @@ export interface TortureFlags {
   /** Path of the scenario file. */
   readonly file: string;
   readonly seed: number | undefined;
-  readonly nodes: number | undefined;
+  readonly nodeCount: number | undefined;
   /** Overrides the scenario's duration. */
   readonly timeMs: number | undefined;
   readonly storage: string;
@@ -61,7 +61,7 @@ const MET_BY_VERDICT = { holds: 'yes', broken: 'no', undecided: 'undecided' } as
 /** Everything that was observed in a run on real processes. */
 interface RealRun extends TortureResult {
   /** What each incarnation (boot) of each node did, as recovered by replaying its recorded inputs. */
-  readonly replays: readonly FlightOfIncarnation[];
+  readonly replays: readonly ReplayedProcessRun[];
   /** The events of the clients, the faults and all nodes, merged into one trace. */
   readonly trace: readonly RareEvent[];
 }
@@ -73,7 +73,7 @@ export async function runTorture(flags: TortureFlags): Promise<Verdict> {
   const scenario = await withUserErrors(flags.file, () => planTorture(testcase.build(seed), flags));
   const paint = await choosePaint(flags.color);
   const { title, why, source, remarks } = scenario;
-  out.lines(formatScenarioHead({ testcase: testcase.name, title, why, source, seed, remarks }, paint));
+  out.lines(formatScenarioHeader({ testcase: testcase.name, title, why, source, seed, remarks }, paint));
 
   const folder = join(flags.outFolder, TORTURE_FOLDER, testcase.name, String(seed));
   const nodesFolder = join(folder, NODES_FOLDER);
@@ -87,7 +87,7 @@ export async function runTorture(flags: TortureFlags): Promise<Verdict> {
   printReplaySummary(run, problems, paint);
   const faultsPath = quotePath(join(folder, INJECTED_FAULTS_FILE));
   out.line(paint.faint(`  to simulate the same faults: ${applicationCommand()} ${faultsPath}`));
-  const clientLoad = { clients: scenario.workload?.clients ?? 0 };
+  const clientLoad = { clientCount: scenario.workload?.clients ?? 0 };
   out.lines(formatScenarioResult(result, clientLoad, { files: `all of it in ${folder}`, command }, paint));
   if (flags.compare) compareWithSimulation(scenario, run, result, paint);
 
@@ -102,7 +102,7 @@ export async function tortureAll(
   paths: readonly string[],
   flags: Pick<TortureFlags, 'seed' | 'outFolder' | 'color'>,
 ): Promise<ExitStatus> {
-  const defaults = { nodes: undefined, timeMs: undefined, storage: DEFAULT_STORAGE, keep: false };
+  const defaults = { nodeCount: undefined, timeMs: undefined, storage: DEFAULT_STORAGE, keep: false };
   const verdicts: Verdict[] = [];
   for (const { file } of loadTestcases(paths))
     verdicts.push(await runTorture({ ...defaults, ...flags, file, compare: true }));
@@ -134,7 +134,7 @@ async function runAndObserve(
   const replays = await withLiveBundle(async (live) =>
     run.incarnations.flatMap((incarnation) => {
       // `flight` is the path of the recorded inputs. An incarnation that failed to start has no such file.
-      const replayed = live.replayFlightFile(incarnation.flight);
+      const replayed = live.replayFlightFile(incarnation.flightRecordPath);
       return replayed === undefined ? [] : [{ incarnation, replayed }];
     }),
   );
@@ -164,22 +164,22 @@ function judgeAndWriteFiles(
   const faultsPath = join(folder, INJECTED_FAULTS_FILE);
   const playCommand = formatRunCommand(faultsPath, scenario.seed, 'play');
   writeReport(folder, { testcase, command, playCommand, recording, isReal: true });
-  writeFileSync(faultsPath, formatScenario(withInjectedFaults(scenario, run, result.answers.asked)));
+  writeFileSync(faultsPath, formatScenario(withInjectedFaults(scenario, run, result.requestCounts.asked)));
   return result;
 }
 
 /** Lists the failures outside the checkers: unexpected exits, and replays that diverged. */
-function listProblems({ unexpectedExits, replays }: RealRun): readonly string[] {
-  const divergedReplays = replays.flatMap(({ incarnation, replayed: { firstDifferenceAt } }) =>
-    firstDifferenceAt === undefined
+function listProblems({ problems, replays }: RealRun): readonly string[] {
+  const divergedReplays = replays.flatMap(({ incarnation, replayed: { inputCountAtMismatch } }) =>
+    inputCountAtMismatch === undefined
       ? []
-      : `the replay of ${incarnation.flight} diverges from the record at input ${firstDifferenceAt}`,
+      : `the replay of ${incarnation.flightRecordPath} diverges from the record at input ${inputCountAtMismatch}`,
   );
-  return [...unexpectedExits, ...divergedReplays];
+  return [...problems, ...divergedReplays];
 }
 
 function printReplaySummary(run: RealRun, problems: readonly string[], paint: Paint): void {
-  const inputCount = run.replays.reduce((sum, { replayed }) => sum + replayed.inputs, 0);
+  const inputCount = run.replays.reduce((sum, { replayed }) => sum + replayed.inputCount, 0);
   const digests = problems.length === 0 ? ', with the same digests' : '';
   out.line(`  replayed ${inputCount} inputs of ${run.replays.length} node incarnations${digests}`);
   if (!run.isComplete) out.line(paint.bad('  stopped early: the verdicts cover the run until then'));
@@ -195,10 +195,10 @@ function compareWithSimulation(scenario: Scenario, run: RealRun, result: Scenari
   for (const event of run.trace) real.add(event);
   const simulated = new RunMeasurer();
   const { messages } = simulateRun(scenario, { onEvent: (event) => simulated.add(event) });
-  const ticks = scenario.endTick;
+  const tickCount = scenario.endTick;
   const runs = [
-    { name: 'simulated', measured: simulated.end(), messages: messages.sent, ticks },
-    { name: 'real', measured: real.end(), messages: result.messages.sent, ticks },
+    { name: 'simulated', measured: simulated.end(), messageCount: messages.sent, tickCount },
+    { name: 'real', measured: real.end(), messageCount: result.messages.sent, tickCount },
   ] as const;
   out.line();
   out.lines(formatComparison(runs, paint));
@@ -224,9 +224,9 @@ function withInjectedFaults(
 /** Stands in for `simulateRun`: feeds the trace of the real run to the listeners, and computes its digest. */
 function feedTrace({ trace, replays }: RealRun, listeners: RunListeners): SimulatedRun {
   const recorder = new Recorder(listeners);
-  for (const event of trace) recorder.rare(event);
-  const sent = replays.reduce((sum, { replayed }) => sum + replayed.sent, 0);
-  const received = replays.reduce((sum, { replayed }) => sum + replayed.received, 0);
+  for (const event of trace) recorder.recordRare(event);
+  const sent = replays.reduce((sum, { replayed }) => sum + replayed.sentCount, 0);
+  const received = replays.reduce((sum, { replayed }) => sum + replayed.receivedCount, 0);
   return { digest: recorder.digest, messages: { sent, received, undelivered: sent - received } };
 }
 
@@ -238,9 +238,9 @@ async function withUserErrors<T>(scenarioFile: string, work: () => T | Promise<T
   }
 }
 
-function formatTortureCommand({ file, nodes, timeMs, storage }: TortureFlags, seed: number): string {
+function formatTortureCommand({ file, nodeCount, timeMs, storage }: TortureFlags, seed: number): string {
   const options = [
-    ...(nodes === undefined ? [] : ['--nodes', nodes]),
+    ...(nodeCount === undefined ? [] : ['--nodes', nodeCount]),
     ...(timeMs === undefined ? [] : ['--time', `${timeMs}ms`]),
     ...(storage === DEFAULT_STORAGE ? [] : ['--storage', storage]),
   ];

@@ -19,7 +19,7 @@ export async function printObservedRun(
   // Services cannot be simulated from inside a promise callback.
   const observed = await runInMacrotask(() => observeRun(testcase.build(seed), range));
   out.line(JSON.stringify(observed));
-  return EXIT.holds;
+  return EXIT.ok;
 }
 
 /** A run's final digest and periodic checkpoint digests, plus the events in a requested range. */

@@ -1,6 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import type { EventRange } from '../../explore/find-divergence.ts';
-import { findDivergence, findDivergingRange, findVisibleDivergence } from '../../explore/find-divergence.ts';
+import {
+  findDigestDivergence,
+  findDivergingRange,
+  findVisibleDivergence,
+} from '../../explore/find-divergence.ts';
 import type { Verification } from '../../report/terminal/verify.ts';
 import { formatVerification } from '../../report/terminal/verify.ts';
 import type { ExitStatus } from '../exit-status.ts';
@@ -39,19 +43,30 @@ export async function verify(
   const verification = await runGuarded(command, () => compareProcesses(testcase, seed));
   const environment = `TZ=${OTHER_ENVIRONMENT.TZ} LC_ALL=${OTHER_ENVIRONMENT.LC_ALL}`;
   out.lines(formatVerification(verification, { testcase: testcase.name, seed, environment, command }, paint));
-  return verification.window === undefined ? EXIT.holds : EXIT.broken;
+  return verification.divergentRange === undefined ? EXIT.ok : EXIT.failed;
 }
 
 /** Finds a range of events in which the digests diverge, then reruns both processes to collect its events. */
 function compareProcesses(testcase: Testcase, seed: number): Verification {
   const runs = { here: observeRun(testcase.build(seed)), there: observeInOtherProcess(testcase.file, seed) };
   const range = findDivergingRange(runs.here, runs.there);
-  if (range === undefined) return { ...runs, window: undefined, first: undefined, visible: undefined };
+  if (range === undefined)
+    return {
+      ...runs,
+      divergentRange: undefined,
+      firstHashDifference: undefined,
+      firstTextDifference: undefined,
+    };
   const eventsHere = observeRun(testcase.build(seed), range).lines;
   const eventsThere = observeInOtherProcess(testcase.file, seed, range).lines;
   // The first digest that differs may come before the first event that looks different when printed.
-  const first = findDivergence(eventsHere, eventsThere);
-  return { ...runs, window: range, first, visible: findVisibleDivergence(eventsHere, eventsThere) };
+  const first = findDigestDivergence(eventsHere, eventsThere);
+  return {
+    ...runs,
+    divergentRange: range,
+    firstHashDifference: first,
+    firstTextDifference: findVisibleDivergence(eventsHere, eventsThere),
+  };
 }
 
 /** Calls `observeRun` in a child process, through the hidden command `witness`. */

@@ -12,7 +12,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { addTicks } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import { compareVersion } from '../version.ts';
 import type { QueryResult } from './cache-query.ts';
 import { CacheQuery } from './cache-query.ts';
@@ -165,7 +165,7 @@ export class Cache {
 
   #removeQuery(request: RequestId, effects: Effects): void {
     this.#queries.delete(request);
-    effects.cancelTimer(timer('operation', request));
+    effects.cancelTimer(createTimerId('operation', request));
   }
 
   #finishQuery(query: CacheQuery, { record, mayBeCached }: QueryResult, effects: Effects): void {
@@ -231,7 +231,7 @@ export class Cache {
     const query = new CacheQuery({ request, key, requestedAt: now, keyQuorum, operation, cachedRecord });
     this.#queries.set(request, query);
     const timeout = Math.ceil(settings.operationTimeoutTicks / TIMEOUT_DIVISOR) as Ticks;
-    effects.setTimer(timer('operation', request), timeout);
+    effects.setTimer(createTimerId('operation', request), timeout);
     const message: Message = {
       kind: 'borrow',
       queryNumber: request,

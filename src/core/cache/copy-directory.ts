@@ -5,14 +5,14 @@ import type { Message } from '../message.ts';
 import type { StoredRecord } from '../record.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import { tracksCopies } from './cache-settings.ts';
 
 /** The pseudo request ID of the revocation timer. Negative IDs are the node's own, not a client's. */
 const LEASE_TIMER_REQUEST = -1;
-const LEASE_TIMER = timer('operation', LEASE_TIMER_REQUEST);
+const LEASE_TIMER = createTimerId('operation', LEASE_TIMER_REQUEST);
 /** How many times an unanswered revocation is sent per lease duration. */
 const REVOKES_PER_LEASE = 4;
 /** The directory is not swept for expired copies until it has this many keys. */

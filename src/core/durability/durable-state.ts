@@ -65,7 +65,7 @@ export class DurableState {
   }
 
   /** The number of entries that `toEntries()` would return. */
-  get size(): number {
+  get entryCount(): number {
     let count = this.records.size + this.promises.size + this.hints.size + this.#purgeFloors.size;
     count +=
       this.members.size + this.everSeenNodes.size + this.relearnedIncarnations.size + this.processes.size;

@@ -6,12 +6,12 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import type { WriteAheadLog } from './write-ahead-log.ts';
 
-const RELEARN_TIMER = timer('relearn');
+const RELEARN_TIMER = createTimerId('relearn');
 
 type Recalled = Extract<Message, { kind: 'recalled' }>;
 

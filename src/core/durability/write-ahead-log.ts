@@ -172,7 +172,7 @@ export class WriteAheadLog {
   #snapshotIfLong(effects: Effects): void {
     const { snapshotAfterEntries, snapshotGrowth } = this.#settings;
     if (snapshotAfterEntries === 0 || this.#snapshotInProgress !== undefined) return;
-    if (this.#entryCount <= Math.max(snapshotAfterEntries, snapshotGrowth * this.state.size)) return;
+    if (this.#entryCount <= Math.max(snapshotAfterEntries, snapshotGrowth * this.state.entryCount)) return;
     const entries = this.state.toEntries();
     const upTo = this.durableLength;
     this.#snapshotInProgress = { upTo, entryCount: entries.length, replacedCount: this.#entryCount };

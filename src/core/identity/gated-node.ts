@@ -7,7 +7,7 @@ import { UNAVAILABLE } from '../operation.ts';
 import type { Epoch } from '../ownership/epoch.ts';
 import { handleEpochGossip } from '../ownership/epoch-fence.ts';
 import type { Tick } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import { Identity } from './identity.ts';
 
 type Received = Extract<Input, { readonly kind: 'received' }>;
@@ -16,7 +16,7 @@ type Received = Extract<Input, { readonly kind: 'received' }>;
  * The timer for resending the claim. A timer purpose of its own would renumber all timer IDs (`timer.ts`),
  * and so change run digests. Sharing the ring timer is safe, because `Node` does not exist before the grant.
  */
-const CLAIM_RETRY_TIMER = timer('ring');
+const CLAIM_RETRY_TIMER = createTimerId('ring');
 
 /**
  * Wraps a `Node`, and starts it only after the other ring owners have granted this process's claim to the
@@ -52,12 +52,12 @@ export class GatedNode {
   }
 
   /** Whether the disk was an outdated copy, and the node is still recovering its data. */
-  get isRelearning(): boolean {
-    return this.#identity?.claim.isDiskOutdated === true && this.hasLosses;
+  get isRecoveringOutdatedDisk(): boolean {
+    return this.#identity?.claim.isDiskOutdated === true && this.hasLostEntries;
   }
 
   /** Whether the log has lost entries that have not been recovered yet. */
-  get hasLosses(): boolean {
+  get hasLostEntries(): boolean {
     return this.#identity !== undefined && this.#identity.log.state.lostEntryCount > 0;
   }
 
@@ -67,7 +67,7 @@ export class GatedNode {
   }
 
   /** Returns whether startup is blocked because another process is running as this node. */
-  isTaken(now: Tick): boolean {
+  isIdTaken(now: Tick): boolean {
     return this.#node === undefined && this.#identity?.claim.isTaken(now) === true;
   }
 

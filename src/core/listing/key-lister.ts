@@ -4,7 +4,7 @@ import type { Message } from '../message.ts';
 import { UNAVAILABLE } from '../operation.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import type { Listing } from './listing.ts';
 import { PendingListing } from './pending-listing.ts';
 
@@ -23,7 +23,7 @@ export class KeyLister {
   }
 
   start(request: RequestId, listing: Listing, effects: Effects): void {
-    effects.setTimer(timer('operation', request), this.#settings.operationTimeoutTicks);
+    effects.setTimer(createTimerId('operation', request), this.#settings.operationTimeoutTicks);
     this.#scanMembers(request, listing, effects);
   }
 
@@ -66,7 +66,7 @@ export class KeyLister {
     const page = pending.page();
     if (page === undefined) return;
     this.#pending.delete(request);
-    effects.cancelTimer(timer('operation', request));
+    effects.cancelTimer(createTimerId('operation', request));
     effects.replyKeys(request, page, (key) => pending.getVersion(key));
   }
 }

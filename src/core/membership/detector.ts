@@ -36,7 +36,7 @@ export interface MembershipView {
   getIncarnation(id: NodeId): number;
   /** Like `getIncarnation`, but also considers what peers have reported about a silent node. */
   getLatestIncarnation(id: NodeId): number;
-  /** Returns a member's zone and weight, or `PLAIN_SEAT` for an unknown node. */
+  /** Returns a member's zone and weight, or `DEFAULT_SEAT` for an unknown node. */
   getSeat(id: NodeId): Seat;
 }
 

@@ -9,7 +9,7 @@ import type { HeartbeatList } from './heartbeat-list.ts';
 import { HeartbeatTable } from './heartbeat-table.ts';
 import type { MembershipMessage } from './membership-message.ts';
 import { withClusterName } from './membership-message.ts';
-import { PLAIN_SEAT } from './seat.ts';
+import { DEFAULT_SEAT } from './seat.ts';
 
 /** Keeps the choice of a removed member independent of other random numbers from the same stream. */
 const REMOVED_MEMBER_DRAW = 1;
@@ -43,13 +43,13 @@ export class HeartbeatDetector implements FailureDetector {
     const heartbeat = this.view.incrementHeartbeat(now);
     const message = { kind: 'join', incarnation, beat: heartbeat } as const;
     // The seat (zone and weight) is left out if it is the default.
-    effects.send(introducer, this.#withCluster(seat === PLAIN_SEAT ? message : { ...message, seat }));
+    effects.send(introducer, this.#withCluster(seat === DEFAULT_SEAT ? message : { ...message, seat }));
   }
 
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
     switch (message.kind) {
       case 'join':
-        this.view.recordHeartbeat(from, message.incarnation, message.seat ?? PLAIN_SEAT, message.beat, now);
+        this.view.recordHeartbeat(from, message.incarnation, message.seat ?? DEFAULT_SEAT, message.beat, now);
         effects.send(
           from,
           this.#withCluster({ kind: 'joined', members: this.#advanceAndListHeartbeats(now) }),

@@ -10,7 +10,7 @@ import { WordAllocator } from './gossip-round.ts';
 import type { HeartbeatList, MemberRows } from './heartbeat-list.ts';
 import { areSameRows, createMemberRows, mergeHeartbeats, NO_NEWS } from './heartbeat-list.ts';
 import type { Seat } from './seat.ts';
-import { PLAIN_SEAT } from './seat.ts';
+import { DEFAULT_SEAT } from './seat.ts';
 
 /** The node that owns the table, as of startup. */
 interface BootingNode {
@@ -78,7 +78,7 @@ export class HeartbeatTable implements MembershipView {
       ids,
       ids.map((id) => (isOwnId(id) ? self.incarnation : UNKNOWN_INCARNATION)),
       ids.map((id) =>
-        isOwnId(id) ? self.seat : (self.membersBeforeRestart?.get(id as NodeId) ?? PLAIN_SEAT),
+        isOwnId(id) ? self.seat : (self.membersBeforeRestart?.get(id as NodeId) ?? DEFAULT_SEAT),
       ),
     );
     this.#beats = Int32Array.from(ids, (id) => (isOwnId(id) ? 0 : NO_NEWS));
@@ -136,7 +136,7 @@ export class HeartbeatTable implements MembershipView {
 
   getSeat(id: NodeId): Seat {
     const row = this.#findRow(id);
-    return this.#memberRows.ids[row] === id ? (this.#memberRows.seats[row] as Seat) : PLAIN_SEAT;
+    return this.#memberRows.ids[row] === id ? (this.#memberRows.seats[row] as Seat) : DEFAULT_SEAT;
   }
 
   isSuspected(id: NodeId): boolean {

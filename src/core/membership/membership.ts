@@ -1,7 +1,7 @@
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
 import type { Tick } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener, MembershipView } from './detector.ts';
 import { HeartbeatDetector } from './heartbeat-detector.ts';
 import { IntroducerSchedule } from './introducer-schedule.ts';
@@ -10,7 +10,7 @@ import { withClusterName } from './membership-message.ts';
 import { SwimDetector } from './swim/swim-detector.ts';
 import { WaveGossip } from './waves/wave-gossip.ts';
 
-const JOIN_TIMER = timer('join');
+const JOIN_TIMER = createTimerId('join');
 /** The kinds of messages that tell a node that it has been admitted. */
 const ADMISSION_KINDS: ReadonlySet<MembershipMessage['kind']> = new Set(['joined', 'exchanged', 'waves']);
 

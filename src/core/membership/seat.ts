@@ -14,14 +14,14 @@ const WEIGHT_LIMIT = 1024;
 const ZONE_LIMIT = 0x10_0000;
 
 /** The default seat: no zone, and weight 1. */
-export const PLAIN_SEAT = seat(0, 1);
+export const DEFAULT_SEAT = packSeat(0, 1);
 
 /**
  * Packs a zone and a weight into a `Seat`. Throws if either is out of range.
  * @param zone members of one zone are expected to fail together. 0 means unknown.
  * @param weight a multiplier for the member's number of ring tokens, at least 1
  */
-export function seat(zone: number, weight: number): Seat {
+export function packSeat(zone: number, weight: number): Seat {
   assert(Number.isInteger(zone) && zone >= 0 && zone < ZONE_LIMIT, `not the number of a zone: ${zone}`);
   assert(Number.isInteger(weight) && weight >= 1 && weight < WEIGHT_LIMIT, `not a weight: ${weight}`);
   return (zone * WEIGHT_LIMIT + weight) as Seat;
@@ -36,5 +36,5 @@ export function getWeight(seat: number): number {
 }
 
 export function createDefaultSeats(count: number): Int32Array {
-  return new Int32Array(count).fill(PLAIN_SEAT);
+  return new Int32Array(count).fill(DEFAULT_SEAT);
 }

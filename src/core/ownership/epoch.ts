@@ -1,5 +1,5 @@
 import { assert } from '../../lib/assert.ts';
-import { absorb, finish } from '../../lib/hash.ts';
+import { finishHash, mixHash } from '../../lib/hash.ts';
 import type { NodeId } from '../ids.ts';
 import type { Seat } from '../membership/seat.ts';
 
@@ -49,9 +49,9 @@ export function createFirstEpoch(
   clusterName: string,
 ): Epoch {
   assert(founders.length > 0, 'a cluster needs at least one founder');
-  const foundersHash = founders.map(({ id }) => id).reduce(absorb, founders.length);
+  const foundersHash = founders.map(({ id }) => id).reduce(mixHash, founders.length);
   return {
-    cluster: `${clusterName}/${finish(foundersHash)}`,
+    cluster: `${clusterName}/${finishHash(foundersHash)}`,
     number: 1,
     owners: sortOwners(founders.map(({ id, seat }) => ({ id, seat, since: 1 }))),
   };

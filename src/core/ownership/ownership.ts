@@ -10,7 +10,7 @@ import type { Message } from '../message.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import type { Epoch, Owner } from './epoch.ts';
 import { createFirstEpoch, findOwner, isSameCluster, presentAndFutureOwners } from './epoch.ts';
 import type { EpochConsensusMessage } from './epoch-consensus.ts';
@@ -23,7 +23,7 @@ import type { RingChangeRequest } from './ring-change-request.ts';
 import { isInPendingChange } from './ring-change-request.ts';
 import { RingLeader } from './ring-leader.ts';
 
-const RING_TIMER = timer('ring');
+const RING_TIMER = createTimerId('ring');
 /** Keeps the choice of a gossip peer independent of the random timeouts of `EpochConsensus`. */
 const GOSSIP_PEER_DRAW = 1;
 

@@ -11,7 +11,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
 import { ticks } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import type { KeyVersion, Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import { ComparisonRound } from './comparison-round.ts';
@@ -24,7 +24,7 @@ import type { Stabilizer } from './stabilizer.ts';
 import type { ComparisonResult } from './tombstone-purge.ts';
 import { TombstonePurge } from './tombstone-purge.ts';
 
-const PERIODIC_TIMER = timer('anti-entropy');
+const PERIODIC_TIMER = createTimerId('anti-entropy');
 /** A soft limit on the keys in a reply: slices are never split, and none is added beyond the limit. */
 const MAX_ENTRIES_PER_REPLY = 1024;
 /** The maximum number of records requested in one message. */

@@ -7,12 +7,12 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import { compareVersion } from '../version.ts';
 import type { Stabilizer } from './stabilizer.ts';
 
 /** The timer for `expireBatch`. `AntiEntropy` receives it, and tells it from its own by the 1. */
-const EXPIRY_TIMER = timer('anti-entropy', 1);
+const EXPIRY_TIMER = createTimerId('anti-entropy', 1);
 
 /**
  * Deletes values whose time to live has run out, even if nobody reads them. The primary replica of the key

@@ -1,4 +1,4 @@
-import { absorb, finish } from '../../lib/hash.ts';
+import { finishHash, mixHash } from '../../lib/hash.ts';
 import type { Key } from '../ids.ts';
 import type { TreeHash } from '../message.ts';
 import { keyHigh } from '../ring/position.ts';
@@ -44,13 +44,13 @@ export function computeChange(key: Key, before: Version | undefined, after: Vers
   let low = LOW_SEED;
   for (let index = 0; index < key.length; index += 1) {
     const codeUnit = key.charCodeAt(index);
-    high = absorb(high, codeUnit);
-    low = absorb(low, codeUnit);
+    high = mixHash(high, codeUnit);
+    low = mixHash(low, codeUnit);
   }
   return {
     slice: sliceOfKey(key),
-    high: hashChange(finish(high ^ key.length), before, after),
-    low: hashChange(finish(low ^ key.length), before, after),
+    high: hashChange(finishHash(high ^ key.length), before, after),
+    low: hashChange(finishHash(low ^ key.length), before, after),
   };
 }
 
@@ -106,8 +106,8 @@ function hashChange(keyHash: number, before: Version | undefined, after: Version
 function hashVersion(keyHash: number, version: Version | undefined): number {
   if (version === undefined) return 0;
   const { counter, writer, incarnation, expired } = version;
-  // `absorb` takes 32 bits at a time, and a counter may have up to 53.
+  // `mixHash` takes 32 bits at a time, and a counter may have up to 53.
   const counterHigh = Math.floor(counter / 0x1_0000_0000);
-  const hash = absorb(absorb(absorb(absorb(keyHash, counter), counterHigh), writer), incarnation);
-  return finish(expired === true ? ~hash : hash);
+  const hash = mixHash(mixHash(mixHash(mixHash(keyHash, counter), counterHigh), writer), incarnation);
+  return finishHash(expired === true ? ~hash : hash);
 }

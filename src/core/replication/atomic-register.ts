@@ -9,7 +9,7 @@ import { createRecord, isNewer } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import { compareVersion } from '../version.ts';
 import { replyToClient, toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
@@ -96,7 +96,7 @@ export class AtomicRegister {
     };
     if (keyQuorum.isImpossible) return this.#reply(pending, UNAVAILABLE, effects);
     this.#pending.set(request, pending);
-    effects.setTimer(timer('operation', request), (deadline - receivedAt) as Ticks);
+    effects.setTimer(createTimerId('operation', request), (deadline - receivedAt) as Ticks);
     this.#query(pending, effects);
   }
 
@@ -269,13 +269,13 @@ export class AtomicRegister {
 
   #moveToConsensus(pending: PendingRequest, now: Tick, effects: Effects): void {
     this.#pending.delete(pending.request);
-    effects.cancelTimer(timer('operation', pending.request));
+    effects.cancelTimer(createTimerId('operation', pending.request));
     this.#continueInConsensus(pending, now, effects);
   }
 
   #reply(pending: PendingRequest, result: OperationResult, effects: Effects): void {
     this.#pending.delete(pending.request);
-    effects.cancelTimer(timer('operation', pending.request));
+    effects.cancelTimer(createTimerId('operation', pending.request));
     const { request, operation, keyQuorum, record, holders } = pending;
     const copies = operation.kind === 'read' ? undefined : holders.length;
     const decided = { request, operation, replicas: keyQuorum.replicas, copies };

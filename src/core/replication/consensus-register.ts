@@ -9,7 +9,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { ticks } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import { replyToClient } from './client-reply.ts';
@@ -262,7 +262,7 @@ export class ConsensusRegister {
   /** Sets the proposal's timer, but no later than its deadline. */
   #setTimer(proposal: ConsensusProposal, ticksToWait: Ticks, now: Tick, effects: Effects): void {
     const remainingTicks = Math.max(0, proposal.deadline - now);
-    effects.setTimer(timer('register', proposal.id), ticks(Math.min(ticksToWait, remainingTicks)));
+    effects.setTimer(createTimerId('register', proposal.id), ticks(Math.min(ticksToWait, remainingTicks)));
   }
 
   /** Finishes a proposal whose plan has been decided. */
@@ -276,7 +276,7 @@ export class ConsensusRegister {
   #finish(proposal: ConsensusProposal, outcome: ProposalOutcome, now: Tick, effects: Effects): void {
     const { key } = proposal.operation;
     this.#proposals.delete(proposal.id);
-    effects.cancelTimer(timer('register', proposal.id));
+    effects.cancelTimer(createTimerId('register', proposal.id));
     if (proposal.isRepair) this.#reproposeCallbacks.delete(key);
     else this.#replyToClient(proposal, outcome, effects);
     let next = this.#queue.leave(key, proposal);

@@ -10,7 +10,7 @@ import { createRecord, isNewer } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import { toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { HintSender } from './hint-sender.ts';
@@ -74,7 +74,7 @@ export class Coordinator {
     const spareReplicas =
       (operation.kind === 'read' ? this.#spareReplicas?.choose(keyQuorum) : undefined) ?? NO_NODES;
     effects.setTimer(
-      timer('operation', request),
+      createTimerId('operation', request),
       spareReplicas.length > 0 ? this.#settings.nextReplicaTicks : getTimeout(clientRequest),
     );
     pending.holdInReserve(spareReplicas);
@@ -192,7 +192,7 @@ export class Coordinator {
     if (pending === undefined) return;
     if (this.#askSpareReplicas(pending, effects)) {
       const remainingTicks = getTimeout(pending) - this.#settings.nextReplicaTicks;
-      effects.setTimer(timer('operation', request), remainingTicks as Ticks);
+      effects.setTimer(createTimerId('operation', request), remainingTicks as Ticks);
       return;
     }
     // Only a write that some replica has applied gets hints, or a failed write could take effect later.
@@ -306,7 +306,7 @@ export class Coordinator {
 
   #removePending(request: RequestId, effects: Effects): void {
     this.#pending.delete(request);
-    effects.cancelTimer(timer('operation', request));
+    effects.cancelTimer(createTimerId('operation', request));
   }
 
   #onQuorumReached(pending: PendingOperation, effects: Effects): void {

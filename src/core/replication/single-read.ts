@@ -7,7 +7,7 @@ import { recordAt } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import { replyToClient, toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { sortForReading } from './read-order.ts';
@@ -68,7 +68,7 @@ export class SingleReads {
     const remainingTicks = deadline - now;
     const waitTicks =
       nextReplica === undefined ? remainingTicks : Math.min(this.#settings.nextReplicaTicks, remainingTicks);
-    effects.setTimer(timer('operation', request), waitTicks as Ticks);
+    effects.setTimer(createTimerId('operation', request), waitTicks as Ticks);
     pending.askedCount += 1;
     if (nextReplica !== undefined) effects.send(nextReplica, { kind: 'fetch', request, key: operation.key });
   }
@@ -82,7 +82,7 @@ export class SingleReads {
 
   #reply(pending: PendingRead, result: OperationResult, effects: Effects): void {
     this.#pending.delete(pending.request);
-    effects.cancelTimer(timer('operation', pending.request));
+    effects.cancelTimer(createTimerId('operation', pending.request));
     replyToClient(pending, result, undefined, effects);
   }
 }

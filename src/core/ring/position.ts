@@ -1,4 +1,4 @@
-import { absorb, finish, hashText } from '../../lib/hash.ts';
+import { finishHash, hashText, mixHash } from '../../lib/hash.ts';
 import type { Key, NodeId } from '../ids.ts';
 
 /**
@@ -20,8 +20,8 @@ const KEY_LOW_SEED = 0x6c8e9cf5;
 /** Returns the position of a node's `index`-th token (virtual node), regardless of the other members. */
 export function tokenPosition(node: NodeId, index: number): RingPosition {
   return {
-    high: finish(absorb(absorb(NODE_HIGH_SEED, node), index)) >>> 0,
-    low: finish(absorb(absorb(NODE_LOW_SEED, node), index)) >>> 0,
+    high: finishHash(mixHash(mixHash(NODE_HIGH_SEED, node), index)) >>> 0,
+    low: finishHash(mixHash(mixHash(NODE_LOW_SEED, node), index)) >>> 0,
   };
 }
 

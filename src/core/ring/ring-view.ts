@@ -1,4 +1,4 @@
-import { absorb, finish } from '../../lib/hash.ts';
+import { finishHash, mixHash } from '../../lib/hash.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { MembershipView } from '../membership/detector.ts';
 import type { Epoch, Owner } from '../ownership/epoch.ts';
@@ -106,7 +106,7 @@ export class RingView {
     if (this.#fingerprint === undefined) {
       const { ids, seats } = this.#findMembers();
       const seed = ids.length + (this.epoch?.number ?? 0);
-      this.#fingerprint = finish(seats.reduce(absorb, ids.reduce(absorb, seed)));
+      this.#fingerprint = finishHash(seats.reduce(mixHash, ids.reduce(mixHash, seed)));
     }
     return this.#fingerprint;
   }

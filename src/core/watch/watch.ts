@@ -4,7 +4,7 @@ import type { Message } from '../message.ts';
 import { buildQuorum } from '../replication/key-quorum.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import type { KeyVersion, Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import type { ConfirmedRecord } from './quorum-poll.ts';
@@ -99,7 +99,7 @@ export class Watch {
    * and repeats unanswered requests, so anything that was lost is recovered within an interval.
    */
   refresh(effects: Effects): void {
-    effects.setTimer(timer('operation', this.#options.watch), this.#settings.watchIntervalTicks);
+    effects.setTimer(createTimerId('operation', this.#options.watch), this.#settings.watchIntervalTicks);
     // A ring change counts as a whole interval too, which only brings the next checkpoint forward.
     this.#ticksSinceCheckpoint += this.#settings.watchIntervalTicks;
     if (this.#ticksSinceCheckpoint >= CHECKPOINT_INTERVAL_TICKS) this.#needsCheckpoint = true;

@@ -8,7 +8,7 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
-import { timer } from '../timer.ts';
+import { createTimerId } from '../timer.ts';
 import { Followers } from './followers.ts';
 import { Watch } from './watch.ts';
 
@@ -47,7 +47,7 @@ export class Watches {
       case 'watch-wanted': // The client is ready for `more` events.
         return this.#watches.get(watchId)?.addCredit(input.more, effects);
       case 'unwatched': // Also stops the timer that `Watch.refresh` has set.
-        if (this.#watches.delete(watchId)) effects.cancelTimer(timer('operation', watchId));
+        if (this.#watches.delete(watchId)) effects.cancelTimer(createTimerId('operation', watchId));
     }
   }
 

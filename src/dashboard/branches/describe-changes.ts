@@ -1,7 +1,7 @@
 import type { Change } from '../../explore/recorded/change.ts';
 import { isRemoval } from '../../explore/recorded/change.ts';
 import type { Playback } from '../../explore/recorded/playback.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import { renameHosts } from '../../scenario/format/rename-hosts.ts';
 import { findRemovedFaults } from '../band/fault-intervals.ts';
 import { HOST_BUTTONS } from './fault-changes.ts';
@@ -23,7 +23,7 @@ export function describeChanges(changes: readonly Change[], origin: Playback, fo
   ];
   const omittedCount = texts.length - MAX_DESCRIBED;
   const shownText = texts.slice(0, MAX_DESCRIBED).join(', ');
-  return omittedCount > 0 ? `${shownText}, and ${count(omittedCount, 'more change')}` : shownText;
+  return omittedCount > 0 ? `${shownText}, and ${formatCount(omittedCount, 'more change')}` : shownText;
 }
 
 /** Names the faults that the fork lacks, or counts the removed entries if none is on the timeline. */
@@ -31,7 +31,7 @@ function describeRemovals(changes: readonly Change[], origin: Playback, fork: Pl
   const removedEntryCount = changes.filter(isRemoval).flatMap(({ without }) => without).length;
   if (removedEntryCount === 0) return [];
   const texts = findRemovedFaults(origin, fork).map(({ text, from: tick }) => `without “${text}” at ${tick}`);
-  return texts.length > 0 ? texts : [`without ${count(removedEntryCount, 'fault')}`];
+  return texts.length > 0 ? texts : [`without ${formatCount(removedEntryCount, 'fault')}`];
 }
 
 /** Faults that the menus offer have a wording of their own; others use the syntax of a scenario file. */
@@ -60,7 +60,7 @@ function describePacketFault({ packet = {} }: Fields): string | undefined {
   const { from: sender, to: receiver, sent: sentTick, lost, late } = packet as Fields;
   const message = `a message ${sender} → ${receiver} of tick ${sentTick}`;
   if (lost === true) return `${message} is lost`;
-  return typeof late === 'number' ? `${message} is ${count(late, 'tick')} late` : undefined;
+  return typeof late === 'number' ? `${message} is ${formatCount(late, 'tick')} late` : undefined;
 }
 
 function describeSlowdown({ slow: hosts, by: delayTicks }: Fields): string | undefined {

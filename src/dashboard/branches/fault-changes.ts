@@ -14,8 +14,8 @@ interface HostButton {
 
 /** The menu entries of all host faults, collected from the fault definitions. */
 export const HOST_BUTTONS: readonly HostButton[] = Object.values(HOST_FAULTS).flatMap((fault) => {
-  const { buttons = [], formatEntry } = getHostFault(fault);
-  return buttons.map(({ label, effect, action }) => ({
+  const { playerButtons = [], formatEntry } = getHostFault(fault);
+  return playerButtons.map(({ label, effect, action }) => ({
     kind: action.kind,
     label,
     effect,

@@ -3,7 +3,7 @@
 // whenever playback is paused.
 
 import { ref, shallowRef, watch } from 'vue';
-import { keyName, valueName } from '../../trace/format/name.ts';
+import { formatKey, formatValue } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import type { HostDetail } from '../simulator/simulator.ts';
 import LegibleText from '../style/legible-text.vue';
@@ -71,14 +71,14 @@ function formatTimers(timers: NonNullable<HostDetail['timers']>): string {
           <tr v-for="record in detail.records.slice(0, MAX_SHOWN_RECORDS)" :key="record.key">
             <td>
               <button
-                type="button" class="quiet mono" :title="`Show the replicas of ${keyName(record.key)}`"
+                type="button" class="quiet mono" :title="`Show the replicas of ${formatKey(record.key)}`"
                 @click="player.selectedKey.value = record.key"
               >
-                <LegibleText :text="keyName(record.key)" />
+                <LegibleText :text="formatKey(record.key)" />
               </button>
             </td>
             <td class="mono value">
-              <LegibleText :text="record.value === null ? 'deleted' : valueName(record.value)" />
+              <LegibleText :text="record.value === null ? 'deleted' : formatValue(record.value)" />
             </td>
             <td class="mono muted">{{ record.version }}</td>
           </tr>

@@ -1,4 +1,4 @@
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import type { NodeCard } from './card.ts';
 import type { ControllerResponse } from './controller-client.ts';
 import { describeFailure } from './controller-client.ts';
@@ -119,5 +119,5 @@ function countAmong(replicas: readonly number[] = [], nodeIds: readonly number[]
 
 /** Formats node IDs as a sorted list, such as `n2 and n3`. */
 export function formatNodeList(nodes: readonly number[]): string {
-  return list([...nodes].sort((a, b) => a - b).map((node) => `n${node}`));
+  return joinWithAnd([...nodes].sort((a, b) => a - b).map((node) => `n${node}`));
 }

@@ -4,7 +4,7 @@
 
 import { computed } from 'vue';
 import type { Holding } from '../../explore/recorded/stored-records.ts';
-import { valueName } from '../../trace/format/name.ts';
+import { formatValue } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';
 import { formatReplicaRole, KeyPlacements } from '../ring/placement.ts';
@@ -99,7 +99,7 @@ function handleKeyInput(event: Event) {
           :class="{ stale: version !== newestVersion }"
         >
           <td>{{ player.getNodeName(node) }}<span v-if="!replicas.includes(node)" class="muted"> no replica</span></td>
-          <td class="mono value"><LegibleText :text="value === null ? 'deleted' : valueName(value)" /></td>
+          <td class="mono value"><LegibleText :text="value === null ? 'deleted' : formatValue(value)" /></td>
           <td class="mono">{{ version }}</td>
         </tr>
         <tr v-if="storedRecords.length === 0">

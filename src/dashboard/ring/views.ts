@@ -1,4 +1,4 @@
-import { PLAIN_SEAT } from '../../core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../core/membership/seat.ts';
 import type { RingMembers } from '../../core/ring/ring-members.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
@@ -62,6 +62,6 @@ export function compareRingViews(state: WorldState, rows: NodeRows, plan: RingPl
 /** Pairs node IDs with their seats (zone and weight), which is the input for building a ring. */
 export function createRingMembers(ids: readonly number[], { seats }: RingPlan): RingMembers {
   // `seats` has one entry per host, and hosts are numbered from 1.
-  const getSeat = (id: number): number => seats[hostNumber(id, seats.length) - 1] ?? PLAIN_SEAT;
+  const getSeat = (id: number): number => seats[hostNumber(id, seats.length) - 1] ?? DEFAULT_SEAT;
   return { ids: Int32Array.from(ids), seats: Int32Array.from(ids, getSeat) };
 }

@@ -2,25 +2,25 @@ import { EventReader } from '../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import { nodeId } from '../../core/ids.ts';
 import { tick as tickOf } from '../../core/time.ts';
-import { TIMER_NAMES } from '../../core/timer.ts';
+import { TIMER_DECODERS } from '../../core/timer.ts';
 import type { Story } from '../../explore/explain/story.ts';
 import { describeSurvival } from '../../explore/explain/survival.ts';
-import { findHostState } from '../../explore/host-state.ts';
+import { simulateHostState } from '../../explore/host-state.ts';
 import { findFailures } from '../../explore/recorded/find-failures.ts';
 import type { Finding, RunFindings } from '../../explore/recorded/finding.ts';
 import { explainFinding } from '../../explore/recorded/finding-story.ts';
 import type { PlayedRun } from '../../explore/recorded/played-run.ts';
 import { playScenario } from '../../explore/recorded/played-run.ts';
 import type { Holding, RecordCounts, StoredRecords } from '../../explore/recorded/stored-records.ts';
-import { canFollowAllKeys, followRecords } from '../../explore/recorded/stored-records.ts';
+import { canFollowAllKeys, simulateStoredRecords } from '../../explore/recorded/stored-records.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
-import { describeHistory } from '../../report/terminal/history-report.ts';
+import { createHistoryReport } from '../../report/terminal/history-report.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatEvent } from '../../trace/format/event.ts';
-import { versionName } from '../../trace/format/name.ts';
+import { formatVersion } from '../../trace/format/name.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import { buildScenario } from './build-scenario.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
@@ -59,7 +59,9 @@ export class Session implements Simulator {
 
   describeEventRange(runId: number, from: number, to: number): readonly string[] {
     const texts: string[] = [];
-    this.#visitEvents(this.#getRun(runId), from, to, (event) => texts.push(formatEvent(event, TIMER_NAMES)));
+    this.#visitEvents(this.#getRun(runId), from, to, (event) =>
+      texts.push(formatEvent(event, TIMER_DECODERS)),
+    );
     return texts;
   }
 
@@ -69,7 +71,7 @@ export class Session implements Simulator {
     // The indexes are ascending.
     const [from, to] = [eventIndexes[0] ?? 0, (eventIndexes.at(-1) ?? -1) + 1];
     this.#visitEvents(this.#getRun(runId), from, to, (event, index) => {
-      if (requested.has(index)) texts.push(formatEvent(event, TIMER_NAMES));
+      if (requested.has(index)) texts.push(formatEvent(event, TIMER_DECODERS));
     });
     return texts;
   }
@@ -79,7 +81,7 @@ export class Session implements Simulator {
     const query = text.toLowerCase();
     const matches: number[] = [];
     this.#visitEvents(playedRun, 0, playedRun.playback.log.length, (event, index) => {
-      if (formatEvent(event, TIMER_NAMES).toLowerCase().includes(query)) matches.push(index);
+      if (formatEvent(event, TIMER_DECODERS).toLowerCase().includes(query)) matches.push(index);
     });
     return Int32Array.from(matches);
   }
@@ -118,19 +120,19 @@ export class Session implements Simulator {
     if (cached !== undefined && requested.every((key) => cached.holdings.has(key))) return cached;
     const { scenario, playback } = playedRun;
     const extraKeys = cached === undefined && canFollowAllKeys(scenario, playback.keys) ? playback.keys : [];
-    const { counts, holdings } = followRecords(scenario, [...new Set([...requested, ...extraKeys])]);
+    const { counts, holdings } = simulateStoredRecords(scenario, [...new Set([...requested, ...extraKeys])]);
     const records = { counts, holdings: new Map([...(cached?.holdings ?? []), ...holdings]) };
     this.#recordsByRun.set(playedRun, records);
     return records;
   }
 
   inspectNode(runId: number, node: number, tick: number): HostDetail | undefined {
-    const state = findHostState(this.#getRun(runId).scenario, tickOf(tick), nodeId(node));
+    const state = simulateHostState(this.#getRun(runId).scenario, tickOf(tick), nodeId(node));
     if (state === undefined) return undefined;
     const records = state.records.map(({ key, value, version }) => ({
       key,
       value,
-      version: versionName(version),
+      version: formatVersion(version),
     }));
     return { ...state, records };
   }
@@ -145,7 +147,7 @@ export class Session implements Simulator {
     reader.push(text.replace(/^\uFEFF/, ''));
     reader.finish();
     const placeOf = (line: number): string => `line ${line}`;
-    return describeHistory({ name, judged: judgeEvents(reader.table), placeOf }, reader.table);
+    return createHistoryReport({ name, judged: judgeEvents(reader.table), placeOf }, reader.table);
   }
 
   exportScenario(runId: number): string {

@@ -1,4 +1,4 @@
-import { printable } from '../../trace/format/name.ts';
+import { sanitize } from '../../trace/format/name.ts';
 
 /** The Unicode blocks of right-to-left scripts. Source: DerivedBidiClass.txt. */
 const RIGHT_TO_LEFT =
@@ -13,5 +13,5 @@ const END_ISOLATE = '\u2069';
  * section 2.4).
  */
 export function makeLegible(text: string): string {
-  return printable(text).replace(RIGHT_TO_LEFT_WORDS, (words) => START_ISOLATE + words + END_ISOLATE);
+  return sanitize(text).replace(RIGHT_TO_LEFT_WORDS, (words) => START_ISOLATE + words + END_ISOLATE);
 }

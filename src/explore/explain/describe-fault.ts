@@ -37,7 +37,7 @@ function describeHostFault(
     // `isolate` names hosts too, but is a link fault.
     if (!('hosts' in act) || act.kind === 'isolate') continue;
     const definition = getHostFault(act);
-    if (mayAffect(act.hosts, host) && hasFields(event, definition.eventFields?.(act)))
+    if (mayAffect(act.hosts, host) && hasFields(event, definition.traceEventFields?.(act)))
       return definition.describe?.(act);
   }
   return faultName;

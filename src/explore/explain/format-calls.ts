@@ -4,7 +4,7 @@ import type { Json } from '../../lib/json.ts';
 import { canonicalJson, isList } from '../../lib/json.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
-import { bodyName, nodeName, printable } from '../../trace/format/name.ts';
+import { formatProgramBody, nodeName, sanitize } from '../../trace/format/name.ts';
 import { draftServiceReplyLines, isService } from './format-maelstrom-services.ts';
 import type { LineDraft } from './line.ts';
 import { draftLine } from './line.ts';
@@ -81,11 +81,11 @@ function draftMessageLines(
 
 function formatCall(event: TraceEvent): string | undefined {
   if (event.kind === 'called')
-    return `client ${event.client} to ${nodeName(event.node)}: ${bodyName(event.text)}`;
+    return `client ${event.client} to ${nodeName(event.node)}: ${formatProgramBody(event.text)}`;
   if (event.kind !== 'returned') return undefined;
   return event.text === undefined
     ? `client ${event.client} gives up on ${nodeName(event.node)}`
-    : `${nodeName(event.node)} to client ${event.client}: ${bodyName(event.text)}`;
+    : `${nodeName(event.node)} to client ${event.client}: ${formatProgramBody(event.text)}`;
 }
 
 /** Describes the delivery or loss of a message that mentions one of the subjects. */
@@ -102,7 +102,7 @@ function formatMessage(
     return undefined;
   const { body } = JSON.parse(event.message.text) as { readonly body: MessageBody };
   if (!mentions(body, subjects)) return undefined;
-  const type = printable(String(body['type'] ?? 'a message'));
+  const type = sanitize(String(body['type'] ?? 'a message'));
   if (event.kind === 'received') return `${nodeName(event.node)} gets ${type} from ${nodeName(event.from)}`;
   return `${type} from ${nodeName(event.node)} to ${nodeName(event.to)} does not arrive: ${LOSS_REASONS[event.reason]}`;
 }

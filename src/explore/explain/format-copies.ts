@@ -1,10 +1,10 @@
 import { addToList } from '../../check/collections.ts';
 import type { Key } from '../../core/ids.ts';
 import type { StoredRecord } from '../../core/record.ts';
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatDrop } from '../../trace/format/event.ts';
-import { keyName, nodeName, valueName, versionName } from '../../trace/format/name.ts';
+import { formatKey, formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import type { Focus } from './focus.ts';
 import type { LineDraft } from './line.ts';
@@ -28,7 +28,7 @@ export function draftCopyLines(
       if (event === undefined) return [];
       if (event.kind === 'sent') return draftTransferLine(graph, eventIndex, event, focus);
       if (event.kind !== 'noted' || event.note.kind !== 'record-dropped') return [];
-      const text = `${nodeName(event.node)} is no longer a replica of ${keyName(event.note.key)} and drops its copy`;
+      const text = `${nodeName(event.node)} is no longer a replica of ${formatKey(event.note.key)} and drops its copy`;
       return [draftLine({ tick: event.tick, eventIndex }, text)];
     }),
     ...draftFinalStateLines(events, relevantIndexes, focus),
@@ -48,7 +48,7 @@ function draftTransferLine(
   const records = message.records.filter(({ key }) => keys.has(key));
   if (records.length === 0) return [];
   const { fate } = findDelivery(graph, eventIndex, event);
-  const text = `${nodeName(node)} hands ${list(records.map(formatRecord))} to ${nodeName(to)}; ${formatArrival(fate)}`;
+  const text = `${nodeName(node)} hands ${joinWithAnd(records.map(formatRecord))} to ${nodeName(to)}; ${formatArrival(fate)}`;
   return [draftLine({ tick, eventIndex }, text, fate.kind === 'received' ? 'plain' : 'strong')];
 }
 
@@ -95,10 +95,10 @@ function formatHolders(
   replicas: ReadonlySet<number>,
   runningNodes: readonly number[],
 ): string {
-  if (nodesByContent.size === 0) return `no live node holds ${keyName(key)}`;
+  if (nodesByContent.size === 0) return `no live node holds ${formatKey(key)}`;
   const holders = new Set([...nodesByContent.values()].flat());
   const clauses = [...nodesByContent].map(
-    ([content, nodes]) => `${formatNodeList(nodes, 'holds', 'hold')} ${keyName(key)} = ${content}`,
+    ([content, nodes]) => `${formatNodeList(nodes, 'holds', 'hold')} ${formatKey(key)} = ${content}`,
   );
   const emptyReplicas = [...replicas].filter((node) => !holders.has(node) && runningNodes.includes(node));
   if (emptyReplicas.length > 0)
@@ -107,13 +107,13 @@ function formatHolders(
 }
 
 function formatNodeList(nodes: readonly number[], singularVerb: string, pluralVerb: string): string {
-  return `${list(nodes.map(nodeName))} ${nodes.length > 1 ? pluralVerb : singularVerb}`;
+  return `${joinWithAnd(nodes.map(nodeName))} ${nodes.length > 1 ? pluralVerb : singularVerb}`;
 }
 
 function formatRecord(record: StoredRecord): string {
-  return `${keyName(record.key)} = ${formatContent(record)}`;
+  return `${formatKey(record.key)} = ${formatContent(record)}`;
 }
 
 function formatContent({ value, version }: StoredRecord): string {
-  return `${valueName(value)} (version ${versionName(version)})`;
+  return `${formatValue(value)} (version ${formatVersion(version)})`;
 }

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../scenario/scenario.ts';
-import { SERVICES } from '../../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatRareEvent } from '../../trace/format/event.ts';
@@ -17,7 +17,7 @@ export function draftFaultLines(
   span: { readonly from: number; readonly to: number },
   scenario: Scenario,
 ): readonly LineDraft[] {
-  const runsPrograms = scenario.protocol?.file === SERVICES || runsMaelstrom(scenario);
+  const runsPrograms = scenario.protocol?.file === SERVICES_PLACEHOLDER || runsMaelstrom(scenario);
   const crashedNodes = new Set<number>();
   const drafts: LineDraft[] = [];
   for (const eventIndex of relevantIndexes) {

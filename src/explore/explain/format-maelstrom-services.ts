@@ -2,7 +2,7 @@ import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { bodyName, nodeName } from '../../trace/format/name.ts';
+import { formatProgramBody, nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
 import { draftLine } from './line.ts';
 
@@ -62,5 +62,5 @@ function truncateToLatest(drafts: readonly LineDraft[]): readonly LineDraft[] {
 /** Formats a body as abbreviated JSON. */
 function formatBody(body: MessageBody): string {
   const fields = Object.entries(body).filter(([name]) => !MESSAGE_ID_FIELDS.includes(name));
-  return bodyName(JSON.stringify(Object.fromEntries(fields)));
+  return formatProgramBody(JSON.stringify(Object.fromEntries(fields)));
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import { nodeId } from '../../core/ids.ts';
 import type { HeartbeatList } from '../../core/membership/heartbeat-list.ts';
-import { count, list } from '../../lib/words.ts';
+import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
 import { formatDrop } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
@@ -127,7 +127,7 @@ class HeartbeatTracker {
     const lossText =
       this.#sentCount === 0
         ? `${member} sends no more`
-        : `${member} then sends ${count(this.#sentCount, 'gossip message')}, with ${losses.length === 0 ? 'none lost' : list(losses)}`;
+        : `${member} then sends ${formatCount(this.#sentCount, 'gossip message')}, with ${losses.length === 0 ? 'none lost' : joinWithAnd(losses)}`;
     const text = `the last heartbeat of ${member} that reaches ${observer} arrives ${routeText}; ${lossText}`;
     return [draftLine(lastReceipt, text, 'strong')];
   }

@@ -2,9 +2,9 @@ import { addToList } from '../../check/collections.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { StoredRecord } from '../../core/record.ts';
 import { compareVersion } from '../../core/version.ts';
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import { formatDrop } from '../../trace/format/event.ts';
-import { nodeName, valueName } from '../../trace/format/name.ts';
+import { formatValue, nodeName } from '../../trace/format/name.ts';
 import {
   draftLossLine,
   draftLostReplyLines,
@@ -87,7 +87,7 @@ function draftOutdatedAnswerLine(
   const { result } = answer;
   const reasons = writes.flatMap((write) => explainMissingWrite(answer, write) ?? []);
   if (reasons.length === 0) return [];
-  const text = `${nodeName(result.node)} still answers ${valueName(result.note.value)}: ${reasons.join('; ')}`;
+  const text = `${nodeName(result.node)} still answers ${formatValue(result.note.value)}: ${reasons.join('; ')}`;
   return [draftLine(result, text, 'strong')];
 }
 
@@ -144,7 +144,8 @@ function draftRepairLines({ repairs, id, coordinator }: OperationTrace): readonl
   return repairs.flatMap((repair) => {
     const { message, to } = repair.sent.event;
     const value = message.kind === 'store' ? (message.records[0]?.value ?? null) : null;
-    const format = (nodes: string) => `${nodeName(coordinator)} writes ${valueName(value)} back to ${nodes}`;
+    const format = (nodes: string) =>
+      `${nodeName(coordinator)} writes ${formatValue(value)} back to ${nodes}`;
     return [
       draftMergeableLine({ ...repair.sent, node: to }, `${id} repair`, format),
       ...draftLossLine(repair, `what ${nodeName(coordinator)} writes back`),
@@ -159,7 +160,7 @@ function draftEndLines(trace: OperationTrace, answers: readonly ReplicaAnswer[])
   if (replied !== undefined) {
     const { outcome } = replied.event;
     const outcomeText =
-      outcome.kind === 'ok' ? valueName(outcome.value) : `${outcome.kind} (${outcome.reason})`;
+      outcome.kind === 'ok' ? formatValue(outcome.value) : `${outcome.kind} (${outcome.reason})`;
     const cacheText = decided?.event.cached === true ? ' from a copy that it kept' : '';
     const clauses = [`answers ${formatClient(trace)}${cacheText}: ${outcomeText}`];
     if (answers.length > 0) clauses.unshift(`has heard ${formatAnswers(answers, coordinator)}`);
@@ -173,6 +174,9 @@ function draftEndLines(trace: OperationTrace, answers: readonly ReplicaAnswer[])
 /** Formats answers grouped by value: `'a' from n1 and n2, 'b' from n5`. */
 function formatAnswers(replicaAnswers: readonly ReplicaAnswer[], coordinator: NodeId): string {
   const nodesByValue = new Map<string, NodeId[]>();
-  for (const { result } of replicaAnswers) addToList(nodesByValue, valueName(result.note.value), result.node);
-  return list([...nodesByValue].map(([value, nodes]) => `${value} from ${formatNodes(nodes, coordinator)}`));
+  for (const { result } of replicaAnswers)
+    addToList(nodesByValue, formatValue(result.note.value), result.node);
+  return joinWithAnd(
+    [...nodesByValue].map(([value, nodes]) => `${value} from ${formatNodes(nodes, coordinator)}`),
+  );
 }

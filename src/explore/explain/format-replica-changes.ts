@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { keyName, nodeName } from '../../trace/format/name.ts';
+import { formatKey, nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
 import { draftLine } from './line.ts';
 import { findReplicas } from './operation-facts.ts';
@@ -23,8 +23,8 @@ export function draftReplicaChangeLines(
     const key = findAffectedKey(operations, { eventIndex, node, member: note.member, isRemoval });
     if (key === undefined) continue;
     const text = isRemoval
-      ? `${nodeName(node)} removes ${nodeName(note.member)} from its members, and so from the replicas of ${keyName(key)}`
-      : `${nodeName(node)} adds ${nodeName(note.member)} to its members, and so to the replicas of ${keyName(key)}`;
+      ? `${nodeName(node)} removes ${nodeName(note.member)} from its members, and so from the replicas of ${formatKey(key)}`
+      : `${nodeName(node)} adds ${nodeName(note.member)} to its members, and so to the replicas of ${formatKey(key)}`;
     drafts.push(draftLine({ tick: event.tick, eventIndex }, text, 'strong'));
   }
   return drafts;

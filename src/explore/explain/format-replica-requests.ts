@@ -1,4 +1,4 @@
-import { nodeName, valueName, versionName } from '../../trace/format/name.ts';
+import { formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
 import { draftLine, formatNodes } from './line.ts';
 import { findReplicas } from './operation-facts.ts';
@@ -36,7 +36,7 @@ export function draftLaterPhaseLines(trace: OperationTrace): readonly LineDraft[
 function formatLaterPhase(request: ReplicaRequest, previousRequest: ReplicaRequest): string {
   if (request.kind !== 'store' || request.isPaxosAccept)
     return `asks the replicas ${formatReplicaRequest(request)}`;
-  const version = versionName(request.record.version);
+  const version = formatVersion(request.record.version);
   return previousRequest.kind === 'store'
     ? `hears of a newer version and sends the write again as ${version}`
     : `sends ${formatContent(request)} to the replicas as ${version}`;
@@ -47,14 +47,14 @@ function formatReplicaRequest(replicaRequest: ReplicaRequest): string {
     case 'read':
       return 'what they hold';
     case 'prepare':
-      return `to promise ballot ${versionName(replicaRequest.ballot)}`;
+      return `to promise ballot ${formatVersion(replicaRequest.ballot)}`;
     case 'store':
-      return `to accept ${formatContent(replicaRequest)} under ballot ${versionName(replicaRequest.record.version)}`;
+      return `to accept ${formatContent(replicaRequest)} under ballot ${formatVersion(replicaRequest.record.version)}`;
   }
 }
 
 function formatContent({ record }: Extract<ReplicaRequest, { kind: 'store' }>): string {
-  return record.value === null ? 'the deletion' : valueName(record.value);
+  return record.value === null ? 'the deletion' : formatValue(record.value);
 }
 
 /** A round of an operation, in which the coordinator sends the same request to all replicas. */
@@ -71,7 +71,8 @@ function listPhases({ replicaRequests }: OperationTrace): readonly Phase[] {
     const request = parseReplicaRequest(sent.event.message);
     if (request === undefined) return [];
     // Requests belong to the same phase if they have the same kind and the same version or ballot.
-    const phaseKey = request.kind === 'read' ? request.kind : request.kind + versionName(getVersion(request));
+    const phaseKey =
+      request.kind === 'read' ? request.kind : request.kind + formatVersion(getVersion(request));
     if (seenPhaseKeys.has(phaseKey)) return [];
     seenPhaseKeys.add(phaseKey);
     return [{ request, eventIndex: sent.eventIndex, tick: sent.tick }];

@@ -1,6 +1,6 @@
 import type { Settings } from '../../core/settings.ts';
 import type { Version } from '../../core/version.ts';
-import { nodeName, valueName, versionName } from '../../trace/format/name.ts';
+import { formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
 import { draftMergeableLine } from './line.ts';
 import { formatWrittenValue } from './operation-facts.ts';
@@ -34,9 +34,9 @@ type VerbPhrase = readonly [singularVerb: string, pluralVerb: string, complement
 function describeReply(trace: OperationTrace, result: ReplicaResult, durability: Durability): VerbPhrase {
   const { note } = result;
   const replicaRequest = findReplicaRequest(trace, result);
-  const heldValue = note.value === null ? 'no value' : valueName(note.value);
+  const heldValue = note.value === null ? 'no value' : formatValue(note.value);
   if (replicaRequest?.kind === 'prepare')
-    return ['promises', 'promise', `ballot ${versionName(replicaRequest.ballot)}, holding ${heldValue}`];
+    return ['promises', 'promise', `ballot ${formatVersion(replicaRequest.ballot)}, holding ${heldValue}`];
   // Without a matching request, as when the coordinator is the only replica, its own report has the verb.
   if (replicaRequest?.kind === 'read' || (replicaRequest === undefined && note.verb === 'read'))
     return ['reports', 'report', heldValue];
@@ -79,7 +79,7 @@ export function draftRefusedBallotLines({ replicaReplies, id }: OperationTrace):
   return replicaReplies.flatMap(({ sent }): LineDraft[] => {
     const { message, node } = sent.event;
     if (message.kind !== 'promised' || message.higher === undefined) return [];
-    const text = `ballot ${versionName(message.ballot)}: ${formatHigherBallot(message.higher)}`;
+    const text = `ballot ${formatVersion(message.ballot)}: ${formatHigherBallot(message.higher)}`;
     const format = (nodes: string, isPlural: boolean) =>
       `${nodes} ${isPlural ? 'refuse' : 'refuses'} ${text}`;
     return [draftMergeableLine({ ...sent, node }, `${id} ${text}`, format)];
@@ -87,7 +87,7 @@ export function draftRefusedBallotLines({ replicaReplies, id }: OperationTrace):
 }
 
 function formatHigherBallot(higher: Version): string {
-  return `it has promised, or holds, the higher ${versionName(higher)}`;
+  return `it has promised, or holds, the higher ${formatVersion(higher)}`;
 }
 
 /** Names a request from the coordinator to a replica, for sentences about messages that did not arrive. */
@@ -95,7 +95,7 @@ export function formatRequestName(replicaRequest: ReplicaRequest | undefined, tr
   const coordinator = nodeName(trace.coordinator);
   if (replicaRequest === undefined || replicaRequest.kind === 'read') return `${coordinator}'s read request`;
   if (replicaRequest.kind === 'prepare')
-    return `${coordinator}'s ballot ${versionName(replicaRequest.ballot)}`;
+    return `${coordinator}'s ballot ${formatVersion(replicaRequest.ballot)}`;
   const { value } = replicaRequest.record;
-  return `${coordinator}'s copy of ${value === null ? formatWrittenValue(trace) : valueName(value)}`;
+  return `${coordinator}'s copy of ${value === null ? formatWrittenValue(trace) : formatValue(value)}`;
 }

@@ -1,6 +1,6 @@
 import type { Version } from '../../core/version.ts';
 import { compareVersion } from '../../core/version.ts';
-import { nodeName, valueName } from '../../trace/format/name.ts';
+import { formatValue, nodeName } from '../../trace/format/name.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import type { LineDraft } from './line.ts';
 import { draftLine } from './line.ts';
@@ -46,7 +46,7 @@ function isStaleAfter(read: CompletedOperation, other: CompletedOperation): bool
 
 function formatEarlierResult(trace: OperationTrace): string {
   if (trace.operation.kind !== 'read') return `written ${formatWrittenValue(trace)}`;
-  const value = valueName(trace.decided?.event.value ?? null);
+  const value = formatValue(trace.decided?.event.value ?? null);
   return `shown ${value} to ${formatClient(trace)} through ${nodeName(trace.coordinator)}`;
 }
 

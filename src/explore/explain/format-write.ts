@@ -1,4 +1,4 @@
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import { formatDrop } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import { formatOperation } from '../../trace/format/operation.ts';
@@ -84,6 +84,6 @@ export function draftEarlierWriteLine(trace: OperationTrace): LineDraft {
   const holdersText =
     holders.length === 0
       ? ''
-      : `; ${list(holders.map(nodeName))} ${holders.length > 1 ? 'hold' : 'holds'} it`;
+      : `; ${joinWithAnd(holders.map(nodeName))} ${holders.length > 1 ? 'hold' : 'holds'} it`;
   return draftLine(requested, `first, ${formatRequest(trace)} (operation ${id}${replyText})${holdersText}`);
 }

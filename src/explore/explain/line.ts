@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/ids.ts';
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import { nodeName } from '../../trace/format/name.ts';
 
 /** One step of a story, the numbered explanation of a failure that `explain` prints. */
@@ -61,7 +61,7 @@ export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[]
       .flatMap(({ node }) => (node === undefined ? [] : [nodeName(node)]));
     const nodes = [...new Set(names)];
     const { tick, eventIndex, weight } = firstDraft;
-    lines.push({ tick, eventIndex, weight, text: firstDraft.format(list(nodes), nodes.length > 1) });
+    lines.push({ tick, eventIndex, weight, text: firstDraft.format(joinWithAnd(nodes), nodes.length > 1) });
     start = end;
   }
   return lines;
@@ -69,10 +69,10 @@ export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[]
 
 /** Formats nodes as `n1, itself and n4`, where `itself` stands for `self`. */
 export function formatNodes(nodes: readonly NodeId[], self?: NodeId): string {
-  return list(nodes.map((node) => (node === self ? 'itself' : nodeName(node))));
+  return joinWithAnd(nodes.map((node) => (node === self ? 'itself' : nodeName(node))));
 }
 
 /** Formats hosts as `n1, n2 and n4`. */
 export function formatHosts(hosts: readonly number[]): string {
-  return list(hosts.map((host) => `n${host}`));
+  return joinWithAnd(hosts.map((host) => `n${host}`));
 }

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { StoredRecord } from '../../core/record.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
-import { valueName } from '../../trace/format/name.ts';
+import { formatValue } from '../../trace/format/name.ts';
 import type { Delivery, OperationTrace } from './operation-trace.ts';
 import { isStoreResult } from './replica-request.ts';
 
@@ -59,5 +59,5 @@ function isAcknowledgement(message: AnyMessage): boolean {
 
 /** Formats the value that an operation writes, or `the deletion` for a delete. */
 export function formatWrittenValue({ operation }: OperationTrace): string {
-  return 'value' in operation && operation.value !== null ? valueName(operation.value) : 'the deletion';
+  return 'value' in operation && operation.value !== null ? formatValue(operation.value) : 'the deletion';
 }

@@ -3,11 +3,11 @@ import type { FaultInterval } from '../../check/trace/fault-timeline.ts';
 import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Key, NodeId, RequestId } from '../../core/ids.ts';
-import { list } from '../../lib/words.ts';
-import { separates } from '../../scenario/faults/links/partition.ts';
+import { joinWithAnd } from '../../lib/words.ts';
+import { cutsLink } from '../../scenario/faults/links/partition.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
-import { keyName, nodeName } from '../../trace/format/name.ts';
+import { formatKey, nodeName } from '../../trace/format/name.ts';
 import { formatNodes } from './line.ts';
 
 /** A client operation that failed or timed out, with the faults that explain it. */
@@ -64,7 +64,7 @@ function explainFailure(
     request: id,
     key: operation.key,
     tick,
-    symptom: `${article} ${operation.kind} of ${keyName(operation.key)} ${failureKind} at tick ${tick}`,
+    symptom: `${article} ${operation.kind} of ${formatKey(operation.key)} ${failureKind} at tick ${tick}`,
     // An unavailable coordinator explains the failure by itself, whatever the state of the replicas.
     cause:
       coordinatorReason === undefined
@@ -119,7 +119,7 @@ function findUnavailable(
     const fault = timeline.findFault(node, startTick, endTick, ['down', 'paused']);
     // A cut in either direction loses the request or its reply.
     const partition = linkFaults.find(({ groups = [] }) =>
-      separates({ groups, oneWay: false }, coordinatorHost, hostNumber(node, hostCount)),
+      cutsLink({ groups, oneWay: false }, coordinatorHost, hostNumber(node, hostCount)),
     );
     if (fault !== undefined)
       unavailabilityByNode.set(node, { reason: describeNodeFault(fault, startTick), hostFault: fault.cause });
@@ -155,7 +155,7 @@ function describeReplicas(
   const replicasText = `${spellNumber(replicas.length)} replicas`;
   if (nodesByReason.size > 1) {
     const clauses = [...nodesByReason].map(([reason, nodes]) => `${formatNodes(nodes)} ${reason}`);
-    return `of its ${replicasText}, ${list(clauses)}`;
+    return `of its ${replicasText}, ${joinWithAnd(clauses)}`;
   }
   const [reason, nodes] = firstEntry;
   const quantifier = nodes.length === replicas.length ? 'all' : `${spellNumber(nodes.length)} of its`;

@@ -19,7 +19,7 @@ export interface Recording {
 }
 
 /** A `Recording` without its events, for callers that do not need to explain the run. */
-export interface JudgedRecording extends Omit<Recording, 'events'> {
+export interface RunVerdicts extends Omit<Recording, 'events'> {
   /** The `sometimes` assertions of a custom protocol that the run did not reach. */
   readonly unreachedGoals: readonly string[];
 }
@@ -31,7 +31,7 @@ export function recordRun(scenario: Scenario): Recording {
 }
 
 /** Simulates a scenario, runs its checkers, and grades it if applicable. Events only go to `onEvent`. */
-export function runAndJudge(scenario: Scenario, onEvent?: (event: TraceEvent) => void): JudgedRecording {
+export function runAndJudge(scenario: Scenario, onEvent?: (event: TraceEvent) => void): RunVerdicts {
   const judge = new Judge(scenario);
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
   const unreachedGoals = new Set(scenario.protocol?.program?.goals);

@@ -1,6 +1,6 @@
 import { addToList } from '../../check/collections.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { count, list } from '../../lib/words.ts';
+import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
@@ -97,8 +97,8 @@ export function draftServedRequestLines(requests: readonly ServedRequest[]): rea
     );
     const pendingText =
       pendingRequests.length > MAX_DESCRIBED
-        ? count(pendingRequests.length, 'request')
-        : list(pendingRequests.map(formatRequest));
+        ? formatCount(pendingRequests.length, 'request')
+        : joinWithAnd(pendingRequests.map(formatRequest));
     const overlap = pendingRequests.length === 0 ? '' : `, and has not yet answered ${pendingText}`;
     const arrivalText = `${nodeName(server)} receives ${request.startLine} from ${nodeName(client)}${overlap}`;
     const arrivalLine = draftLine(request, arrivalText, pendingRequests.length === 0 ? 'plain' : 'strong');
@@ -121,9 +121,9 @@ export function summarizeServedRequests(requests: readonly ServedRequest[]): str
     .map((served) => `${formatRequest(served)} (${served.response?.startLine ?? 'no response'})`);
   const omittedSummary =
     requests.length > descriptions.length
-      ? [count(requests.length - descriptions.length, 'earlier request')]
+      ? [formatCount(requests.length - descriptions.length, 'earlier request')]
       : [];
-  return `it was serving ${list([...descriptions, ...omittedSummary])}${requests.length > 1 ? ' at the same time' : ''}`;
+  return `it was serving ${joinWithAnd([...descriptions, ...omittedSummary])}${requests.length > 1 ? ' at the same time' : ''}`;
 }
 
 function formatRequest({ request, client }: ServedRequest): string {

@@ -1,6 +1,6 @@
 import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
-import { count, list } from '../../lib/words.ts';
+import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { findSignal } from './signal-note.ts';
 
@@ -39,7 +39,7 @@ export function describeSurvival(
   const faultsClause =
     faults.length === 0
       ? 'no fault of a host or link got in its way'
-      : `the group went through ${list(faults)}`;
+      : `the group went through ${joinWithAnd(faults)}`;
   return operationsText === undefined
     ? `Nothing failed: ${faultsClause}`
     : `Nothing failed: clients got a reply to ${operationsText}, and ${faultsClause}`;
@@ -47,5 +47,5 @@ export function describeSurvival(
 
 /** Returns `['3 crashes']`, or an empty array for zero, so that the result can be spread into a list. */
 function formatNonzeroCount(amount: number, singular: string, plural?: string): readonly string[] {
-  return amount === 0 ? [] : [count(amount, singular, plural)];
+  return amount === 0 ? [] : [formatCount(amount, singular, plural)];
 }

@@ -2,7 +2,7 @@ import { addToList } from '../../check/collections.ts';
 import type { Key, RequestId } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { versionName } from '../../trace/format/name.ts';
+import { formatVersion } from '../../trace/format/name.ts';
 
 /**
  * Looks up the request that wrote a record, so that a failure explanation can say where a value came from.
@@ -20,13 +20,13 @@ export class WriterIndex {
           addToList(this.#byValue, `${operation.key} ${operation.value}`, { request, eventIndex });
       } else if (event.kind === 'sent' && event.message.kind === 'replicate') {
         const { record, request } = event.message;
-        this.#byVersion.set(`${versionName(record.version)} ${record.key}`, request);
+        this.#byVersion.set(`${formatVersion(record.version)} ${record.key}`, request);
       }
     }
   }
 
   findByVersion(key: Key, version: Version): RequestId | undefined {
-    return this.#byVersion.get(`${versionName(version)} ${key}`);
+    return this.#byVersion.get(`${formatVersion(version)} ${key}`);
   }
 
   /** Returns the last write of this value that was requested before the event at `endIndex`. */

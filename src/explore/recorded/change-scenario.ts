@@ -1,8 +1,8 @@
 import type { Act } from '../../scenario/act.ts';
-import { isEndOf } from '../../scenario/faults/end-acts.ts';
+import { endsFaultOf } from '../../scenario/faults/end-acts.ts';
 import { readScenarioFile } from '../../scenario/file/read.ts';
 import { renameHosts } from '../../scenario/format/rename-hosts.ts';
-import { formatFields } from '../../scenario/format/scenario.ts';
+import { toFileFields } from '../../scenario/format/scenario.ts';
 import { listHostNames } from '../../scenario/host-names.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Change, Removal } from './change.ts';
@@ -26,7 +26,7 @@ export function changeScenario(scenario: Scenario, changes: readonly Change[]): 
   if (changes.length === 0) return scenario;
   const reducedScenario = withoutActs(scenario, changes.filter(isRemoval));
   // The fields of the scenario's file. In the style `exact`, each act has its own entry in `faults`.
-  const fields: { readonly faults?: readonly unknown[] } = formatFields(reducedScenario, 'exact');
+  const fields: { readonly faults?: readonly unknown[] } = toFileFields(reducedScenario, 'exact');
   const names = listHostNames(scenario);
   const addedFaults = changes
     .filter((change) => !isRemoval(change))
@@ -54,5 +54,5 @@ export function withoutActs(scenario: Scenario, removals: readonly Removal[]): S
 
 /** Whether `endAct` comes from the `until` field of `beginAct`, which expands into the next act number. */
 function isUntilOf(endAct: Act, beginAct: Act): boolean {
-  return endAct.number === beginAct.number + 1 && endAct.at >= beginAct.at && isEndOf(endAct, beginAct);
+  return endAct.number === beginAct.number + 1 && endAct.at >= beginAct.at && endsFaultOf(endAct, beginAct);
 }

@@ -2,7 +2,7 @@
  * Turns a `Recording` (the events and verdicts of a run) into a `RecordedRun` (all text that a page shows for
  * it), by way of a `PlayedRun` (the data that the player animates).
  */
-import { TIMER_NAMES } from '../../core/timer.ts';
+import { TIMER_DECODERS } from '../../core/timer.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatEvent } from '../../trace/format/event.ts';
 import type { Recording } from '../explain/recording.ts';
@@ -90,7 +90,7 @@ function internEventTexts(
 
 /** The messages of services (kind `guest`) are TCP segments, which are shown in a readable form. */
 function formatEventText(event: TraceEvent): string {
-  const text = formatEvent(event, TIMER_NAMES);
+  const text = formatEvent(event, TIMER_DECODERS);
   if (!('message' in event) || event.message.kind !== 'guest') return text;
   const segment = formatSegment(event.message.text);
   // The replacement is a function, so that `$` in the segment is not read as a pattern.

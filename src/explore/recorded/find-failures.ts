@@ -2,10 +2,10 @@ import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import { writtenValue } from '../../core/operation.ts';
 import type { Act } from '../../scenario/act.ts';
-import { isEndAct } from '../../scenario/faults/end-acts.ts';
+import { isFaultEnding } from '../../scenario/faults/end-acts.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
-import { keyName, nodeName, valueName } from '../../trace/format/name.ts';
+import { formatKey, formatValue, nodeName } from '../../trace/format/name.ts';
 import type { OperationFailure } from '../explain/operation-failure.ts';
 import { explainOperationFailures } from '../explain/operation-failure.ts';
 import type { Recording } from '../explain/recording.ts';
@@ -114,7 +114,7 @@ function getOverwrittenReadHeadline(events: readonly RareEvent[]): Partial<Findi
     );
     if (writesOfReadValue.some((source) => source.replied.tick >= newerWrite.requested.tick)) continue;
     return {
-      what: `A read of ${keyName(key)} returned ${valueName(outcome.value)} at tick ${replied.tick}, after ${valueName(value)} had been written`,
+      what: `A read of ${formatKey(key)} returned ${formatValue(outcome.value)} at tick ${replied.tick}, after ${formatValue(value)} had been written`,
     };
   }
   return {};
@@ -137,7 +137,7 @@ function getStaleReadHeadline({ events }: Recording, trace: TraceIndex, { lines 
   });
   const [firstLine] = outdatedAnswerLines;
   return {
-    what: `A read of ${keyName(requested.operation.key)} returned an outdated value at tick ${staleReadLine.tick}`,
+    what: `A read of ${formatKey(requested.operation.key)} returned an outdated value at tick ${staleReadLine.tick}`,
     why:
       firstLine === undefined
         ? ''
@@ -173,7 +173,7 @@ function describePause(
   const pause = new FaultTimeline(trace).findFault(answer.node, write.from, write.from, ['paused']);
   // The pause must cover the whole write, and be over by the time the replica answers.
   if (pause === undefined || pause.to < write.to || pause.to > answer.tick) return undefined;
-  return `${nodeName(answer.node)} was paused from tick ${pause.from} to ${pause.to}, missed the write at tick ${write.from}, and still answers ${valueName(answer.note.value)}`;
+  return `${nodeName(answer.node)} was paused from tick ${pause.from} to ${pause.to}, missed the write at tick ${write.from}, and still answers ${formatValue(answer.note.value)}`;
 }
 
 function toOperationFinding(run: PlayedRun, failure: OperationFailure): Finding {
@@ -225,7 +225,7 @@ function findResponsibleActs(
 function listFaultActsUntil({ scenario }: PlayedRun, tick: number): readonly number[] {
   const nonFaultKinds: readonly Act['kind'][] = ['request', 'call', 'heal', 'steer', 'remove-fault'];
   return scenario.acts.flatMap((act) =>
-    act.at > tick || nonFaultKinds.includes(act.kind) || isEndAct(act) ? [] : [act.number],
+    act.at > tick || nonFaultKinds.includes(act.kind) || isFaultEnding(act) ? [] : [act.number],
   );
 }
 

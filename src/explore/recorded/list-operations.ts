@@ -1,7 +1,7 @@
-import type { Call, RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
+import type { CallEvents, RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { OperationResult } from '../../core/operation.ts';
 import type { RareEvent } from '../../trace/event.ts';
-import { bodyName } from '../../trace/format/name.ts';
+import { formatProgramBody } from '../../trace/format/name.ts';
 import { formatOperation, formatOutcome } from '../../trace/format/operation.ts';
 import { NONE } from './event-log.ts';
 import type { OperationBar } from './playback.ts';
@@ -51,7 +51,10 @@ function classifyOutcome(outcome: OperationResult | undefined): OperationBar['en
   return outcome?.kind === 'failed' && outcome.reason !== 'unavailable' ? 'refused' : 'failed';
 }
 
-function toCallBar({ called, returned }: Call, getEventIndex: (event: RareEvent) => number): OperationBar {
+function toCallBar(
+  { called, returned }: CallEvents,
+  getEventIndex: (event: RareEvent) => number,
+): OperationBar {
   const endEvent = returned?.event;
   // A call that timed out returns without a text.
   const replyText = endEvent?.text;
@@ -63,8 +66,8 @@ function toCallBar({ called, returned }: Call, getEventIndex: (event: RareEvent)
     to: endEvent?.tick ?? Number.POSITIVE_INFINITY,
     request: called.event.call,
     key: undefined,
-    text: bodyName(called.event.text),
-    result: replyText === undefined ? 'no reply' : bodyName(replyText),
+    text: formatProgramBody(called.event.text),
+    result: replyText === undefined ? 'no reply' : formatProgramBody(replyText),
     end: endEvent === undefined ? 'open' : status,
   };
 }

@@ -5,7 +5,7 @@ import { assignSeats } from '../../hosted/store/assign-seats.ts';
 import { compareText } from '../../lib/order.ts';
 import { listHostNames } from '../../scenario/host-names.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { SERVICES } from '../../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import { FREQUENT_EVENTS } from '../event-kinds.ts';
@@ -146,7 +146,7 @@ class RunCollector {
       keys: [...this.#keys].sort(compareText),
       names: listHostNames(scenario),
       operations:
-        scenario.protocol?.file === SERVICES
+        scenario.protocol?.file === SERVICES_PLACEHOLDER
           ? listHttpRequests([...this.#indexByRareEvent.keys()], getEventIndex)
           : listOperations(this.#trace, getEventIndex),
     };

@@ -2,7 +2,7 @@ import type { Key } from '../../core/ids.ts';
 import { openSimulation } from '../../hosted/simulate.ts';
 import { getStore } from '../../hosted/store/store-node.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { versionName } from '../../trace/format/name.ts';
+import { formatVersion } from '../../trace/format/name.ts';
 import { Recorder } from '../../trace/recorder.ts';
 
 /** The record that a node holds for a key from `tick` on. */
@@ -44,7 +44,7 @@ export function canFollowAllKeys({ hosts, endTick }: Scenario, keys: readonly st
 }
 
 /** Simulates a scenario, and samples after each tick what every host stores for these keys. */
-export function followRecords(scenario: Scenario, keys: readonly string[]): StoredRecords {
+export function simulateStoredRecords(scenario: Scenario, keys: readonly string[]): StoredRecords {
   const { endTick, hosts } = scenario;
   const sampleInterval = Math.max(1, Math.ceil(endTick / MAX_SAMPLES));
   const ticks: number[] = [];
@@ -63,13 +63,13 @@ export function followRecords(scenario: Scenario, keys: readonly string[]): Stor
     if (isSampled) ticks.push(tick);
     for (const { node, nodeId, state } of world.hosts) {
       const store = getStore(node);
-      if (isSampled) recordCounts.push(state === 'crashed' ? 0 : (store?.heldKeys().length ?? 0));
+      if (isSampled) recordCounts.push(state === 'crashed' ? 0 : (store?.allKeys().length ?? 0));
       for (const { key, lastRecordByNode, holdings } of trackedKeys) {
         const record = store?.getRecord(key);
         // Records are immutable, so the same object means that nothing has changed.
         if (lastRecordByNode.get(nodeId) === record) continue;
         lastRecordByNode.set(nodeId, record);
-        const version = record === undefined ? '' : versionName(record.version);
+        const version = record === undefined ? '' : formatVersion(record.version);
         holdings.push({ tick, node: nodeId, version, value: record?.value ?? null });
       }
     }

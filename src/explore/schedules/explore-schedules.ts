@@ -10,7 +10,7 @@ const RUNS_PER_WATCHDOG = 50;
 
 export interface ExploreOptions {
   /** Maximum number of lost or delayed packets in one run. */
-  readonly deviations: number;
+  readonly maxDeviations: number;
   /** Longest additional delay of a packet. */
   readonly maxDelayTicks: number;
   /** Packets sent before this tick are never lost or delayed. */
@@ -31,13 +31,13 @@ export type Exploration = { readonly counts: readonly number[] } & (
 
 /**
  * Bounded model checking for the `explore` command: runs a scenario under every schedule in which at most
- * `deviations` packets are lost or delayed, breadth-first by the number of deviations.
+ * `maxDeviations` packets are lost or delayed, breadth-first by the number of deviations.
  *
  * A delayed packet is tried after its receiver's next input, after the one after that, and so on. Within the
  * limits, this covers every order in which a node can see its inputs.
  */
 export function exploreSchedules(scenario: Scenario, options: ExploreOptions): Exploration {
-  const { deviations: maxDeviations, maxDelayTicks, firstTick, maxSchedules, onRun } = options;
+  const { maxDeviations, maxDelayTicks, firstTick, maxSchedules, onRun } = options;
   const shiftTicks = sendsAtTickZero(scenario) ? 1 : 0;
   const baseScenario = shiftTicks === 0 ? scenario : delayScenario(scenario, shiftTicks);
   const levels: ScheduleLevel[] = [];

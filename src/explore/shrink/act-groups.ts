@@ -3,7 +3,7 @@
  * removed together with the act that ends it.
  */
 import type { Act } from '../../scenario/act.ts';
-import { isEndOf } from '../../scenario/faults/end-acts.ts';
+import { endsFaultOf } from '../../scenario/faults/end-acts.ts';
 import { isTopology } from '../../scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { changeHosts, listHosts } from './act-hosts.ts';
@@ -24,7 +24,7 @@ export function groupActs({ acts }: Pick<Scenario, 'acts'>): readonly ActGroup[]
       groups.push([act]);
       return;
     }
-    const end = acts.slice(index + 1).find((later) => !pairedEnds.has(later) && isEndOf(later, act));
+    const end = acts.slice(index + 1).find((later) => !pairedEnds.has(later) && endsFaultOf(later, act));
     if (end !== undefined) pairedEnds.add(end);
     groups.push(end === undefined ? [act] : [act, end]);
   });

@@ -81,6 +81,9 @@ function removeHostFromAct(act: Act, removedHost: number): Act | undefined {
   );
   // A restart with swapped disks names a second host.
   if (changedAct?.kind !== 'restart' || changedAct.disk.kind !== 'swapped') return changedAct;
-  if (changedAct.disk.with === removedHost) return undefined;
-  return { ...changedAct, disk: { kind: 'swapped', with: renumber(changedAct.disk.with, removedHost) } };
+  if (changedAct.disk.otherHost === removedHost) return undefined;
+  return {
+    ...changedAct,
+    disk: { kind: 'swapped', otherHost: renumber(changedAct.disk.otherHost, removedHost) },
+  };
 }

@@ -41,7 +41,7 @@ interface ClientsOptions {
   readonly random: RandomStreams;
   readonly hostCount: number;
   /** The first request ID to use. */
-  readonly firstRequest: number;
+  readonly firstRequestId: number;
   /** No operation starts after this tick, so that the replicas have time to converge. */
   readonly lastTick: number;
 }
@@ -95,7 +95,7 @@ export class Clients {
     this.#world = world;
     this.#hostCount = options.hostCount;
     this.#stream = options.random.openStream('clients');
-    this.#nextRequestId = options.firstRequest;
+    this.#nextRequestId = options.firstRequestId;
     this.#lastTick = options.lastTick;
     this.#clients = Array.from({ length: plan.clients }, (_, index) => ({
       id: index + 1,
@@ -239,12 +239,12 @@ export class Clients {
 
   /** Each attempt draws again, so that a retry can reach another host. */
   #chooseRandomHost({ id, turn, attemptCount }: Client): number | undefined {
-    const hosts = this.#world.reachable();
+    const hosts = this.#world.listRunningHosts();
     return hosts[scale(draw(this.#stream, id, turn, COORDINATOR_DRAW, attemptCount), hosts.length)];
   }
 
   #chooseCoordinator(client: Client, operation: Operation): number | undefined {
-    const runningHosts = this.#world.reachable();
+    const runningHosts = this.#world.listRunningHosts();
     if (runningHosts.length === 0) return undefined;
     switch (this.#plan.coordinator) {
       case 'any':

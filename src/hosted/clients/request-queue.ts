@@ -1,6 +1,6 @@
 import type { RequestId } from '../../core/ids.ts';
 import { requestId } from '../../core/ids.ts';
-import type { Request } from '../../core/input.ts';
+import type { BatchedRequest } from '../../core/input.ts';
 import type { KeyPage, Listing } from '../../core/listing/listing.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import { writtenValue } from '../../core/operation.ts';
@@ -18,7 +18,7 @@ import type { WatcherTimer, WatchRequest } from './watchers.ts';
 
 type ServingHost = Host<ServingNode>;
 
-/** The kinds of timers that clients and watchers schedule. `onEventDue` dispatches on them. */
+/** The kinds of timers that clients and watchers schedule. `onClientTimer` dispatches on them. */
 const TIMER_KIND = { wake: 0, timeout: 1, check: 2, consumed: 3 } as const;
 /** Fills the last argument of a timer that concerns no request. */
 const NO_REQUEST = 0;
@@ -50,17 +50,17 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     return this.#world.now;
   }
 
-  reachable(): readonly number[] {
+  listRunningHosts(): readonly number[] {
     return this.#world.hosts
       .filter(({ state }) => state === 'up' || state === 'paused')
       .map(({ number }) => number);
   }
 
   /** Sends a request that is scripted in the scenario. Called by the simulator at the request's tick. */
-  play({ request, operation, expected }: Extract<Act, { kind: 'request' }>, host: ServingHost): void {
+  sendScripted({ request, operation, expected }: Extract<Act, { kind: 'request' }>, host: ServingHost): void {
     this.#recordRequest(host, request, operation, expected);
     const clientRequest: ClientInput = { kind: 'requested', request: requestId(request), operation };
-    this.#world.request(host, (node, now) => node.request(clientRequest, now));
+    this.#world.deliverRequest(host, (node, now) => node.request(clientRequest, now));
   }
 
   /**
@@ -69,7 +69,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
    */
   send(hostNumber: number, operations: readonly ClientOperation[]): void {
     const host = this.#world.host(hostNumber);
-    const requests = operations.map(({ client, request, operation }): Request => {
+    const requests = operations.map(({ client, request, operation }): BatchedRequest => {
       this.#clientByRequest.set(request, client);
       this.#recordRequest(host, request, operation, writtenValue(operation), client);
       return { request: requestId(request), operation };
@@ -89,7 +89,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     const [tick, request] = [this.now, requestId(requestNumber)];
     this.#clientByRequest.set(requestNumber, client);
     host.openRequestCount += 1;
-    this.#recorder.rare({ kind: 'keys-requested', tick, node: host.nodeId, request, listing, client });
+    this.#recorder.recordRare({ kind: 'keys-requested', tick, node: host.nodeId, request, listing, client });
     this.#sendToNode(host, { kind: 'requested-keys', request, listing });
   }
 
@@ -99,7 +99,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     // The trace leaves out the credit: how many events the node may send before it must wait.
     const { credit, ...recordedFields } = request;
     this.#watchLocations.set(watchId, { host, bootCountAtOpen: host.bootCount });
-    this.#recorder.rare({
+    this.#recorder.recordRare({
       kind: 'watch-opened',
       tick,
       node: host.nodeId,
@@ -127,23 +127,23 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     const watch = requestId(watchId);
     if (this.isOpen(watchId)) this.#sendToNode(location.host, { kind: 'unwatched', watch });
     this.#watchLocations.delete(watchId);
-    this.#recorder.rare({ kind: 'watch-closed', tick: this.now, node: location.host.nodeId, watch });
+    this.#recorder.recordRare({ kind: 'watch-closed', tick: this.now, node: location.host.nodeId, watch });
   }
 
   scheduleWatcher(timer: WatcherTimer, watcherIndex: number, delayTicks: number, watchId = NO_REQUEST): void {
-    this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND[timer], watcherIndex, watchId);
+    this.#world.setClientTimer(delayTicks, TIMER_KIND[timer], watcherIndex, watchId);
   }
 
   scheduleWake(client: number, delayTicks: number): void {
-    this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.wake, client, NO_REQUEST);
+    this.#world.setClientTimer(delayTicks, TIMER_KIND.wake, client, NO_REQUEST);
   }
 
   scheduleTimeout(client: number, request: number, delayTicks: number): void {
-    this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.timeout, client, request);
+    this.#world.setClientTimer(delayTicks, TIMER_KIND.timeout, client, request);
   }
 
   /** Called when a timer fires. For a watcher's timer, `client` is the watcher's index and `request` is the watch. */
-  onEventDue(timerKind: number, client: number, request: number): void {
+  onClientTimer(timerKind: number, client: number, request: number): void {
     const clients = this.#clients;
     if (timerKind === TIMER_KIND.wake) clients?.wake(client);
     else if (timerKind === TIMER_KIND.timeout) clients?.handleTimeout(client, request);
@@ -152,26 +152,26 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   }
 
   recordTimeout(client: number, request: number): void {
-    this.#recorder.rare({ kind: 'gave-up', tick: this.now, request: requestId(request), client });
+    this.#recorder.recordRare({ kind: 'gave-up', tick: this.now, request: requestId(request), client });
   }
 
   // Nodes call the next three methods during a step.
 
   reply(host: Host, request: RequestId, outcome: OperationResult): void {
-    this.#recorder.rare({ kind: 'replied', tick: this.now, node: host.nodeId, request, outcome });
+    this.#recorder.recordRare({ kind: 'replied', tick: this.now, node: host.nodeId, request, outcome });
     const client = this.#removeRequest(host, request);
     if (client !== undefined) this.#clients?.handleReply(client, request, outcome);
   }
 
   replyKeys(host: Host, request: RequestId, page: KeyPage): void {
-    this.#recorder.rare({ kind: 'keys-replied', tick: this.now, node: host.nodeId, request, page });
+    this.#recorder.recordRare({ kind: 'keys-replied', tick: this.now, node: host.nodeId, request, page });
     const client = this.#removeRequest(host, request);
     if (client !== undefined) this.#clients?.handlePage(client, request, page);
   }
 
   /** Passes an event of a watch from a node to the watcher. */
   deliver(host: Host, watch: RequestId, event: WatchEvent): void {
-    this.#recorder.rare({ kind: 'watch-told', tick: this.now, node: host.nodeId, watch, told: event });
+    this.#recorder.recordRare({ kind: 'watch-told', tick: this.now, node: host.nodeId, watch, told: event });
     this.#clients?.watchers?.notify(watch, event);
   }
 
@@ -186,11 +186,11 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     host.openRequestCount += 1;
     const [tick, request] = [this.now, requestId(id)];
     const event = { kind: 'requested', tick, node: host.nodeId, request, operation, expected } as const;
-    this.#recorder.rare(client === undefined ? event : { client, ...event });
+    this.#recorder.recordRare(client === undefined ? event : { client, ...event });
   }
 
   #sendToNode(host: ServingHost, request: ClientInput): void {
-    this.#world.requestNext(host, (node, now) => node.request(request, now));
+    this.#world.queueRequest(host, (node, now) => node.request(request, now));
   }
 
   /** Marks a request as answered, and returns the workload client that was waiting for it, if any. */

@@ -7,7 +7,7 @@ import type { WatchPlan } from '../../scenario/workload.ts';
 /** What `Watchers` needs from its environment. The simulator's implementation is `RequestQueue`. */
 export interface WatchersWorld {
   /** Returns the hosts that have started and have not crashed. */
-  reachable(): readonly number[];
+  listRunningHosts(): readonly number[];
   /** Whether the watch's host has neither crashed nor restarted since the watch was opened. */
   isOpen(watchId: number): boolean;
   openWatch(host: number, watchId: number, request: WatchRequest): void;
@@ -68,7 +68,7 @@ export class Watchers {
     this.#world = world;
     this.#stream = options.stream;
     this.#allocateWatchId = options.allocateWatchId;
-    this.#watchers = Array.from({ length: plan.watchers }, (_, index) => ({
+    this.#watchers = Array.from({ length: plan.watcherCount }, (_, index) => ({
       clientNumber: options.firstClientNumber + index,
       watchId: undefined,
       position: undefined,
@@ -108,13 +108,13 @@ export class Watchers {
     const { clientNumber, watchId: oldWatchId, position: after } = watcher;
     if (oldWatchId !== undefined) this.#world.closeWatch(oldWatchId);
     watcher.watchId = undefined;
-    const runningHosts = this.#world.reachable();
+    const runningHosts = this.#world.listRunningHosts();
     // The next `checkCoordinator` tries again.
     if (runningHosts.length === 0) return;
     const host = new Dice(this.#stream, clientNumber, watcher.openCount).pick(runningHosts);
     watcher.openCount += 1;
     watcher.watchId = this.#allocateWatchId();
-    const request = { client: clientNumber, selection: this.#plan.selection, credit: this.#plan.room };
+    const request = { client: clientNumber, selection: this.#plan.selection, credit: this.#plan.bufferSize };
     this.#world.openWatch(host, watcher.watchId, after === undefined ? request : { ...request, after });
   }
 

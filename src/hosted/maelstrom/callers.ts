@@ -103,7 +103,7 @@ export class Callers {
     this.#requestCount += 1;
     pendingCall.messageId = client.messageCount;
     pendingCall.traceId = this.#requestCount;
-    this.#recorder.rare({
+    this.#recorder.recordRare({
       kind: 'called',
       tick: this.#world.now,
       node: host.nodeId,
@@ -112,14 +112,14 @@ export class Callers {
       text: JSON.stringify(body),
       ...(call.isFinal === true ? { isFinal: true } : {}),
     });
-    this.#world.scheduleRequestEvent(call.timeoutTicks, CALL_TIMEOUT_EVENT, client.id, pendingCall.traceId);
+    this.#world.setClientTimer(call.timeoutTicks, CALL_TIMEOUT_EVENT, client.id, pendingCall.traceId);
     const message = { ...body, msg_id: pendingCall.messageId };
-    this.#world.requestNext(host, (node, now) => node.call(`c${client.id}`, message, now));
+    this.#world.queueRequest(host, (node, now) => node.call(`c${client.id}`, message, now));
   }
 
   /** @param text the reply, or undefined after a timeout */
   #recordReturn({ host, call, traceId }: PendingCall, text: string | undefined): void {
-    this.#recorder.rare({
+    this.#recorder.recordRare({
       kind: 'returned',
       tick: this.#world.now,
       node: host.nodeId,

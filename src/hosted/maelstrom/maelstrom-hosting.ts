@@ -69,11 +69,11 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     this.#callers = new Callers(world, options.recorder);
     this.#preparePrograms();
     this.requests = {
-      play: (act, host) => options.queue.play(act, host),
+      sendScripted: (act, host) => options.queue.sendScripted(act, host),
       call: (call, host) => this.#callers.startCall(call, host),
-      onEventDue: (eventKind, client, request) => {
+      onClientTimer: (eventKind, client, request) => {
         if (eventKind === CALL_TIMEOUT_EVENT) this.#callers.handleTimeout(client, request);
-        else options.queue.onEventDue(eventKind, client, request);
+        else options.queue.onClientTimer(eventKind, client, request);
       },
     };
   }
@@ -122,7 +122,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   /** Runs a node later in this tick, when all of its messages have arrived. */
   #scheduleRun(node: ProgramNode, host: Host<MaelstromNode>): void {
     this.#dueNodes.push(node);
-    this.#world.requestNext(host, (_, now) => {
+    this.#world.queueRequest(host, (_, now) => {
       // Start all due programs before waiting for this one, so that they run in parallel.
       for (const dueNode of this.#dueNodes.splice(0)) dueNode.startInBackground(this.#world.now);
       node.runScheduled(now);

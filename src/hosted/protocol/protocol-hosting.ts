@@ -51,7 +51,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
   }
 
   signal(host: Host<ProtocolNode>, name: SignalName): void {
-    this.#world.request(host, (node, now) => node.signal(name, now));
+    this.#world.deliverRequest(host, (node, now) => node.signal(name, now));
   }
 
   /** Crashes a host whose protocol threw. With `onError: { restart: ticks }`, also schedules its restart. */

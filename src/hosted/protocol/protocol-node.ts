@@ -1,4 +1,4 @@
-import type { Request } from '../../core/input.ts';
+import type { BatchedRequest } from '../../core/input.ts';
 import type { Operation } from '../../core/operation.ts';
 import { UNAVAILABLE } from '../../core/operation.ts';
 import { assert, InvariantError } from '../../lib/assert.ts';
@@ -216,7 +216,7 @@ export class ProtocolNode implements ServingNode {
     else this.#requireSynchronous(this.#handlers.received(from, this.#options.parseJson(text)));
   }
 
-  #handleOperation({ request, operation }: Request): void {
+  #handleOperation({ request, operation }: BatchedRequest): void {
     this.#runtime.addRequest(request);
     if (this.#handlers.requested !== undefined) {
       // A copy in the program's own JavaScript context, so that it cannot change the traced operation.

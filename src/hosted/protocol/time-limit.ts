@@ -45,7 +45,7 @@ export function simulateWithTimeLimit(
 ): Simulation<ServingNode> {
   const simulation = openSimulation(recorder);
   const timedRun = { simulation, program, seed, playTick: () => simulation.playTick() };
-  const hungTick = findEndlessTick(timedRun, () => simulation.isOver);
+  const hungTick = playUntilOverOrHung(timedRun, () => simulation.isOver);
   if (hungTick === undefined) return simulation;
   const message =
     hungTick.message ?? describeLoop(openSimulation(), program, hungTick, getHosting(simulation).progress);
@@ -65,7 +65,7 @@ interface TimedRun {
  * `program.runWithTimeLimit` tells a slice when to stop, and aborts it if it overruns by `limitMs`.
  * @returns the tick that hung, if any
  */
-export function findEndlessTick(
+export function playUntilOverOrHung(
   { simulation, program, seed, playTick }: TimedRun,
   isOver: () => boolean,
 ): HungTick | undefined {

@@ -1,5 +1,5 @@
 import type { Seat } from '../../core/membership/seat.ts';
-import { seat } from '../../core/membership/seat.ts';
+import { packSeat } from '../../core/membership/seat.ts';
 import { must } from '../../lib/assert.ts';
 import { compareText } from '../../lib/order.ts';
 import type { HostPlan } from '../../scenario/scenario.ts';
@@ -12,6 +12,6 @@ export function assignSeats(hosts: readonly HostPlan[]): readonly Seat[] {
   const zoneNames = new Set(hosts.flatMap(({ zone }) => (zone === undefined ? [] : [zone])));
   const zoneNumbers = new Map([...zoneNames].sort(compareText).map((name, index) => [name, index + 1]));
   return hosts.map(({ zone, weight = 1 }) =>
-    seat(zone === undefined ? 0 : must(zoneNumbers.get(zone), `zone ${zone}`), weight),
+    packSeat(zone === undefined ? 0 : must(zoneNumbers.get(zone), `zone ${zone}`), weight),
   );
 }

@@ -122,7 +122,7 @@ export class DuplicateAwareEffects extends StoreEffects {
     const [host, world] = [this.#host, this.#world];
     const { bootCount } = host;
     // The simulator runs this callback later in the tick, since a host cannot crash in the middle of a step.
-    world.requestNext(host, () => {
+    world.queueRequest(host, () => {
       // The host has restarted in the meantime.
       if (host.bootCount !== bootCount) return;
       world.crash(host);

@@ -125,7 +125,7 @@ export class StoreHosting implements Hosting<StoreNode> {
       self,
       // Decides when the process backs off, or yields, to a duplicate.
       random: world.random.openStream(`yield/n${number}/${bootCount}`),
-      isTaken: () => gatedNode.isTaken(host.clock.read(world.now)),
+      isTaken: () => gatedNode.isIdTaken(host.clock.read(world.now)),
     });
     return new DuplicateAwareNode(gatedNode, effects);
   }
@@ -136,7 +136,7 @@ export class StoreHosting implements Hosting<StoreNode> {
    * incarnation from the disk.
    */
   #getProcessIdentity(host: StoreHost): Pick<NodeOptions, 'incarnation' | 'nonce'> {
-    if (!host.disk.keepsCopies || !this.#settings.agreedRing) return { incarnation: host.incarnation };
+    if (!host.disk.keepsBackups || !this.#settings.agreedRing) return { incarnation: host.incarnation };
     const random = this.#world.random.openStream(`process/n${host.number}`);
     // One draw per boot; the other coordinates are unused. Adding 1 avoids 0, which stands for no nonce.
     return { incarnation: 1, nonce: 1 + draw(random, host.bootCount, 0, 0, 0) };
@@ -170,13 +170,13 @@ export class StoreHosting implements Hosting<StoreNode> {
    * Asks `host` to remove a node from the ring.
    * @param isLost whether the node is gone for good, and so cannot hand over its records
    */
-  remove(node: NodeId, host: StoreHost, isLost: boolean): void {
+  removeNode(node: NodeId, host: StoreHost, isLost: boolean): void {
     const leave = { kind: 'leave', node, epoch: this.#findNewestEpoch()?.number ?? 0 } as const;
     this.#requestRingChange(host, isLost ? { ...leave, lost: true } : leave);
   }
 
   #requestRingChange(host: StoreHost, ringChangeRequest: RingChangeRequest): void {
-    this.#world.call(host, (node, now) => node.requestRingChange(ringChangeRequest, now));
+    this.#world.callNode(host, (node, now) => node.requestRingChange(ringChangeRequest, now));
   }
 
   /** Returns the newest ring version on any live node. The node that gets a request may be behind it. */

@@ -52,7 +52,7 @@ export class StoreNode implements ServingNode {
   view(): NodeView {
     const { store } = this;
     if (store === undefined) return { members: [], records: [] };
-    const keys = store.heldKeys();
+    const keys = store.allKeys();
     const records = keys.flatMap((key) => {
       const record = store.getRecord(key);
       return record === undefined ? [] : [{ replicas: store.getReplicas(key), ...record }];

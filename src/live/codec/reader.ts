@@ -66,7 +66,7 @@ export class Reader implements ByteReader {
    * Reads the length of a list whose elements take at least `minBytes` each. Throws if that many elements
    * cannot fit in the remaining input, so that a corrupt length never causes a huge allocation.
    */
-  count(minBytes: number): number {
+  readLength(minBytes: number): number {
     const count = this.uint();
     if (count * minBytes > this.remainingBytes)
       throw new CorruptDataError(`${count} elements do not fit at byte ${this.#position}`);

@@ -35,13 +35,13 @@ export async function handleLegacyControllerRoute(
     }
     case '/api/popSlave': {
       const worker = findWorker(pool, query);
-      if (worker.node === undefined)
+      if (worker.nodeId === undefined)
         throw new Problem(
           409,
           'Node is starting',
           `slave ${worker.number} has no node ID yet: retry shortly`,
         );
-      pool.remove(worker.node);
+      pool.remove(worker.nodeId);
       return jsonReply({ status: 'leaving', slaveId: worker.number });
     }
     case '/api/slave/data': {
@@ -62,7 +62,7 @@ async function listSlaves(pool: WorkerPool): Promise<HttpReply> {
   return jsonReply({
     slaves: pool.workers.map((worker, index) => ({
       slaveId: worker.number,
-      node_id: worker.node ?? null,
+      node_id: worker.nodeId ?? null,
       address: worker.address,
       status: worker.state === 'up' ? 'online' : 'offline',
       keys: statuses[index]?.status?.keys ?? null,

@@ -19,7 +19,7 @@ export function describeWorkers(
     status: getClusterStatus(upWorkers.length, workers.length),
     replica_count: replicas,
     nodes: workers.map((worker) => ({
-      node_id: worker.node ?? null,
+      node_id: worker.nodeId ?? null,
       address: worker.address,
       status: WORKER_STATUSES[worker.state],
       starts: worker.startCount,

@@ -28,7 +28,7 @@ export class Controller {
 
   /** Locks the data folder, if any, and creates the controller. Throws `ServeError` if it is unusable. */
   static async open(options: ControllerOptions): Promise<Controller> {
-    const lock = options.data === undefined ? undefined : await lockFolder(options.data);
+    const lock = options.dataFolder === undefined ? undefined : await lockFolder(options.dataFolder);
     const releaseLock = () => lock?.release();
     try {
       return new Controller(options, releaseLock);

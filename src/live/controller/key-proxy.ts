@@ -48,7 +48,7 @@ export async function forwardWrite(
   const response = await pool.httpClient.request(method, worker.address, `${path}?${query}`, extras);
   if (response !== undefined) return response;
   // Reply as a node does when a write times out, with no replica known to have stored it.
-  const detail = `node ${worker.node} did not reply: read the key to see whether the write happened`;
+  const detail = `node ${worker.nodeId} did not reply: read the key to see whether the write happened`;
   return jsonReply({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }, 503);
 }
 
@@ -82,7 +82,7 @@ export async function collectRecords(pool: WorkerPool, encodedKey: string): Prom
   const key = parseKeyInPath(encodedKey);
   const partition = await getFromAnyNode(pool, `/partition/${encodedKey}`);
   const fetchDump = async (worker: Worker) => {
-    const nodeId = worker.node;
+    const nodeId = worker.nodeId;
     const response = await getFromNode(pool, worker, `/debug/dump?key=${encodedKey}`);
     return { nodeId, dump: response?.status === 200 ? (JSON.parse(response.body) as Dump) : undefined };
   };
@@ -111,6 +111,6 @@ export async function forwardToAnyNode(pool: WorkerPool, url: string): Promise<H
 
 function throwNoReply({ upWorkers }: WorkerPool): never {
   if (upWorkers.length === 0) throw createNoNodeProblem();
-  const nodeNames = upWorkers.map((worker) => `n${worker.node}`);
+  const nodeNames = upWorkers.map((worker) => `n${worker.nodeId}`);
   throw new Problem(503, 'No reply', `${nodeNames.join(', ')} did not reply in time; retry`);
 }

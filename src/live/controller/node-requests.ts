@@ -42,7 +42,7 @@ interface NodeStatus {
 /** Fetches the status of every node, in the order of the pool's workers. */
 export function fetchStatuses(pool: WorkerPool): Promise<readonly NodeStatus[]> {
   const fetchStatus = async (worker: Worker): Promise<NodeStatus> => {
-    const identity = { node_id: worker.node ?? null, address: worker.address };
+    const identity = { node_id: worker.nodeId ?? null, address: worker.address };
     const response = await getFromNode(pool, worker, '/status');
     return { ...identity, status: response?.status === 200 ? JSON.parse(response.body) : null };
   };

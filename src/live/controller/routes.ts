@@ -186,7 +186,7 @@ export function createControllerHandler(
     const exchange = createExchange(request, response);
     const { method, path } = exchange;
     try {
-      if (await serveSite(options.site, exchange)) return;
+      if (await serveSite(options.siteFolder, exchange)) return;
       checkSameOrigin(options.compat ? getEffectiveMethod(method, path) : method, request.headers);
       await routeRequest(routing, exchange);
     } catch (error) {

@@ -19,23 +19,23 @@ export interface ControllerOptions {
   /** The controller's port. Worker `n` listens on `port + n`. */
   readonly port: number;
   /** The size of a new cluster. An existing cluster keeps its nodes. */
-  readonly nodes: number;
+  readonly initialNodeCount: number;
   /** The replication factor. */
   readonly replicas: number;
   /** The data folder, or undefined to keep all data in memory. */
-  readonly data: string | undefined;
+  readonly dataFolder: string | undefined;
   readonly token: string | undefined;
   readonly readToken: string | undefined;
   readonly tls: TlsFiles | undefined;
   /** The folder with the built dashboard. */
-  readonly site: string;
+  readonly siteFolder: string;
   readonly maxValueBytes: number;
   /** Whether to serve the legacy routes too. */
   readonly compat: boolean;
   /** Spawns a `serve` process with these flags and an IPC channel. */
   readonly launch: (flags: readonly string[], workerNumber: number) => ChildProcess;
   /** Reports an event of a worker to the user, such as `is up` or `has left`. */
-  readonly report: (worker: Worker, event: string) => void;
+  readonly reportEvent: (worker: Worker, event: string) => void;
   /** Called with an internal error (a bug) in a request handler. */
   readonly reportError: (error: unknown) => void;
   /**
@@ -73,8 +73,9 @@ export class WorkerPool {
     this.#options = options;
     this.#onChange = onChange;
     this.httpClient = new HttpClient(options);
-    const clusterFile = new ClusterFile(options.data);
-    while (!clusterFile.hasFounded && clusterFile.workers.length < options.nodes) clusterFile.addWorker();
+    const clusterFile = new ClusterFile(options.dataFolder);
+    while (!clusterFile.hasFounded && clusterFile.workers.length < options.initialNodeCount)
+      clusterFile.addWorker();
     this.#clusterFile = clusterFile;
     this.#workers = clusterFile.workers.map((number) => this.#createWorker(number));
   }
@@ -145,7 +146,7 @@ export class WorkerPool {
    * @throws Problem if the node is up, or no other node responds
    */
   async removeDead(nodeId: number, query: string): Promise<HttpReply> {
-    const worker = this.#workers.find((candidate) => candidate.node === nodeId);
+    const worker = this.#workers.find((candidate) => candidate.nodeId === nodeId);
     if (worker?.state === 'up') {
       const detail = `node ${nodeId} is up: leave out --dead (in HTTP, dead=true), so that it hands over its keys`;
       throw new Problem(409, 'Node is alive', detail);
@@ -197,7 +198,7 @@ export class WorkerPool {
 
   /** Returns the worker that runs a node. Throws a 404 `Problem` if there is none. */
   getWorker(nodeId: number): Worker {
-    const worker = this.#workers.find((candidate) => candidate.node === nodeId);
+    const worker = this.#workers.find((candidate) => candidate.nodeId === nodeId);
     if (worker === undefined)
       throw new Problem(404, 'No such node', `no worker runs node ${nodeId}; GET /status lists all nodes`);
     return worker;
@@ -213,17 +214,17 @@ export class WorkerPool {
         // The first node to come up is the founder.
         if (worker.state === 'up') this.#clusterFile.markFounded();
         // A first start, a departure and a shutdown are not faults.
-        if (worker.node !== undefined && !worker.isLeaving && !this.#isStopped)
-          this.faults.record(worker.node, worker.state, Date.now());
+        if (worker.nodeId !== undefined && !worker.isLeaving && !this.#isStopped)
+          this.faults.record(worker.nodeId, worker.state, Date.now());
         this.#onChange();
-        this.#options.report(worker, event);
+        this.#options.reportEvent(worker, event);
       },
     });
   }
 
   /** Keeps asking a node to leave until it has left, because a node that crashes forgets the request. */
   async #requestLeave(worker: Worker): Promise<void> {
-    this.#options.report(worker, 'is leaving');
+    this.#options.reportEvent(worker, 'is leaving');
     let hasLeft = false;
     worker.markLeaving(() => {
       hasLeft = true;
@@ -238,7 +239,7 @@ export class WorkerPool {
   #removeWorker(worker: Worker): void {
     this.#clusterFile.removeWorker(worker.number);
     this.#workers = this.#workers.filter((other) => other !== worker);
-    this.#options.report(worker, 'has left');
+    this.#options.reportEvent(worker, 'has left');
   }
 
   /** Whether the worker's node sees every node as a live owner, with no ring change pending. */
@@ -255,7 +256,7 @@ export class WorkerPool {
     const { replicas, launch } = this.#options;
     const flags = ['--listen', address];
     const folder =
-      this.#options.data === undefined ? undefined : join(this.#options.data, `n${workerNumber}`);
+      this.#options.dataFolder === undefined ? undefined : join(this.#options.dataFolder, `n${workerNumber}`);
     if (folder !== undefined) flags.push('--data', folder);
     const hasNodeId = folder !== undefined && existsSync(join(folder, 'node.json'));
     if (!hasNodeId) flags.push('--node', String(this.#clusterFile.allocateNodeId()));

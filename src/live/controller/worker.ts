@@ -44,7 +44,7 @@ export class Worker {
   #onLeft: (() => void) | undefined;
   state: WorkerState = 'down';
   /** The node's ID; undefined until the process first reports it. */
-  node: number | undefined;
+  nodeId: number | undefined;
   /** How many times the process has been launched. */
   startCount = 0;
 
@@ -135,7 +135,7 @@ export class Worker {
     if (!('node' in message)) return;
     this.#lastStartError = undefined;
     this.#isStartErrorTemporary = true;
-    this.node = message.node;
+    this.nodeId = message.node;
     this.state = 'up';
     this.#upSince = performance.now();
     this.#options.onChange(this, 'is up');

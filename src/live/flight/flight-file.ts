@@ -49,7 +49,7 @@ export interface FlightHeader extends HeaderFields {
   /** A random number that identifies the process. Records from older versions do not have it. */
   readonly nonce?: number;
   /** The node's clock at boot. */
-  readonly begun: Tick;
+  readonly bootTick: Tick;
 }
 
 /** The header as JSON in the file, which has other names for the nonce and the clock at boot. */
@@ -81,7 +81,7 @@ export class FlightWriter {
   /** Creates or overwrites the file, and writes the header and the recovered log. */
   constructor(
     path: string,
-    { nonce, begun: bootedAt, ...fields }: FlightHeader,
+    { nonce, bootTick: bootedAt, ...fields }: FlightHeader,
     recovered: readonly LogEntry[],
   ) {
     this.#fd = openSync(path, 'w');
@@ -214,7 +214,7 @@ function parseHeader(frame: Buffer): FlightHeader | undefined {
   try {
     const { magic, format, name, begun, ...fields } = JSON.parse(openFrame(frame).text()) as StoredHeader;
     if (magic !== MAGIC || format !== FORMAT_VERSION) return undefined;
-    return { ...fields, begun, ...(name === undefined ? {} : { nonce: name }) };
+    return { ...fields, bootTick: begun, ...(name === undefined ? {} : { nonce: name }) };
   } catch {
     return undefined;
   }

@@ -37,20 +37,27 @@ export class EffectObserver {
   /** Only messages, timers and disk completions are trace events. Other inputs just advance the time. */
   onInput(input: Input): void {
     this.#now = input.now;
-    if (input.kind === 'received') this.#recorder.received(input.now, this.#node, input.from, input.message);
-    else if (input.kind === 'elapsed') this.#recorder.elapsed(input.now, this.#node, input.timer);
-    else if (input.kind === 'appended') this.#recorder.appended(input.now, this.#node, input.index);
+    if (input.kind === 'received')
+      this.#recorder.recordReceived(input.now, this.#node, input.from, input.message);
+    else if (input.kind === 'elapsed') this.#recorder.recordTimerFired(input.now, this.#node, input.timer);
+    else if (input.kind === 'appended') this.#recorder.recordDurable(input.now, this.#node, input.index);
   }
 
   onSend(to: NodeId, message: Message): void {
-    this.#recorder.sent(this.#now, this.#node, to, message);
+    this.#recorder.recordSent(this.#now, this.#node, to, message);
   }
 
   onNote(note: Note): void {
-    this.#recorder.noted(this.#now, this.#node, note);
+    this.#recorder.recordNote(this.#now, this.#node, note);
   }
 
   onReply(request: RequestId, result: OperationResult): void {
-    this.#recorder.rare({ kind: 'replied', tick: this.#now, node: this.#node, request, outcome: result });
+    this.#recorder.recordRare({
+      kind: 'replied',
+      tick: this.#now,
+      node: this.#node,
+      request,
+      outcome: result,
+    });
   }
 }

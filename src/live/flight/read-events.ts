@@ -17,7 +17,7 @@ export interface FlightEvent {
 }
 
 /** The events of one run of a node within a time range. Times are Unix microseconds. */
-export interface FlightEvents {
+export interface NodeRecording {
   readonly node: NodeId;
   readonly settings: Settings;
   readonly founders: readonly { readonly id: NodeId; readonly seat: Seat }[];
@@ -38,7 +38,7 @@ export interface EventQuery {
 }
 
 /** Replays one flight record and collects the events within a time range. */
-export function readNodeRecording(path: string, { from, until, maxEvents }: EventQuery): FlightEvents {
+export function readNodeRecording(path: string, { from, until, maxEvents }: EventQuery): NodeRecording {
   const initialState = new Map<string, RareEvent>();
   const events: FlightEvent[] = [];
   let startedAt = Number.POSITIVE_INFINITY;
@@ -58,7 +58,7 @@ export function readNodeRecording(path: string, { from, until, maxEvents }: Even
     },
     onEvent: addEvent,
   });
-  const { id: node, settings, founders } = replayed.head;
+  const { id: node, settings, founders } = replayed.header;
   return {
     node,
     settings,
@@ -98,7 +98,7 @@ function getStateKey(event: TraceEvent): string | undefined {
  * @param flightPath the value of `cluster --flight`
  * @param range its `maxEvents` is split evenly among the records
  */
-export function readFlights(flightPath: string, range: EventQuery): readonly FlightEvents[] {
+export function readFlights(flightPath: string, range: EventQuery): readonly NodeRecording[] {
   const recordPaths = findRecordPaths(flightPath);
   const maxEvents = Math.ceil(range.maxEvents / Math.max(1, recordPaths.length));
   return recordPaths.flatMap((path) => {

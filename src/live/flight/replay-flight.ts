@@ -13,17 +13,17 @@ import { EffectObserver } from './observer.ts';
 
 /** The result of replaying a flight record, the file of all inputs of one run of a live node. */
 export interface ReplayedFlight {
-  readonly head: FlightHeader;
-  readonly inputs: number;
+  readonly header: FlightHeader;
+  readonly inputCount: number;
   /** The final hash of all inputs and effects. */
   readonly digest: string;
   /** How many recorded digests the replay was compared with. */
-  readonly checkedDigests: number;
+  readonly checkedDigestCount: number;
   /** Messages sent and received. */
-  readonly sent: number;
-  readonly received: number;
+  readonly sentCount: number;
+  readonly receivedCount: number;
   /** The number of inputs before the first digest mismatch; undefined if the replay matched throughout. */
-  readonly firstDifferenceAt: number | undefined;
+  readonly inputCountAtMismatch: number | undefined;
   /** The node after the last input; undefined if the process was never granted its node ID. */
   readonly node: Node | undefined;
   /** The node's clock at the last input. */
@@ -58,12 +58,12 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
   const observer = new EffectObserver(header.id, listeners);
   const nodeOptions = createNodeOptions(header, { entries: recovered, nextIndex: header.nextIndex });
   // A `GatedNode` starts the core node only once the other nodes have granted this process its node ID.
-  const gatedNode = new GatedNode(nodeOptions, header.begun);
+  const gatedNode = new GatedNode(nodeOptions, header.bootTick);
   const effects = createObservedEffects(observer);
   let replayedCount = 0;
   let digestCount = 0;
   let countAtMismatch: number | undefined;
-  let lastTick: number = header.begun;
+  let lastTick: number = header.bootTick;
   for (const frame of frames) {
     if (frame.kind === 'digest') {
       digestCount += 1;
@@ -77,13 +77,13 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
     gatedNode.step(frame.input, effects);
   }
   return {
-    head: header,
-    inputs: replayedCount,
+    header,
+    inputCount: replayedCount,
     digest: observer.digest,
-    checkedDigests: digestCount,
-    sent: observer.sentCount,
-    received: observer.receivedCount,
-    firstDifferenceAt: countAtMismatch,
+    checkedDigestCount: digestCount,
+    sentCount: observer.sentCount,
+    receivedCount: observer.receivedCount,
+    inputCountAtMismatch: countAtMismatch,
     node: gatedNode.node,
     endedAt: lastTick,
   };

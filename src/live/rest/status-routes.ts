@@ -53,7 +53,7 @@ export function describeStatus(node: LiveNode, { cluster }: Configuration): obje
     replica_count: node.replicationFactor ?? null,
     keys: node.core?.storageSize.keyCount ?? 0,
     // Cached records of keys that other nodes store.
-    copies: node.core?.copyCount ?? 0,
+    copies: node.core?.cachedRecordCount ?? 0,
     hints: node.core?.storageSize.hintCount ?? 0,
     storage: node.storage,
     epoch,

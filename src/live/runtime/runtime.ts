@@ -98,7 +98,7 @@ export class Runtime implements Effects {
 
   /** Whether another process is using this node's ID. */
   get isIdTaken(): boolean {
-    return this.gatedNode.isTaken(this.#now);
+    return this.gatedNode.isIdTaken(this.#now);
   }
 
   get #now() {

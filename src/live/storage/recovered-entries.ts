@@ -49,7 +49,7 @@ export class RecoveredEntries {
   get isLogLong(): boolean {
     return (
       this.#compactedState !== undefined &&
-      this.#entryCount > MIN_ENTRIES + COMPACTION_FACTOR * this.#compactedState.size
+      this.#entryCount > MIN_ENTRIES + COMPACTION_FACTOR * this.#compactedState.entryCount
     );
   }
 

@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { HistoryBar, HistoryReport } from '../terminal/history-report.ts';
 import type { PageParts } from './document.ts';
 import { formatDocument } from './document.ts';
@@ -33,7 +33,7 @@ const STYLE = `
  */
 export function formatHistoryPage(report: HistoryReport, version: string, pageParts: PageParts): string {
   const { name, verdict, notes, model, operations: operationCount, keys: keyCount } = report;
-  const sizeText = `${count(operationCount, 'operation')} on ${count(keyCount, 'key')}`;
+  const sizeText = `${formatCount(operationCount, 'operation')} on ${formatCount(keyCount, 'key')}`;
   // `proof` is a bar's index among the operations that prove the violation.
   const proofBars = report.bars
     .filter(({ proof }) => proof !== undefined)
@@ -80,7 +80,7 @@ function formatTimeline(
   const legend = ['ok', 'failed', 'unknown'].map(
     (outcome) => `<span class="key request ${outcome}"></span>${outcome}`,
   );
-  const shownCountText = `${bars.length} of ${count(operationCount, 'operation')}`;
+  const shownCountText = `${bars.length} of ${formatCount(operationCount, 'operation')}`;
   return [
     '<section aria-labelledby="picture"><h2 id="picture">Operations over time</h2>',
     `<p class="legend">${legend.join(' ')}</p>`,

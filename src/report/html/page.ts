@@ -15,7 +15,7 @@ export interface ReportContent {
   readonly file: string | undefined;
   readonly title: string;
   /** The testcase's purpose and the publication that it is based on; '' if it states none. */
-  readonly why: string;
+  readonly purpose: string;
   readonly source: string;
   readonly seed: number;
   readonly version: string;
@@ -34,9 +34,9 @@ export interface ReportContent {
   /** The command that reproduces the run. */
   readonly command: string;
   /** The command that opens the run in the player; '' if it cannot be simulated again. */
-  readonly play: string;
+  readonly playCommand: string;
   /** The recorded run, deflated and base64-encoded; '' if it is too large to embed. */
-  readonly run: string;
+  readonly encodedRun: string;
 }
 
 interface OddsMeasurement {
@@ -64,10 +64,10 @@ export type ReportRow = Pick<JudgedRow, 'wanted' | 'verdict' | 'met' | 'seen'> &
  * embedded. The summary is shown when scripts are disabled and in print.
  */
 export function formatPage(content: ReportContent, parts: PageParts): string {
-  const { testcase, seed, play, run } = content;
+  const { testcase, seed, playCommand, encodedRun } = content;
   const data = [
-    `<script type="application/json" id="about">${escapeJson({ name: testcase, play })}</script>`,
-    `<script type="text/plain" id="run">${run}</script>`,
+    `<script type="application/json" id="about">${escapeJson({ name: testcase, play: playCommand })}</script>`,
+    `<script type="text/plain" id="run">${encodedRun}</script>`,
   ];
   return formatDocument(
     {
@@ -80,7 +80,7 @@ export function formatPage(content: ReportContent, parts: PageParts): string {
         ...formatOddsSection(content),
         ...formatFooter(content),
       ],
-      data: run === '' ? [] : data,
+      data: encodedRun === '' ? [] : data,
     },
     parts,
   );
@@ -92,7 +92,7 @@ function encodeIdentity({ testcase, file, seed, version, digest }: ReportContent
 }
 
 function formatHeader(content: ReportContent): readonly string[] {
-  const { testcase, title, headline, why, source, seed, points, remarks } = content;
+  const { testcase, title, headline, purpose, source, seed, points, remarks } = content;
   const { style, text } = labelVerdict(content);
   return [
     '<header>',
@@ -100,7 +100,7 @@ function formatHeader(content: ReportContent): readonly string[] {
     `<h1>${escapeText(title)}</h1>`,
     `<p><strong>${escapeText(headline)}</strong></p>`,
     `<p><code>${escapeText(testcase)}</code>, seed <code>${seed}</code></p>`,
-    ...(why === '' ? [] : [`<p>${escapeText(why)}</p>`]),
+    ...(purpose === '' ? [] : [`<p>${escapeText(purpose)}</p>`]),
     ...(source === '' ? [] : [`<p class="faint">${escapeText(source)}</p>`]),
     ...remarks.map((remark) => `<p class="faint">note: ${escapeText(remark)}</p>`),
     '</header>',
@@ -164,12 +164,18 @@ function formatOddsSection({ odds: measurement, story }: ReportContent): readonl
   ];
 }
 
-function formatFooter({ command, digest, version, play, run }: ReportContent): readonly string[] {
-  const offersPlayCommand = run === '' && play !== '';
+function formatFooter({
+  command,
+  digest,
+  version,
+  playCommand,
+  encodedRun,
+}: ReportContent): readonly string[] {
+  const offersPlayCommand = encodedRun === '' && playCommand !== '';
   return [
     '<footer>',
     ...(offersPlayCommand
-      ? [`<p>too long to be shown step by step here: <code>${escapeText(play)}</code></p>`]
+      ? [`<p>too long to be shown step by step here: <code>${escapeText(playCommand)}</code></p>`]
       : []),
     `<p>again: <code>${escapeText(command)}</code></p>`,
     `<p class="faint">digest <code>${escapeText(digest)}</code>, Orrery ${escapeText(version)}</p>`,

@@ -1,5 +1,5 @@
 import type { Ratio } from '../../lib/ratio.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { NodeAction, NodeEvent } from './node-actions.ts';
 import { formatNodeAction, toNodeAction } from './node-actions.ts';
@@ -196,7 +196,7 @@ export class ActFormatter {
     switch (line.kind) {
       case 'starts':
         return [
-          `start ${line.nodes.length === 1 ? `node ${line.nodes[0]}` : count(line.nodes.length, 'node')}`,
+          `start ${line.nodes.length === 1 ? `node ${line.nodes[0]}` : formatCount(line.nodes.length, 'node')}`,
         ];
       case 'action':
         return [formatNodeAction(line.action, line.nodes, this.#paint)];

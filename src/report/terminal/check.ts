@@ -1,8 +1,8 @@
-import type { JudgedEvents, JudgedVerdict } from '../../check/judged-events.ts';
+import type { HistoryCheckResult, HistoryCheckVerdict } from '../../check/judged-events.ts';
 import { getModelClaim } from '../../check/models/judge.ts';
 import type { ClientOperation } from '../../check/operation.ts';
-import { count } from '../../lib/words.ts';
-import { printable } from '../../trace/format/name.ts';
+import { formatCount } from '../../lib/words.ts';
+import { sanitize } from '../../trace/format/name.ts';
 import { formatClientOperation } from './client-operation.ts';
 import type { Paint } from './paint.ts';
 import { getVerdictPaint, paintVerdict } from './paint.ts';
@@ -12,7 +12,7 @@ import { formatTable } from './table.ts';
 /** An operation history and the checker's verdict on it. */
 export interface CheckedHistory {
   readonly name: string;
-  readonly judged: JudgedEvents;
+  readonly judged: HistoryCheckResult;
   /** Formats a line number as a location, such as `line 7`, with the file name if there are several files. */
   readonly placeOf: (line: number) => string;
 }
@@ -27,34 +27,34 @@ const MAX_ORDER_OPERATIONS = 12;
 export function formatCheck({ name, judged, placeOf }: CheckedHistory, paint: Paint): readonly string[] {
   const { model, operations: operationCount, keys: keyCount, verdict, notes } = judged;
   return [
-    `${paint.strong(name)}  ${count(operationCount, 'operation')} on ${count(keyCount, 'key')}, model ${model}`,
+    `${paint.strong(name)}  ${formatCount(operationCount, 'operation')} on ${formatCount(keyCount, 'key')}, model ${model}`,
     `  ${formatVerdict(judged, paint)}`,
     ...(verdict.kind === 'broken' ? formatWitness(judged.model, verdict, placeOf, paint) : []),
     ...notes.map((note) => `  note: ${note}`),
   ];
 }
 
-function formatVerdict({ model, verdict }: JudgedEvents, paint: Paint): string {
-  const reason = verdict.kind === 'holds' ? formatClaim(model) : printable(verdict.why);
+function formatVerdict({ model, verdict }: HistoryCheckResult, paint: Paint): string {
+  const reason = verdict.kind === 'holds' ? formatClaim(model) : sanitize(verdict.why);
   return `${paintVerdict(verdict.kind, paint)}: ${reason}`;
 }
 
 /** Returns the property that a passing history of this model satisfies. */
-export function formatClaim(model: JudgedEvents['model']): string {
+export function formatClaim(model: HistoryCheckResult['model']): string {
   // These models check each key on its own, but their own claims speak of a single object.
   return ['register', 'cas-register', 'kv'].includes(model)
     ? 'every key is linearizable'
     : getModelClaim(model);
 }
 
-type BrokenVerdict = Extract<JudgedVerdict, { kind: 'broken' }>;
+type BrokenVerdict = Extract<HistoryCheckVerdict, { kind: 'broken' }>;
 
 /** Models whose verdicts refer to transactions by their index: T1, T2 … */
-const TRANSACTION_MODELS: readonly JudgedEvents['model'][] = ['list-append', 'rw-register'];
+const TRANSACTION_MODELS: readonly HistoryCheckResult['model'][] = ['list-append', 'rw-register'];
 
 /** Formats the evidence for a violation. */
 function formatWitness(
-  model: JudgedEvents['model'],
+  model: HistoryCheckResult['model'],
   { operations, longest: longestOrder }: BrokenVerdict,
   placeOf: CheckedHistory['placeOf'],
   paint: Paint,
@@ -66,7 +66,7 @@ function formatWitness(
   if (longestOrder === undefined) return table;
   const omittedCount = longestOrder.length - MAX_ORDER_OPERATIONS;
   const suffix = omittedCount > 0 ? `, of which the last ${MAX_ORDER_OPERATIONS} are` : '';
-  const title = `  the longest order found has ${count(longestOrder.length, 'operation')}${suffix}:`;
+  const title = `  the longest order found has ${formatCount(longestOrder.length, 'operation')}${suffix}:`;
   return [...table, title, ...formatOperations(longestOrder.slice(-MAX_ORDER_OPERATIONS), placeOf, paint)];
 }
 
@@ -91,7 +91,7 @@ function formatOperations(
 }
 
 /** A file that is not a valid history, with the reason. */
-export interface UnreadFile {
+export interface UnreadableFile {
   readonly file: string;
   readonly problem: string;
 }
@@ -99,22 +99,22 @@ export interface UnreadFile {
 /** The results of checking several files. */
 export interface CheckedFiles {
   readonly checked: readonly CheckedHistory[];
-  readonly unread: readonly UnreadFile[];
+  readonly unreadableFiles: readonly UnreadableFile[];
   /** Files that contain no events. */
-  readonly others: readonly string[];
+  readonly emptyFiles: readonly string[];
 }
 
 /** Formats the output of `orrery check` for several files: one line per history, then the totals. */
-export function formatChecks(
-  { checked, unread, others: emptyFiles }: CheckedFiles,
+export function formatCheckedFiles(
+  { checked, unreadableFiles, emptyFiles }: CheckedFiles,
   paint: Paint,
 ): readonly string[] {
   const verdictTotals = (['holds', 'broken', 'undecided'] as const).map(
     (kind) => `${checked.filter(({ judged }) => judged.verdict.kind === kind).length} ${kind}`,
   );
   const skippedTotals = [
-    ...(unread.length === 0 ? [] : [`${count(unread.length, 'file')} not read`]),
-    ...(emptyFiles.length === 0 ? [] : [`${count(emptyFiles.length, 'other file')} without any event`]),
+    ...(unreadableFiles.length === 0 ? [] : [`${formatCount(unreadableFiles.length, 'file')} not read`]),
+    ...(emptyFiles.length === 0 ? [] : [`${formatCount(emptyFiles.length, 'other file')} without any event`]),
   ];
   return [
     ...formatTable(
@@ -122,21 +122,21 @@ export function formatChecks(
         ({ name, judged: { model, operations: operationCount, verdict }, placeOf }): readonly Cell[] => [
           { text: verdict.kind, paint: getVerdictPaint(verdict.kind, paint) },
           { text: name },
-          { text: count(operationCount, 'operation'), right: true },
+          { text: formatCount(operationCount, 'operation'), right: true },
           { text: model, paint: paint.faint },
           {
-            text: verdict.kind === 'holds' ? '' : `${printable(verdict.why)}${formatPlace(verdict, placeOf)}`,
+            text: verdict.kind === 'holds' ? '' : `${sanitize(verdict.why)}${formatPlace(verdict, placeOf)}`,
           },
         ],
       ),
     ),
-    ...unread.map(({ file, problem }) => `${paint.strong('not read')}  ${file}: ${problem}`),
-    `${count(checked.length, 'history', 'histories')}: ${[...verdictTotals, ...skippedTotals].join(', ')}`,
+    ...unreadableFiles.map(({ file, problem }) => `${paint.strong('not read')}  ${file}: ${problem}`),
+    `${formatCount(checked.length, 'history', 'histories')}: ${[...verdictTotals, ...skippedTotals].join(', ')}`,
   ];
 }
 
 /** Formats the location of the first conflicting operation as a suffix; '' if there is none. */
-function formatPlace(verdict: JudgedVerdict, placeOf: CheckedHistory['placeOf']): string {
+function formatPlace(verdict: HistoryCheckVerdict, placeOf: CheckedHistory['placeOf']): string {
   const [first] = verdict.kind === 'broken' ? verdict.operations : [];
   return first === undefined ? '' : ` (${placeOf(first.line)})`;
 }

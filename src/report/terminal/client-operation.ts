@@ -1,7 +1,7 @@
 import type { ClientOperation } from '../../check/operation.ts';
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson, isList } from '../../lib/json.ts';
-import { printable } from '../../trace/format/name.ts';
+import { sanitize } from '../../trace/format/name.ts';
 
 /** Formats an operation of a history, such as `write x 1`, `cas x 1 2`, `read x → 1` or `get x → nothing`. */
 export function formatClientOperation({
@@ -21,7 +21,7 @@ export function formatClientOperation({
   if (functionName === 'get' && outcome === 'ok' && output === undefined) parts.push('→ nothing');
   else if (output !== undefined && (hasNoInput || !isEcho(output, input)))
     parts.push(`→ ${JSON.stringify(output)}`);
-  return printable(parts.join(' '));
+  return sanitize(parts.join(' '));
 }
 
 /** Whether an output is a bare acknowledgment or repeats the input, so that it need not be printed. */

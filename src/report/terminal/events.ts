@@ -1,8 +1,8 @@
-import { count, list, ranges } from '../../lib/words.ts';
+import { formatCount, formatRanges, joinWithAnd } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { formatNote, formatRareEvent } from '../../trace/format/event.ts';
 import { formatListing, formatSelection } from '../../trace/format/listing.ts';
-import { versionName } from '../../trace/format/name.ts';
+import { formatVersion } from '../../trace/format/name.ts';
 import { formatWatchEvent } from '../../trace/format/operation.ts';
 import { formatDamage } from './node-actions.ts';
 import type { Paint } from './paint.ts';
@@ -61,7 +61,7 @@ function formatEventText(event: RareEvent, failureText: string): string {
     case 'host-resumed':
       return `node ${event.node} ${event.kind.slice('host-'.length)}`;
     case 'host-slowed':
-      return `node ${event.node} slowed by ${count(event.byTicks, 'tick')}`;
+      return `node ${event.node} slowed by ${formatCount(event.byTicks, 'tick')}`;
     case 'clock-changed':
       return `clock of node ${event.node}: ${event.fault}`;
     case 'disk-changed':
@@ -91,9 +91,9 @@ function formatFinalState(
   const mentionedWords = new Set(failureText.split(/[^\w-]+/));
   const matches = records
     .filter(({ key }) => mentionedWords.has(key))
-    .map(({ key, value, version }) => `${key} = ${value ?? 'deleted'} (${versionName(version)})`);
-  const stored = matches.length > 0 ? list(matches) : count(records.length, 'key');
-  return `holds ${stored}, sees nodes ${ranges(members)}`;
+    .map(({ key, value, version }) => `${key} = ${value ?? 'deleted'} (${formatVersion(version)})`);
+  const stored = matches.length > 0 ? joinWithAnd(matches) : formatCount(records.length, 'key');
+  return `holds ${stored}, sees nodes ${formatRanges(members)}`;
 }
 
 function formatOperation(operation: Operation): string {
@@ -113,8 +113,8 @@ function formatOperationNote(
   const { request, verb, key, value, success, version, replicas } = note;
   const action = note.kind === 'operation-judged' ? 'judges' : 'decides';
   const operation = `${verb} ${key}${value === null ? '' : ` = ${value}`}`;
-  const versionSuffix = version === undefined ? '' : ` as ${versionName(version)}`;
+  const versionSuffix = version === undefined ? '' : ` as ${formatVersion(version)}`;
   const result = success ? 'success' : 'failure';
-  const replicasSuffix = replicas === undefined ? '' : `, replicas ${list(replicas.map(String))}`;
+  const replicasSuffix = replicas === undefined ? '' : `, replicas ${joinWithAnd(replicas.map(String))}`;
   return `${action} request ${request}, ${operation}${versionSuffix}: ${result}${replicasSuffix}`;
 }

@@ -1,5 +1,5 @@
 import type { Exploration } from '../../explore/schedules/explore-schedules.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatTable, INDENT_CELL } from './table.ts';
 
@@ -10,8 +10,8 @@ import { formatTable, INDENT_CELL } from './table.ts';
 export function formatExploration(exploration: Exploration, paint: Paint): readonly string[] {
   const rows = exploration.counts.map((scheduleCount, deviationCount) => [
     INDENT_CELL,
-    { text: count(deviationCount, 'deviation') },
-    { text: count(scheduleCount, 'schedule'), right: true },
+    { text: formatCount(deviationCount, 'deviation') },
+    { text: formatCount(scheduleCount, 'schedule'), right: true },
   ]);
   return [...formatTable(rows), '', `  ${formatConclusion(exploration, paint)}`];
 }

@@ -1,7 +1,7 @@
 import type { PointsTable } from '../../check/points/points-table.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
-import { formatShare } from './points.ts';
+import { formatPointsScore } from './points.ts';
 import type { Cell } from './table.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
 
@@ -24,14 +24,14 @@ export function formatGrades(grades: readonly Grade[], paint: Paint): readonly s
     // `gradable` is the number of points that can be earned, which is 0 if the cluster is too small.
     createStatusCell(grade.worst.points.gradable === 0 ? undefined : grade.held >= grade.runs, paint),
     { text: grade.testcase },
-    { text: formatShare(grade.worst.points), right: true },
-    { text: `${grade.held} of ${count(grade.runs, 'seed')}`, right: true },
+    { text: formatPointsScore(grade.worst.points), right: true },
+    { text: `${grade.held} of ${formatCount(grade.runs, 'seed')}`, right: true },
     { text: `worst: ${grade.worst.command}`, paint: paint.faint },
   ]);
   const missedLines = grades.flatMap((grade) =>
     grade.missed.map(
       ({ claim, seeds }) =>
-        `  ${paint.bad('✗')}  ${grade.testcase}: ${claim}; missed under ${count(seeds, 'seed')}`,
+        `  ${paint.bad('✗')}  ${grade.testcase}: ${claim}; missed under ${formatCount(seeds, 'seed')}`,
     ),
   );
   return [

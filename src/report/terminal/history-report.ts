@@ -41,7 +41,10 @@ export interface HistoryReport {
 const MAX_BARS = 500;
 
 /** Builds the report for a checked history from the table of its events. */
-export function describeHistory({ name, judged, placeOf }: CheckedHistory, table: EventTable): HistoryReport {
+export function createHistoryReport(
+  { name, judged, placeOf }: CheckedHistory,
+  table: EventTable,
+): HistoryReport {
   const { verdict, model, operations, keys, notes } = judged;
   const proofOperations = verdict.kind === 'broken' ? verdict.operations : [];
   const drawnOperations = operationsNear(table, proofOperations, MAX_BARS);

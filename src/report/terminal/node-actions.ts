@@ -1,4 +1,4 @@
-import { count, list, ranges } from '../../lib/words.ts';
+import { formatCount, formatRanges, joinWithAnd } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Paint } from './paint.ts';
 
@@ -39,7 +39,7 @@ export function toNodeAction(
     case 'host-slowed':
       return event.byTicks === 0
         ? createRecovery('speed of')
-        : createAction('slow', detail ?? `every input waits ${count(event.byTicks, 'tick')}`);
+        : createAction('slow', detail ?? `every input waits ${formatCount(event.byTicks, 'tick')}`);
     case 'clock-changed':
       // `sound` means that the clock or disk works normally again.
       return event.fault === 'sound'
@@ -62,7 +62,7 @@ export function formatNodeAction(
   nodes: readonly number[],
   paint: Paint,
 ): string {
-  const text = `${prefix} node${nodes.length === 1 ? '' : 's'} ${ranges(nodes)}`;
+  const text = `${prefix} node${nodes.length === 1 ? '' : 's'} ${formatRanges(nodes)}`;
   return paint.strong(text) + (detail === undefined ? '' : `: ${detail}`);
 }
 
@@ -77,8 +77,8 @@ function createRecovery(prefix: string): NodeAction {
 /** Formats the damage to a node's log: entries torn by a crash, and entries corrupted later (rotten). */
 export function formatDamage(tornCount: number, rottenCount: number): string {
   const parts = [
-    ...(tornCount > 0 ? [`${count(tornCount, 'entry', 'entries')} half written`] : []),
-    ...(rottenCount > 0 ? [`${count(rottenCount, 'entry', 'entries')} unreadable`] : []),
+    ...(tornCount > 0 ? [`${formatCount(tornCount, 'entry', 'entries')} half written`] : []),
+    ...(rottenCount > 0 ? [`${formatCount(rottenCount, 'entry', 'entries')} unreadable`] : []),
   ];
-  return list(parts);
+  return joinWithAnd(parts);
 }

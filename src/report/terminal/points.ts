@@ -1,29 +1,33 @@
 import type { PointsTable } from '../../check/points/points-table.ts';
 import { isMissed } from '../../check/points/points-table.ts';
-import { printable } from '../../trace/format/name.ts';
+import { sanitize } from '../../trace/format/name.ts';
 import type { Paint } from './paint.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
 
 /** Formats the score table of a graded run: a pass mark, the points, the claim and what was observed. */
-export function formatPoints({ rows }: Pick<PointsTable, 'rows'>, paint: Paint): readonly string[] {
+export function formatPointsTable({ rows }: Pick<PointsTable, 'rows'>, paint: Paint): readonly string[] {
   return formatTable(
     rows.map(({ gradable: isGradable, earned, points: maxPoints, claim, seen }) => [
       INDENT_CELL,
       createStatusCell(isGradable ? earned === maxPoints : undefined, paint),
       { text: `${isGradable ? earned : '–'}/${maxPoints}`, right: true },
       { text: claim },
-      { text: printable(seen), paint: paint.faint },
+      { text: sanitize(seen), paint: paint.faint },
     ]),
   );
 }
 
 /** Formats only the rows that lost points. Returns no lines if the run is not graded. */
 export function formatMissedPoints(table: PointsTable | undefined, paint: Paint): readonly string[] {
-  return formatPoints({ rows: table?.rows.filter(isMissed) ?? [] }, paint);
+  return formatPointsTable({ rows: table?.rows.filter(isMissed) ?? [] }, paint);
 }
 
 /** Formats a score such as `40/40`, or `–/40` if the cluster is too small for any claim to be graded. */
-export function formatShare({ earned, gradable: gradablePoints, total }: Omit<PointsTable, 'rows'>): string {
+export function formatPointsScore({
+  earned,
+  gradable: gradablePoints,
+  total,
+}: Omit<PointsTable, 'rows'>): string {
   return gradablePoints === 0 ? `–/${total}` : `${earned}/${gradablePoints}`;
 }
 
@@ -31,5 +35,5 @@ export function formatShare({ earned, gradable: gradablePoints, total }: Omit<Po
 export function formatTotal(table: PointsTable): string {
   return table.gradable === 0
     ? `none of ${table.total} points can be graded`
-    : `${formatShare(table)} points`;
+    : `${formatPointsScore(table)} points`;
 }

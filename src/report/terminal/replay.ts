@@ -1,9 +1,9 @@
 import type { HostState } from '../../explore/host-state.ts';
-import { list } from '../../lib/words.ts';
+import { joinWithAnd } from '../../lib/words.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatEvent } from '../../trace/format/event.ts';
-import { keyName, nodeName, valueName, versionName } from '../../trace/format/name.ts';
-import type { TimerNames } from '../../trace/ndjson.ts';
+import { formatKey, formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
+import type { TimerDecoders } from '../../trace/ndjson.ts';
 import type { Paint } from './paint.ts';
 
 const TICK_WIDTH = 7;
@@ -16,7 +16,7 @@ const LABEL_WIDTH = 7;
  */
 export function formatEventLine(
   event: TraceEvent,
-  timerNames: TimerNames,
+  timerNames: TimerDecoders,
   paint: Paint,
   text = formatEvent(event, timerNames),
 ): string {
@@ -40,13 +40,13 @@ export function formatNodeState(hostState: HostState, tick: number, paint: Paint
   const name = host === nodeId ? nodeName(nodeId) : `${nodeName(nodeId)}, on host ${host}`;
   return [
     `${paint.strong(name)} at the end of tick ${tick}: ${status}, its clock shows ${clock}`,
-    `  members  ${members.length === 0 ? 'none' : list(members.map(nodeName))}`,
+    `  members  ${members.length === 0 ? 'none' : joinWithAnd(members.map(nodeName))}`,
     ...(protocolJson === undefined ? [] : formatSection('state', formatFields(protocolJson))),
     ...formatSection(
       'records',
       records.map(
         ({ key, value, version }) =>
-          `${keyName(key)} = ${valueName(value)}  ${paint.faint(versionName(version))}`,
+          `${formatKey(key)} = ${formatValue(value)}  ${paint.faint(formatVersion(version))}`,
       ),
     ),
     ...formatSection(

@@ -1,4 +1,4 @@
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Paint } from './paint.ts';
 
@@ -23,7 +23,7 @@ export function formatRequests(requests: readonly ScenarioRequest[], paint: Pain
   if (requests.length <= MAX_LINES) return requests.map((request) => formatRequest(request, paint));
   const failed = requests.filter((request) => request.outcome?.kind !== 'ok' && !isMissingKey(request));
   const verb = requests[0]?.operation.kind ?? '';
-  const summary = `${verb} ${count(requests.length, 'key')}: ${requests.length - failed.length} ok`;
+  const summary = `${verb} ${formatCount(requests.length, 'key')}: ${requests.length - failed.length} ok`;
   if (failed.length === 0) return [summary];
   const failureTexts = failed
     .slice(0, MAX_LINES)

@@ -1,4 +1,4 @@
-import { ranges } from '../../lib/words.ts';
+import { formatRanges } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 
 type Note = Extract<RareEvent, { kind: 'noted' }>['note'];
@@ -42,5 +42,5 @@ function isOrAre(nodes: readonly number[]): string {
 }
 
 function formatNodes(nodes: readonly number[]): string {
-  return `node${nodes.length === 1 ? '' : 's'} ${ranges(nodes)}`;
+  return `node${nodes.length === 1 ? '' : 's'} ${formatRanges(nodes)}`;
 }

@@ -7,9 +7,9 @@ export interface MeasuredRun {
   readonly name: string;
   readonly measured: RunMeasurements;
   /** The number of messages between nodes. */
-  readonly messages: number;
+  readonly messageCount: number;
   /** The duration of the run. */
-  readonly ticks: number;
+  readonly tickCount: number;
 }
 
 /** Two values are flagged only if they differ by more than this factor, since runs vary. */
@@ -58,29 +58,33 @@ const percentageMetric = (name: string, getCount: (measured: RunMeasurements) =>
   name,
   unit: '%',
   measure: ({ measured }) =>
-    measured.requested === 0 ? undefined : (100 * getCount(measured)) / measured.requested,
+    measured.requestCount === 0 ? undefined : (100 * getCount(measured)) / measured.requestCount,
 });
 
 const METRICS: readonly Metric[] = [
-  { name: 'operations', unit: '', measure: ({ measured }) => measured.requested },
-  percentageMetric('ok', ({ ok }) => ok),
-  percentageMetric('failed', ({ failed }) => failed),
-  percentageMetric('unknown', ({ unknown }) => unknown),
-  delayMetric('read latency', ({ reads }) => reads, 50),
-  delayMetric('read latency', ({ reads }) => reads, 99),
-  delayMetric('write latency', ({ writes }) => writes, 50),
-  delayMetric('write latency', ({ writes }) => writes, 99),
+  { name: 'operations', unit: '', measure: ({ measured }) => measured.requestCount },
+  percentageMetric('ok', ({ okCount }) => okCount),
+  percentageMetric('failed', ({ failedCount }) => failedCount),
+  percentageMetric('unknown', ({ unknownCount }) => unknownCount),
+  delayMetric('read latency', ({ readLatencies }) => readLatencies, 50),
+  delayMetric('read latency', ({ readLatencies }) => readLatencies, 99),
+  delayMetric('write latency', ({ writeLatencies }) => writeLatencies, 50),
+  delayMetric('write latency', ({ writeLatencies }) => writeLatencies, 99),
   // A tick counts as one millisecond.
-  { name: 'messages per second', unit: '', measure: ({ messages, ticks }) => (1_000 * messages) / ticks },
+  {
+    name: 'messages per second',
+    unit: '',
+    measure: ({ messageCount, tickCount }) => (1_000 * messageCount) / tickCount,
+  },
   {
     name: 'messages per operation',
     unit: '',
-    measure: ({ messages, measured }) =>
-      measured.requested === 0 ? undefined : messages / measured.requested,
+    measure: ({ messageCount, measured }) =>
+      measured.requestCount === 0 ? undefined : messageCount / measured.requestCount,
   },
-  delayMetric('time to suspect a crash', ({ suspected }) => suspected, 50),
-  delayMetric('time to suspect a crash', ({ suspected }) => suspected, 99),
-  delayMetric('time to remove a crashed node', ({ removed }) => removed, 50),
+  delayMetric('time to suspect a crash', ({ suspicionDelays }) => suspicionDelays, 50),
+  delayMetric('time to suspect a crash', ({ suspicionDelays }) => suspicionDelays, 99),
+  delayMetric('time to remove a crashed node', ({ removalDelays }) => removalDelays, 50),
 ];
 
 /** Returns the nearest-rank percentile, or undefined if there are no values. */

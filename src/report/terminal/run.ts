@@ -1,9 +1,9 @@
-import { count, list } from '../../lib/words.ts';
-import { printable } from '../../trace/format/name.ts';
+import { formatCount, joinWithAnd } from '../../lib/words.ts';
+import { sanitize } from '../../trace/format/name.ts';
 import type { ClassicResult, CommonResult } from '../result.ts';
 import type { Paint } from './paint.ts';
 import { getVerdictPaint, paintVerdict } from './paint.ts';
-import { formatPoints, formatTotal } from './points.ts';
+import { formatPointsTable, formatTotal } from './points.ts';
 import type { Cell, LabeledRow } from './table.ts';
 import { formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
 
@@ -18,7 +18,7 @@ export interface RunFiles {
 }
 
 /** Formats the header printed before a classic testcase (a `*.conf` file graded by points) runs. */
-export function formatClassicHead(
+export function formatClassicHeader(
   run: Pick<CommonResult, 'testcase' | 'title' | 'seed' | 'remarks'>,
   paint: Paint,
 ): readonly string[] {
@@ -35,10 +35,10 @@ export function formatClassicResult(
   paint: Paint,
 ): readonly string[] {
   const { logs, folder, command } = runFiles;
-  const filesText = `${logs.length === 0 ? '' : `${list(logs)} here; `}all of it in ${folder}`;
+  const filesText = `${logs.length === 0 ? '' : `${joinWithAnd(logs)} here; `}all of it in ${folder}`;
   return [
     '',
-    ...formatPoints(result.points, paint),
+    ...formatPointsTable(result.points, paint),
     '',
     `  ${formatVerdict(result, paint)}`,
     ...formatRunFooter(result, filesText, command, paint),
@@ -53,7 +53,10 @@ export function formatRunFooter(
   paint: Paint,
 ): readonly string[] {
   const rows: readonly LabeledRow[] = [
-    ['digest', `${digest} over ${count(digest.events, 'event')}, ${count(messages.sent, 'message')} sent`],
+    [
+      'digest',
+      `${digest} over ${formatCount(digest.events, 'event')}, ${formatCount(messages.sent, 'message')} sent`,
+    ],
     ['files', filesText],
     ['again', command],
   ];
@@ -84,5 +87,5 @@ function formatVerdict({ verdict, points }: ClassicResult, paint: Paint): string
 
 /** Formats the first line of a run: `read  read in a group of 10 nodes, seed 1`. */
 export function formatHeadline(testcase: string, title: string, seed: number, paint: Paint): string {
-  return `${paint.strong(testcase)}  ${printable(title)}, seed ${seed}`;
+  return `${paint.strong(testcase)}  ${sanitize(title)}, seed ${seed}`;
 }

@@ -1,10 +1,10 @@
-import { count } from '../../lib/words.ts';
-import { printable } from '../../trace/format/name.ts';
+import { formatCount } from '../../lib/words.ts';
+import { sanitize } from '../../trace/format/name.ts';
 import type { RequestCounts, ScenarioResult } from '../result.ts';
 import { formatCallStatistics } from './calls.ts';
 import type { Paint } from './paint.ts';
 import { paintVerdict } from './paint.ts';
-import { formatPoints, formatTotal } from './points.ts';
+import { formatPointsTable, formatTotal } from './points.ts';
 import { formatHeadline, formatRunFooter } from './run.ts';
 import { wrapText } from './story.ts';
 import { formatVerdicts, formatWitnesses } from './verdicts.ts';
@@ -13,7 +13,7 @@ import { formatVerdicts, formatWitnesses } from './verdicts.ts';
 const LABEL_WIDTH = 10;
 
 /** Formats the header printed before a scenario runs: its title, purpose, source and notes. */
-export function formatScenarioHead(
+export function formatScenarioHeader(
   run: Pick<ScenarioResult, 'testcase' | 'title' | 'why' | 'source' | 'seed' | 'remarks'>,
   paint: Paint,
 ): readonly string[] {
@@ -29,7 +29,7 @@ export function formatScenarioHead(
 /** Describes the scenario's workload. */
 export interface ScenarioClients {
   /** The number of workload clients; 0 if all requests are scripted in the scenario. */
-  readonly clients: number;
+  readonly clientCount: number;
   /** The planned number of requests, and the last tick in which one could start. */
   readonly planned?: { readonly operations: number; readonly lastTick: number } | undefined;
 }
@@ -44,13 +44,13 @@ export function formatScenarioResult(
   output: { readonly files: string; readonly command: string },
   paint: Paint,
 ): readonly string[] {
-  const { rows: checkerResults, answers: requestCounts, points, calls, messages } = result;
+  const { rows: checkerResults, requestCounts, points, calls, messages } = result;
   return [
     ...(requestCounts.asked === 0 ? [] : [`  ${formatRequestCounts(requestCounts, clients)}`]),
     '',
     ...formatVerdicts(checkerResults, paint),
     ...(calls === undefined ? [] : ['', ...formatCallStatistics(calls, messages.sent, paint)]),
-    ...(points === undefined ? [] : ['', ...formatPoints(points, paint)]),
+    ...(points === undefined ? [] : ['', ...formatPointsTable(points, paint)]),
     ...formatWitnesses(checkerResults, paint),
     '',
     `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
@@ -67,21 +67,21 @@ export function formatScore({ rows, points }: Pick<ScenarioResult, 'rows' | 'poi
 
 function formatRequestCounts(
   { asked: requestCount, ok, failed, unknown }: RequestCounts,
-  { clients: clientCount, planned }: ScenarioClients,
+  { clientCount, planned }: ScenarioClients,
 ): string {
-  const sender = clientCount === 0 ? 'the scenario' : count(clientCount, 'client');
+  const sender = clientCount === 0 ? 'the scenario' : formatCount(clientCount, 'client');
   // If the run ended before all planned requests were made, show both numbers.
   const countText =
     planned === undefined || requestCount >= planned.operations
-      ? count(requestCount, 'time')
-      : `${requestCount} of ${count(planned.operations, 'time')}, up to tick ${planned.lastTick}`;
+      ? formatCount(requestCount, 'time')
+      : `${requestCount} of ${formatCount(planned.operations, 'time')}, up to tick ${planned.lastTick}`;
   return `${sender} asked ${countText}: ${ok} ok, ${failed} failed, ${unknown} unknown`;
 }
 
 /** Formats a labeled paragraph, wrapped with a hanging indent. */
 function formatParagraph(label: string, text: string): readonly string[] {
   return wrapText(
-    printable(text.trim().replaceAll(/\s+/g, ' ')),
+    sanitize(text.trim().replaceAll(/\s+/g, ' ')),
     `  ${label}`.padEnd(LABEL_WIDTH),
     ' '.repeat(LABEL_WIDTH),
   );

@@ -1,5 +1,5 @@
 import type { ShrinkResult } from '../../explore/shrink/shrink.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 
 type Size = ShrinkResult['after'];
 
@@ -11,17 +11,17 @@ export function formatShrunk({ before, after, runs, isMinimal }: ShrinkResult): 
   return [
     `  before  ${formatSize(before)}`,
     `  after   ${formatSize(after)}`,
-    `  ${count(runs, 'run')}; ${isMinimal ? 'no fault or operation of it can be left out' : 'may not be minimal'}`,
+    `  ${formatCount(runs, 'run')}; ${isMinimal ? 'no fault or operation of it can be left out' : 'may not be minimal'}`,
   ];
 }
 
 /** Formats a scenario's size, such as `3 hosts, 1 fault, 2 operations, 50 ticks`. */
 export function formatSize({ hosts, faults, operations, clients, ticks }: Size): string {
-  const clientsSuffix = clients === 0 ? '' : ` of ${count(clients, 'client')}`;
+  const clientsSuffix = clients === 0 ? '' : ` of ${formatCount(clients, 'client')}`;
   return [
-    count(hosts, 'host'),
-    count(faults, 'fault'),
-    `${count(operations, 'operation')}${clientsSuffix}`,
-    count(ticks, 'tick'),
+    formatCount(hosts, 'host'),
+    formatCount(faults, 'fault'),
+    `${formatCount(operations, 'operation')}${clientsSuffix}`,
+    formatCount(ticks, 'tick'),
   ].join(', ');
 }

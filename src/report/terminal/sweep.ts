@@ -1,5 +1,5 @@
 import { MAX_SEED } from '../../lib/random.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { FailureGroup } from '../../sweep/summary.ts';
 import type { SweepProgress } from '../../sweep/sweep.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
@@ -16,9 +16,9 @@ export interface SweepThroughput {
 /** Where a sweep's output was written, and the command that resumes it. */
 export interface SweepFiles {
   readonly folder: string;
-  readonly resume: string;
+  readonly resumeCommand: string;
   /** The paths of the minimized testcases written by `--shrink`. */
-  readonly shrunk: readonly string[];
+  readonly shrunkPaths: readonly string[];
 }
 
 /** The maximum number of reproduction commands printed per failure. */
@@ -27,9 +27,9 @@ const MAX_COMMANDS = 3;
 /** Optional inputs for the progress line. */
 export interface SweepLimits {
   /** The time limit, measured from the start of this process. */
-  readonly timeMs?: number | undefined;
+  readonly timeLimitMs?: number | undefined;
   /** The current number of worker processes, if the sweep runs through a queue. */
-  readonly workers?: number | undefined;
+  readonly workerCount?: number | undefined;
 }
 
 /**
@@ -39,7 +39,7 @@ export interface SweepLimits {
 export function formatProgress(
   { done, planned, failed }: SweepProgress,
   throughput: SweepThroughput,
-  { timeMs = Number.POSITIVE_INFINITY, workers }: SweepLimits = {},
+  { timeLimitMs = Number.POSITIVE_INFINITY, workerCount }: SweepLimits = {},
 ): string {
   // An open-ended sweep plans to run every possible seed.
   const isEndless = planned >= MAX_SEED;
@@ -47,11 +47,12 @@ export function formatProgress(
     isEndless || throughput.runs === 0
       ? Number.POSITIVE_INFINITY
       : ((planned - done) * throughput.elapsedMs) / throughput.runs;
-  const remainingMs = Math.min(untilDoneMs, Math.max(0, timeMs - throughput.elapsedMs));
-  const runsText = isEndless ? count(done, 'run') : `${done} of ${count(planned, 'run')}`;
+  const remainingMs = Math.min(untilDoneMs, Math.max(0, timeLimitMs - throughput.elapsedMs));
+  const runsText = isEndless ? formatCount(done, 'run') : `${done} of ${formatCount(planned, 'run')}`;
   const parts = [runsText, `${failed} not passed`, formatRate(throughput)];
   if (Number.isFinite(remainingMs)) parts.push(`${formatDuration(remainingMs)} left`);
-  if (workers !== undefined) parts.push(workers === 0 ? 'no workers' : count(workers, 'worker'));
+  if (workerCount !== undefined)
+    parts.push(workerCount === 0 ? 'no workers' : formatCount(workerCount, 'worker'));
   return parts.join(', ');
 }
 
@@ -71,14 +72,14 @@ export function formatSweep(
   const vacuousLines = sweep.testcases.flatMap((testcase) => formatVacuous(testcase, paint));
   const runCount = sweep.testcases.reduce((sum, testcase) => sum + testcase.runs, 0);
   const rows: readonly LabeledRow[] = [
-    ['digest', `${sweep.digest} over ${count(runCount, 'run')}`],
+    ['digest', `${sweep.digest} over ${formatCount(runCount, 'run')}`],
     [
       'pace',
-      `${count(throughput.runs, 'run')} in ${formatDuration(throughput.elapsedMs)}, ${formatRate(throughput)}`,
+      `${formatCount(throughput.runs, 'run')} in ${formatDuration(throughput.elapsedMs)}, ${formatRate(throughput)}`,
     ],
     ['files', `journal.ndjson and summary.json in ${files.folder}`],
-    ...files.shrunk.map((path) => ['shrunk', path] as const),
-    ...(sweep.left === 0 ? [] : [['resume', files.resume] as const]),
+    ...files.shrunkPaths.map((path) => ['shrunk', path] as const),
+    ...(sweep.left === 0 ? [] : [['resume', files.resumeCommand] as const]),
   ];
   return [
     ...formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint))),
@@ -98,7 +99,7 @@ function createRow(
     INDENT_CELL,
     createMark(groups[0]?.kind ?? verdict, paint),
     { text: testcase },
-    { text: `${passedCount} of ${count(runCount, 'seed')} passed`, right: true },
+    { text: `${passedCount} of ${formatCount(runCount, 'seed')} passed`, right: true },
     { text: digest, paint: paint.faint },
   ];
 }
@@ -119,7 +120,7 @@ function formatGroup(
   const seedList = seedCount > seeds.length ? `${seeds.join(', ')} …` : seeds.join(', ');
   const mark = createMark(kind, paint);
   return [
-    `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${count(seedCount, 'seed')}: ${seedList}`,
+    `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${formatCount(seedCount, 'seed')}: ${seedList}`,
     ...printedSeeds.map((seed) => `       again  ${commandFor(seed)}`),
   ];
 }
@@ -134,8 +135,8 @@ function formatVacuous(report: SweptTestcaseReport, paint: Paint): readonly stri
     const isNeverJudged = unjudged.includes(claim);
     const mark = isNeverJudged ? '?' : '–';
     const seedShare = isNeverJudged
-      ? `any of ${count(runCount, 'seed')}`
-      : `${seedCount} of ${count(runCount, 'seed')}`;
+      ? `any of ${formatCount(runCount, 'seed')}`
+      : `${seedCount} of ${formatCount(runCount, 'seed')}`;
     // A `sometimes` claim marks a place in a custom protocol that at least one run should reach.
     const reason = claim.startsWith('sometimes: ') ? 'not reached' : 'nothing to judge';
     return `  ${paint.faint(mark)}  ${testcase}: ${claim}: ${reason} in ${seedShare}`;
@@ -149,8 +150,10 @@ function formatVerdict(
 ): string {
   const ending = { finished: '', time: ': time limit reached', stopped: ': stopped' }[ended];
   const remaining =
-    remainingCount === undefined || remainingCount === 0 ? '' : `, ${count(remainingCount, 'run')} left`;
-  const text = `${verdict}: ${count(runCount, 'run')}${remaining}${ending}`;
+    remainingCount === undefined || remainingCount === 0
+      ? ''
+      : `, ${formatCount(remainingCount, 'run')} left`;
+  const text = `${verdict}: ${formatCount(runCount, 'run')}${remaining}${ending}`;
   if (verdict === 'holds') return paint.good(text);
   if (verdict === 'crashed') return paint.bad(`${text}; a crash is a bug in Orrery, please report it`);
   return verdict === 'undecided' ? text : paint.bad(text);

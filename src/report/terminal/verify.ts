@@ -1,5 +1,5 @@
 import type { Divergence, EventRange, RunDigests } from '../../explore/find-divergence.ts';
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatTable } from './table.ts';
 
@@ -10,11 +10,11 @@ export interface Verification {
   /** The run in a second process. */
   readonly there: RunDigests;
   /** The range of events in which the runs diverge; undefined if they are equal. */
-  readonly window: EventRange | undefined;
+  readonly divergentRange: EventRange | undefined;
   /** The first event whose hash differs; undefined if the runs are equal, or were equal on a retry. */
-  readonly first: Divergence | undefined;
+  readonly firstHashDifference: Divergence | undefined;
   /** The first event whose text differs. */
-  readonly visible: Divergence | undefined;
+  readonly firstTextDifference: Divergence | undefined;
 }
 
 /** Identifies the run that was checked. */
@@ -32,42 +32,51 @@ export function formatVerification(
   run: VerifiedRun,
   paint: Paint,
 ): readonly string[] {
-  const { here, there, window } = verification;
+  const { here, there, divergentRange } = verification;
   const digestLines = formatTable(
     [
-      ['here', here.digest, count(here.events, 'event')],
-      ['there', there.digest, `${count(there.events, 'event')}, in another process with ${run.environment}`],
+      ['here', here.digest, formatCount(here.events, 'event')],
+      [
+        'there',
+        there.digest,
+        `${formatCount(there.events, 'event')}, in another process with ${run.environment}`,
+      ],
     ].map((row) => row.map((text) => ({ text }))),
   );
   return [
     `${paint.strong(run.testcase)}  seed ${run.seed}, run twice`,
     ...digestLines.map((line) => `  ${line}`),
-    ...(window === undefined
+    ...(divergentRange === undefined
       ? [`  ${paint.good('same')}: both runs are equal, event by event`]
-      : formatDifference(verification, window, paint)),
+      : formatDifference(verification, divergentRange, paint)),
     `  again  ${run.command}`,
   ];
 }
 
 function formatDifference(
-  { first, visible }: Verification,
+  { firstHashDifference, firstTextDifference }: Verification,
   window: EventRange,
   paint: Paint,
 ): readonly string[] {
   // `window` lies between two checkpoints, the intermediate digests of a run. A second attempt reruns both
   // sides and compares it event by event.
   const label = `  ${paint.bad('different')}:`;
-  if (first === undefined) {
+  if (firstHashDifference === undefined) {
     return [
       `${label} first among the events ${window.from + 1} to ${window.to}, but not in a second attempt:`,
       '  something other than the seed influences the run, and not always in the same way',
     ];
   }
-  if (first.here !== first.there) return [`${label} first at event ${first.event}`, ...formatSides(first)];
-  const sameTextLine = `${label} first at event ${first.event}, whose text is the same in both: ${first.here}`;
-  return visible === undefined
+  if (firstHashDifference.here !== firstHashDifference.there)
+    return [`${label} first at event ${firstHashDifference.event}`, ...formatSides(firstHashDifference)];
+  const sameTextLine = `${label} first at event ${firstHashDifference.event}, whose text is the same in both: ${firstHashDifference.here}`;
+  return firstTextDifference === undefined
     ? [sameTextLine, '  no later event up to the next checkpoint differs in text: only the hashing differs']
-    : [sameTextLine, `  the first event that differs in text is ${visible.event}`, ...formatSides(visible)];
+    : [
+        sameTextLine,
+        `  the first event that differs in text is ${firstTextDifference.event}`,
+        ...formatSides(firstTextDifference),
+      ];
 }
 
 function formatSides({ here, there }: Divergence): readonly string[] {

@@ -42,5 +42,5 @@ type WatchFields = NonNullable<NonNullable<ScenarioFile['workload']>['watch']>;
 /** `room` is the size of a watcher's buffer, and `think` the time that it takes to process an event. */
 function planWatch({ watchers, prefix = WORKLOAD_KEY_PREFIX, key, room, think }: WatchFields): WatchPlan {
   const selection: Selection = key === undefined ? { prefix } : { prefix: key, isSingleKey: true };
-  return { watchers, selection, room, thinkTicks: think };
+  return { watcherCount: watchers, selection, bufferSize: room, thinkTicks: think };
 }

@@ -8,7 +8,7 @@ import type { HostAction } from './host-faults.ts';
 import { getHostFault, HOST_FAULTS } from './host-faults.ts';
 
 /** Returns whether `endAct` ends the fault that `startAct` started. */
-export function isEndOf(endAct: Act, startAct: Act): boolean {
+export function endsFaultOf(endAct: Act, startAct: Act): boolean {
   switch (startAct.kind) {
     case 'install-fault':
     case 'isolate':
@@ -28,7 +28,7 @@ export function isEndOf(endAct: Act, startAct: Act): boolean {
 }
 
 /** Returns whether an action is of a kind that ends a fault, such as `resume` or `remove-fault`. */
-export function isEndAct(action: Action): boolean {
+export function isFaultEnding(action: Action): boolean {
   if (action.kind === 'set-loss') return action.loss.numerator === 0;
   return (
     action.kind === 'remove-fault' || Object.values(HOST_FAULTS).some((fault) => endsHostFault(action, fault))

@@ -1,5 +1,5 @@
 /** Formatting functions shared by the human-readable descriptions of faults. */
-import { count } from '../../lib/words.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { HostSelector } from '../host-selector.ts';
 import type { LinkSet } from './links/link-rule.ts';
 
@@ -8,7 +8,7 @@ export type FormatHosts = (hosts: readonly number[]) => string;
 
 /** Formats a duration: `1 tick`, `5 ticks`. */
 export function formatTicks(ticks: number): string {
-  return count(ticks, 'tick');
+  return formatCount(ticks, 'tick');
 }
 
 /** Formats a set of links: `from n1 to n2 and n3`, or `everywhere` for all links. */

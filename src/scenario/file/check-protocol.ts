@@ -1,7 +1,7 @@
-import { either } from '../../lib/words.ts';
+import { joinWithOr } from '../../lib/words.ts';
 import type { CheckerName } from '../expectation.ts';
 import { PROTOCOL_CHECKERS } from '../expectation.ts';
-import { SERVICES } from '../services.ts';
+import { SERVICES_PLACEHOLDER } from '../services.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
@@ -41,7 +41,7 @@ function isMaelstromProgram(protocol: ScenarioFile['protocol']) {
 /** Reports the fields, checkers and faults that apply only to the built-in store, in a file that runs something else. */
 function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
   const { protocol, expect, faults, fieldsInFile, cluster, workload } = file;
-  const software = isMaelstromProgram(protocol) ? protocol.command : (protocol ?? SERVICES);
+  const software = isMaelstromProgram(protocol) ? protocol.command : (protocol ?? SERVICES_PLACEHOLDER);
   const reject = (
     path: Path,
     allowed = `fields that apply to any protocol, or a scenario without ${software}`,
@@ -61,7 +61,7 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
     ? [...PROTOCOL_CHECKERS, 'availability']
     : PROTOCOL_CHECKERS;
   for (const { checker } of expect)
-    if (!applicableCheckers.includes(checker)) reject(['expect', checker], either(applicableCheckers));
+    if (!applicableCheckers.includes(checker)) reject(['expect', checker], joinWithOr(applicableCheckers));
   for (const [index, { entryKind }] of faults.entries())
     if (RING_FAULTS.includes(entryKind)) reject(['faults', index, entryKind]);
 }

@@ -12,7 +12,7 @@ import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import type { Schedule } from '../expand/schedule.ts';
 import { planSchedule } from '../expand/schedule.ts';
 import { planWorkload } from '../expand/workload.ts';
-import { isEndAct } from '../faults/end-acts.ts';
+import { isFaultEnding } from '../faults/end-acts.ts';
 import { ENTRY_TYPES } from '../faults/entry-types.ts';
 import { checkProtocol } from './check-protocol.ts';
 import { DEFAULT_QUORUM, DEFAULT_REPLICAS } from './cluster-fields.ts';
@@ -188,7 +188,7 @@ function checkEntryTimes(
     );
   if (healTick === undefined || ENTRY_TYPES[entry.entryKind]?.isAllowedAfterHeal) return;
   // An entry that only ends faults, such as a restart, may share its tick with `heal`.
-  if (entry.at > healTick || (entry.at === healTick && !acts.every(isEndAct)))
+  if (entry.at > healTick || (entry.at === healTick && !acts.every(isFaultEnding)))
     reportError(['at'], `a fault begins at ${entry.at}, after heal`, `ticks before heal, ${healTick}`);
   else if (lastTick > healTick)
     reportError(lastTickPath, `a fault ends at ${lastTick}, after heal`, `ticks up to heal, ${healTick}`);

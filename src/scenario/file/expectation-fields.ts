@@ -1,6 +1,6 @@
 /** The schema of a scenario file's `expect` section, which maps checker names to the verdicts that they must reach. */
 import * as v from 'valibot';
-import { either } from '../../lib/words.ts';
+import { joinWithOr } from '../../lib/words.ts';
 import type { Expectation } from '../expectation.ts';
 import { CHECKER_NAMES } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
@@ -50,7 +50,7 @@ const EXPECT_DESCRIPTION: ValueDescription = {
 
 function getJsonSchema(checker: string): Json {
   if (checker === 'staleness') return { pattern: STALENESS_PATTERN.source };
-  const listedValues = { enum: listExpectations(checker) };
+  const listedValues = { enum: listAllowedValues(checker) };
   return checker === 'availability'
     ? { anyOf: [listedValues, { type: ['string', 'number'] }] }
     : listedValues;
@@ -72,13 +72,13 @@ export const expectField = v.pipe(
         addIssue({ input: name, expected: 'never', message: CHECKER_NAMES.join(', '), path });
         continue;
       }
-      const listedValues = listExpectations(checker);
+      const listedValues = listAllowedValues(checker);
       const wanted = listedValues.find((listed) => listed === value) ?? parseCustomBound(checker, value);
       if (wanted !== undefined) expectations.push({ checker, wanted });
       else
         addIssue({
           input: value,
-          message: either(listedValues),
+          message: joinWithOr(listedValues),
           path: createIssuePath(name, value, 'value'),
         });
     }
@@ -93,7 +93,7 @@ function createIssuePath(key: string, value: unknown, origin: 'key' | 'value'): 
 }
 
 /** Returns the values to suggest for a checker. `availability` and `staleness` also accept other bounds. */
-export function listExpectations(checker: string): readonly string[] {
+export function listAllowedValues(checker: string): readonly string[] {
   if (checker === 'availability') return [...VERDICTS, ...AVAILABILITY_SHARES];
   if (checker === 'staleness') return [...VERDICTS, 'at most 100 ticks'];
   if (checker.startsWith('txn-')) return [...VERDICTS, ...ISOLATION_LEVELS];

@@ -34,12 +34,12 @@ export const COMMON_FIELD_NAMES = ['at', 'until', 'number', 'fault'];
 interface EntrySchema {
   readonly helpText: string;
   /** The names of all fields that the entry may have. */
-  readonly names: readonly string[];
+  readonly fieldNames: readonly string[];
   readonly schema: Schema;
 }
 
 /** Builds the schema of every kind of entry, keyed by fault name, for a file with `hostCount` hosts. */
-export function createFaultForms(
+export function createEntrySchemas(
   hostCount: number,
   hostNames?: readonly string[],
 ): Readonly<Record<string, EntrySchema>> {
@@ -58,14 +58,14 @@ export function createFaultForms(
       }),
       v.transform((values) => ({ ...values, entryKind })),
     );
-    return [entryKind, { helpText, names: Object.keys(allFields), schema }] as const;
+    return [entryKind, { helpText, fieldNames: Object.keys(allFields), schema }] as const;
   });
   return Object.fromEntries(entrySchemas);
 }
 
 /** Builds the schema of an entry of any kind. The key that names a fault selects the schema to check against. */
 export function createEntryField(hostCount: number, hostNames?: readonly string[]) {
-  const entrySchemas = createFaultForms(hostCount, hostNames);
+  const entrySchemas = createEntrySchemas(hostCount, hostNames);
   const knownFaults = Object.keys(entrySchemas);
   const schemas = Object.values(entrySchemas).map(({ schema }) => schema);
   const field = choice(`\`at\` and one of ${knownFaults.join(', ')}`, schemas, (input) => {
@@ -75,7 +75,7 @@ export function createEntryField(hostCount: number, hostNames?: readonly string[
     // `disk` is both a fault and a field of others (`restart: n2, disk: lost`), so pick the schema that
     // accepts all the fault names in the entry.
     const mainName = faultNames.find((name) =>
-      faultNames.every((other) => entrySchemas[name]?.names.includes(other)),
+      faultNames.every((other) => entrySchemas[name]?.fieldNames.includes(other)),
     );
     const match = mainName === undefined ? undefined : entrySchemas[mainName];
     if (match !== undefined) return match.schema;

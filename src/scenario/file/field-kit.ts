@@ -1,5 +1,5 @@
 import type * as v from 'valibot';
-import { hostSchemas } from './hosts.ts';
+import { createHostSchemas } from './hosts.ts';
 import { bandwidth, latency } from './network-fields.ts';
 import * as scalars from './scalars.ts';
 import type { FieldSchemas } from './schema-builders.ts';
@@ -21,7 +21,7 @@ export const linkUntil = required(
  * @param hostNames the hosts' custom names, if they run services or Maelstrom programs
  */
 export function createFieldKit(hostCount: number, hostNames?: readonly string[]) {
-  const hosts = hostSchemas(hostCount, hostNames);
+  const hosts = createHostSchemas(hostCount, hostNames);
   return {
     // Schemas of hosts, and of single values such as ticks and shares.
     ...hosts,

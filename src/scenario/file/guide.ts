@@ -1,7 +1,7 @@
-import { either } from '../../lib/words.ts';
+import { joinWithOr } from '../../lib/words.ts';
 import { CHECKER_MEANINGS, REQUIRED_STORE_CHECKERS } from '../expectation.ts';
 import { PARTITION_SHAPES } from '../faults/compound/partition-shapes.ts';
-import { listExpectations, VERDICTS } from './expectation-fields.ts';
+import { listAllowedValues, VERDICTS } from './expectation-fields.ts';
 import type { LEVELS } from './scalars.ts';
 
 /** Returns the closing lines of `help scenario`: profiles, levels, partition shapes, checkers and an example file. */
@@ -24,7 +24,7 @@ export function formatGuide(): readonly string[] {
     '',
     'Checkers, for expect, and what each verifies:',
     ...formatRows(CHECKER_MEANINGS),
-    `Each checker can be expected to report ${either(VERDICTS)}. In addition:`,
+    `Each checker can be expected to report ${joinWithOr(VERDICTS)}. In addition:`,
     ...formatRows(EXTRA_EXPECTATIONS),
     '',
     [
@@ -68,7 +68,7 @@ const EXTRA_EXPECTATIONS = {
 /** Lists the values that only this checker accepts, except `promised`, which the help explains separately. */
 function formatExtraValues(checker: string): string {
   const commonValues = ['promised', ...VERDICTS];
-  return either(listExpectations(checker).filter((wanted) => !commonValues.includes(wanted)));
+  return joinWithOr(listAllowedValues(checker).filter((wanted) => !commonValues.includes(wanted)));
 }
 
 /** A complete example scenario, shown at the end of the help. */

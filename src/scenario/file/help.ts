@@ -3,11 +3,11 @@
  * schema of scenario files: its structure as plain data.
  */
 import { MAX_HOST_COUNT } from './cluster-fields.ts';
-import { COMMON_FIELD_NAMES, createFaultForms } from './fault-field.ts';
+import { COMMON_FIELD_NAMES, createEntrySchemas } from './fault-field.ts';
 import { formatGuide } from './guide.ts';
 import type { Outline, OutlineField } from './outline.ts';
 import { createOutline, toJsonSchema } from './outline.ts';
-import { scenarioFields } from './scenario-fields.ts';
+import { createScenarioSchema } from './scenario-fields.ts';
 import type { Json } from './schema-builders.ts';
 
 const JSON_SCHEMA_DIALECT = 'https://json-schema.org/draft/2020-12/schema';
@@ -19,8 +19,8 @@ const HOST_COUNT = MAX_HOST_COUNT;
 
 /** Returns the text of `help scenario`, with one unwrapped line per field. */
 export function formatScenarioHelp(): string {
-  const outline = createOutline(scenarioFields(HOST_COUNT));
-  const entrySchemas = Object.entries(createFaultForms(HOST_COUNT));
+  const outline = createOutline(createScenarioSchema(HOST_COUNT));
+  const entrySchemas = Object.entries(createEntrySchemas(HOST_COUNT));
   return [
     'A scenario file is YAML or JSON. Times are ticks of one millisecond: 5 for 5 ms.',
     'Hosts are named n1 … nN. Shares are exact: 1%, 0.1%, 1/3 or 0.25.',
@@ -34,8 +34,8 @@ export function formatScenarioHelp(): string {
       '(default: its `number`). Entries are:',
     ].join(' '),
     '',
-    ...entrySchemas.flatMap(([entryKind, { helpText, names, schema }]) => [
-      `${INDENT}${entryKind}${names.includes('until') ? ' [until]' : ''}: ${helpText}`,
+    ...entrySchemas.flatMap(([entryKind, { helpText, fieldNames, schema }]) => [
+      `${INDENT}${entryKind}${fieldNames.includes('until') ? ' [until]' : ''}: ${helpText}`,
       ...formatFields(withoutCommonFields(createOutline(schema)), INDENT.repeat(2)),
     ]),
     '',
@@ -49,19 +49,19 @@ export function scenarioJsonSchema(): Json {
   return {
     $schema: JSON_SCHEMA_DIALECT,
     title: 'Orrery scenario',
-    ...toJsonSchema(createOutline(scenarioFields(HOST_COUNT))),
+    ...toJsonSchema(createOutline(createScenarioSchema(HOST_COUNT))),
   };
 }
 
 /** Drops the fields that the help explains once for all entries of `faults`. */
 function withoutCommonFields(outline: Outline): Outline {
-  return outline.kind === 'group'
+  return outline.kind === 'object'
     ? { ...outline, fields: outline.fields.filter(({ name }) => !COMMON_FIELD_NAMES.includes(name)) }
     : outline;
 }
 
 function formatFields(outline: Outline, indent: string): readonly string[] {
-  return outline.kind === 'group' ? outline.fields.flatMap((field) => formatField(field, indent)) : [];
+  return outline.kind === 'object' ? outline.fields.flatMap((field) => formatField(field, indent)) : [];
 }
 
 function formatField(field: OutlineField, indent: string): readonly string[] {
@@ -69,7 +69,7 @@ function formatField(field: OutlineField, indent: string): readonly string[] {
   const allowed = getAllowedValues(value);
   const description = allowed === '' || allowed === helpText ? helpText : `${helpText}: ${allowed}`;
   // Of the options of a union, only the first large object is listed field by field.
-  const nestedOutline = value.kind === 'choice' ? value.options.find(needsOwnLines) : value;
+  const nestedOutline = value.kind === 'union' ? value.options.find(needsOwnLines) : value;
   return [
     `${indent}${name}: ${description}${formatDefault(field)}`,
     ...(nestedOutline === undefined ? [] : formatFields(nestedOutline, indent + INDENT)),
@@ -84,12 +84,12 @@ function formatDefault({ required, defaultValue }: OutlineField): string {
 }
 
 function getAllowedValues(outline: Outline): string {
-  if (outline.kind === 'atom') return outline.description.allowed;
-  return outline.kind === 'choice' ? outline.allowed : '';
+  if (outline.kind === 'scalar') return outline.description.allowed;
+  return outline.kind === 'union' ? outline.allowed : '';
 }
 
 function needsOwnLines(outline: Outline): boolean {
-  return outline.kind === 'group' && outline.fields.length > MAX_INLINE_FIELDS;
+  return outline.kind === 'object' && outline.fields.length > MAX_INLINE_FIELDS;
 }
 
 function isEmptyCollection(value: unknown): boolean {

@@ -1,6 +1,6 @@
 /** Schemas for selecting hosts in a scenario file without naming them: all, a random one, or the replicas of a key. */
 import * as v from 'valibot';
-import { either } from '../../lib/words.ts';
+import { joinWithOr } from '../../lib/words.ts';
 import { actNumber, key, literal } from './scalars.ts';
 import { choice, listOf, objectOf, required, scalar } from './schema-builders.ts';
 
@@ -17,7 +17,7 @@ const rank = scalar<number>(
       : undefined;
   },
   {
-    allowed: `${either(RANK_NAMES)}, or an index from 0`,
+    allowed: `${joinWithOr(RANK_NAMES)}, or an index from 0`,
     json: { anyOf: [{ enum: RANK_NAMES }, { type: 'integer', minimum: 0 }] },
   },
 );

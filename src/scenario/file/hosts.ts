@@ -8,7 +8,7 @@ import { withCheck } from './with-check.ts';
  * Builds the schemas for referring to hosts in a file with `hostCount` hosts. Names parse to host numbers.
  * @param customNames names accepted in addition to n1 … nN, in host order
  */
-export function hostSchemas(hostCount: number, customNames: readonly string[] = []) {
+export function createHostSchemas(hostCount: number, customNames: readonly string[] = []) {
   const allowedNames = describeHostNames(hostCount, customNames);
   const host = scalar<number>(
     (input) => parseCustomName(input, customNames) ?? parseDefaultName(input, hostCount),
@@ -60,7 +60,7 @@ export function hostSchemas(hostCount: number, customNames: readonly string[] = 
   return { host, hostList, fixedHosts, anyHosts };
 }
 
-export type HostSchemas = ReturnType<typeof hostSchemas>;
+export type HostSchemas = ReturnType<typeof createHostSchemas>;
 /** Hosts that are known before the run: a list of numbers, `all`, or a random count. */
 export type FixedHosts = v.InferOutput<HostSchemas['fixedHosts']>;
 /** `FixedHosts`, or a selector that is resolved during the run. */

@@ -6,12 +6,12 @@ import { getMetadata } from './schema-builders.ts';
 
 /** The structure of a schema. */
 export type Outline =
-  | { readonly kind: 'atom'; readonly description: ValueDescription }
+  | { readonly kind: 'scalar'; readonly description: ValueDescription }
   /** `allowed` describes all options in one phrase. */
-  | { readonly kind: 'choice'; readonly allowed: string; readonly options: readonly Outline[] }
-  | { readonly kind: 'group'; readonly fields: readonly OutlineField[] }
+  | { readonly kind: 'union'; readonly allowed: string; readonly options: readonly Outline[] }
+  | { readonly kind: 'object'; readonly fields: readonly OutlineField[] }
   | { readonly kind: 'list'; readonly item: Outline }
-  | { readonly kind: 'named'; readonly item: Outline };
+  | { readonly kind: 'map'; readonly item: Outline };
 
 export interface OutlineField {
   readonly name: string;
@@ -25,15 +25,15 @@ export interface OutlineField {
 /** Builds the outline of a schema. Metadata from `schema-builders.ts` takes precedence over valibot's structure. */
 export function createOutline(schema: Schema): Outline {
   const { description, options, allowed = '' } = getMetadata(schema);
-  if (description !== undefined) return { kind: 'atom', description };
-  if (options !== undefined) return { kind: 'choice', allowed, options: options.map(createOutline) };
+  if (description !== undefined) return { kind: 'scalar', description };
+  if (options !== undefined) return { kind: 'union', allowed, options: options.map(createOutline) };
   const innerSchema = unwrapSchema(schema);
   if ('entries' in innerSchema)
-    return { kind: 'group', fields: Object.entries(innerSchema.entries as FieldSchemas).map(createField) };
+    return { kind: 'object', fields: Object.entries(innerSchema.entries as FieldSchemas).map(createField) };
   if ('item' in innerSchema) return { kind: 'list', item: createOutline(innerSchema.item as Schema) };
   if (innerSchema.type === 'record')
-    return { kind: 'named', item: createOutline((innerSchema as RecordSchema).value) };
-  return { kind: 'atom', description: { allowed: innerSchema.expects, json: {} } };
+    return { kind: 'map', item: createOutline((innerSchema as RecordSchema).value) };
+  return { kind: 'scalar', description: { allowed: innerSchema.expects, json: {} } };
 }
 
 type RecordSchema = Schema & { readonly value: Schema };
@@ -71,15 +71,15 @@ function unwrapSchema(schema: Schema): Schema {
 /** Converts an outline to a JSON Schema. */
 export function toJsonSchema(outline: Outline): Json {
   switch (outline.kind) {
-    case 'atom':
+    case 'scalar':
       return outline.description.json;
-    case 'choice':
+    case 'union':
       return { anyOf: outline.options.map(toJsonSchema) };
     case 'list':
       return { type: 'array', items: toJsonSchema(outline.item) };
-    case 'named':
+    case 'map':
       return { type: 'object', additionalProperties: toJsonSchema(outline.item) };
-    case 'group': {
+    case 'object': {
       const required = outline.fields.filter((field) => field.required).map(({ name }) => name);
       return {
         type: 'object',

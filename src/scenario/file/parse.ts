@@ -7,7 +7,7 @@ import { checkAcrossFields } from './check.ts';
 import { DEFAULT_NODE_COUNT, MAX_HOST_COUNT } from './cluster-fields.ts';
 import { convertIssue, removeFollowOnErrors } from './diagnostics.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
-import { scenarioFields } from './scenario-fields.ts';
+import { createScenarioSchema } from './scenario-fields.ts';
 import { findHostNames } from './service-fields.ts';
 import { DEFAULT_NODE_RANGE } from './swarm-fields.ts';
 import { readYaml } from './yaml-text.ts';
@@ -41,14 +41,14 @@ export function parseScenario(text: string, fileName: string): ScenarioFile {
 }
 
 /** The most recently built schema. Shrinking and sweeps parse many files with the same hosts. */
-let schemaCache = { cacheKey: `${DEFAULT_NODE_COUNT}`, schema: scenarioFields(DEFAULT_NODE_COUNT) };
+let schemaCache = { cacheKey: `${DEFAULT_NODE_COUNT}`, schema: createScenarioSchema(DEFAULT_NODE_COUNT) };
 
 /** Returns the schema for a file. It validates host names, so the hosts must first be read from the raw content. */
-function getSchema(content: unknown): ReturnType<typeof scenarioFields> {
+function getSchema(content: unknown): ReturnType<typeof createScenarioSchema> {
   const names = findHostNames(content) ?? findMaelstromNodeNames(content);
   const cacheKey = names?.join(' ') ?? `${guessHostCount(content)}`;
   if (cacheKey !== schemaCache.cacheKey)
-    schemaCache = { cacheKey, schema: scenarioFields(names?.length ?? guessHostCount(content), names) };
+    schemaCache = { cacheKey, schema: createScenarioSchema(names?.length ?? guessHostCount(content), names) };
   return schemaCache.schema;
 }
 

@@ -1,7 +1,7 @@
 /** Schemas for the scalar values in scenario files: numbers, times, ratios, strings and keywords. */
 
 import type { Level } from '../../core/operation.ts';
-import { either } from '../../lib/words.ts';
+import { joinWithOr } from '../../lib/words.ts';
 import { ALLOWED_SHARES, parseRate, parseShare } from './exact-ratio.ts';
 import { scalar } from './schema-builders.ts';
 
@@ -97,6 +97,6 @@ export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfie
 export const consistencyLevel = oneOf(LEVELS);
 
 /** One of the given keywords. */
-export function oneOf<const W extends string>(words: readonly W[], allowed = either(words)) {
+export function oneOf<const W extends string>(words: readonly W[], allowed = joinWithOr(words)) {
   return scalar<W>((input) => words.find((word) => word === input), { allowed, json: { enum: words } });
 }

@@ -4,7 +4,7 @@ import { CLASSIC_GRADINGS } from '../scenario.ts';
 import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';
 import { createEntryField } from './fault-field.ts';
-import { hostSchemas } from './hosts.ts';
+import { createHostSchemas } from './hosts.ts';
 import { maelstromField } from './maelstrom-fields.ts';
 import { networkField } from './network-fields.ts';
 import { boolean, duration, durationOrZero, integer, oneOf, text, tick } from './scalars.ts';
@@ -44,8 +44,8 @@ const onErrorField = valueOrObject(
  * @param hostCount the number of hosts in the file, against which host names are checked
  * @param hostNames the hosts' custom names, if they run services or Maelstrom programs
  */
-export function scenarioFields(hostCount: number, hostNames?: readonly string[]) {
-  const hosts = hostSchemas(hostCount, hostNames);
+export function createScenarioSchema(hostCount: number, hostNames?: readonly string[]) {
+  const hosts = createHostSchemas(hostCount, hostNames);
   return objectOf({
     title: required(text(1, 200), 'the claim that the scenario tests'),
     why: optional(text(0, 4000), 'why the claim should hold', ''),
@@ -86,7 +86,7 @@ export function scenarioFields(hostCount: number, hostNames?: readonly string[])
 }
 
 /** A validated scenario file, with defaults filled in, hosts as numbers and shares as exact fractions. */
-export type ScenarioFile = v.InferOutput<ReturnType<typeof scenarioFields>> & {
+export type ScenarioFile = v.InferOutput<ReturnType<typeof createScenarioSchema>> & {
   /** The top-level fields that the file sets explicitly. A swarm (random scenario) leaves these unchanged. */
   readonly fieldsInFile: readonly string[];
 };

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { HostPlan } from '../scenario.ts';
 import type { ProcessPlan, ServerName } from '../services.ts';
-import { formatHostNames, SERVER_PORTS } from '../services.ts';
+import { nameServiceHosts, SERVER_PORTS } from '../services.ts';
 import { integer, text, tick } from './scalars.ts';
 import { choice, listOf, objectOf, optional, recordOf, required, scalar } from './schema-builders.ts';
 
@@ -132,5 +132,5 @@ export function findHostNames(value: unknown): readonly string[] | undefined {
     // Only the service's name matters for the host names, so the file is a placeholder.
     return Array.from({ length }, (): ProcessPlan => ({ service, file: '' }));
   });
-  return formatHostNames(hosts.map((process, index) => ({ number: index + 1, process })));
+  return nameServiceHosts(hosts.map((process, index) => ({ number: index + 1, process })));
 }

@@ -3,7 +3,7 @@ import type { Act } from '../act.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import { toCallFields } from '../faults/compound/call.ts';
 import { toOperationFields } from '../faults/compound/operation.ts';
-import { isEndOf } from '../faults/end-acts.ts';
+import { endsFaultOf } from '../faults/end-acts.ts';
 import { getHostFault } from '../faults/host-faults.ts';
 import { toDiskField } from '../faults/hosts/restart.ts';
 import type { LinkFault } from '../faults/link-faults.ts';
@@ -55,7 +55,7 @@ function toEndFields(endAct: Act): Fields {
 function canMergeAsUntil(endAct: Act, startAct: Act): boolean {
   const isNextAct = endAct.number === startAct.number + 1 && endAct.at > startAct.at;
   // A `set-loss` entry takes no `until`.
-  return isNextAct && startAct.kind !== 'set-loss' && isEndOf(endAct, startAct);
+  return isNextAct && startAct.kind !== 'set-loss' && endsFaultOf(endAct, startAct);
 }
 
 /** Converts one act to an entry of `faults`, without its `number` field. */
@@ -78,7 +78,7 @@ export function toEntry(act: Act): Fields {
     case 'remove-fault':
       return { at, remove: act.fault };
     case 'steer':
-      return { at, change: act.how };
+      return { at, change: act.command };
     case 'heal':
       return { at, heal: true };
     case 'request':

@@ -8,7 +8,7 @@ import { parseScenario } from '../file/parse.ts';
 import type { Scenario } from '../scenario.ts';
 import { ScenarioError } from '../scenario-error.ts';
 import type { FileStyle } from './scenario.ts';
-import { formatFields } from './scenario.ts';
+import { toFileFields } from './scenario.ts';
 
 const LINE_WIDTH = 120;
 /** A collection is written on one line if its JSON is at most this long. */
@@ -38,16 +38,16 @@ function withoutLoadedCode(scenario: Scenario): Scenario {
 }
 
 function formatInStyle(scenario: Scenario, style: FileStyle): string {
-  const document = new YamlDocument(formatFields(scenario, style), {
+  const document = new YamlDocument(toFileFields(scenario, style), {
     // Write repeated objects out in full, instead of as YAML anchors and aliases.
     aliasDuplicateObjects: false,
     version: '1.2',
   });
-  return formatDocument(document);
+  return stringifyYaml(document);
 }
 
 /** Serializes a YAML document in the style of the files in `testcases/`. */
-export function formatDocument(document: Document): string {
+export function stringifyYaml(document: Document): string {
   setLayout(document);
   return document.toString({ lineWidth: LINE_WIDTH, flowCollectionPadding: true });
 }
@@ -81,13 +81,13 @@ export function withoutDefaults(text: string): string {
       // Remove the field, and put it back if the scenario changes.
       const index = items.indexOf(pair);
       items.splice(index, 1);
-      if (tryCanonicalize(formatDocument(document), ANY_SEED) === canonicalOriginal) continue;
+      if (tryCanonicalize(stringifyYaml(document), ANY_SEED) === canonicalOriginal) continue;
       items.splice(index, 0, pair);
       if (isMap(pair.value)) removeDefaults(pair.value);
     }
   };
   removeDefaults(document.contents);
-  return formatDocument(document);
+  return stringifyYaml(document);
 }
 
 /** Returns the canonical form of the scenario in `text`, or undefined if the text is invalid. */

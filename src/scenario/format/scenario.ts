@@ -10,7 +10,7 @@ import { DEFAULT_STARTS } from '../file/cluster-fields.ts';
 import { formatRatio } from '../file/exact-ratio.ts';
 import { listHostNames } from '../host-names.ts';
 import type { Scenario } from '../scenario.ts';
-import { SERVICES } from '../services.ts';
+import { SERVICES_PLACEHOLDER } from '../services.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 import type { Fields } from './acts.ts';
 import { toEntries, toEntry } from './acts.ts';
@@ -23,10 +23,10 @@ import { renameHosts } from './rename-hosts.ts';
 export type FileStyle = 'readable' | 'exact';
 
 /** Converts a scenario back to the top-level fields of a scenario file: the inverse of `buildScenario`. */
-export function formatFields(scenario: Scenario, style: FileStyle): Fields {
+export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
   const { title, why, source, grading, seed, profile, settings, workload, expectations, remarks } = scenario;
   const { file: protocolFile, onError } = scenario.protocol ?? {};
-  const hasServices = protocolFile === SERVICES;
+  const hasServices = protocolFile === SERVICES_PLACEHOLDER;
   const isReadable = style === 'readable';
   const networkActs = isReadable ? scenario.acts.filter(isNetworkAct) : [];
   const healAct = scenario.acts.find((act) => isHealAct(act, scenario));
@@ -74,7 +74,7 @@ function toHealFields({ heal }: Scenario, healAct: Act | undefined): Fields {
 }
 
 function toProtocolField({ protocol }: Scenario): Fields {
-  if (protocol === undefined || protocol.file === SERVICES) return {};
+  if (protocol === undefined || protocol.file === SERVICES_PLACEHOLDER) return {};
   const { file, speaks, env } = protocol;
   if (speaks === undefined) return { protocol: file };
   return { protocol: omitUndefined({ command: file, speaks, env }) };
@@ -161,7 +161,7 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
 function toWatchSection(plan: WatchPlan): Fields {
   const { prefix, isSingleKey } = plan.selection;
   const keys = isSingleKey === true ? { key: prefix } : { prefix };
-  return { watchers: plan.watchers, ...keys, room: plan.room, think: plan.thinkTicks };
+  return { watchers: plan.watcherCount, ...keys, room: plan.bufferSize, think: plan.thinkTicks };
 }
 
 /**

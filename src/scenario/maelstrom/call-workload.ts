@@ -19,7 +19,7 @@ export const WORKLOAD_NAMES = [
   'txn-rw-register',
 ] as const;
 
-export type MaelstromWorkload = (typeof WORKLOAD_NAMES)[number];
+export type WorkloadName = (typeof WORKLOAD_NAMES)[number];
 
 /** The body of a call, without its message ID. */
 export type CallBody = { readonly type: string } & { readonly [name: string]: Json };

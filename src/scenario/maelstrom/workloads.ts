@@ -1,6 +1,6 @@
 /** Generates the client requests for each workload of Maelstrom, Jepsen's workbench for distributed systems. */
 import type { Dice } from '../../lib/random.ts';
-import type { CallBody, CallWorkload, MaelstromWorkload, WorkloadParameters } from './call-workload.ts';
+import type { CallBody, CallWorkload, WorkloadName, WorkloadParameters } from './call-workload.ts';
 import { createTopology } from './topology.ts';
 
 const READ: CallBody = { type: 'read' };
@@ -75,7 +75,7 @@ const kafka: CallWorkload = {
 };
 
 /** All workloads, by name. */
-export const WORKLOADS: Readonly<Record<MaelstromWorkload, CallWorkload>> = {
+export const WORKLOADS: Readonly<Record<WorkloadName, CallWorkload>> = {
   broadcast: {
     createSetupCall: ({ topology, nodes }) => ({
       type: 'topology',

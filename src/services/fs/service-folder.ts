@@ -10,7 +10,7 @@ interface FolderEntry {
 
 interface CodeLocation {
   /** The absolute path of the service's entry file. Absent for the folder of a package. */
-  readonly program?: string | undefined;
+  readonly entryFile?: string | undefined;
   readonly packages?: readonly string[] | undefined;
 }
 
@@ -29,9 +29,9 @@ export class ServiceFolder {
   readonly #listingCache = new Map<string, readonly FolderEntry[]>();
   readonly #fileCache = new Map<string, Buffer>();
 
-  constructor(path: string, { program = path, packages = [] }: CodeLocation = {}) {
+  constructor(path: string, { entryFile = path, packages = [] }: CodeLocation = {}) {
     this.path = path;
-    this.entryFile = program;
+    this.entryFile = entryFile;
     this.packages = packages.map((folder) => new ServiceFolder(folder));
   }
 

@@ -10,7 +10,7 @@ import type { ServiceProcess } from '../process/service-process.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { FORM_BOUNDARY } from './fetch.ts';
 import type { ExternalResponse } from './http-operation.ts';
-import { formatRequestLine, HTTP_KEY } from './http-operation.ts';
+import { formatRequestLine, HTTP_KEY_PATTERN } from './http-operation.ts';
 
 /** The port of a service that does not configure one. */
 export const DEFAULT_PORT = 80;
@@ -106,7 +106,7 @@ export function sendExternalRequest(
 }
 
 function carriesHttpRequest({ key }: ClientRequest): boolean {
-  return HTTP_KEY.test(key);
+  return HTTP_KEY_PATTERN.test(key);
 }
 
 /**
@@ -116,7 +116,7 @@ function carriesHttpRequest({ key }: ClientRequest): boolean {
 function toHttpRequest(operation: ClientRequest): HttpRequest | undefined {
   const { kind, key } = operation;
   const text = 'value' in operation ? (operation.value ?? '') : '';
-  const [, method, path = '', headerLines = ''] = HTTP_KEY.exec(key) ?? [];
+  const [, method, path = '', headerLines = ''] = HTTP_KEY_PATTERN.exec(key) ?? [];
   if (method !== undefined) {
     const pairs = headerLines.split('\n').flatMap((line) => {
       const [, name = '', value = ''] = /^([^:]+): ?(.*)$/.exec(line) ?? [];

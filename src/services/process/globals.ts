@@ -96,7 +96,7 @@ const CALLS_EVAL = /\beval\(/;
  * Returns the names of the simulated globals that `source` mentions. Passing only those to the code avoids
  * creating the others, which are lazy.
  */
-export function findGlobals(source: string): readonly string[] {
+export function findMentionedGlobals(source: string): readonly string[] {
   // Evaluated code could use any of them.
   if (CALLS_EVAL.test(source)) return REPLACED_GLOBAL_NAMES;
   const identifiers = new Set(source.match(/[\w$]+/g));
@@ -109,7 +109,7 @@ export function createServiceGlobals(process: ServiceProcess, requireBuiltin: Re
   for (const [name, createGlobal] of Object.entries(GLOBAL_FACTORIES))
     defineLazily(globals, name, () => createGlobal(process, requireBuiltin));
   defineLazily(globals, 'eval', () => (code: unknown) => evaluateWithGlobals(globals, code));
-  defineLazily(globals, 'Function', () => createFunctionConstructor(globals, findGlobals));
+  defineLazily(globals, 'Function', () => createFunctionConstructor(globals, findMentionedGlobals));
   return Object.assign(globals, UNDEFINED_GLOBALS, { globalThis: globals, global: globals });
 }
 

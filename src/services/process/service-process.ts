@@ -8,7 +8,7 @@ import { must } from '../../lib/assert.ts';
 import type { NodeContext } from '../../scenario/protocol.ts';
 import type { NodeRuntime } from '../../scenario/protocol-program.ts';
 import type { ProcessPlan, ServiceHost } from '../../scenario/services.ts';
-import { formatHostNames } from '../../scenario/services.ts';
+import { nameServiceHosts } from '../../scenario/services.ts';
 import type { ServiceFolder } from '../fs/service-folder.ts';
 import { runAndDrainJobs, withRejectionHandler } from './drain-jobs.ts';
 import { withServiceLocale } from './locale.ts';
@@ -83,7 +83,7 @@ export class ServiceProcess {
     this.#locateError = locateError;
     this.node = node;
     this.hosts = hosts;
-    this.hostNames = formatHostNames(hosts);
+    this.hostNames = nameServiceHosts(hosts);
     this.plan = must(hosts[node.id - 1]?.process, 'process of host', node.id);
     this.runtime = runtime;
     this.loop.node = runtime;

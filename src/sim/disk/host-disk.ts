@@ -115,7 +115,7 @@ export class HostDisk {
    * Makes entry `index` durable if it is due.
    * @returns undefined if the entry is not due; otherwise the writes of the sync that starts next, if any
    */
-  sync(index: number, now: number): readonly DueWrite[] | undefined {
+  completeEntry(index: number, now: number): readonly DueWrite[] | undefined {
     const oldestWrite = this.#pendingEntries[0];
     if (oldestWrite === undefined || oldestWrite.index !== index || !isDue(oldestWrite, now))
       return undefined;
@@ -126,7 +126,7 @@ export class HostDisk {
   }
 
   /** Makes the pending snapshot for `upTo` durable if it is due, and returns whether it did. */
-  syncSnapshot(upTo: number, now: number): boolean {
+  completeSnapshot(upTo: number, now: number): boolean {
     const snapshot = this.#pendingSnapshot;
     if (snapshot === undefined || snapshot.index !== upTo || !isDue(snapshot, now)) return false;
     this.#content.writeSnapshot(upTo, snapshot.entries, now);
@@ -135,7 +135,7 @@ export class HostDisk {
   }
 
   /** Applies a disk fault. Returns the pending writes that it rescheduled, in order. */
-  set(fault: DiskFault, now: number): readonly DueWrite[] {
+  applyFault(fault: DiskFault, now: number): readonly DueWrite[] {
     switch (fault.kind) {
       case 'sound':
         this.#applyRot();
@@ -167,10 +167,10 @@ export class HostDisk {
   crash(now: number): void {
     let oldestWrite = this.#pendingEntries[0];
     while (oldestWrite !== undefined && isDue(oldestWrite, now)) {
-      this.sync(oldestWrite.index, now);
+      this.completeEntry(oldestWrite.index, now);
       oldestWrite = this.#pendingEntries[0];
     }
-    if (this.#pendingSnapshot !== undefined) this.syncSnapshot(this.#pendingSnapshot.index, now);
+    if (this.#pendingSnapshot !== undefined) this.completeSnapshot(this.#pendingSnapshot.index, now);
     if (this.#tearsAtCrash && this.#pendingEntries[0]?.hasSpace === true) this.#content.tearLastEntry();
     if (this.#tearsAtCrash && this.#pendingSnapshot?.hasSpace === true) this.#content.tearSnapshot();
     this.#pendingEntries = [];
@@ -195,7 +195,7 @@ export class HostDisk {
   }
 
   /** Whether the disk keeps the history needed to restore backups. */
-  get keepsCopies(): boolean {
+  get keepsBackups(): boolean {
     return this.#content.maxBackupAgeTicks > 0;
   }
 

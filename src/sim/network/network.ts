@@ -1,5 +1,5 @@
 import { assert } from '../../lib/assert.ts';
-import { absorb } from '../../lib/hash.ts';
+import { mixHash } from '../../lib/hash.ts';
 import type { Tick } from '../../lib/numbers.ts';
 import type { Ratio } from '../../lib/ratio.ts';
 import { NEVER } from '../../lib/ratio.ts';
@@ -16,7 +16,7 @@ import { LinkCounter } from './link-counter.ts';
 import { RandomShare } from './random-share.ts';
 
 /** Callbacks through which `Network` reports the fate of each packet. `from` and `to` are node IDs. */
-export interface PacketReceiver {
+export interface PacketSink {
   /**
    * Schedules a delivery.
    * @param arrivalTick always later than the current tick
@@ -77,7 +77,7 @@ export class Network {
   }
 
   /** Sends a packet and reports each resulting arrival or drop to `sink`. `sentAt` must never decrease. */
-  send(from: number, to: number, sentAt: Tick, message: AnyMessage, sink: PacketReceiver): void {
+  send(from: number, to: number, sentAt: Tick, message: AnyMessage, sink: PacketSink): void {
     const indexInTick = this.#packetCounter.nextPacketIndex(from, to, sentAt);
     if (this.#fastPathLatency !== undefined) {
       sink.arrive(sentAt + this.#fastPathLatency, from, to, message, false);
@@ -119,14 +119,14 @@ export class Network {
   }
 
   /** Ends a fault, if it is active, and releases the packets that no other fault holds. */
-  removeFault(faultId: number, now: Tick, sink: PacketReceiver): void {
+  removeFault(faultId: number, now: Tick, sink: PacketSink): void {
     this.#activeRules.remove(faultId);
     this.#rulesChanged();
     this.#releaseHeldPackets(now, sink);
   }
 
   /** Ends all faults and the network-wide loss. */
-  clearFaults(now: Tick, sink: PacketReceiver): void {
+  clearFaults(now: Tick, sink: PacketSink): void {
     this.#activeRules.clear();
     this.#baseLoss.set(NEVER);
     this.#rulesChanged();
@@ -139,7 +139,7 @@ export class Network {
   }
 
   /** Runs the held packets through the active rules again. A remaining rule may hold them once more. */
-  #releaseHeldPackets(now: Tick, sink: PacketReceiver): void {
+  #releaseHeldPackets(now: Tick, sink: PacketSink): void {
     const heldPackets = this.#heldPackets;
     this.#heldPackets = [];
     for (const held of heldPackets) {
@@ -149,14 +149,14 @@ export class Network {
   }
 
   /** Faster equivalent of `#applyRules` for the common case that no fault is active. */
-  #applyPermanentRules(packet: Packet, message: AnyMessage, sink: PacketReceiver): void {
+  #applyPermanentRules(packet: Packet, message: AnyMessage, sink: PacketSink): void {
     const { from, to, sentAt } = packet;
     if (this.#baseLoss.includes(packet)) return sink.drop(from, to, message, 'loss');
     sink.arrive(sentAt + this.#getBaseLatency(packet), from, to, message, false);
   }
 
   /** Runs a packet through the rules from index `firstRule` on, and delivers it if all of them pass it. */
-  #applyRules(packet: Packet, message: AnyMessage, firstRule: number, sink: PacketReceiver): void {
+  #applyRules(packet: Packet, message: AnyMessage, firstRule: number, sink: PacketSink): void {
     const { rules } = this.#activeRules;
     for (let ruleIndex = firstRule; ruleIndex < rules.length; ruleIndex += 1) {
       const rule = rules[ruleIndex];
@@ -198,6 +198,6 @@ function copyPacket(original: Packet): Packet {
 function duplicatePacket(original: Packet, faultId: number): Packet {
   const copy = copyPacket(original);
   // Any value that is unique to the fault would do, but changing this one would change existing runs.
-  copy.indexInTick = absorb(original.indexInTick, faultId + 1);
+  copy.indexInTick = mixHash(original.indexInTick, faultId + 1);
   return copy;
 }

@@ -1,23 +1,23 @@
 /** A half-open range of line numbers, counted from 1: `from` is included and `before` is not. */
-export interface LineNumbers {
-  readonly from: number;
-  readonly before: number;
+export interface LineRange {
+  readonly firstLine: number;
+  readonly endLine: number;
 }
 
 /** Filters a text, streamed in any chunks, down to a range of lines. Used to grade one run of a log. */
-export class LineRange {
+export class LineRangeFilter {
   readonly #from: number;
   readonly #before: number;
   /** The number of the line in which the next chunk starts. */
   #currentLine = 1;
 
-  constructor({ from, before }: LineNumbers) {
-    this.#from = from;
-    this.#before = before;
+  constructor({ firstLine, endLine }: LineRange) {
+    this.#from = firstLine;
+    this.#before = endLine;
   }
 
   /** Consumes the next chunk and returns the part of it that lies within the range, which may be empty. */
-  take(chunk: string): string {
+  filter(chunk: string): string {
     let start = this.#currentLine >= this.#from ? 0 : chunk.length;
     let end = this.#currentLine >= this.#before ? 0 : chunk.length;
     for (let lineEnd = chunk.indexOf('\n'); lineEnd >= 0; lineEnd = chunk.indexOf('\n', lineEnd + 1)) {

@@ -14,8 +14,8 @@ export type LogRecord =
   | MemberRecord
   /** The node has crashed. */
   | LogLine<'failed'>
-  | OperationRecord
-  | AnswerRecord;
+  | RequestRecord
+  | ResultRecord;
 
 interface LogLine<Kind extends string> {
   readonly kind: Kind;
@@ -29,7 +29,7 @@ export interface MemberRecord extends LogLine<'joined' | 'removed'> {
 }
 
 /** A client request to the coordinator `node`. */
-export interface OperationRecord extends LogLine<'operation'> {
+export interface RequestRecord extends LogLine<'operation'> {
   readonly verb: OperationKind;
   readonly key: string;
   /** The value to write, or the one that a read should return. Null if the line names none. */
@@ -37,7 +37,7 @@ export interface OperationRecord extends LogLine<'operation'> {
 }
 
 /** The result of a request at a replica (`server`) or at its coordinator. */
-export interface AnswerRecord extends LogLine<'server' | 'coordinator'> {
+export interface ResultRecord extends LogLine<'server' | 'coordinator'> {
   readonly verb: OperationKind;
   readonly success: boolean;
   /** The transaction ID, which all results of one request share. */

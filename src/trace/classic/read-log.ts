@@ -74,7 +74,7 @@ export class LogReader {
   }
 
   /** After `end`: whether the log seems truncated, as it ends in an unterminated line that is no record. */
-  get isCutOff(): boolean {
+  get isTruncated(): boolean {
     return this.#isCutOff;
   }
 

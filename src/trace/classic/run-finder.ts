@@ -1,10 +1,10 @@
 import type { OperationKind } from '../../core/operation.ts';
-import type { LineNumbers } from './line-range.ts';
+import type { LineRange } from './line-range.ts';
 import type { LogRecord } from './log-record.ts';
 import { FIRST_NODE, HEADER, LogReader } from './read-log.ts';
 
 /** The line range of one run within a log, and a summary of what happened in it. */
-export interface LoggedRun extends LineNumbers {
+export interface LoggedRun extends LineRange {
   /**
    * Each log starts with the header line `131`. If this run lacks a trailing newline, the next run's header
    * is stuck to its last line, and this is that line's number (from 1, within the run).
@@ -13,7 +13,7 @@ export interface LoggedRun extends LineNumbers {
   /** The kinds of operations in the run. */
   readonly verbs: ReadonlySet<OperationKind>;
   /** The nodes that failed. */
-  readonly failed: ReadonlySet<number>;
+  readonly failedNodes: ReadonlySet<number>;
 }
 
 /** Matches a run's first record, the startup line `APP`, as some programs write it: without an address. */
@@ -26,7 +26,7 @@ const START_WITHOUT_ADDRESS = /^\[\d+\]\s*APP$/;
  * A new run starts when a node logs its startup a second time after the clock has advanced. So neither
  * duplicated lines nor per-node logs appended to each other are mistaken for several runs.
  */
-export class RunFinder {
+export class LogRunSplitter {
   readonly #runs: RunState[] = [];
   readonly #reader = new LogReader(
     (record) => this.#onRecord(record),
@@ -45,11 +45,11 @@ export class RunFinder {
   end(): readonly LoggedRun[] {
     this.#reader.end();
     return this.#runs.map((run, runIndex) => ({
-      from: run.from,
-      before: this.#runs[runIndex + 1]?.from ?? Number.POSITIVE_INFINITY,
+      firstLine: run.firstLine,
+      endLine: this.#runs[runIndex + 1]?.firstLine ?? Number.POSITIVE_INFINITY,
       gluedLine: run.gluedLine,
       verbs: run.verbs,
-      failed: run.failed,
+      failedNodes: run.failedNodes,
     }));
   }
 
@@ -65,7 +65,7 @@ export class RunFinder {
     const run = this.#runs.at(-1) ?? this.#beginRun();
     run.hasTicked ||= record.tick > 0;
     if (record.kind === 'operation') run.verbs.add(record.verb);
-    if (record.kind === 'failed') run.failed.add(record.node);
+    if (record.kind === 'failed') run.failedNodes.add(record.node);
   }
 
   #onNodeStart(node: number): void {
@@ -82,7 +82,7 @@ export class RunFinder {
   #findGluedLine(run: RunState): number | undefined {
     const { text, number } = this.#previousLine;
     const isGlued = this.#reader.hasHeader && text !== HEADER && text.endsWith(HEADER);
-    return isGlued ? number - run.from + 1 : undefined;
+    return isGlued ? number - run.firstLine + 1 : undefined;
   }
 
   #beginRun(): RunState {
@@ -90,9 +90,9 @@ export class RunFinder {
     if (lastRun !== undefined) lastRun.gluedLine = this.#findGluedLine(lastRun);
     const run: RunState = {
       // The first run includes the lines before its first record.
-      from: this.#runs.length === 0 ? 1 : this.#reader.lineNumber,
+      firstLine: this.#runs.length === 0 ? 1 : this.#reader.lineNumber,
       verbs: new Set(),
-      failed: new Set(),
+      failedNodes: new Set(),
       startedNodes: new Set(),
       hasTicked: false,
       gluedLine: undefined,
@@ -103,9 +103,9 @@ export class RunFinder {
 }
 
 interface RunState {
-  readonly from: number;
+  readonly firstLine: number;
   readonly verbs: Set<OperationKind>;
-  readonly failed: Set<number>;
+  readonly failedNodes: Set<number>;
   readonly startedNodes: Set<number>;
   /** Whether the run has a record with a tick above 0. */
   hasTicked: boolean;

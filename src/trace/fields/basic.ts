@@ -1,19 +1,19 @@
 /** Codecs for primitive values. Each `Field` defines a type's binary encoding, its hash and its JSON form. */
-import { absorb, hashText } from '../../lib/hash.ts';
+import { hashText, mixHash } from '../../lib/hash.ts';
 import type { Field } from './field.ts';
 
 /** An integer from 0 to 2^53 − 1. Only its low 32 bits enter the hash. */
 export const uint: Field<number> = {
   write: (writer, value) => writer.uint(value),
   read: (reader) => reader.uint(),
-  digest: absorb,
+  digest: mixHash,
   toJson: (value) => value,
 };
 
 export const int32: Field<number> = {
   write: (writer, value) => writer.int32(value),
   read: (reader) => reader.int32(),
-  digest: absorb,
+  digest: mixHash,
   toJson: (value) => value,
 };
 
@@ -30,7 +30,7 @@ export const flag: Field<boolean> = {
     const byte = reader.byte();
     return byte > 1 ? reader.refuse(`a flag is ${byte}, expected 0 or 1`) : byte === 1;
   },
-  digest: (hash, value) => absorb(hash, value ? 1 : 0),
+  digest: (hash, value) => mixHash(hash, value ? 1 : 0),
   toJson: (value) => value,
 };
 
@@ -38,7 +38,7 @@ export const flag: Field<boolean> = {
 export const trueIfPresent: Field<true> = {
   write: (writer) => writer.byte(1),
   read: (reader) => reader.byte() === 1 || reader.refuse('a flag that must be 1 has another value'),
-  digest: (hash) => absorb(hash, 1),
+  digest: (hash) => mixHash(hash, 1),
   toJson: (value) => value,
 };
 
@@ -51,7 +51,7 @@ export function oneOf<const Value extends string>(values: readonly Value[]): Fie
       return values[byte] ?? reader.refuse(`unknown enum index ${byte}`);
     },
     // Counts from 1, which keeps it apart from the 0 that `maybe` hashes for a missing value.
-    digest: (hash, value) => absorb(hash, values.indexOf(value) + 1),
+    digest: (hash, value) => mixHash(hash, values.indexOf(value) + 1),
     toJson: (value) => value,
   };
 }

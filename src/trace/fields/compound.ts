@@ -2,7 +2,7 @@
  * Combinators that build a codec (`Field`: bytes, hash and JSON form) from another. For a missing value, use
  * `optional` if the property is declared with `?`, and `maybe` or `orNull` if its type includes `undefined`.
  */
-import { absorb } from '../../lib/hash.ts';
+import { mixHash } from '../../lib/hash.ts';
 import { flag } from './basic.ts';
 import type { Field } from './field.ts';
 
@@ -23,7 +23,7 @@ export function maybe<T>(field: Field<T>): Field<T | undefined> {
       if (value !== undefined) field.write(writer, value);
     },
     read: (reader) => (flag.read(reader) ? field.read(reader) : undefined),
-    digest: (hash, value) => (value === undefined ? absorb(hash, 0) : field.digest(hash, value)),
+    digest: (hash, value) => (value === undefined ? mixHash(hash, 0) : field.digest(hash, value)),
     toJson: (value) => (value === undefined ? undefined : field.toJson(value)),
   };
 }
@@ -48,7 +48,8 @@ export function list<T>(field: Field<T>): Field<readonly T[]> {
     read: (reader) => {
       const values: T[] = [];
       // The length is checked against the remaining input, assuming at least one byte per element.
-      for (let remaining = reader.count(1); remaining > 0; remaining -= 1) values.push(field.read(reader));
+      for (let remaining = reader.readLength(1); remaining > 0; remaining -= 1)
+        values.push(field.read(reader));
       return values;
     },
     digest: (seed, values) => {

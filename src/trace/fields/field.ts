@@ -14,7 +14,7 @@ export interface ByteReader {
   int32(): number;
   text(): string;
   /** Reads a list's length, and checks that the remaining input can hold that many elements. */
-  count(minElementBytes: number): number;
+  readLength(minElementBytes: number): number;
   /** Throws a decoding error for a value that is well-formed but invalid. */
   refuse(reason: string): never;
 }

@@ -5,7 +5,7 @@
 import type { Key, NodeId, RequestId } from '../../core/ids.ts';
 import type { Seat } from '../../core/membership/seat.ts';
 import type { Tick } from '../../core/time.ts';
-import { absorb, hashText } from '../../lib/hash.ts';
+import { hashText, mixHash } from '../../lib/hash.ts';
 import { narrow, text, uint } from './basic.ts';
 import { orNull } from './compound.ts';
 import type { Field } from './field.ts';
@@ -27,7 +27,7 @@ export const request: Field<RequestId> = narrow(uint, isNotNegative<RequestId>, 
 /** A request ID, or undefined in repair messages that belong to no client request. */
 export const maybeRequest: Field<RequestId | undefined> = {
   ...orNull(request),
-  digest: (hash, value) => absorb(hash, value ?? -1),
+  digest: (hash, value) => mixHash(hash, value ?? -1),
 };
 
 /** A request ID as a sign byte and a magnitude. A node's own requests, such as prefetches, are negative. */
@@ -45,7 +45,7 @@ export const signedRequest: Field<RequestId> = {
 export const key: Field<Key> = {
   // Every string is a key; the check only brands the type.
   ...narrow(text, (value): value is Key => typeof value === 'string', 'a key'),
-  digest: (hash, value) => absorb(hash, hashText(value, 0)),
+  digest: (hash, value) => mixHash(hash, hashText(value, 0)),
 };
 /** Mixes the characters directly into the running hash, as some recorded digests need. Prefer `key`. */
 export const keyByCharacters: Field<Key> = { ...key, digest: text.digest };

@@ -1,7 +1,7 @@
 /** Codecs for listings (requests for a page of keys) and watches (subscriptions to changes). */
 import type { ListedKey, Listing } from '../../core/listing/listing.ts';
 import type { Selection, WatchPosition } from '../../core/watch/watch-event.ts';
-import { absorb, hashText } from '../../lib/hash.ts';
+import { hashText, mixHash } from '../../lib/hash.ts';
 import { flag, positiveInt, text, trueIfPresent, uint } from './basic.ts';
 import { list, maybe, optional } from './compound.ts';
 import type { Field } from './field.ts';
@@ -11,12 +11,12 @@ import { keyVersion, version } from './record.ts';
 
 export const listing = object<Listing>(
   { prefix: text, after: maybe(key), limit: positiveInt },
-  { digest: (hash, value) => absorb(hash, hashListing(value)) },
+  { digest: (hash, value) => mixHash(hash, hashListing(value)) },
 );
 
 /** Hashes a listing. The seeds 1 and 2 are arbitrary, and tell the first page from later ones. */
 export function hashListing({ prefix, after, limit }: Listing): number {
-  return absorb(hashText(prefix, after === undefined ? 1 : hashText(after, 2)), limit);
+  return mixHash(hashText(prefix, after === undefined ? 1 : hashText(after, 2)), limit);
 }
 
 /**
@@ -27,7 +27,9 @@ export const listedKey = object<ListedKey>({ key, version, live: flag }, { diges
 /** The keys that a watch covers: all with a prefix, or a single one (`exactly` in the trace format). */
 export const selection = object<Selection>(
   { prefix: text, isSingleKey: optional({ ...trueIfPresent, jsonName: 'exactly' }) },
-  { digest: (hash, { prefix, isSingleKey }) => absorb(hashText(prefix, hash), isSingleKey === true ? 1 : 0) },
+  {
+    digest: (hash, { prefix, isSingleKey }) => mixHash(hashText(prefix, hash), isSingleKey === true ? 1 : 0),
+  },
 );
 /** How far a watch has read each member's stream of changes. */
 export const watchPosition: Field<WatchPosition> = list(

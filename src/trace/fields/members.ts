@@ -1,6 +1,6 @@
 import type { HeartbeatList, NO_NEWS as NoNews } from '../../core/membership/heartbeat-list.ts';
 import type { Waves } from '../../core/membership/waves/waves.ts';
-import { absorb, hashColumns } from '../../lib/hash.ts';
+import { hashColumns, mixHash } from '../../lib/hash.ts';
 import { memberRecordsToJson, wavesToJson } from '../membership-json.ts';
 import { positiveInt } from './basic.ts';
 import type { ByteReader, Field } from './field.ts';
@@ -37,7 +37,7 @@ export const heartbeatsField: Field<HeartbeatList> = {
   },
   read: (reader) => {
     const createdAt = tick.read(reader);
-    const rowCount = reader.count(MIN_ROW_BYTES);
+    const rowCount = reader.readLength(MIN_ROW_BYTES);
     const ids = new Int32Array(rowCount);
     const incarnations = new Int32Array(rowCount);
     const seats = new Int32Array(rowCount);
@@ -56,7 +56,7 @@ export const heartbeatsField: Field<HeartbeatList> = {
   // heartbeat, and when the last one was sent.
   digest: (hash, { memberRows, words, start }) => {
     const rowCount = memberRows.ids.length;
-    return absorb(absorb(absorb(hash, rowCount), words[start] ?? 0), words[start + 2 * rowCount - 1] ?? 0);
+    return mixHash(mixHash(mixHash(hash, rowCount), words[start] ?? 0), words[start + 2 * rowCount - 1] ?? 0);
   },
   toJson: ({ memberRows, createdAt, words, start }) => {
     const rowCount = memberRows.ids.length;
@@ -79,8 +79,8 @@ const int32Array: Field<Int32Array> = {
     writer.uint(words.length);
     for (const word of words) writer.int32(word);
   },
-  read: (reader) => Int32Array.from({ length: reader.count(INT32_BYTES) }, () => reader.int32()),
-  digest: (hash, words) => words.reduce(absorb, hash),
+  read: (reader) => Int32Array.from({ length: reader.readLength(INT32_BYTES) }, () => reader.int32()),
+  digest: (hash, words) => words.reduce(mixHash, hash),
   toJson: (words) => Array.from(words),
 };
 
@@ -109,7 +109,7 @@ export const wavesField: Field<Waves> = {
   // Hashes only a sample. The newest wave contains just the sender, so the one before it is more informative.
   digest: (hash, { newestTick, count: waveCount, wordsPerWave, words, start }) => {
     const secondNewest = start + Math.max(0, waveCount - 2) * wordsPerWave;
-    return absorb(absorb(absorb(hash, newestTick), words[start] ?? 0), words[secondNewest] ?? 0);
+    return mixHash(mixHash(mixHash(hash, newestTick), words[start] ?? 0), words[secondNewest] ?? 0);
   },
   toJson: wavesToJson,
 };

@@ -1,6 +1,6 @@
 /** Builds the codecs (`Field`) of objects and unions from the codecs of their properties. */
 import { assert, missing } from '../../lib/assert.ts';
-import { absorb } from '../../lib/hash.ts';
+import { mixHash } from '../../lib/hash.ts';
 import type { OptionalField } from './compound.ts';
 import type { Field } from './field.ts';
 
@@ -65,7 +65,7 @@ export function unionByCode<T extends Tagged>(
     },
     digest: (hash, value) => {
       const variant = getVariant(value);
-      return variant.field.digest(absorb(hash, variant.code), value);
+      return variant.field.digest(mixHash(hash, variant.code), value);
     },
     toJson: (value) => getVariant(value).field.toJson(value),
   };

@@ -2,7 +2,7 @@
 import type { Lineage, StoredRecord } from '../../core/record.ts';
 import type { NodeIncarnation } from '../../core/replication/target-incarnations.ts';
 import type { KeyVersion, Version } from '../../core/version.ts';
-import { absorb, hashText } from '../../lib/hash.ts';
+import { hashText, mixHash } from '../../lib/hash.ts';
 import { text, trueIfPresent, uint } from './basic.ts';
 import { list, omittedFromJson, optional } from './compound.ts';
 import type { Field } from './field.ts';
@@ -12,12 +12,12 @@ import { object } from './object.ts';
 
 export const version = object<Version>(
   { counter: uint, writer: node, incarnation: uint, expired: optional(trueIfPresent) },
-  { digest: (hash, content) => absorb(hash, hashVersion(content)) },
+  { digest: (hash, content) => mixHash(hash, hashVersion(content)) },
 );
 
 /** Hashes a version on its own, starting from the arbitrary seed 1. */
 export function hashVersion({ counter, writer, incarnation, expired }: Version): number {
-  const hash = absorb(absorb(absorb(1, counter), writer), incarnation);
+  const hash = mixHash(mixHash(mixHash(1, counter), writer), incarnation);
   // Invert it, so that an expired value's tombstone differs from the value. Recorded digests depend on this.
   return expired === true ? ~hash : hash;
 }
@@ -30,7 +30,7 @@ export const value: Field<string | null> = {
   },
   read: (reader) => (reader.byte() === 0 ? null : reader.text()),
   // A tombstone must hash differently from an empty string.
-  digest: (hash, content) => hashText(content ?? '', absorb(hash, content === null ? 1 : 0)),
+  digest: (hash, content) => hashText(content ?? '', mixHash(hash, content === null ? 1 : 0)),
   toJson: (content) => content,
 };
 
@@ -51,15 +51,15 @@ export const RECORD_FIELDS: Fields<StoredRecord> = {
 };
 
 export const storedRecord = object<StoredRecord>(RECORD_FIELDS, {
-  digest: (hash, record) => absorb(hash, hashRecord(record)),
+  digest: (hash, record) => mixHash(hash, hashRecord(record)),
 });
 
 /** Hashes a record. The lineage is skipped, because it follows from the earlier writes. */
 export function hashRecord({ key, version, value, expires }: StoredRecord): number {
   // The seed tells a tombstone from an empty string.
   const keyAndValueHash = hashText(key, hashText(value ?? '', value === null ? 1 : 0));
-  const hash = absorb(keyAndValueHash, hashVersion(version));
-  return expires === undefined ? hash : absorb(hash, expires);
+  const hash = mixHash(keyAndValueHash, hashVersion(version));
+  return expires === undefined ? hash : mixHash(hash, expires);
 }
 
 export const keyVersion = object<KeyVersion>({ key, version });

@@ -2,7 +2,7 @@
 import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
 import type { EpochVote } from '../../core/ownership/epoch-proposal.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import { absorb, hashText } from '../../lib/hash.ts';
+import { hashText, mixHash } from '../../lib/hash.ts';
 import { flag, text, trueIfPresent, uint } from './basic.ts';
 import { list, optional } from './compound.ts';
 import type { Field } from './field.ts';
@@ -20,7 +20,7 @@ export const epoch = object<Epoch>(
   { cluster: text, number: uint, owners, target: optional(owners), paused: optional(trueIfPresent) },
   {
     digest: (seed, { cluster, number, owners: currentOwners, target = [], paused }) => {
-      const hash = absorb(absorb(hashText(cluster, seed), number), paused === true ? 1 : 0);
+      const hash = mixHash(mixHash(hashText(cluster, seed), number), paused === true ? 1 : 0);
       return owners.digest(owners.digest(hash, currentOwners), target);
     },
   },
@@ -45,12 +45,12 @@ export const ringChangeRequest: Field<RingChangeRequest> = {
     if (request.kind === 'leave') {
       // The sign distinguishes a lost node from one that leaves gracefully.
       const signedNode = request.lost === true ? -request.node : request.node;
-      return absorb(absorb(hash, signedNode), request.epoch);
+      return mixHash(mixHash(hash, signedNode), request.epoch);
     }
     if (request.kind === 'join') {
-      const joinHash = absorb(absorb(hash, request.node), request.seat);
-      return (request.replaces ?? []).reduce(absorb, joinHash);
+      const joinHash = mixHash(mixHash(hash, request.node), request.seat);
+      return (request.replaces ?? []).reduce(mixHash, joinHash);
     }
-    return absorb(absorb(hash, request.epoch), request.kind === 'halt' && request.halt ? 1 : 0);
+    return mixHash(mixHash(hash, request.epoch), request.kind === 'halt' && request.halt ? 1 : 0);
   },
 };

@@ -1,4 +1,4 @@
-import type { Timer, TimerNames } from '../../core/timer.ts';
+import type { Timer, TimerDecoders } from '../../core/timer.ts';
 import type { AnyNote } from '../custom-protocol.ts';
 import type { DropReason, RareEvent, TraceEvent } from '../event.ts';
 import { formatByTable } from '../fields/table.ts';
@@ -21,7 +21,7 @@ export function formatDrop(reason: DropReason): string {
 }
 
 /** Formats a trace event as one human-readable line, without its tick. */
-export function formatEvent(event: TraceEvent, timers: TimerNames): string {
+export function formatEvent(event: TraceEvent, timers: TimerDecoders): string {
   switch (event.kind) {
     case 'sent':
       return `${nodeName(event.node)} → ${nodeName(event.to)}  ${formatMessage(event.message)}`;
@@ -49,7 +49,7 @@ export function formatNote(note: AnyNote): string {
 }
 
 /** Formats a timer of the store by its purpose, and by its instance if it has one: `gossip`, `operation 12`. */
-function formatTimer(timer: Timer, { getPurpose, getInstance }: TimerNames): string {
+function formatTimer(timer: Timer, { getPurpose, getInstance }: TimerDecoders): string {
   const instance = getInstance(timer);
   const purpose = getPurpose(timer) ?? 'unknown';
   return instance === 0 ? purpose : `${purpose} ${instance}`;

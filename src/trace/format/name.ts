@@ -11,12 +11,12 @@ export function nodeName(node: NodeId | number): string {
 }
 
 /** Formats a value in quotes, truncated if it is long. A tombstone is `no value`. */
-export function valueName(value: string | null): string {
+export function formatValue(value: string | null): string {
   return value === null ? 'no value' : `'${shorten(value, MAX_CHARACTERS)}'`;
 }
 
 /** Formats the JSON body of a program's message, truncated if it is long. */
-export function bodyName(text: string): string {
+export function formatProgramBody(text: string): string {
   return shorten(text, MAX_BODY_CHARACTERS);
 }
 
@@ -24,23 +24,23 @@ export function bodyName(text: string): string {
 const HTTP_HEADERS = /(?<=^[A-Z]+ \/[^\n]*)\n.*$/s;
 
 /** Formats a key, truncated if it is long. An HTTP request is reduced to its first line. */
-export function keyName(key: string): string {
+export function formatKey(key: string): string {
   return shorten(key.replace(HTTP_HEADERS, ''), MAX_CHARACTERS);
 }
 
 /** Sanitizes `text` and truncates it to `maxCharacters`, appending `…` if anything was cut. */
 export function shorten(text: string, maxCharacters: number): string {
-  const printableText = printable(text);
+  const printableText = sanitize(text);
   return printableText.length <= maxCharacters ? printableText : `${printableText.slice(0, maxCharacters)}…`;
 }
 
 /** Formats a version as counter@writer.incarnation, such as `640@n4.1`. A trailing `+` marks an expired value. */
-export function versionName({ counter, writer, incarnation, expired }: Version): string {
+export function formatVersion({ counter, writer, incarnation, expired }: Version): string {
   return `${counter}@${nodeName(writer)}.${incarnation}${expired === true ? '+' : ''}`;
 }
 
 /** Replaces characters that could manipulate a terminal, such as escape codes and bidi overrides, with U+FFFD. */
-export function printable(text: string): string {
+export function sanitize(text: string): string {
   let result = '';
   for (const char of text) {
     const code = char.codePointAt(0) ?? 0;

@@ -2,7 +2,7 @@
 import type { StoredRecord } from '../../core/record.ts';
 import type { KeyVersion } from '../../core/version.ts';
 import { memberRecordsToJson } from '../membership-json.ts';
-import { keyName, nodeName, valueName, versionName } from './name.ts';
+import { formatKey, formatValue, formatVersion, nodeName } from './name.ts';
 
 const NO_ACCUSER = 0;
 const MAX_LISTED_ITEMS = 3;
@@ -17,12 +17,12 @@ export function formatShortList(items: readonly string[]): string {
 /** Formats a stored record with its version: `k = 'red' as 640@n4.1`. */
 export function formatRecord(record: StoredRecord | undefined): string {
   if (record === undefined) return 'nothing';
-  return `${keyName(record.key)} = ${valueName(record.value)} as ${versionName(record.version)}`;
+  return `${formatKey(record.key)} = ${formatValue(record.value)} as ${formatVersion(record.version)}`;
 }
 
 /** Formats an abbreviated list of keys with their versions. */
 export function formatKeyVersions(entries: readonly KeyVersion[]): string {
-  return formatShortList(entries.map(({ key, version }) => `${keyName(key)} as ${versionName(version)}`));
+  return formatShortList(entries.map(({ key, version }) => `${formatKey(key)} as ${formatVersion(version)}`));
 }
 
 /**

@@ -8,7 +8,7 @@ import { object } from '../fields/object.ts';
 import { version } from '../fields/record.ts';
 import { accepted, epoch, ringChangeRequest } from '../fields/ring.ts';
 import type { VariantTable } from '../fields/table.ts';
-import { nodeName, versionName } from '../format/name.ts';
+import { formatVersion, nodeName } from '../format/name.ts';
 
 /** In a Paxos rejection: the higher ballot that the sender has already promised. */
 const higher = optional(version);
@@ -33,7 +33,7 @@ export const OWNERSHIP_MESSAGES = {
   'prepare-epoch': {
     code: 16,
     fields: { slot: uint, ballot: version },
-    format: ({ slot, ballot }) => `prepare epoch ${slot} under ${versionName(ballot)}`,
+    format: ({ slot, ballot }) => `prepare epoch ${slot} under ${formatVersion(ballot)}`,
   },
   'epoch-promised': {
     code: 17,
@@ -41,16 +41,16 @@ export const OWNERSHIP_MESSAGES = {
     format: (message) => {
       const { slot, ballot } = message;
       if (message.higher !== undefined)
-        return `no promise for epoch ${slot}: ${versionName(message.higher)} is higher`;
+        return `no promise for epoch ${slot}: ${formatVersion(message.higher)} is higher`;
       const acceptedText =
         message.accepted === undefined ? '' : `, has accepted ${formatEpoch(message.accepted.epoch)}`;
-      return `promised epoch ${slot} to ${versionName(ballot)}${acceptedText}`;
+      return `promised epoch ${slot} to ${formatVersion(ballot)}${acceptedText}`;
     },
   },
   'accept-epoch': {
     code: 18,
     fields: { ballot: version, epoch },
-    format: (message) => `accept ${formatEpoch(message.epoch)} under ${versionName(message.ballot)}`,
+    format: (message) => `accept ${formatEpoch(message.epoch)} under ${formatVersion(message.ballot)}`,
   },
   'epoch-accepted': {
     code: 19,
@@ -58,7 +58,7 @@ export const OWNERSHIP_MESSAGES = {
     format: (message) =>
       message.higher === undefined
         ? `accepted epoch ${message.slot}`
-        : `not accepted epoch ${message.slot}: ${versionName(message.higher)} is higher`,
+        : `not accepted epoch ${message.slot}: ${formatVersion(message.higher)} is higher`,
   },
   // The ring leader asks an owner whether it has handed over its records, and the owner confirms it.
   report: {

@@ -6,7 +6,7 @@ import { keyByCharacters, maybeRequest, node, request } from '../fields/ids.ts';
 import { object } from '../fields/object.ts';
 import { keyVersion, storedRecord, version } from '../fields/record.ts';
 import type { VariantTable } from '../fields/table.ts';
-import { keyName, nodeName } from '../format/name.ts';
+import { formatKey, nodeName } from '../format/name.ts';
 import { formatKeyVersions, formatRecord } from '../format/record.ts';
 
 /** The 64-bit hash of one node of the Merkle tree that anti-entropy compares. */
@@ -49,7 +49,7 @@ export const REPAIR_MESSAGES = {
     code: 42,
     fields: { after: cursor, incarnation: uint },
     format: ({ after }) =>
-      `recall: what should I hold${after === undefined ? '' : ` after ${keyName(after)}`}`,
+      `recall: what should I hold${after === undefined ? '' : ` after ${formatKey(after)}`}`,
   },
   recalled: {
     code: 43,

@@ -7,7 +7,7 @@ import { verb } from '../fields/operation.ts';
 import { storedRecord, targetIncarnations, version } from '../fields/record.ts';
 import type { VariantTable } from '../fields/table.ts';
 import { formatListing } from '../format/listing.ts';
-import { keyName, versionName } from '../format/name.ts';
+import { formatKey, formatVersion } from '../format/name.ts';
 import { formatRecord, formatShortList } from '../format/record.ts';
 
 /**
@@ -54,7 +54,7 @@ export const REQUEST_MESSAGES = {
   fetch: {
     code: 25,
     fields: { request, key, incarnations: targetIncarnations },
-    format: (message) => `fetch ${keyName(message.key)} (operation ${message.request})`,
+    format: (message) => `fetch ${formatKey(message.key)} (operation ${message.request})`,
   },
   fetched: {
     code: 26,
@@ -81,15 +81,15 @@ export const REQUEST_MESSAGES = {
   prepare: {
     code: 29,
     fields: { request: maybeRequest, key, ballot: version, incarnations: targetIncarnations },
-    format: (message) => `prepare ${keyName(message.key)} under ${versionName(message.ballot)}`,
+    format: (message) => `prepare ${formatKey(message.key)} under ${formatVersion(message.ballot)}`,
   },
   promised: {
     code: 30,
     fields: { request: maybeRequest, ballot: version, record: orNull(storedRecord), higher },
     format: ({ ballot, record, higher }) =>
       higher === undefined
-        ? `promised ${versionName(ballot)}, holds ${formatRecord(record)}`
-        : `no promise of ${versionName(ballot)}: ${versionName(higher)} is higher`,
+        ? `promised ${formatVersion(ballot)}, holds ${formatRecord(record)}`
+        : `no promise of ${formatVersion(ballot)}: ${formatVersion(higher)} is higher`,
   },
   accept: {
     code: 31,
@@ -102,8 +102,8 @@ export const REQUEST_MESSAGES = {
     fields: { request: maybeRequest, ballot: version, higher },
     format: ({ ballot, higher }) =>
       higher === undefined
-        ? `accepted ${versionName(ballot)}`
-        : `not accepted ${versionName(ballot)}: ${versionName(higher)} is higher`,
+        ? `accepted ${formatVersion(ballot)}`
+        : `not accepted ${formatVersion(ballot)}: ${formatVersion(higher)} is higher`,
   },
   scan: {
     code: 35,
@@ -114,7 +114,7 @@ export const REQUEST_MESSAGES = {
     code: 36,
     fields: { request, keys: list(listedKey), done: flag },
     format: ({ request, keys, done }) => {
-      const names = keys.map(({ key, live }) => `${keyName(key)}${live ? '' : ' deleted'}`);
+      const names = keys.map(({ key, live }) => `${formatKey(key)}${live ? '' : ' deleted'}`);
       return `scanned: ${formatShortList(names)}${done ? ', no more' : ''} (listing ${request})`;
     },
   },

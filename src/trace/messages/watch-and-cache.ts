@@ -6,7 +6,7 @@ import { selection } from '../fields/listing.ts';
 import { keyVersion, storedRecord, targetIncarnations, version } from '../fields/record.ts';
 import type { VariantTable } from '../fields/table.ts';
 import { formatSelection } from '../format/listing.ts';
-import { keyName, valueName, versionName } from '../format/name.ts';
+import { formatKey, formatValue, formatVersion } from '../format/name.ts';
 import { formatRecord } from '../format/record.ts';
 
 /**
@@ -43,8 +43,8 @@ export const WATCH_AND_CACHE_MESSAGES = {
       absentKeys: { ...list(key), jsonName: 'nothing' },
     },
     format: ({ watch, records, absentKeys }) => {
-      const recordTexts = records.map(({ key, version }) => `${keyName(key)} as ${versionName(version)}`);
-      const absentTexts = absentKeys.map((key) => `nothing of ${keyName(key)}`);
+      const recordTexts = records.map(({ key, version }) => `${formatKey(key)} as ${formatVersion(version)}`);
+      const absentTexts = absentKeys.map((key) => `nothing of ${formatKey(key)}`);
       return `peeked: ${[...recordTexts, ...absentTexts].join(', ')} (watch ${watch})`;
     },
   },
@@ -60,8 +60,8 @@ export const WATCH_AND_CACHE_MESSAGES = {
       incarnations: targetIncarnations,
     },
     format: ({ key, queryNumber, known }) => {
-      const condition = known === undefined ? '' : ` unless it is ${versionName(known)}`;
-      return `borrow ${keyName(key)}${condition} (${formatQuery(queryNumber)})`;
+      const condition = known === undefined ? '' : ` unless it is ${formatVersion(known)}`;
+      return `borrow ${formatKey(key)}${condition} (${formatQuery(queryNumber)})`;
     },
   },
   lent: {
@@ -82,20 +82,20 @@ export const WATCH_AND_CACHE_MESSAGES = {
     code: 49,
     fields: { key, version, record: optional(storedRecord) },
     format: ({ key, version, record }) => {
-      const valueText = record === undefined ? '' : `: it is ${valueName(record.value)}`;
-      return `revoke copies of ${keyName(key)} older than ${versionName(version)}${valueText}`;
+      const valueText = record === undefined ? '' : `: it is ${formatValue(record.value)}`;
+      return `revoke copies of ${formatKey(key)} older than ${formatVersion(version)}${valueText}`;
     },
   },
   revoked: {
     code: 50,
     fields: { key, version },
-    format: ({ key, version }) => `revoked copies of ${keyName(key)} older than ${versionName(version)}`,
+    format: ({ key, version }) => `revoked copies of ${formatKey(key)} older than ${formatVersion(version)}`,
   },
   'hot-keys-wanted': { code: 51, fields: {}, format: () => 'which keys do your clients read?' },
   'hot-keys': {
     code: 52,
     fields: { keys: list(key) },
-    format: ({ keys }) => `hot keys: ${keys.map(keyName).join(', ')}`,
+    format: ({ keys }) => `hot keys: ${keys.map(formatKey).join(', ')}`,
   },
 } satisfies Partial<VariantTable<SingleMessage>>;
 
@@ -105,5 +105,5 @@ function formatQuery(queryNumber: number): string {
 }
 
 function formatKeys(keys: readonly string[]): string {
-  return keys.length === 0 ? 'nothing' : keys.map(keyName).join(', ');
+  return keys.length === 0 ? 'nothing' : keys.map(formatKey).join(', ');
 }

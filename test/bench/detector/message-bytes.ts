@@ -1,5 +1,5 @@
 import { NO_NEWS } from '../../../src/core/membership/heartbeat-list.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { RECORD_WORDS } from '../../../src/core/membership/swim/record.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { assert } from '../../../src/lib/assert.ts';
@@ -34,10 +34,10 @@ function listBytes({
     const beat = words[start + row] ?? NO_NEWS;
     if (beat === NO_NEWS) continue;
     const age = createdAt - (words[start + rows + row] ?? 0);
-    const seat = memberRows.seats[row] ?? PLAIN_SEAT;
+    const seat = memberRows.seats[row] ?? DEFAULT_SEAT;
     bytes += [memberRows.ids[row] ?? 0, memberRows.incarnations[row] ?? 0, beat, age].reduce(
       (sum, number) => sum + numberBytes(number),
-      seat === PLAIN_SEAT ? 0 : numberBytes(seat),
+      seat === DEFAULT_SEAT ? 0 : numberBytes(seat),
     );
   }
   return bytes;

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import type { Tick } from '../../../src/core/time.ts';
 import { EventQueue } from '../../../src/sim/event-queue.ts';
-import type { PacketReceiver } from '../../../src/sim/network/network.ts';
+import type { PacketSink } from '../../../src/sim/network/network.ts';
 import { Network } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
 import type { DropReason } from '../../../src/trace/event.ts';
@@ -21,7 +21,7 @@ export function ourKernel(load: Load): Done {
   return new Traffic(load).play();
 }
 
-class Traffic implements PacketReceiver {
+class Traffic implements PacketSink {
   readonly #load: Load;
   readonly #queue = new EventQueue();
   readonly #network: Network;
@@ -56,7 +56,7 @@ class Traffic implements PacketReceiver {
   }
 
   drop(from: NodeId, to: NodeId, message: Message, reason: DropReason): void {
-    this.#recorder.dropped(this.#queue.now as Tick, from, to, message, reason);
+    this.#recorder.recordDropped(this.#queue.now as Tick, from, to, message, reason);
   }
 
   #tell(node: number, tick: number, chance: Xorshift): void {
@@ -64,7 +64,7 @@ class Traffic implements PacketReceiver {
     const from = (node + 1) as NodeId;
     for (let nth = 0; nth < this.#load.fanout; nth += 1) {
       const to = (peerOf(this.#load, node, nth, chance) + 1) as NodeId;
-      this.#recorder.sent(tick as Tick, from, to, message);
+      this.#recorder.recordSent(tick as Tick, from, to, message);
       this.#network.send(from, to, tick as Tick, message, this);
     }
   }
@@ -72,9 +72,9 @@ class Traffic implements PacketReceiver {
   #settle(): void {
     const queue = this.#queue;
     while (queue.pop()) {
-      const [to, from] = [queue.host as NodeId, queue.a as NodeId];
+      const [to, from] = [queue.target as NodeId, queue.arg1 as NodeId];
       const message = queue.reference() as Message & { readonly kind: 'epoch' };
-      this.#recorder.received(queue.now as Tick, to, from, message);
+      this.#recorder.recordReceived(queue.now as Tick, to, from, message);
       const heard = this.#heard;
       if (message.number > (heard[to - 1] as number)) heard[to - 1] = message.number;
       this.#deliveries += 1;

@@ -5,7 +5,7 @@ import { judgeWorkload } from '../../../src/check/calls/judge-workload.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import { tick } from '../../../src/core/time.ts';
-import type { MaelstromWorkload } from '../../../src/scenario/maelstrom/call-workload.ts';
+import type { WorkloadName } from '../../../src/scenario/maelstrom/call-workload.ts';
 
 /** A call to a node. Without a reply, it ends by a timeout. */
 type Exchange = readonly [node: number, request: MessageBody, reply?: MessageBody, isFinal?: true];
@@ -29,7 +29,7 @@ function createCalls(exchanges: readonly Exchange[]): readonly CallRecord[] {
   return readCalls(trace, (node) => `n${node}`);
 }
 
-function findWitnessKind(workload: MaelstromWorkload, exchanges: readonly Exchange[]): string {
+function findWitnessKind(workload: WorkloadName, exchanges: readonly Exchange[]): string {
   const { verdict } = judgeWorkload(workload, createCalls(exchanges), 'strict-serializable');
   return verdict.kind === 'broken' ? verdict.witness.kind : verdict.kind;
 }
@@ -59,7 +59,7 @@ const ADD_OK: MessageBody = { type: 'add_ok' };
 /** Each subset of these additions has a sum of its own. */
 const UNKNOWN_POWERS = Array.from({ length: 18 }, (_, power): Exchange => [2, add(2 ** power)]);
 
-const CASES: readonly (readonly [MaelstromWorkload, string, string, readonly Exchange[]])[] = [
+const CASES: readonly (readonly [WorkloadName, string, string, readonly Exchange[]])[] = [
   ['echo', 'the same text', 'holds', [[1, { type: 'echo', echo: 'a' }, { type: 'echo_ok', echo: 'a' }]]],
   ['echo', 'another text', 'wrong echo', [[1, { type: 'echo', echo: 'a' }, { type: 'echo_ok', echo: 'b' }]]],
   [

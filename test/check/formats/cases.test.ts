@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import test from 'ava';
 import { EventReader } from '../../../src/check/formats/event-reader.ts';
 import { judgeEvents } from '../../../src/check/judge-events.ts';
-import type { JudgedEvents } from '../../../src/check/judged-events.ts';
+import type { HistoryCheckResult } from '../../../src/check/judged-events.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 const FOLDER = join(repositoryRoot, 'test/check/formats/cases');
 
-function judge(text: string): JudgedEvents {
+function judge(text: string): HistoryCheckResult {
   const reader = new EventReader();
   reader.push(text);
   reader.finish();
@@ -40,6 +40,6 @@ const cases: readonly (readonly [string, string, number, number, readonly string
 for (const [file, model, operations, keys, notes] of cases) {
   test(`the format and the model of ${file} are detected`, (t) => {
     const judged = judge(readFileSync(join(FOLDER, file), 'utf8'));
-    t.deepEqual(judged, { model, operations, keys, verdict: { kind: 'holds' }, notes } as JudgedEvents);
+    t.deepEqual(judged, { model, operations, keys, verdict: { kind: 'holds' }, notes } as HistoryCheckResult);
   });
 }

@@ -5,11 +5,11 @@ import type { HistoryEvent } from '../../../src/check/history/event.ts';
 import { formatHistoryEvent } from '../../../src/check/history/event.ts';
 import { HistoryError } from '../../../src/check/history/history-error.ts';
 import { judgeEvents } from '../../../src/check/judge-events.ts';
-import type { JudgedEvents } from '../../../src/check/judged-events.ts';
+import type { HistoryCheckResult } from '../../../src/check/judged-events.ts';
 import type { Json } from '../../../src/lib/json.ts';
 import { drawEvents } from '../../bench/check-load.ts';
 
-function judge(text: string, cuts: readonly number[] = []): JudgedEvents {
+function judge(text: string, cuts: readonly number[] = []): HistoryCheckResult {
   const reader = new EventReader();
   let from = 0;
   for (const truncated of [...cuts].sort((a, b) => a - b)) {
@@ -115,7 +115,7 @@ for (const staleAt of [undefined, 60]) {
           const { verdict, operations, keys, model } = judge(text, cuts);
           t.deepEqual([verdict.kind, operations, keys, model], [expected.verdict.kind, 120, 2, 'register']);
           if (verdict.kind !== 'broken' || expected.verdict.kind !== 'broken') return;
-          const calls = (shown: JudgedEvents['verdict']) =>
+          const calls = (shown: HistoryCheckResult['verdict']) =>
             shown.kind === 'broken' ? shown.operations.map(({ call }) => call) : [];
           t.deepEqual(calls(verdict), calls(expected.verdict));
         }),

@@ -1,9 +1,9 @@
 import { EventReader } from '../../../src/check/formats/event-reader.ts';
 import { judgeEvents } from '../../../src/check/judge-events.ts';
-import type { CheckOptions, JudgedEvents } from '../../../src/check/judged-events.ts';
+import type { CheckOptions, HistoryCheckResult } from '../../../src/check/judged-events.ts';
 
 /** Checks the history in a text, like the command `check`. */
-export function judgeText(text: string, options?: CheckOptions): JudgedEvents {
+export function judgeText(text: string, options?: CheckOptions): HistoryCheckResult {
   const reader = new EventReader();
   reader.push(text);
   reader.finish();

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { EventReader } from '../../../src/check/formats/event-reader.ts';
 import { judgeEvents } from '../../../src/check/judge-events.ts';
-import type { CheckOptions, JudgedEvents } from '../../../src/check/judged-events.ts';
+import type { CheckOptions, HistoryCheckResult } from '../../../src/check/judged-events.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import type { Json } from '../../../src/lib/json.ts';
 import { hasOrder } from '../models/every-order.ts';
@@ -9,7 +9,7 @@ import { smallValue } from '../models/small-objects.ts';
 import type { SmallObject } from '../models/small-operations.ts';
 import { createRandomOperations } from '../models/small-operations.ts';
 
-function judge(log: string, options?: CheckOptions): JudgedEvents {
+function judge(log: string, options?: CheckOptions): HistoryCheckResult {
   const reader = new EventReader();
   reader.push(log);
   reader.finish();

@@ -1,15 +1,15 @@
 import type { ExecutionContext } from 'ava';
 import { Grader } from '../../../src/check/points/grader.ts';
 import type { PointsTable } from '../../../src/check/points/points-table.ts';
-import type { ClassicSubject } from '../../../src/check/points/subject.ts';
+import type { ClassicTestcaseKind } from '../../../src/check/points/subject.ts';
 import { readLog } from '../../../src/trace/classic/read-log.ts';
 import type { ExampleLog } from './example-logs.ts';
 
 /** Changes a correct log in one place. */
 export type Fault = (log: ExampleLog) => ExampleLog;
 
-export function grade(subject: ClassicSubject, log: ExampleLog): PointsTable {
-  return Grader.fromRecords(subject, readLog(log.join('\n')).records).table();
+export function grade(subject: ClassicTestcaseKind, log: ExampleLog): PointsTable {
+  return Grader.fromRecords(subject, readLog(log.join('\n')).records).grade();
 }
 
 /** Selects lines that contain a text, or that a function accepts. */

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { Grader } from '../../../src/check/points/grader.ts';
 import type { PointsTable } from '../../../src/check/points/points-table.ts';
-import type { ClassicSubject } from '../../../src/check/points/subject.ts';
-import { findSubject, SUBJECTS } from '../../../src/check/points/subject.ts';
+import type { ClassicTestcaseKind } from '../../../src/check/points/subject.ts';
+import { findTestcaseKind, TESTCASE_KIND_BY_FILE_NAME } from '../../../src/check/points/subject.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import { must } from '../../../src/lib/assert.ts';
 import { buildClassic } from '../../../src/scenario/classic/build.ts';
@@ -48,9 +48,9 @@ interface Graded {
 function grade(name: string, scenario: Scenario): Graded {
   const text = run(scenario);
   const { records, unknown } = readLog(text);
-  const subject = must(findSubject(name), name);
+  const subject = must(findTestcaseKind(name), name);
   const course = countLines(subject, text, scenario.hosts.length);
-  return { table: Grader.fromRecords(subject, records).table(), course, unknown };
+  return { table: Grader.fromRecords(subject, records).grade(), course, unknown };
 }
 
 /** What is gradable in the four store testcases, of 3, 7, 40 and 40 points; membership has 30 each from two nodes on. */
@@ -95,14 +95,14 @@ for (const name of ['create', 'read', 'update', 'delete', 'singlefailure', 'mult
 
 test('the seven testcases make 90 points for the store and 90 for membership', (t) => {
   const totals = Object.keys(TESTCASES).map(
-    (name) => Grader.fromRecords(must(SUBJECTS[name], name), []).table().total,
+    (name) => Grader.fromRecords(must(TESTCASE_KIND_BY_FILE_NAME[name], name), []).grade().total,
   );
   t.deepEqual(totals, [3, 40, 40, 7, 30, 30, 30]);
 });
 
 test('every way a scenario wants to be graded has its subject', (t) => {
-  const subjects: readonly ClassicSubject[] = Object.values(SUBJECTS);
+  const subjects: readonly ClassicTestcaseKind[] = Object.values(TESTCASE_KIND_BY_FILE_NAME);
   const gradings: readonly ClassicGrading[] = subjects;
   t.is(new Set(gradings).size, 7);
-  t.is(findSubject('toString'), undefined);
+  t.is(findTestcaseKind('toString'), undefined);
 });

@@ -1,11 +1,11 @@
 import test from 'ava';
-import type { ClassicSubject } from '../../../src/check/points/subject.ts';
+import type { ClassicTestcaseKind } from '../../../src/check/points/subject.ts';
 import type { ExampleLog } from './example-logs.ts';
 import { createLog, deleteLog, failure, logWithFailures, membershipLog } from './example-logs.ts';
 import type { Fault } from './log-faults.ts';
 import { assertLost, atEnd, before, change, grade, twice, without } from './log-faults.ts';
 
-const RIGHT: readonly (readonly [ClassicSubject, ExampleLog, readonly number[]])[] = [
+const RIGHT: readonly (readonly [ClassicTestcaseKind, ExampleLog, readonly number[]])[] = [
   ['create', createLog(10), [3]],
   ['create', createLog(2), [3]],
   ['delete', deleteLog(10), [3, 4]],
@@ -94,7 +94,7 @@ function later(which: (line: string) => boolean, ticks: number): Fault {
 /** What a repair must not say. */
 const COPY = '6.0.0.0:0 [250] server: create success at time 250, transID=200, key=key00, value=value0';
 
-const PLANTED: readonly (readonly [ClassicSubject, ExampleLog, Planted])[] = [
+const PLANTED: readonly (readonly [ClassicTestcaseKind, ExampleLog, Planted])[] = [
   [
     'create',
     createLog(10),
@@ -123,7 +123,7 @@ const PLANTED: readonly (readonly [ClassicSubject, ExampleLog, Planted])[] = [
       ['a delete tells a value', change(isLineOf('server', 120), /$/, ', value=value21'), [0]],
     ],
   ],
-  ...(['read', 'update'] as const).map((verb): readonly [ClassicSubject, ExampleLog, Planted] => [
+  ...(['read', 'update'] as const).map((verb): readonly [ClassicTestcaseKind, ExampleLog, Planted] => [
     verb,
     logWithFailures(verb),
     [

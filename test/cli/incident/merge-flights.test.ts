@@ -2,10 +2,10 @@ import test from 'ava';
 import { mergeFlights } from '../../../src/cli/incident/merge-flights.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import { key, nodeId, requestId } from '../../../src/core/ids.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { LAN } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
-import type { FlightEvent, FlightEvents } from '../../../src/live/flight/read-events.ts';
+import type { FlightEvent, NodeRecording } from '../../../src/live/flight/read-events.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 
 const [ONE, TWO] = [nodeId(1), nodeId(2)];
@@ -14,8 +14,8 @@ const FROM = 5_000_000;
 /** A time on the clock of a node, which these tests do not check. */
 const NOW = tick(7);
 
-function flight(node: NodeId, events: readonly FlightEvent[], startedAt = 1): FlightEvents {
-  const founders = [{ id: ONE, seat: PLAIN_SEAT }];
+function flight(node: NodeId, events: readonly FlightEvent[], startedAt = 1): NodeRecording {
+  const founders = [{ id: ONE, seat: DEFAULT_SEAT }];
   return { node, settings: LAN, founders, startedAt, endedAt: 9_000_000, initialState: [], events };
 }
 

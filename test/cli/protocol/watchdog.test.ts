@@ -1,5 +1,5 @@
 import test from 'ava';
-import { endsInTime, findStuckLine } from '../../../src/cli/protocol/watchdog.ts';
+import { findStuckLine, runWithTimeLimit } from '../../../src/cli/protocol/watchdog.ts';
 
 /** Keeps the processor busy for this long. */
 const compute = (ms: number): void => {
@@ -15,7 +15,7 @@ test('work that checks the time stops before the limit', (t) => {
       steps += 1;
     } while (!isLate());
   };
-  t.true(endsInTime(work, 5_000));
+  t.true(runWithTimeLimit(work, 5_000));
   t.true(steps > 1);
 });
 
@@ -23,7 +23,7 @@ test('endless work is stopped, and its position is reported only if it is endles
   const spin = (): void => {
     for (;;);
   };
-  t.false(endsInTime(spin, 1));
+  t.false(runWithTimeLimit(spin, 1));
   t.is(findStuckLine('nowhere', spin), '');
   t.is(
     findStuckLine('nowhere', () => {}),

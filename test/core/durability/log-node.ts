@@ -38,7 +38,7 @@ export class LogNode {
   }
 
   set(fault: DiskFault): void {
-    this.#dueWrites.push(...this.disk.set(fault, this.now));
+    this.#dueWrites.push(...this.disk.applyFault(fault, this.now));
     this.#settle();
   }
 
@@ -78,12 +78,12 @@ export class LogNode {
 
   #completeWrite({ kind, index }: DueWrite): void {
     if (kind === 'snapshot') {
-      if (!this.disk.syncSnapshot(index, this.now)) return;
+      if (!this.disk.completeSnapshot(index, this.now)) return;
       this.snapshots += 1;
       this.#log.markSnapshotDurable(index, this.#effects);
       return;
     }
-    const next = this.disk.sync(index, this.now);
+    const next = this.disk.completeEntry(index, this.now);
     if (next === undefined) return;
     this.#dueWrites.push(...next);
     this.#log.markDurable(index, this.#effects);

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { LoneNode } from '../lone-node.ts';
@@ -11,7 +11,7 @@ import { sends } from '../recorded-effects.ts';
 const PLUM = key('plum');
 const REQUEST = requestId(1);
 const LOG: readonly LogEntry[] = [2, 3].map((number) => {
-  return { kind: 'member', member: nodeId(number), present: true, seat: PLAIN_SEAT };
+  return { kind: 'member', member: nodeId(number), present: true, seat: DEFAULT_SEAT };
 });
 const RECALL: Message = { kind: 'recall', after: undefined, incarnation: 2 };
 

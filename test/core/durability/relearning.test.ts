@@ -2,24 +2,24 @@ import test from 'ava';
 import type { Key } from '../../../src/core/ids.ts';
 import { key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import type { Version } from '../../../src/core/version.ts';
 import { must } from '../../../src/lib/assert.ts';
 import { LoneNode } from '../lone-node.ts';
 import { sends } from '../recorded-effects.ts';
 
 const PLUM = key('plum');
-const RELEARN = timer('relearn');
+const RELEARN = createTimerId('relearn');
 
 const createVersion = (counter: number): Version => ({ counter, writer: nodeId(9), incarnation: 1 });
 
 /** Node 1 of three that own every key. Its disk has lost all entries of PLUM but one record. */
 function createNodeWithLosses(): LoneNode {
   const entries: LogEntry[] = [2, 3].map((number) => {
-    return { kind: 'member', member: nodeId(number), present: true, seat: PLAIN_SEAT };
+    return { kind: 'member', member: nodeId(number), present: true, seat: DEFAULT_SEAT };
   });
   entries.push({ kind: 'put', record: { key: PLUM, version: createVersion(2), value: 'v2' } });
   entries.push({ kind: 'lost', key: PLUM });

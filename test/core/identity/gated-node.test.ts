@@ -6,7 +6,7 @@ import { EMPTY_LOG } from '../../../src/core/log-entry.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { LAN } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import { openStream } from '../../../src/lib/random.ts';
 import { epochOf } from '../ownership/epochs.ts';
 import { kinds, RecordedEffects, sends } from '../recorded-effects.ts';
@@ -34,7 +34,7 @@ function openNewcomer() {
   };
   const hear = (from: number, message: Message) =>
     step({ kind: 'received', now, from: nodeId(from), message });
-  const elapse = () => step({ kind: 'elapsed', now, timer: timer('ring') });
+  const elapse = () => step({ kind: 'elapsed', now, timer: createTimerId('ring') });
   return { newcomer, start: () => step({ kind: 'started', now }), hear, elapse };
 }
 

@@ -2,7 +2,7 @@ import test from 'ava';
 import { key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { KeyPage } from '../../../src/core/listing/listing.ts';
 import type { Message } from '../../../src/core/message.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import { createIntroducer } from '../lone-node.ts';
 import type { Effect } from '../recorded-effects.ts';
 import { sends } from '../recorded-effects.ts';
@@ -38,7 +38,9 @@ test('if some range lacks a quorum, the listing fails as unavailable at its time
   const node = createIntroducer(4);
   node.askKeys(REQUEST, LISTING);
   node.receive(2, NOTHING);
-  t.deepEqual(pages(node.elapse(timer('operation', REQUEST))), [{ kind: 'failed', reason: 'unavailable' }]);
+  t.deepEqual(pages(node.elapse(createTimerId('operation', REQUEST))), [
+    { kind: 'failed', reason: 'unavailable' },
+  ]);
   t.deepEqual(node.receive(3, NOTHING), []);
 });
 

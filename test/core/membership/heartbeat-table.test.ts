@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { nodeId } from '../../../src/core/ids.ts';
 import { NO_NEWS } from '../../../src/core/membership/heartbeat-list.ts';
 import { HeartbeatTable } from '../../../src/core/membership/heartbeat-table.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
 import type { Row } from './lists.ts';
@@ -219,8 +219,8 @@ test('a new incarnation starts with low heartbeats, and those of the old one no 
 });
 
 test('of a remembered member that is silent the last incarnation is known, and that it was not heard', (t) => {
-  const membersBeforeRestart = new Map([[nodeId(1), PLAIN_SEAT]]);
-  const self = { id: nodeId(SELF), incarnation: 2, seat: PLAIN_SEAT, now: tick(50), membersBeforeRestart };
+  const membersBeforeRestart = new Map([[nodeId(1), DEFAULT_SEAT]]);
+  const self = { id: nodeId(SELF), incarnation: 2, seat: DEFAULT_SEAT, now: tick(50), membersBeforeRestart };
   const roster = new HeartbeatTable(self, CLASSIC, () => t.fail('nobody came or went'));
   const lives = () => [roster.getLatestIncarnation(nodeId(1)), roster.getIncarnation(nodeId(1))];
   t.deepEqual(lives(), [0, 0]);

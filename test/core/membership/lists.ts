@@ -3,7 +3,7 @@ import { nodeId } from '../../../src/core/ids.ts';
 import type { HeartbeatList } from '../../../src/core/membership/heartbeat-list.ts';
 import { createMemberRows, NO_NEWS } from '../../../src/core/membership/heartbeat-list.ts';
 import { HeartbeatTable } from '../../../src/core/membership/heartbeat-table.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { MemberChange } from '../../../src/core/note.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
@@ -53,7 +53,7 @@ export class RecordedTable {
       this.changes.push(`${member} ${change}`);
     };
     this.table = new HeartbeatTable(
-      { id: nodeId(id), incarnation: 1, seat: PLAIN_SEAT, now: tick(now) },
+      { id: nodeId(id), incarnation: 1, seat: DEFAULT_SEAT, now: tick(now) },
       CLASSIC,
       listener,
     );

@@ -2,7 +2,7 @@ import test from 'ava';
 import { nodeId } from '../../../src/core/ids.ts';
 import { CLASSIC, DRILL } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import { chiSquare } from '../../lib/chi-square.ts';
 import { hashArrays } from '../freeze.ts';
 import { createIntroducer, LoneNode } from '../lone-node.ts';
@@ -10,8 +10,8 @@ import type { Effect } from '../recorded-effects.ts';
 import { kinds, sends } from '../recorded-effects.ts';
 import { createList, getRows } from './lists.ts';
 
-const JOIN = timer('join');
-const GOSSIP = timer('gossip');
+const JOIN = createTimerId('join');
+const GOSSIP = createTimerId('gossip');
 
 test('an introducer starts the group by itself and asks nobody', (t) => {
   const introducer = new LoneNode(1, 1);

@@ -1,11 +1,11 @@
 import test from 'ava';
 import { nodeId } from '../../../src/core/ids.ts';
-import { seat } from '../../../src/core/membership/seat.ts';
+import { packSeat } from '../../../src/core/membership/seat.ts';
 import { tick } from '../../../src/core/time.ts';
 import { RecordedTable } from './lists.ts';
 
-const SEAT = seat(3, 2);
-const OTHER = seat(4, 2);
+const SEAT = packSeat(3, 2);
+const OTHER = packSeat(4, 2);
 
 test('the seat of a member is gossiped with it', (t) => {
   const first = new RecordedTable(1);
@@ -17,7 +17,7 @@ test('the seat of a member is gossiped with it', (t) => {
   t.is(seats[ids.indexOf(7)], SEAT);
   t.deepEqual(
     [...seats].filter((one) => one !== SEAT),
-    [seat(0, 1), seat(0, 1)],
+    [packSeat(0, 1), packSeat(0, 1)],
   );
 });
 

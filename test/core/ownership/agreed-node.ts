@@ -83,7 +83,7 @@ export class AgreedNode {
   }
 
   get heldKeys(): readonly Key[] {
-    return this.node.heldKeys();
+    return this.node.allKeys();
   }
 
   #step(input: Input): readonly Effect[] {

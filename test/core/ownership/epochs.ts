@@ -1,11 +1,11 @@
 import { nodeId } from '../../../src/core/ids.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Epoch, Owner } from '../../../src/core/ownership/epoch.ts';
 import { createFirstEpoch } from '../../../src/core/ownership/epoch.ts';
 
 /** Owners without zones; `since` is the epoch that added them. */
 export function owners(ids: readonly number[], since = 1): readonly Owner[] {
-  return ids.map((id) => ({ id: nodeId(id), seat: PLAIN_SEAT, since }));
+  return ids.map((id) => ({ id: nodeId(id), seat: DEFAULT_SEAT, since }));
 }
 
 /** The first epoch of the cluster without a name that nodes 1 to 3 founded. */

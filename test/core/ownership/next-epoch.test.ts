@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { nodeId } from '../../../src/core/ids.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Epoch, Owner } from '../../../src/core/ownership/epoch.ts';
 import { createFirstEpoch, findOwner, presentAndFutureOwners } from '../../../src/core/ownership/epoch.ts';
 import type { RingChange } from '../../../src/core/ownership/next-epoch.ts';
@@ -19,7 +19,7 @@ const LAW = { seed: 1, numRuns: 100 };
 const ids = (most: number, least = 0) =>
   fc.uniqueArray(fc.integer({ min: 1, max: 8 }).map(nodeId), { minLength: least, maxLength: most });
 const changes: fc.Arbitrary<RingChange> = fc.record({
-  join: ids(3).map((some) => some.map((id) => ({ id, seat: PLAIN_SEAT }))),
+  join: ids(3).map((some) => some.map((id) => ({ id, seat: DEFAULT_SEAT }))),
   leave: ids(3),
 });
 
@@ -37,7 +37,7 @@ const STEPS: readonly Step[] = [
 const sequences: fc.Arbitrary<readonly Epoch[]> = fc
   .tuple(ids(4, 1), fc.array(fc.tuple(fc.constantFrom(...STEPS), changes), { minLength: 12, maxLength: 25 }))
   .map(([founders, steps]) => {
-    const seated = founders.map((id) => ({ id, seat: PLAIN_SEAT }));
+    const seated = founders.map((id) => ({ id, seat: DEFAULT_SEAT }));
     let last = createFirstEpoch(seated, 'ours');
     const epochs = [last];
     for (const [step, change] of steps) {
@@ -117,8 +117,8 @@ test('the present and future owners of an epoch are listed once each', (t) => {
 });
 
 test('without a pending change there is nothing to complete, undo or pause, and an empty change makes no epoch', (t) => {
-  const still = createFirstEpoch([{ id: nodeId(1), seat: PLAIN_SEAT }], '');
-  const joins = [{ id: nodeId(1), seat: PLAIN_SEAT }];
+  const still = createFirstEpoch([{ id: nodeId(1), seat: DEFAULT_SEAT }], '');
+  const joins = [{ id: nodeId(1), seat: DEFAULT_SEAT }];
   t.deepEqual(
     [
       completeChange(still),
@@ -132,8 +132,8 @@ test('without a pending change there is nothing to complete, undo or pause, and 
 });
 
 test('a paused change continues unchanged', (t) => {
-  const still = createFirstEpoch([{ id: nodeId(1), seat: PLAIN_SEAT }], '');
-  const pending = beginChange(still, { join: [{ id: nodeId(2), seat: PLAIN_SEAT }], leave: [] });
+  const still = createFirstEpoch([{ id: nodeId(1), seat: DEFAULT_SEAT }], '');
+  const pending = beginChange(still, { join: [{ id: nodeId(2), seat: DEFAULT_SEAT }], leave: [] });
   const stopped = pending && pauseOrResumeChange(pending, true);
   const going = stopped && pauseOrResumeChange(stopped, false);
   t.is(stopped?.paused, true);

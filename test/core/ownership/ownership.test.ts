@@ -5,7 +5,7 @@ import type { Message } from '../../../src/core/message.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';
 import { cancelChange } from '../../../src/core/ownership/next-epoch.ts';
 import type { Settings } from '../../../src/core/settings.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import type { Effect } from '../recorded-effects.ts';
 import { kinds, sends } from '../recorded-effects.ts';
 import { AgreedNode } from './agreed-node.ts';
@@ -136,7 +136,7 @@ test('a vote on the epoch after the next one waits until the next one is adopted
 test('a node that owns nothing asks the first owner that is up to let it join', (t) => {
   const one = new AgreedNode(logOf(epochOf(3, [2, 3])));
   one.admit(3);
-  const wishes = sends(one.elapse(timer('ring'))).filter(({ message }) => message.kind === 'wish');
+  const wishes = sends(one.elapse(createTimerId('ring'))).filter(({ message }) => message.kind === 'wish');
   t.deepEqual(
     wishes.map(({ to, message }) => [Number(to), message.kind === 'wish' && message.wish.kind]),
     [[3, 'join']],
@@ -146,7 +146,7 @@ test('a node that owns nothing asks the first owner that is up to let it join', 
 test('a node asks an owner that it does not know for its members, and asks nobody else twice', (t) => {
   const one = new AgreedNode(logOf(epochOf(3, [2, 3])));
   one.admit(2, 4);
-  const asked = Array.from({ length: 40 }, () => sends(one.elapse(timer('ring')))).flatMap((said) =>
+  const asked = Array.from({ length: 40 }, () => sends(one.elapse(createTimerId('ring')))).flatMap((said) =>
     said.flatMap(({ to, message }) => (message.kind === 'join' ? [Number(to)] : [])),
   );
   t.deepEqual([...new Set(asked)], [3]);
@@ -156,12 +156,12 @@ test('a node that was asked to leave requests it, and does not join again by its
   const one = new AgreedNode(logOf(epochOf(3, [1, 2, 3])));
   one.admit(2, 3);
   one.requestChange({ kind: 'leave', node: nodeId(1), epoch: 3 });
-  t.true(kinds(one.elapse(timer('ring'))).includes('prepare-epoch'), 'it is the ring leader itself');
+  t.true(kinds(one.elapse(createTimerId('ring'))).includes('prepare-epoch'), 'it is the ring leader itself');
   one.adopt(epochOf(4, [1, 2, 3], [2, 3]));
   one.adopt(epochOf(5, [2, 3]));
   t.true(one.node.hasLeft);
   t.deepEqual(
-    kinds(one.elapse(timer('ring'))).filter((kind) => kind === 'wish'),
+    kinds(one.elapse(createTimerId('ring'))).filter((kind) => kind === 'wish'),
     [],
   );
 });
@@ -182,7 +182,7 @@ test('a node that has left and restarts asks to join like any other', (t) => {
   const one = new AgreedNode([...logOf(epochOf(5, [2, 3])), LEAVING]);
   one.admit(2);
   t.like(
-    messagesTo(2, one.elapse(timer('ring'))).find(({ kind }) => kind === 'wish'),
+    messagesTo(2, one.elapse(createTimerId('ring'))).find(({ kind }) => kind === 'wish'),
     { wish: { kind: 'join' } },
   );
 });
@@ -195,19 +195,19 @@ test('an owner whose removal an operator cancelled does not request it again', (
   const stays = cancelChange(pending);
   if (stays !== undefined) one.adopt(stays);
   t.is(one.node.epoch?.number, 5);
-  t.false(kinds(one.elapse(timer('ring'))).includes('prepare-epoch'), 'it is the ring leader itself');
+  t.false(kinds(one.elapse(createTimerId('ring'))).includes('prepare-epoch'), 'it is the ring leader itself');
   one.requestChange({ kind: 'leave', node: nodeId(1), epoch: 5 });
-  t.true(kinds(one.elapse(timer('ring'))).includes('prepare-epoch'), 'a later request counts');
+  t.true(kinds(one.elapse(createTimerId('ring'))).includes('prepare-epoch'), 'a later request counts');
 });
 
 test('a node whose joining was undone asks again after its time-out', (t) => {
   const one = new AgreedNode(logOf(epochOf(1, [2, 3])));
   one.admit(2, 3);
-  t.true(kinds(one.elapse(timer('ring'))).includes('wish'));
+  t.true(kinds(one.elapse(createTimerId('ring'))).includes('wish'));
   one.adopt(epochOf(2, [2, 3], [1, 2, 3]));
   one.now = 100;
   one.adopt(epochOf(3, [2, 3]));
-  const asks = () => kinds(one.elapse(timer('ring'))).includes('wish');
+  const asks = () => kinds(one.elapse(createTimerId('ring'))).includes('wish');
   one.now = 1099;
   t.false(asks());
   one.admit(2, 3);

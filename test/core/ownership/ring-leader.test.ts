@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { NodeId } from '../../../src/core/ids.ts';
 import { nodeId } from '../../../src/core/ids.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';
 import { cancelChange } from '../../../src/core/ownership/next-epoch.ts';
 import type { RingChangeRequest } from '../../../src/core/ownership/ring-change-request.ts';
@@ -25,7 +25,7 @@ const PENDING = epochOf(2, [1, 2, 3, 4], [1, 2, 3, 4, 5]);
 const join = (node: number, replaces?: number): RingChangeRequest => ({
   kind: 'join',
   node: nodeId(node),
-  seat: PLAIN_SEAT,
+  seat: DEFAULT_SEAT,
   ...(replaces === undefined ? {} : { replaces: [nodeId(replaces)] }),
 });
 const leave = (node: number): RingChangeRequest => ({ kind: 'leave', node: nodeId(node), epoch: 2 });

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { key, nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { applyLog } from '../durability/apply-log.ts';
@@ -48,13 +48,13 @@ test('of two versions the newer one reaches the other node, whichever node begin
 test('a node without records gets everything, in bounded batches', (t) => {
   const pair = new Pair([putAll(MANY.slice(0, 5000)), []]);
   const said = pair.round(2);
-  t.is(pair.node(2).heldKeys().length, 5000);
+  t.is(pair.node(2).allKeys().length, 5000);
   const stored = said.flatMap((message) => (message.kind === 'store' ? [message.records.length] : []));
   t.true(Math.max(...stored) <= 256, `${Math.max(...stored)} records in one message`);
 });
 
 test('a counter in a reply is durable before the reply leaves, and later incarnations write above it', (t) => {
-  const log: LogEntry[] = [{ kind: 'member', member: nodeId(2), present: true, seat: PLAIN_SEAT }];
+  const log: LogEntry[] = [{ kind: 'member', member: nodeId(2), present: true, seat: DEFAULT_SEAT }];
   const first = new LoneNode(1, 1, DRILL, { entries: log, nextIndex: 1 });
   const question: Message = { kind: 'compare', round: 1, ring: 0, counter: 9000, nodes: [] };
   const heard = first.receive(2, question);

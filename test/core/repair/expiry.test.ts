@@ -2,7 +2,7 @@ import test from 'ava';
 import { key } from '../../../src/core/ids.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { ticks } from '../../../src/core/time.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import { LoneNode } from '../lone-node.ts';
 
 const LOCK = key('lock');
@@ -21,7 +21,7 @@ test('a value expires in time even after failed attempts to replace it', (t) => 
   create(1, 'mine');
   create(2, 'yours');
   const look = () => {
-    node.elapse(timer('anti-entropy'));
+    node.elapse(createTimerId('anti-entropy'));
     sync();
     return node.node.getRecord(LOCK)?.value;
   };
@@ -40,9 +40,15 @@ test('values that expire together are deleted in several steps', (t) => {
     node.request(nth, { kind: 'put', key: name, value: 'v', ttl: ticks(100), level: 'quorum' });
   node.syncDisk();
   node.now = 100;
-  const deleted = [timer('anti-entropy'), timer('anti-entropy', 1), timer('anti-entropy', 1)].map((due) => {
+  const deleted = [
+    createTimerId('anti-entropy'),
+    createTimerId('anti-entropy', 1),
+    createTimerId('anti-entropy', 1),
+  ].map((due) => {
     const effects = node.elapse(due);
-    const goesOn = effects.some((one) => one.kind === 'set-timer' && one.timer === timer('anti-entropy', 1));
+    const goesOn = effects.some(
+      (one) => one.kind === 'set-timer' && one.timer === createTimerId('anti-entropy', 1),
+    );
     node.syncDisk();
     return [names.filter((name) => node.node.getRecord(name)?.value === null).length, goesOn];
   });

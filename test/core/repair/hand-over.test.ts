@@ -3,14 +3,14 @@ import type { Key } from '../../../src/core/ids.ts';
 import { key, nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { KEYS_PER_PLANNING_STEP } from '../../../src/core/repair/stabilizer.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import type { KeyVersion } from '../../../src/core/version.ts';
 import { AgreedNode } from '../ownership/agreed-node.ts';
 import { epochOf } from '../ownership/epochs.ts';
 import type { Effect } from '../recorded-effects.ts';
 import { kinds, sends } from '../recorded-effects.ts';
 
-const STABILIZE = timer('stabilize');
+const STABILIZE = createTimerId('stabilize');
 const KEY = key('k');
 const VERSION = { counter: 1, writer: nodeId(2), incarnation: 1 };
 const BALLOT = { ...VERSION, counter: 7 };

@@ -6,7 +6,7 @@ import { DRILL } from '../../../src/core/profiles.ts';
 import { HintStore, sizeOfHint } from '../../../src/core/repair/hint-store.ts';
 import type { Settings } from '../../../src/core/settings.ts';
 import { tick, ticks } from '../../../src/core/time.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import type { LoneNode } from '../lone-node.ts';
 import { createIntroducer } from '../lone-node.ts';
 import type { Effect } from '../recorded-effects.ts';
@@ -49,7 +49,7 @@ function findSentKeys(effects: readonly Effect[]): readonly string[] {
 
 function takeBatch(node: LoneNode): readonly string[] {
   node.now += 1;
-  return findSentKeys(node.elapse(timer('hand-off')));
+  return findSentKeys(node.elapse(createTimerId('hand-off')));
 }
 
 function confirmHints(node: LoneNode, names: readonly string[]): void {
@@ -90,7 +90,7 @@ test('confirmed hints are not sent again, and without hints there is no timer', 
   const second = takeBatch(node);
   t.is(new Set([...first, ...second]).size, 2);
   confirmHints(node, second);
-  t.deepEqual(kinds(node.elapse(timer('hand-off'))), []);
+  t.deepEqual(kinds(node.elapse(createTimerId('hand-off'))), []);
 });
 
 test('a hint without room is dropped with a note, and has no other effect', (t) => {
@@ -107,7 +107,7 @@ test('an expired hint is dropped with a note', (t) => {
   storeHints(node, 1);
   node.now += 100;
   const notes = node
-    .elapse(timer('hand-off'))
+    .elapse(createTimerId('hand-off'))
     .flatMap((effect) => (effect.kind === 'note' ? [effect.note] : []));
   t.deepEqual(notes, [{ kind: 'hint-dropped', owner: OWNER, key: key('k0'), reason: 'expired' }]);
   node.appended(EVERYTHING);

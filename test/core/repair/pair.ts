@@ -8,12 +8,12 @@ import { DRILL } from '../../../src/core/profiles.ts';
 import type { Settings } from '../../../src/core/settings.ts';
 import { tick } from '../../../src/core/time.ts';
 import type { Timer } from '../../../src/core/timer.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import { must } from '../../../src/lib/assert.ts';
 import { openStream } from '../../../src/lib/random.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
-const STABILIZE = timer('stabilize');
+const STABILIZE = createTimerId('stabilize');
 
 /** The log of a node that holds these keys, all in one version. */
 export function putAll(keys: readonly Key[], counter = 1): readonly LogEntry[] {
@@ -75,7 +75,7 @@ export class Pair {
   /** One of the two begins a round of comparison, which runs to its end. */
   round(by = 1): readonly Message[] {
     this.messages = [];
-    this.#elapse(by, timer('anti-entropy'));
+    this.#elapse(by, createTimerId('anti-entropy'));
     this.stabilize();
     return this.messages;
   }
@@ -87,7 +87,7 @@ export class Pair {
 
   /** One of the two asks the other to report what it should hold, as after losing log entries. */
   relearn(by: number): void {
-    this.#elapse(by, timer('relearn'));
+    this.#elapse(by, createTimerId('relearn'));
   }
 
   pass(ticks: number): void {

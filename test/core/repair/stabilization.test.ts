@@ -86,7 +86,7 @@ function build({ seed, nodes, changes }: Plan): {
 function holders(world: ReturnType<typeof simulate>): ReadonlyMap<string, readonly number[]> {
   const found = new Map<string, number[]>();
   for (const host of world.liveHosts())
-    for (const k of getStore(host.node)?.heldKeys() ?? [])
+    for (const k of getStore(host.node)?.allKeys() ?? [])
       found.set(k, [...(found.get(k) ?? []), host.number]);
   return found;
 }

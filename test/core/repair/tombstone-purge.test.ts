@@ -4,7 +4,7 @@ import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { StoredRecord } from '../../../src/core/record.ts';
 import { sliceOfKey } from '../../../src/core/repair/hash-tree.ts';
 import { tick, ticks } from '../../../src/core/time.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 import { Pair } from './pair.ts';
 
@@ -144,7 +144,7 @@ test('a tombstone is not purged while a newer write is not durable yet', (t) => 
   } as const;
   const message = { ...written, replicas: [nodeId(1), nodeId(2)] };
   node.step({ kind: 'received', now, from: nodeId(2), message }, effects);
-  node.step({ kind: 'elapsed', now, timer: timer('anti-entropy') }, effects);
+  node.step({ kind: 'elapsed', now, timer: createTimerId('anti-entropy') }, effects);
   const indexes = effects.take().flatMap((effect) => (effect.kind === 'append' ? [effect.index] : []));
   node.step({ kind: 'appended', now, index: Math.max(...indexes) }, effects);
   t.is(node.getRecord(PLUM)?.value, 'new');

@@ -4,7 +4,7 @@ import { nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
 import type { StoredRecord } from '../../../src/core/record.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import type { LoneNode } from '../lone-node.ts';
 import { createIntroducer } from '../lone-node.ts';
 import type { Effect } from '../recorded-effects.ts';
@@ -12,7 +12,7 @@ import { kinds, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
 
 const REQUEST = requestId(5);
-const TIMEOUT = timer('operation', REQUEST);
+const TIMEOUT = createTimerId('operation', REQUEST);
 
 /** A coordinator that is no replica of the key, and the replicas in their order. */
 function coordinator(): { node: LoneNode; key: Key; replicas: readonly NodeId[] } {
@@ -142,14 +142,14 @@ test('nobody waits for the reply of a removed replica', (t) => {
   const others = [2, 3, 4, 5, 6].filter((id) => id !== replicas[0]);
   const effects: Effect[] = [];
   // The first heartbeat arrived at tick 10, so it was sent at 9. From then on rounds are in time.
-  node.elapse(timer('gossip'));
+  node.elapse(createTimerId('gossip'));
   const sentAt = node.now - 1;
   while (node.now < sentAt + CLASSIC.removeAfterTicks) {
     t.deepEqual(replies(effects), []);
     node.now += 1;
     for (const id of others)
       effects.push(...node.receive(id, { kind: 'join', incarnation: 1, beat: node.now }));
-    effects.push(...node.elapse(timer('gossip')));
+    effects.push(...node.elapse(createTimerId('gossip')));
   }
   t.deepEqual(replies(effects), [{ kind: 'unknown', reason: 'timeout' }]);
 });

@@ -6,7 +6,7 @@ import type { Level, Operation } from '../../../src/core/operation.ts';
 import { CLASSIC, DRILL } from '../../../src/core/profiles.ts';
 import { chooseProtocol } from '../../../src/core/replication/level.ts';
 import { sortForReading } from '../../../src/core/replication/read-order.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import type { LoneNode } from '../lone-node.ts';
 import { createIntroducer } from '../lone-node.ts';
 import type { Effect } from '../recorded-effects.ts';
@@ -14,8 +14,8 @@ import { kinds, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
 
 const REQUEST = requestId(5);
-const TIMEOUT = timer('operation', REQUEST);
-const BALLOT = timer('register', 0);
+const TIMEOUT = createTimerId('operation', REQUEST);
+const BALLOT = createTimerId('register', 0);
 
 interface PendingRequest {
   readonly node: LoneNode;
@@ -210,7 +210,9 @@ test('cas: operations of one node on the same key wait for each other; a read fi
   t.deepEqual([findMessages(done, 'fetch').length, findMessages(done, 'prepare').length], [3, 3]);
   it.node.request(8, { ...put(it.key), level: 'cas' });
   it.node.now += DRILL.operationTimeoutTicks;
-  t.deepEqual(replies(it.node.elapse(timer('register', 3))), [{ kind: 'failed', reason: 'unavailable' }]);
+  t.deepEqual(replies(it.node.elapse(createTimerId('register', 3))), [
+    { kind: 'failed', reason: 'unavailable' },
+  ]);
 });
 
 test('cas: an operation that times out has failed if its change was not sent, and is unknown otherwise', (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { nodeId, requestId } from '../../../src/core/ids.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
 import type { Level } from '../../../src/core/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
@@ -16,7 +16,7 @@ function restarted(): LoneNode {
     kind: 'member' as const,
     member: nodeId(id),
     present: true,
-    seat: PLAIN_SEAT,
+    seat: DEFAULT_SEAT,
   }));
   const node = new LoneNode(1, 1, DRILL, { entries: members, nextIndex: 3 });
   node.start();

@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { key } from '../../../src/core/ids.ts';
-import { getWeight, getZone, seat } from '../../../src/core/membership/seat.ts';
+import { getWeight, getZone, packSeat } from '../../../src/core/membership/seat.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import type { RingMembers } from '../../../src/core/ring/ring-members.ts';
 import { plainMembers } from '../../../src/core/ring/ring-members.ts';
@@ -28,7 +28,7 @@ const wanted = fc.integer({ min: 1, max: 5 });
 function membersOf(nodes: readonly Seated[]): RingMembers {
   return {
     ids: Int32Array.from(nodes, ({ id }) => id),
-    seats: Int32Array.from(nodes, ({ zone, weight }) => seat(zone, weight)),
+    seats: Int32Array.from(nodes, ({ zone, weight }) => packSeat(zone, weight)),
   };
 }
 
@@ -146,7 +146,7 @@ test('a seat holds its zone and its weight', (t) => {
       fc.integer({ min: 0, max: 2 ** 20 - 1 }),
       fc.integer({ min: 1, max: 1023 }),
       (zone, weight) => {
-        t.deepEqual([getZone(seat(zone, weight)), getWeight(seat(zone, weight))], [zone, weight]);
+        t.deepEqual([getZone(packSeat(zone, weight)), getWeight(packSeat(zone, weight))], [zone, weight]);
       },
     ),
     { seed: 14 },

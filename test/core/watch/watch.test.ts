@@ -3,7 +3,7 @@ import { key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
 import { ticks } from '../../../src/core/time.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import type { WatchEvent } from '../../../src/core/watch/watch-event.ts';
 import type { LoneNode } from '../lone-node.ts';
 import { createIntroducer } from '../lone-node.ts';
@@ -50,9 +50,9 @@ const holding = (poll: number, of: ReturnType<typeof key>, counter: number): Mes
 test('every member is asked for changes, and again in each interval', (t) => {
   const node = createIntroducer(4);
   t.deepEqual(asked(node.watch({ watch: WATCH, selection, credit: 1 }), 'follow'), [2, 3, 4]);
-  t.deepEqual(asked(node.elapse(timer('operation', WATCH)), 'follow'), [2, 3, 4]);
+  t.deepEqual(asked(node.elapse(createTimerId('operation', WATCH)), 'follow'), [2, 3, 4]);
   node.unwatch(WATCH);
-  t.deepEqual(node.elapse(timer('operation', WATCH)), []);
+  t.deepEqual(node.elapse(createTimerId('operation', WATCH)), []);
 });
 
 test('a change is reported once, when a quorum holds it in one version', (t) => {
@@ -101,7 +101,7 @@ test('a version without a quorum is not reported, and is polled again in the nex
     [4, 3],
   ] as const)
     t.deepEqual(told(node.receive(from, holding(1, of, counter))), []);
-  t.deepEqual(asked(node.elapse(timer('operation', WATCH)), 'peek'), [2, 3, 4]);
+  t.deepEqual(asked(node.elapse(createTimerId('operation', WATCH)), 'peek'), [2, 3, 4]);
   t.deepEqual(told(node.receive(2, holding(1, of, 5))), [], 'an answer to the poll before');
 });
 
@@ -175,11 +175,11 @@ test('a watch for new changes begins when all present members have sent their po
   short.watch({ watch: WATCH, selection, credit: 9, fromNow: true });
   for (let tick = 0; tick <= CLASSIC.suspectAfterTicks; tick += 1) {
     short.now += 1;
-    short.elapse(timer('gossip'));
+    short.elapse(createTimerId('gossip'));
   }
   t.is(reached(short.receive(2, at(40))), 1, 'who is away holds nobody up');
   short.receive(3, at(41));
-  const asked = sends(short.elapse(timer('operation', WATCH)));
+  const asked = sends(short.elapse(createTimerId('operation', WATCH)));
   t.deepEqual(
     asked.map(({ message }) => message.kind === 'follow' && [message.after, message.limit]),
     [
@@ -243,7 +243,7 @@ test('a watch without changes reports its position every ten minutes, so that it
   node.watch({ watch: WATCH, selection, credit: 1 });
   const minutes = Array.from({ length: 25 }, (_, nth) => nth + 1).filter(() =>
     node
-      .elapse(timer('operation', WATCH))
+      .elapse(createTimerId('operation', WATCH))
       .some((effect) => effect.kind === 'deliver' && effect.event.kind === 'reached'),
   );
   // The first interval begins at once.

@@ -5,7 +5,7 @@ import {
   REQUIRED_STORE_CHECKERS,
 } from '../../../src/scenario/expectation.ts';
 import { PARTITION_SHAPES } from '../../../src/scenario/faults/compound/partition-shapes.ts';
-import { listExpectations } from '../../../src/scenario/file/expectation-fields.ts';
+import { listAllowedValues } from '../../../src/scenario/file/expectation-fields.ts';
 import { LEVEL_MEANINGS, PROFILES } from '../../../src/scenario/file/guide.ts';
 import { code, plain, table } from './table.ts';
 
@@ -16,7 +16,7 @@ export function checkerTable(): string {
     CHECKER_NAMES.map((checker) => [
       code(checker),
       plain(CHECKER_MEANINGS[checker]),
-      listExpectations(checker).map(code).join(', '),
+      listAllowedValues(checker).map(code).join(', '),
       [
         REQUIRED_STORE_CHECKERS.includes(checker) ? 'always' : 'where it is named',
         PROTOCOL_CHECKERS.includes(checker) ? 'custom protocols too' : '',

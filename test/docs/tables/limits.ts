@@ -3,7 +3,7 @@ import { MAX_CHARACTERS } from '../../../src/cli/testcase/read-text.ts';
 import { toKebabCase } from '../../../src/live/configuration.ts';
 import { LIMITS } from '../../../src/live/limits.ts';
 import type { NodeSetting } from '../../../src/live/node-settings.ts';
-import { SETTINGS } from '../../../src/live/node-settings.ts';
+import { NODE_SETTINGS } from '../../../src/live/node-settings.ts';
 import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
 import { code, plain, table } from './table.ts';
 
@@ -31,8 +31,8 @@ export function storeLimits(): string {
 }
 
 /** The default of a setting with its range, and its flag. */
-function flag(name: keyof typeof SETTINGS, unit = ''): readonly [limit: string, flag: string] {
-  const { type, defaultValue, defaultText }: NodeSetting = SETTINGS[name];
+function flag(name: keyof typeof NODE_SETTINGS, unit = ''): readonly [limit: string, flag: string] {
+  const { type, defaultValue, defaultText }: NodeSetting = NODE_SETTINGS[name];
   const usual = typeof defaultValue === 'number' ? `${number(defaultValue)} ${unit}` : (defaultText ?? '3');
   return [plain(usual), `${code(`--${toKebabCase(name)}`)}: ${plain(type.allowed)}`];
 }

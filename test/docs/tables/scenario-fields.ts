@@ -1,9 +1,9 @@
 import { must } from '../../../src/lib/assert.ts';
 import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
-import { createFaultForms } from '../../../src/scenario/file/fault-field.ts';
+import { createEntrySchemas } from '../../../src/scenario/file/fault-field.ts';
 import type { Outline, OutlineField } from '../../../src/scenario/file/outline.ts';
 import { createOutline } from '../../../src/scenario/file/outline.ts';
-import { scenarioFields } from '../../../src/scenario/file/scenario-fields.ts';
+import { createScenarioSchema } from '../../../src/scenario/file/scenario-fields.ts';
 import { code, plain, table } from './table.ts';
 
 const HEAD = ['field', 'meaning', 'allowed', 'default'];
@@ -14,7 +14,7 @@ const SHARED = ['at', 'until', 'number', 'fault'];
 
 /** The fields of a scenario file, or those below one of them. */
 export function fieldTable(below?: string): string {
-  const all = fieldsOf(createOutline(scenarioFields(MAX_HOST_COUNT)));
+  const all = fieldsOf(createOutline(createScenarioSchema(MAX_HOST_COUNT)));
   if (below === undefined)
     return table(
       HEAD,
@@ -32,11 +32,11 @@ export function fieldTable(below?: string): string {
 
 /** Each fault, and below it the fields that it takes. */
 export function faultTable(): string {
-  const forms = Object.entries(createFaultForms(MAX_HOST_COUNT));
-  const rows = forms.flatMap(([what, { helpText, names, schema }]) => {
+  const forms = Object.entries(createEntrySchemas(MAX_HOST_COUNT));
+  const rows = forms.flatMap(([what, { helpText, fieldNames, schema }]) => {
     const [own, ...others] = fieldsOf(createOutline(schema)).filter(({ name }) => !SHARED.includes(name));
     const inner = own === undefined ? [] : belowOf(own, `${what}.`);
-    const until = names.includes('until') ? '; takes `until`' : '';
+    const until = fieldNames.includes('until') ? '; takes `until`' : '';
     return [
       [`**${code(what)}**`, plain(helpText) + until, own === undefined ? '' : allowedIn(own), ''],
       ...[...inner, ...others.flatMap((field) => rowsOf(field, ''))],
@@ -65,18 +65,18 @@ function rowOf(field: OutlineField, path: string): readonly string[] {
 
 /** Of a group itself, or of the one form of a choice that is too large for a line. */
 function fieldsOf(outline: Outline): readonly OutlineField[] {
-  if (outline.kind === 'group') return outline.fields;
-  const large = outline.kind === 'choice' ? outline.options.find(isLarge) : undefined;
-  return large?.kind === 'group' ? large.fields : [];
+  if (outline.kind === 'object') return outline.fields;
+  const large = outline.kind === 'union' ? outline.options.find(isLarge) : undefined;
+  return large?.kind === 'object' ? large.fields : [];
 }
 
 function isLarge(outline: Outline): boolean {
-  return outline.kind === 'group' && outline.fields.length > 3;
+  return outline.kind === 'object' && outline.fields.length > 3;
 }
 
 function allowedIn({ helpText, value }: OutlineField): string {
   const allowed =
-    value.kind === 'atom' ? value.description.allowed : value.kind === 'choice' ? value.allowed : '';
+    value.kind === 'scalar' ? value.description.allowed : value.kind === 'union' ? value.allowed : '';
   if (allowed.startsWith(HOST)) return allowed === HOST ? '[a host](#hosts)' : '[hosts](#hosts)';
   return allowed === helpText ? '' : plain(allowed);
 }

@@ -62,11 +62,11 @@ function scenario(start: Protocol<Message>, text = READS, seed = 1): Scenario {
   return { ...readScenarioFile(text, 'reads.yaml').build(seed), protocol: { file: 'register.ts', program } };
 }
 
-const OPTIONS: ExploreOptions = { deviations: 3, maxDelayTicks: 100, firstTick: 0, maxSchedules: 20_000 };
+const OPTIONS: ExploreOptions = { maxDeviations: 3, maxDelayTicks: 100, firstTick: 0, maxSchedules: 20_000 };
 
 test('a race that needs three late packets is found with three deviations, not with two', (t) => {
   const racy = scenario(register(false));
-  t.like(exploreSchedules(racy, { ...OPTIONS, deviations: 2 }), { kind: 'explored', met: 'yes' });
+  t.like(exploreSchedules(racy, { ...OPTIONS, maxDeviations: 2 }), { kind: 'explored', met: 'yes' });
   const found = exploreSchedules(racy, OPTIONS);
   if (found.kind !== 'failed') return t.fail(found.kind);
   t.deepEqual(
@@ -89,7 +89,7 @@ test('300 random seeds do not find the race of three late packets', (t) => {
 test('no schedule fails with read repair', (t) => {
   const { kind, counts } = exploreSchedules(scenario(register(true)), {
     ...OPTIONS,
-    deviations: 2,
+    maxDeviations: 2,
     maxDelayTicks: 10,
   });
   t.is(kind, 'explored');

@@ -26,8 +26,7 @@ export function storm(seed: number): Scenario {
   return readScenarioFile(STORM, 'storm.yaml').build(seed);
 }
 
-export const WANTED =
-  'register: not linearizable: each of two values was there before the other came and after it had gone';
+export const WANTED = 'register: not linearizable: the register would have had to hold two values at once';
 
 /** The first seed with this failure. It is searched for, since any change of the core may change it. */
 export const BAD_SEED = firstSeed(true);

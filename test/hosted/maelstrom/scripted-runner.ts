@@ -1,4 +1,4 @@
-import type { JudgedRecording } from '../../../src/explore/explain/recording.ts';
+import type { RunVerdicts } from '../../../src/explore/explain/recording.ts';
 import { runAndJudge } from '../../../src/explore/explain/recording.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
@@ -84,7 +84,7 @@ export function runScripted(
   node: ScriptedNode,
   file: object,
   seed = 1,
-): JudgedRecording & { readonly events: readonly TraceEvent[]; readonly runner: ScriptedRunner } {
+): RunVerdicts & { readonly events: readonly TraceEvent[]; readonly runner: ScriptedRunner } {
   const text = JSON.stringify({ title: 'x', protocol: { command: './node', speaks: 'maelstrom' }, ...file });
   const runner = new ScriptedRunner(node);
   const built = readScenarioFile(text, 'x.json').build(seed);

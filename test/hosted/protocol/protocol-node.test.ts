@@ -1,7 +1,7 @@
 import test from 'ava';
 import { key, nodeId } from '../../../src/core/ids.ts';
 import { tick } from '../../../src/core/time.ts';
-import { findHostState } from '../../../src/explore/host-state.ts';
+import { simulateHostState } from '../../../src/explore/host-state.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/scenario/protocol.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
@@ -210,7 +210,7 @@ for (const [what, start, message] of MISTAKES) {
 test('a node that cannot say what it knows is told so as of any other mistake', (t) => {
   const program = { start: () => ({ state: () => new Map() }), locateError: () => 'mine.ts:1:2' };
   const scenario = plainScenario(2, [], { protocol: { file: 'mine.ts', program } });
-  const error = t.throws(() => findHostState(scenario, tick(5), 1), { name: 'CustomProtocolError' });
+  const error = t.throws(() => simulateHostState(scenario, tick(5), 1), { name: 'CustomProtocolError' });
   t.regex(error?.message ?? '', /^node 1, tick \d+: a Map cannot be sent as JSON.*\(mine\.ts:1:2\)$/);
 });
 

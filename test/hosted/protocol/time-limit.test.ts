@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
-import { endsInTime } from '../../../src/cli/protocol/watchdog.ts';
+import { runWithTimeLimit } from '../../../src/cli/protocol/watchdog.ts';
 import { prepareTestcase } from '../../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import { must } from '../../../src/lib/assert.ts';
@@ -36,7 +36,7 @@ test('a run of many slow steps is played to its end, however long it takes', (t)
     runWithTimeLimit: (part) => {
       turns += 1;
       // Less than all steps take together.
-      return endsInTime(part, 100);
+      return runWithTimeLimit(part, 100);
     },
   });
   t.notThrows(play);
@@ -48,7 +48,7 @@ test('a loop without end is looked for once, however often its run is played aga
   const play = open(t, SPIN, {
     runWithTimeLimit: (part, limitMs) => {
       limits.push(limitMs);
-      return endsInTime(part, limitMs);
+      return runWithTimeLimit(part, limitMs);
     },
   });
   const message = /^node 1, tick 7: it is in an endless loop \(.*protocol\.ts:3:\d+\)$/;

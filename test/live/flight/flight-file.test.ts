@@ -16,7 +16,7 @@ const HEADER: FlightHeader = {
   founders: [],
   settings: LAN,
   seed: 1,
-  begun: tick(0),
+  bootTick: tick(0),
   nextIndex: 0,
 };
 

@@ -1,6 +1,6 @@
 import type { Key } from '../../../src/core/ids.ts';
 import { key } from '../../../src/core/ids.ts';
-import { PLAIN_SEAT } from '../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { sliceOfKey } from '../../../src/core/repair/hash-tree.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
@@ -8,7 +8,7 @@ import { Ring } from '../../../src/core/ring/ring.ts';
 /** The owners of a key, the PRIMARY first, where hosts 1 … `hosts` are the group. */
 export function createOwnerLookup(hosts: number): (key: Key) => readonly number[] {
   const ids = Int32Array.from({ length: hosts }, (_, index) => index + 1);
-  const ring = new Ring({ ids, seats: ids.map(() => PLAIN_SEAT) }, DRILL.tokensPerNode);
+  const ring = new Ring({ ids, seats: ids.map(() => DEFAULT_SEAT) }, DRILL.tokensPerNode);
   return (of) => ring.preferenceList(of, DRILL.replicas);
 }
 

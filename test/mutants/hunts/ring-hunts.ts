@@ -85,8 +85,8 @@ function drawMemberChanges(dice: Dice, hosts: number, founders: number): readonl
         ];
       case 4:
         return [
-          { kind: 'steer', at, how: dice.pick(['cancel', 'halt'] as const) },
-          { kind: 'steer', at: until, how: 'go-on' },
+          { kind: 'steer', at, command: dice.pick(['cancel', 'halt'] as const) },
+          { kind: 'steer', at: until, command: 'go-on' },
         ];
       default:
         return [
@@ -119,7 +119,7 @@ export const CHANGING_RING: Hunt = {
       actions: [
         ...packetFaults(dice, [0, 6]),
         ...drawMemberChanges(dice, hosts, hosts - late.length),
-        { kind: 'steer', at: 3190, how: 'go-on' },
+        { kind: 'steer', at: 3190, command: 'go-on' },
         ...isolations(dice, { hosts, count: dice.below(3), from: 600, within: 2000, longest: 500 }),
       ],
       heal: 3200,

@@ -33,7 +33,7 @@ function contentOf(recording: Recording): ReportContent {
       testcase: HOSTILE,
       file: HOSTILE,
       title: scenario.title,
-      why: HOSTILE,
+      purpose: HOSTILE,
       source: HOSTILE,
       seed: 1,
       version: '0',
@@ -59,8 +59,8 @@ function contentOf(recording: Recording): ReportContent {
       remark: HOSTILE,
     },
     command: HOSTILE,
-    play: HOSTILE,
-    run: 'AAAA',
+    playCommand: HOSTILE,
+    encodedRun: 'AAAA',
   };
 }
 
@@ -92,7 +92,10 @@ test('the summary has all verdicts and the explanation, for readers without scri
 });
 
 test('a run that is too long for a page is summarized, with the command that shows it', (t) => {
-  const short = formatPage({ ...contentOf(recording), run: '', play: 'orrery play <long>' }, parts);
+  const short = formatPage(
+    { ...contentOf(recording), encodedRun: '', playCommand: 'orrery play <long>' },
+    parts,
+  );
   t.notRegex(short, /<script/);
   t.regex(short, /too long .*<code>orrery play &lt;long&gt;<\/code>/);
 });

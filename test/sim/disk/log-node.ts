@@ -32,7 +32,7 @@ export class LogNode {
   }
 
   set(fault: DiskFault): void {
-    this.#events.push(...this.disk.set(fault, this.now));
+    this.#events.push(...this.disk.applyFault(fault, this.now));
     this.#settle();
   }
 
@@ -66,7 +66,7 @@ export class LogNode {
         this.#events.findIndex((event) => event.durableAt === durableAt && event.index === index),
         1,
       );
-      const next = this.disk.sync(index, this.now);
+      const next = this.disk.completeEntry(index, this.now);
       if (next === undefined) continue;
       this.#events.push(...next);
       this.acknowledged.push({ name: this.#names[index] ?? 'forgotten', at: this.now });

@@ -12,15 +12,15 @@ test('a snapshot replaces its entries only when it is durable; a crash before th
   const disk = new HostDisk(new RandomStreams(1), 1, 0);
   for (const [index, name] of ['a', 'b', 'c'].entries()) {
     disk.append(index, entry(name), 0);
-    disk.sync(index, 0);
+    disk.completeEntry(index, 0);
   }
-  disk.set({ kind: 'slow', ticks: 5 }, 0);
+  disk.applyFault({ kind: 'slow', ticks: 5 }, 0);
   t.is(disk.snapshot(2, [entry('ab')], 0), 20);
-  t.false(disk.syncSnapshot(2, 19));
+  t.false(disk.completeSnapshot(2, 19));
   disk.crash(19);
   t.deepEqual(namesIn(disk.recover()), ['a', 'b', 'c']);
   disk.snapshot(2, [entry('ab')], 30);
-  t.true(disk.syncSnapshot(2, 50));
+  t.true(disk.completeSnapshot(2, 50));
   disk.crash(50);
   t.deepEqual(namesIn(disk.recover()), ['ab', 'c']);
   t.is(disk.recover().nextIndex, 3);
@@ -29,8 +29,8 @@ test('a snapshot replaces its entries only when it is durable; a crash before th
 test('an incomplete snapshot is deleted, and the old one remains', (t) => {
   const disk = new HostDisk(new RandomStreams(1), 1, 2);
   disk.append(0, entry('a'), 0);
-  disk.sync(0, 2);
-  disk.set({ kind: 'torn' }, 2);
+  disk.completeEntry(0, 2);
+  disk.applyFault({ kind: 'torn' }, 2);
   disk.snapshot(1, [entry('A')], 2);
   disk.crash(3);
   const recovery = disk.recover();
@@ -43,12 +43,12 @@ test('a rotten entry of a snapshot is reported with its key, one of the log with
   const disk = new HostDisk(new RandomStreams(1), 1, 0);
   for (const [index, name] of ['a', 'b'].entries()) {
     disk.append(index, entry(name), 0);
-    disk.sync(index, 0);
+    disk.completeEntry(index, 0);
   }
   disk.snapshot(1, [entry('a')], 0);
-  disk.syncSnapshot(1, 0);
+  disk.completeSnapshot(1, 0);
   disk.crash(0);
-  disk.set({ kind: 'rot', ratio: ratio(1, 1) }, 0);
+  disk.applyFault({ kind: 'rot', ratio: ratio(1, 1) }, 0);
   const { entries } = disk.recover((unreadable) => lostEntry(unreadable as LogEntry));
   t.deepEqual(entries, [
     { kind: 'lost', key: key('a') },
@@ -59,9 +59,9 @@ test('a rotten entry of a snapshot is reported with its key, one of the log with
 test('a stalled or full disk completes no snapshot until it is sound', (t) => {
   for (const kind of ['stall', 'full'] as const) {
     const disk = new HostDisk(new RandomStreams(1), 1, 1);
-    disk.set({ kind }, 0);
+    disk.applyFault({ kind }, 0);
     t.is(disk.snapshot(0, [], 0), undefined);
-    t.deepEqual(disk.set({ kind: 'sound' }, 9), [{ kind: 'snapshot', index: 0, durableAt: 13 }]);
+    t.deepEqual(disk.applyFault({ kind: 'sound' }, 9), [{ kind: 'snapshot', index: 0, durableAt: 13 }]);
   }
 });
 
@@ -69,12 +69,12 @@ test('an older copy of a disk has the entries that were durable when it was made
   const disk = new HostDisk(new RandomStreams(1), 1, 0, 20);
   const write = (index: number, name: string, now: number) => {
     disk.append(index, entry(name), now);
-    disk.sync(index, now);
+    disk.completeEntry(index, now);
   };
   write(0, 'a', 10);
   write(1, 'b', 20);
   disk.snapshot(2, [entry('ab')], 30);
-  disk.syncSnapshot(2, 30);
+  disk.completeSnapshot(2, 30);
   write(2, 'c', 40);
   disk.crash(45);
   disk.restoreBackup(10);
@@ -94,7 +94,7 @@ test('a host uses a copy of another disk until it stops, and then its own again'
   if (disk === undefined || other === undefined) return t.fail();
   const write = (to: HostDisk, index: number, name: string, now: number) => {
     to.append(index, entry(name), now);
-    to.sync(index, now);
+    to.completeEntry(index, now);
   };
   write(disk, 0, 'own', 10);
   write(other, 0, 'a', 10);

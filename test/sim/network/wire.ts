@@ -1,5 +1,5 @@
 import type { Message } from '../../../src/core/message.ts';
-import type { PacketReceiver } from '../../../src/sim/network/network.ts';
+import type { PacketSink } from '../../../src/sim/network/network.ts';
 import type { DropReason } from '../../../src/trace/event.ts';
 
 /** The fate of one packet, or of one copy of it. `label` is its name in the test. */
@@ -14,7 +14,7 @@ export type Fate =
   | { readonly label: number; readonly reason: DropReason };
 
 /** A receiver that records the fates of all packets, in order. */
-export class FateRecorder implements PacketReceiver {
+export class FateRecorder implements PacketSink {
   readonly fates: Fate[] = [];
 
   arrive(at: number, from: number, to: number, message: Message, corrupt: boolean): void {

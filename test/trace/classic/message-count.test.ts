@@ -14,9 +14,9 @@ function countMessages(
 ): MessageCount {
   const count = new MessageCount(nodes);
   const recorder = new Recorder({ reader: count });
-  for (const [at, node] of sent) recorder.sent(tick(at), nodeId(node), nodeId(1), MESSAGE);
+  for (const [at, node] of sent) recorder.recordSent(tick(at), nodeId(node), nodeId(1), MESSAGE);
   for (const [at, node, times] of received)
-    for (let n = 0; n < times; n += 1) recorder.received(tick(at), nodeId(node), nodeId(1), MESSAGE);
+    for (let n = 0; n < times; n += 1) recorder.recordReceived(tick(at), nodeId(node), nodeId(1), MESSAGE);
   recorder.digest.flush();
   return count;
 }
@@ -64,9 +64,9 @@ test('with more than 1 000 nodes only the totals are counted', (t) => {
 test('every packet is counted when it is sent, even if it is lost', (t) => {
   const count = new MessageCount(2);
   const recorder = new Recorder({ reader: count });
-  recorder.sentAll(tick(1), nodeId(1), [nodeId(2), nodeId(2)], MESSAGE);
-  recorder.dropped(tick(1), nodeId(1), nodeId(2), MESSAGE, 'loss');
-  recorder.received(tick(2), nodeId(2), nodeId(1), MESSAGE);
+  recorder.recordSentToAll(tick(1), nodeId(1), [nodeId(2), nodeId(2)], MESSAGE);
+  recorder.recordDropped(tick(1), nodeId(1), nodeId(2), MESSAGE, 'loss');
+  recorder.recordReceived(tick(2), nodeId(2), nodeId(1), MESSAGE);
   recorder.digest.flush();
   t.deepEqual([recorder.sentCount, recorder.receivedCount], [2, 1]);
   t.deepEqual(

@@ -99,7 +99,7 @@ test('a log is cut off if its last line has no line end and is not a record', (t
     const reader = new LogReader(() => {});
     reader.feed(text);
     reader.end();
-    t.is(reader.isCutOff, cut, text);
+    t.is(reader.isTruncated, cut, text);
   }
 });
 

@@ -1,6 +1,6 @@
 import test from 'ava';
-import { LineRange } from '../../../src/trace/classic/line-range.ts';
-import { RunFinder } from '../../../src/trace/classic/run-finder.ts';
+import { LineRangeFilter } from '../../../src/trace/classic/line-range.ts';
+import { LogRunSplitter } from '../../../src/trace/classic/run-finder.ts';
 
 const RUN = [
   '131',
@@ -16,11 +16,11 @@ function findRuns(log: string, length: number): readonly string[] {
   const pieces = Array.from({ length: Math.ceil(log.length / length) }, (_, i) =>
     log.slice(i * length, (i + 1) * length),
   );
-  const finder = new RunFinder();
+  const finder = new LogRunSplitter();
   for (const piece of pieces) finder.feed(piece);
   return finder.end().map((run) => {
-    const range = new LineRange(run);
-    return pieces.map((piece) => range.take(piece)).join('');
+    const range = new LineRangeFilter(run);
+    return pieces.map((piece) => range.filter(piece)).join('');
   });
 }
 
@@ -45,9 +45,9 @@ test('concatenated logs of several nodes, and duplicated lines, are one run', (t
 });
 
 test('a run has its kinds of operations and its failed nodes', (t) => {
-  const finder = new RunFinder();
+  const finder = new LogRunSplitter();
   finder.feed(RUN);
   const [run] = finder.end();
   t.deepEqual([...(run?.verbs ?? [])], ['read']);
-  t.deepEqual([...(run?.failed ?? [])], [2]);
+  t.deepEqual([...(run?.failedNodes ?? [])], [2]);
 });

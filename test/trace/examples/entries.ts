@@ -1,6 +1,6 @@
 import { key, nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import { seat } from '../../../src/core/membership/seat.ts';
+import { packSeat } from '../../../src/core/membership/seat.ts';
 import { tick } from '../../../src/core/time.ts';
 import { changingEpoch, epoch, expiredVersion, record, tombstone, version } from './values.ts';
 
@@ -10,7 +10,7 @@ export const ENTRIES: readonly LogEntry[] = [
   { kind: 'put', record: tombstone },
   { kind: 'drop', key: key('k') },
   { kind: 'promise', key: key('k'), ballot: version },
-  { kind: 'member', member: nodeId(3), present: true, seat: seat(2, 3) },
+  { kind: 'member', member: nodeId(3), present: true, seat: packSeat(2, 3) },
   { kind: 'hint', owner: nodeId(3), record, until: tick(2 ** 40) },
   { kind: 'hint-over', owner: nodeId(3), key: key('k'), version: expiredVersion },
   { kind: 'met', node: nodeId(3) },
@@ -28,7 +28,7 @@ export const ENTRIES: readonly LogEntry[] = [
   { kind: 'ring-change-request', request: { kind: 'cancel', epoch: 2 }, isOver: true },
   {
     kind: 'ring-change-request',
-    request: { kind: 'join', node: nodeId(3), seat: seat(0, 1), replaces: [nodeId(2)] },
+    request: { kind: 'join', node: nodeId(3), seat: packSeat(0, 1), replaces: [nodeId(2)] },
     isOver: false,
   },
 ];

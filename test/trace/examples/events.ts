@@ -1,7 +1,7 @@
 import { key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Operation, OperationResult } from '../../../src/core/operation.ts';
 import { tick, ticks } from '../../../src/core/time.ts';
-import { timer } from '../../../src/core/timer.ts';
+import { createTimerId } from '../../../src/core/timer.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import { record, tombstone, version } from './values.ts';
 
@@ -100,9 +100,9 @@ const OF_PACKETS: readonly TraceEvent[] = [
   { kind: 'sent', ...at, to, message: { kind: 'guest', text: '{"a":[1]}' } },
   { kind: 'dropped', ...at, to, message: { kind: 'ring-wanted' }, reason: 'queue-full' },
   { kind: 'received', ...at, from: to, message: { kind: 'ring-wanted', inEpoch: 4 } },
-  { kind: 'elapsed', ...at, timer: timer('operation', 7) },
-  { kind: 'elapsed', ...at, timer: timer('gossip') },
-  { kind: 'elapsed', ...at, timer: timer('gossip'), name: 'election' },
+  { kind: 'elapsed', ...at, timer: createTimerId('operation', 7) },
+  { kind: 'elapsed', ...at, timer: createTimerId('gossip') },
+  { kind: 'elapsed', ...at, timer: createTimerId('gossip'), name: 'election' },
   { kind: 'appended', ...at, index: 9 },
 ];
 

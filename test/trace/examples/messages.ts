@@ -1,5 +1,5 @@
 import { key, nodeId, requestId } from '../../../src/core/ids.ts';
-import { seat } from '../../../src/core/membership/seat.ts';
+import { packSeat } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { tick } from '../../../src/core/time.ts';
 import {
@@ -33,7 +33,7 @@ const cluster = 'shop';
 
 const ABOUT_MEMBERS: readonly Message[] = [
   { kind: 'join', incarnation: 1, beat: 300 },
-  { kind: 'join', incarnation: 1, beat: 1, seat: seat(1, 2), cluster },
+  { kind: 'join', incarnation: 1, beat: 1, seat: packSeat(1, 2), cluster },
   { kind: 'joined', members: heartbeats },
   { kind: 'gossip', members: heartbeats, cluster },
   { kind: 'waves', waves, cluster },
@@ -53,8 +53,8 @@ const ABOUT_OWNERS: readonly Message[] = [
   { kind: 'ring', epoch },
   { kind: 'ring', epoch: changingEpoch, inEpoch: 3 },
   { kind: 'ring-wanted' },
-  { kind: 'wish', wish: { kind: 'join', node: nodeId(3), seat: seat(0, 1) } },
-  { kind: 'wish', wish: { kind: 'join', node: nodeId(3), seat: seat(0, 1), replaces: [nodeId(2)] } },
+  { kind: 'wish', wish: { kind: 'join', node: nodeId(3), seat: packSeat(0, 1) } },
+  { kind: 'wish', wish: { kind: 'join', node: nodeId(3), seat: packSeat(0, 1), replaces: [nodeId(2)] } },
   { kind: 'wish', wish: { kind: 'leave', node: nodeId(3), epoch: 9 } },
   { kind: 'wish', wish: { kind: 'leave', node: nodeId(3), epoch: 9, lost: true } },
   { kind: 'wish', wish: { kind: 'cancel', epoch: 9 } },

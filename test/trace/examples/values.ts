@@ -1,6 +1,6 @@
 import { key, nodeId } from '../../../src/core/ids.ts';
 import { createMemberRows } from '../../../src/core/membership/heartbeat-list.ts';
-import { seat } from '../../../src/core/membership/seat.ts';
+import { packSeat } from '../../../src/core/membership/seat.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';
 import type { StoredRecord } from '../../../src/core/record.ts';
 import { tick } from '../../../src/core/time.ts';
@@ -28,14 +28,14 @@ export const epoch: Epoch = {
   cluster: 'shop/-12',
   number: 4,
   owners: [
-    { id: nodeId(1), seat: seat(0, 1), since: 1 },
-    { id: nodeId(2), seat: seat(3, 5), since: 2, stays: 3 },
+    { id: nodeId(1), seat: packSeat(0, 1), since: 1 },
+    { id: nodeId(2), seat: packSeat(3, 5), since: 2, stays: 3 },
   ],
 };
 
 export const changingEpoch: Epoch = {
   ...epoch,
-  target: [{ id: nodeId(1), seat: seat(0, 1), since: 1 }],
+  target: [{ id: nodeId(1), seat: packSeat(0, 1), since: 1 }],
   paused: true,
 };
 
@@ -44,7 +44,7 @@ export const heartbeats = {
   memberRows: createMemberRows(
     Int32Array.of(1, 9, 12),
     Int32Array.of(1, 2, 1),
-    Int32Array.of(seat(0, 1), seat(2, 3), seat(0, 1)),
+    Int32Array.of(packSeat(0, 1), packSeat(2, 3), packSeat(0, 1)),
   ),
   createdAt: tick(2 ** 33),
   words: Int32Array.of(0, 4, 7, -1, 2 ** 33 - 5, 2 ** 33 - 2, 0),

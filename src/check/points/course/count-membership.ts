@@ -1,4 +1,4 @@
-import { count } from '../../../lib/words.ts';
+import { formatCount } from '../../../lib/words.ts';
 import type { MembershipPoints } from '../grade-membership.ts';
 import { MAX_DETAILED_GROUP } from '../grade-membership.ts';
 import type { ClaimResult, PointsRow } from '../points-table.ts';
@@ -58,12 +58,12 @@ function judgeCompleteness(
   { requiredNodeCount, failureCount }: MembershipTestcase,
 ): ClaimResult {
   const survivorCount = requiredNodeCount - failureCount;
-  const seen = `${count(survivorCount, 'survivor')} removed ${count(failureCount, 'node')}`;
+  const seen = `${formatCount(survivorCount, 'survivor')} removed ${formatCount(failureCount, 'node')}`;
   return judgeEachFailure(lines, failureCount, seen, (node) => {
     const removalCount = lines.countRemovalsMentioning(node);
     return removalCount >= survivorCount
       ? undefined
-      : `${count(removalCount, 'removal')} of ${node} instead of ${survivorCount}`;
+      : `${formatCount(removalCount, 'removal')} of ${node} instead of ${survivorCount}`;
   });
 }
 

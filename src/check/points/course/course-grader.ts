@@ -4,7 +4,7 @@ import { LOSSLESS_POINTS, LOSSY_POINTS } from '../grade-membership.ts';
 import { findLastActTick } from '../grader.ts';
 import type { PointsRow, PointsTable } from '../points-table.ts';
 import { createPointsTable } from '../points-table.ts';
-import type { ClassicSubject } from '../subject.ts';
+import type { ClassicTestcaseKind } from '../subject.ts';
 import { gradeMembershipLines } from './count-membership.ts';
 import { gradeCreateLines, gradeDeleteLines, gradeStepLines } from './count-results.ts';
 import { MemberLines } from './member-lines.ts';
@@ -16,7 +16,7 @@ import { StoreLines } from './store-lines.ts';
  * every line and `add` for every parsed record, in any order, then call `table`.
  */
 export class CourseGrader {
-  readonly #subject: ClassicSubject;
+  readonly #subject: ClassicTestcaseKind;
   readonly #assignedNodeCount: number;
   /** Nodes that announced themselves with an `APP` record. */
   readonly #startedNodes = new Set<number>();
@@ -26,12 +26,12 @@ export class CourseGrader {
   readonly #storeLines = new StoreLines();
 
   /** @param assignedNodeCount the cluster size that the assignment requires */
-  constructor(subject: ClassicSubject, assignedNodeCount: number) {
+  constructor(subject: ClassicTestcaseKind, assignedNodeCount: number) {
     this.#subject = subject;
     this.#assignedNodeCount = assignedNodeCount;
   }
 
-  add(record: LogRecord): void {
+  addRecord(record: LogRecord): void {
     this.#loggedNodes.add(record.node);
     if (record.kind === 'app') this.#startedNodes.add(record.node);
   }
@@ -50,7 +50,7 @@ export class CourseGrader {
     return findLastActTick(this.#subject) + getStartDelay(this.#loggedNodes.size);
   }
 
-  table(): PointsTable {
+  grade(): PointsTable {
     return createPointsTable(this.#rows());
   }
 

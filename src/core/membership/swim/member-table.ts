@@ -4,7 +4,7 @@ import type { RingMembers } from '../../ring/ring-members.ts';
 import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
 import type { Seat } from '../seat.ts';
-import { PLAIN_SEAT } from '../seat.ts';
+import { DEFAULT_SEAT } from '../seat.ts';
 import type { MemberHistory } from './member-history.ts';
 import {
   ACCUSER,
@@ -44,7 +44,7 @@ interface MemberRecord {
 const DEFAULT_RECORD: MemberRecord = {
   incarnation: 1,
   refutation: 0,
-  seat: PLAIN_SEAT,
+  seat: DEFAULT_SEAT,
   status: alive,
   receivedAt: 0,
 };
@@ -272,7 +272,7 @@ export class MemberTable implements MembershipView {
     const hasDefaultRecord =
       incarnation === DEFAULT_RECORD.incarnation &&
       refutation === 0 &&
-      seat === PLAIN_SEAT &&
+      seat === DEFAULT_SEAT &&
       status === alive;
     if (!hasDefaultRecord)
       this.#nonDefaultRecords.set(id, { incarnation, refutation, seat, status, receivedAt: now });

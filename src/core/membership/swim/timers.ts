@@ -1,6 +1,6 @@
 /** The timers of the SWIM failure detector. All have the purpose `gossip`, and differ by instance. */
 import type { Timer } from '../../timer.ts';
-import { timer } from '../../timer.ts';
+import { createTimerId } from '../../timer.ts';
 
 /** Starts the next protocol period. */
 export const ROUND_INSTANCE = 0;
@@ -14,5 +14,5 @@ export const EXCHANGE_INSTANCE = 3;
 export const FIRST_NACK_INSTANCE = 4;
 
 export function swimTimer(instance: number): Timer {
-  return timer('gossip', instance);
+  return createTimerId('gossip', instance);
 }

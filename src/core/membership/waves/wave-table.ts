@@ -7,7 +7,7 @@ import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
 import { WordAllocator } from '../gossip-round.ts';
 import type { Seat } from '../seat.ts';
-import { createDefaultSeats, PLAIN_SEAT } from '../seat.ts';
+import { createDefaultSeats, DEFAULT_SEAT } from '../seat.ts';
 import type { Waves } from './waves.ts';
 import { bitMask, countBits, hasMember, listMembers, lowestMember, wordIndex } from './waves.ts';
 
@@ -130,7 +130,7 @@ export class WaveTable implements MembershipView {
   }
 
   getSeat(): Seat {
-    return PLAIN_SEAT;
+    return DEFAULT_SEAT;
   }
 
   /** Records a heartbeat of this node or of a joining node. */

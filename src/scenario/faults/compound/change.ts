@@ -1,8 +1,8 @@
-import type { Steering } from '../../act.ts';
+import type { RingChangeCommand } from '../../act.ts';
 import type { FaultGenerator } from '../../swarm/fault-generator.ts';
 import { defineCompoundFault } from './compound-fault.ts';
 
-const COMMANDS: readonly Steering[] = ['cancel', 'halt', 'go-on'];
+const COMMANDS: readonly RingChangeCommand[] = ['cancel', 'halt', 'go-on'];
 
 /** The `change` entry of `faults`: an operator cancels, pauses or resumes a pending change of the ring. */
 export const ringChangeControl = defineCompoundFault({
@@ -10,7 +10,7 @@ export const ringChangeControl = defineCompoundFault({
   fields: ({ required, oneOf }) => ({
     change: required(oneOf(COMMANDS), 'command; halt pauses the change, and go-on resumes it'),
   }),
-  expand: (entry) => [{ kind: 'steer', at: entry.at, how: entry.change }],
+  expand: (entry) => [{ kind: 'steer', at: entry.at, command: entry.change }],
   isAllowedAfterHeal: true,
 });
 

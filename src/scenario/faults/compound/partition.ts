@@ -1,5 +1,5 @@
 import type { Key } from '../../../core/ids.ts';
-import { either } from '../../../lib/words.ts';
+import { joinWithOr } from '../../../lib/words.ts';
 import { createSelector, listHosts } from '../../expand/choose-hosts.ts';
 import type { ExpansionContext, NetworkFault, Period } from '../../expand/expansion.ts';
 import { createFaultActs } from '../../expand/expansion.ts';
@@ -21,7 +21,7 @@ type PartitionEntry = CommonEntryFields & FieldValues<ReturnType<typeof defineFi
  * named shape, or formed by isolating some hosts. With `flapping`, the partition repeatedly starts and heals.
  */
 export const partition = defineCompoundFault({
-  helpText: `network partition: hosts of different groups do not reach each other; ${either(SHAPE_NAMES)}: the groups are chosen at random`,
+  helpText: `network partition: hosts of different groups do not reach each other; ${joinWithOr(SHAPE_NAMES)}: the groups are chosen at random`,
   endedBy: 'until-or-remove',
   fields: defineFields,
   check: (entry, reportError) => {

@@ -47,7 +47,7 @@ export const clock = defineHostFault({
   },
   apply: (controls, host, action) => controls.setClock(host, action.clock),
   endAction: () => setClock({ kind: 'sound' }),
-  eventFields: (action) => ({ kind: 'clock-changed', fault: action.clock.kind }),
+  traceEventFields: (action) => ({ kind: 'clock-changed', fault: action.clock.kind }),
   describe: ({ clock: fault }) => {
     switch (fault.kind) {
       case 'sound':

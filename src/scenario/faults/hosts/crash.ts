@@ -14,7 +14,7 @@ export const crash = defineHostFault({
   createAction: () => ({ kind: 'crash' }) as const,
   formatEntry: (_, hosts) => ({ crash: hosts }),
   apply: (controls, host) => controls.crash(host),
-  buttons: [{ label: 'Crash', effect: 'crashes', action: { kind: 'crash' } }],
+  playerButtons: [{ label: 'Crash', effect: 'crashes', action: { kind: 'crash' } }],
   // Callers that only ask which kind of action ends a crash pass no entry.
   endAction: (entry) => restartWith(entry?.disk ?? 'kept'),
 });

@@ -49,7 +49,7 @@ export const disk = defineHostFault({
   },
   apply: (controls, host, action) => controls.setDisk(host, action.disk),
   endAction: () => setDisk({ kind: 'sound' }),
-  eventFields: (action) => ({ kind: 'disk-changed', fault: action.disk.kind }),
+  traceEventFields: (action) => ({ kind: 'disk-changed', fault: action.disk.kind }),
   describe: ({ disk: fault }) => {
     switch (fault.kind) {
       case 'sound':
@@ -68,7 +68,7 @@ export const disk = defineHostFault({
     }
   },
   // Killing a real process damages nothing that it has handed to the operating system.
-  getUnsupportedReason: ({ disk: { kind } }) =>
+  whyUnsupportedOnRealHosts: ({ disk: { kind } }) =>
     kind === 'torn' || kind === 'rot' ? 'what the system has taken is whole after a kill' : undefined,
 });
 

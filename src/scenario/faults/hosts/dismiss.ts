@@ -22,7 +22,7 @@ export const dismiss = defineHostFault({
   isAllowedAfterHeal: true,
   affectsDownHosts: true,
   // Runs on real processes have no simulated operator to send the request.
-  getUnsupportedReason: () => 'operators of real clusters are not played yet',
+  whyUnsupportedOnRealHosts: () => 'operators of real clusters are not played yet',
 });
 
 /** Generator for swarms (random scenarios): removes one host from the ring. */

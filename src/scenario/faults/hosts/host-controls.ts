@@ -31,11 +31,11 @@ export type DiskAtRestart =
   | { readonly kind: 'kept' }
   | { readonly kind: 'lost' }
   /** The disk has been exchanged with that of host `with`. */
-  | { readonly kind: 'swapped'; readonly with: number }
+  | { readonly kind: 'swapped'; readonly otherHost: number }
   /** A backup taken `ticks` before the host went down. */
   | { readonly kind: 'older'; readonly ticks: number }
   /** A copy of the disk of host `of`, taken `ticks` ago. The host runs a clone of that node until it next crashes. */
-  | { readonly kind: 'copied'; readonly of: number; readonly ticks: number };
+  | { readonly kind: 'copied'; readonly sourceHost: number; readonly ticks: number };
 
 /** A change to a host's clock. `sound` restores a healthy clock. */
 export type ClockFault =

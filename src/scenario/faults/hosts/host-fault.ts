@@ -36,15 +36,15 @@ export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, E
   /** Set if the entry breaks nothing. Other entries must not be scheduled after the scenario's `heal`. */
   readonly isAllowedAfterHeal?: true;
   /** Returns the fields that identify the action's event in a trace, if they differ from the action's own. */
-  readonly eventFields?: (action: Action) => Readonly<Record<string, unknown>>;
+  readonly traceEventFields?: (action: Action) => Readonly<Record<string, unknown>>;
   /** Describes the new state of the host, clock or disk as a phrase without a verb, such as `5 ticks ahead`. */
   readonly describe?: (action: Action) => string | undefined;
   /** Lets the shrinker weaken the action. Returns undefined if it has no weaker variants. */
   readonly severity?: (action: Action) => Severity<Action> | undefined;
   /** Buttons that trigger this fault in the dashboard's interactive player. */
-  readonly buttons?: readonly PlayerButton<NoInfer<Action>>[];
+  readonly playerButtons?: readonly PlayerButton<NoInfer<Action>>[];
   /** Returns the reason why the action cannot be applied to real processes, or undefined if it can. */
-  readonly getUnsupportedReason?: (action: Action) => string | undefined;
+  readonly whyUnsupportedOnRealHosts?: (action: Action) => string | undefined;
 }
 
 /** The strength of a fault, from 1 up, which the shrinker tries to lower. */

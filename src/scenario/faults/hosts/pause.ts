@@ -10,7 +10,7 @@ export const pause = defineHostFault({
   createAction: () => ({ kind: 'pause' }) as const,
   formatEntry: (_, hosts) => ({ pause: hosts }),
   apply: (controls, host) => controls.pause(host),
-  buttons: [{ label: 'Pause', effect: 'is paused', action: { kind: 'pause' } }],
+  playerButtons: [{ label: 'Pause', effect: 'is paused', action: { kind: 'pause' } }],
   endAction: () => ({ kind: 'resume' }) as const,
 });
 
@@ -28,7 +28,7 @@ export const resume = defineHostFault({
   createAction: () => ({ kind: 'resume' }) as const,
   formatEntry: (_, hosts) => ({ resume: hosts }),
   apply: (controls, host) => controls.resume(host),
-  buttons: [{ label: 'Resume', effect: 'resumes', action: { kind: 'resume' } }],
+  playerButtons: [{ label: 'Resume', effect: 'resumes', action: { kind: 'resume' } }],
   // Resuming breaks nothing, so it may come after the scenario's `heal`, when faults are no longer allowed.
   isAllowedAfterHeal: true,
 });

@@ -19,7 +19,7 @@ export const restart = defineHostFault({
   formatEntry: ({ disk }, hosts) => ({ restart: hosts, ...toDiskField(disk) }),
   apply: (controls, host, { disk }) => controls.restart(host, disk),
   affectsDownHosts: true,
-  eventFields: () => ({ kind: 'host-started' }),
+  traceEventFields: () => ({ kind: 'host-started' }),
   describe: ({ disk }) => {
     switch (disk.kind) {
       case 'kept':
@@ -27,24 +27,24 @@ export const restart = defineHostFault({
       case 'lost':
         return 'its disk is lost';
       case 'swapped':
-        return `with the disk of node ${disk.with}`;
+        return `with the disk of node ${disk.otherHost}`;
       case 'older':
         return `with a copy of its disk, made ${formatTicks(disk.ticks)} before it stopped`;
       case 'copied': {
         const age = disk.ticks === 0 ? '' : ` that is ${formatTicks(disk.ticks)} old`;
-        return `as a second process of node ${disk.of}, from a copy of its disk${age}`;
+        return `as a second process of node ${disk.sourceHost}, from a copy of its disk${age}`;
       }
     }
   },
   // The shrinker may try a more recent backup.
   severity: ({ disk }) =>
     disk.kind === 'older' ? { current: disk.ticks, reduceTo: (older) => restartWith({ older }) } : undefined,
-  buttons: [
+  playerButtons: [
     { label: 'Restart', effect: 'starts again', action: restartWith('kept') },
     { label: 'Restart, disk lost', effect: 'starts with an empty disk', action: restartWith('lost') },
   ],
   // A real node locks its data folder, so the folder cannot be handed to another host.
-  getUnsupportedReason: ({ disk }) =>
+  whyUnsupportedOnRealHosts: ({ disk }) =>
     disk.kind === 'swapped' ? 'disks of real nodes are locked by their owners' : undefined,
 });
 
@@ -88,9 +88,9 @@ export function restartWith(disk: DiskField): Restart {
 
 function toDiskAtRestart(disk: DiskField): DiskAtRestart {
   if (typeof disk === 'string') return { kind: disk };
-  if (disk.copied !== undefined) return { kind: 'copied', of: disk.copied, ticks: disk.older ?? 0 };
+  if (disk.copied !== undefined) return { kind: 'copied', sourceHost: disk.copied, ticks: disk.older ?? 0 };
   if (disk.older !== undefined) return { kind: 'older', ticks: disk.older };
-  return { kind: 'swapped', with: must(disk.swapped, 'the host of a swapped disk') };
+  return { kind: 'swapped', otherHost: must(disk.swapped, 'the host of a swapped disk') };
 }
 
 /** Converts back to the `disk` field of a scenario file. Omits the field for the default, `kept`. */
@@ -101,10 +101,10 @@ export function toDiskField(disk: DiskAtRestart): { readonly disk?: unknown } {
     case 'lost':
       return { disk: 'lost' };
     case 'swapped':
-      return { disk: { swapped: `n${disk.with}` } };
+      return { disk: { swapped: `n${disk.otherHost}` } };
     case 'older':
       return { disk: { older: disk.ticks } };
     case 'copied':
-      return { disk: { copied: `n${disk.of}`, ...(disk.ticks === 0 ? {} : { older: disk.ticks }) } };
+      return { disk: { copied: `n${disk.sourceHost}`, ...(disk.ticks === 0 ? {} : { older: disk.ticks }) } };
   }
 }

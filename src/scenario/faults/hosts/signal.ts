@@ -23,5 +23,5 @@ export const signal = defineHostFault({
   createAction: ({ name }): Signal => ({ kind: 'signal', name }),
   formatEntry: ({ name }, hosts) => ({ signal: hosts, name }),
   apply: (controls, host, { name }) => controls.signal(host, name),
-  getUnsupportedReason: () => 'only simulated services get signals',
+  whyUnsupportedOnRealHosts: () => 'only simulated services get signals',
 });

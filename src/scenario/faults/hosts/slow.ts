@@ -21,10 +21,10 @@ export const slow = defineHostFault({
   formatEntry: ({ byTicks }, hosts) => ({ slow: hosts, by: byTicks }),
   apply: (controls, host, { byTicks }) => controls.slow(host, byTicks),
   endAction: (): Slow => ({ kind: 'slow', byTicks: 0 }),
-  eventFields: ({ byTicks }) => ({ kind: 'host-slowed', byTicks }),
+  traceEventFields: ({ byTicks }) => ({ kind: 'host-slowed', byTicks }),
   describe: ({ byTicks }) => (byTicks === 0 ? undefined : `every input waits ${formatTicks(byTicks)}`),
   severity: (action) => ({ current: action.byTicks, reduceTo: (byTicks) => ({ ...action, byTicks }) }),
-  getUnsupportedReason: () => 'a process cannot be made slow from outside; give its links a latency',
+  whyUnsupportedOnRealHosts: () => 'a process cannot be made slow from outside; give its links a latency',
 });
 
 /** Generator for swarms (random scenarios): slows down one host. */

@@ -55,5 +55,5 @@ export const bandwidth = defineLinkFault({
   describe: ({ packetsPerTick, queue, links }, formatHosts) =>
     `bandwidth of ${packetsPerTick} packets a tick ${formatLinks(links, formatHosts)}, with ${queue} waiting`,
   canDelayHeartbeats: () => true,
-  streamFault: ({ packetsPerTick }) => ({ packetsPerTick }),
+  tcpEffect: ({ packetsPerTick }) => ({ packetsPerTick }),
 });

@@ -27,5 +27,5 @@ export const clog = defineLinkFault({
   describe: ({ links }, formatHosts) => `all packets held ${formatLinks(links, formatHosts)}`,
   canDelayHeartbeats: () => true,
   // To a real TCP connection, holding packets and cutting the link are the same: the data waits.
-  streamFault: () => ({ isCut: true }),
+  tcpEffect: () => ({ isCut: true }),
 });

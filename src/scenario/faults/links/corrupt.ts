@@ -30,5 +30,5 @@ export const corrupt = defineLinkFault({
   canDelayHeartbeats: () => true,
   severity: shareSeverity,
   // Real TCP discards a damaged segment and retransmits it, just like a lost one.
-  streamFault: ({ ratio }) => ({ lost: ratio }),
+  tcpEffect: ({ ratio }) => ({ lost: ratio }),
 });

@@ -27,7 +27,7 @@ export const duplicate = defineLinkFault({
   canDelayHeartbeats: () => false,
   severity: shareSeverity,
   // Unsupported on real connections, for this reason.
-  streamFault: 'TCP hands nothing over twice',
+  tcpEffect: 'TCP hands nothing over twice',
 });
 
 /** Generator for swarms (random scenarios). Duplication loses nothing, so it is applied to all links. */

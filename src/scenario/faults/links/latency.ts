@@ -40,7 +40,7 @@ export const latency = defineLinkFault({
     `latency of ${describeLatency(shape)} ${formatLinks(links, formatHosts)}`,
   canDelayHeartbeats: ({ shape }, suspectAfterTicks) =>
     estimateMaxLatency(shape, MAX_TAIL_FACTOR) >= suspectAfterTicks,
-  streamFault: ({ shape }) => ({ latency: shape }),
+  tcpEffect: ({ shape }) => ({ latency: shape }),
 });
 
 /** Converts a latency distribution back to its syntax in a scenario file. */

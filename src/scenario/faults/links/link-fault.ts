@@ -15,7 +15,7 @@ import type { LinkSet, PacketRule, RuleContext, RuleStage } from './link-rule.ts
  * How a network fault translates to a TCP connection between real processes, in torture runs. TCP still
  * delivers every byte once and in order.
  */
-export interface StreamFault {
+export interface TcpEffect {
   /** No data passes. */
   readonly isCut?: true;
   readonly latency?: LatencyShape;
@@ -43,7 +43,7 @@ export interface LinkFaultDefinition<Fault extends Tagged> {
   /** Lets the shrinker weaken the fault. Returns undefined if it has no weaker variants. */
   readonly severity?: (fault: Fault) => Severity<Fault> | undefined;
   /** The fault's effect on real connections, or a string that explains why it cannot be applied to them. */
-  readonly streamFault: ((fault: Fault) => StreamFault) | string;
+  readonly tcpEffect: ((fault: Fault) => TcpEffect) | string;
 }
 
 /** A network fault that corresponds to exactly one entry in a scenario file's `faults` list. */

@@ -25,7 +25,7 @@ export const loss = defineLinkFault({
   canDelayHeartbeats: () => true,
   severity: shareSeverity,
   // On real connections, loss shows as retransmission.
-  streamFault: ({ ratio }) => ({ lost: ratio }),
+  tcpEffect: ({ ratio }) => ({ lost: ratio }),
 });
 
 /** Generator for swarms (random scenarios): drops up to half of one host's outgoing or incoming packets. */

@@ -81,5 +81,5 @@ export const packet = defineLinkFault({
       ? { current: fault.effect.by, reduceTo: (by) => ({ ...fault, effect: { kind: 'late', by } as const }) }
       : undefined,
   // Unsupported on real connections: their proxy sees only a stream of bytes.
-  streamFault: 'a proxy of bytes knows no packets',
+  tcpEffect: 'a proxy of bytes knows no packets',
 });

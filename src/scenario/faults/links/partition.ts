@@ -48,11 +48,11 @@ export const partition: LinkFaultDefinition<Partition> = {
     return `cut off from each other: ${groupNames.join(' | ')}`;
   },
   canDelayHeartbeats: () => true,
-  streamFault: () => ({ isCut: true }),
+  tcpEffect: () => ({ isCut: true }),
 };
 
 /** Returns whether the partition drops packets from host `from` to host `to`. For use outside the simulator. */
-export function separates({ groups, oneWay }: Omit<Partition, 'kind'>, from: number, to: number): boolean {
+export function cutsLink({ groups, oneWay }: Omit<Partition, 'kind'>, from: number, to: number): boolean {
   const findGroup = (host: number) => groups.findIndex((group) => group.includes(host));
   return isCut(findGroup(from), findGroup(to), oneWay);
 }

@@ -43,7 +43,7 @@ export const reorder = defineLinkFault({
   canDelayHeartbeats: ({ by: maxDelayTicks }, suspectAfterTicks) => maxDelayTicks >= suspectAfterTicks,
   severity: shareSeverity,
   // Unsupported on real connections, for this reason.
-  streamFault: 'TCP hands everything over in order',
+  tcpEffect: 'TCP hands everything over in order',
 });
 
 /** Generator for swarms (random scenarios). Reordering loses nothing, so it is applied to all links. */

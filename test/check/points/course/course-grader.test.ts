@@ -1,5 +1,5 @@
 import test from 'ava';
-import type { ClassicSubject } from '../../../../src/check/points/subject.ts';
+import type { ClassicTestcaseKind } from '../../../../src/check/points/subject.ts';
 import type { ExampleLog } from '../example-logs.ts';
 import {
   createLog,
@@ -14,7 +14,7 @@ import type { Fault } from '../log-faults.ts';
 import { atEnd, change, twice, without } from '../log-faults.ts';
 import { countLines } from './count-lines.ts';
 
-function pointsOf(subject: ClassicSubject, log: ExampleLog): readonly number[] {
+function pointsOf(subject: ClassicTestcaseKind, log: ExampleLog): readonly number[] {
   return countLines(subject, log.join('\n')).rows.map(({ earned }) => earned);
 }
 
@@ -25,7 +25,7 @@ const DELETE = deleteLog(10);
 const READ = logWithFailures('read');
 const UPDATE = logWithFailures('update');
 
-const RIGHT: readonly (readonly [ClassicSubject, ExampleLog, readonly number[]])[] = [
+const RIGHT: readonly (readonly [ClassicTestcaseKind, ExampleLog, readonly number[]])[] = [
   ['single-failure', SINGLE, [10, 10, 10]],
   ['multi-failure', MULTI, [10, 10, 10]],
   ['lossy-single-failure', SINGLE, [15, 15]],
@@ -49,7 +49,7 @@ const REMOVED = '4.0.0.0:0 [121] Node 7.0.0.0:0 removed';
 const COPIED = '6.0.0.0:0 [160] server: create success at time 160, transID=-1, key=key07, value=value7';
 
 /** A rule of docs/grading.md: what a log has, and what it earns. */
-const RULES: readonly (readonly [string, ClassicSubject, ExampleLog, Fault, readonly number[]])[] = [
+const RULES: readonly (readonly [string, ClassicTestcaseKind, ExampleLog, Fault, readonly number[]])[] = [
   [
     'a removal long after tick 125 counts',
     'single-failure',

@@ -1,5 +1,5 @@
 import { nodeId } from '../../../../src/core/ids.ts';
-import { PLAIN_SEAT } from '../../../../src/core/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../../src/core/membership/seat.ts';
 import { MemberTable } from '../../../../src/core/membership/swim/member-table.ts';
 import { STATUSES } from '../../../../src/core/membership/swim/record.ts';
 import type { MemberChange } from '../../../../src/core/note.ts';
@@ -20,7 +20,7 @@ export function records(...told: readonly RecordFields[]): Int32Array {
       member,
       incarnation,
       refutation,
-      PLAIN_SEAT,
+      DEFAULT_SEAT,
       STATUSES[status],
       accuser,
     ]),
@@ -30,7 +30,7 @@ export function records(...told: readonly RecordFields[]): Int32Array {
 /** The member table of node `self`, and the changes that it has reported. */
 export function createRecordedTable(self: number) {
   const changes: string[] = [];
-  const first = { id: nodeId(self), incarnation: 1, seat: PLAIN_SEAT, membersBeforeRestart: new Map() };
+  const first = { id: nodeId(self), incarnation: 1, seat: DEFAULT_SEAT, membersBeforeRestart: new Map() };
   const note = (change: MemberChange, member: number) => changes.push(`${change} ${member}`);
   const table = new MemberTable(first, tick(0), note);
   const receive = (told: RecordFields, now = 1): void => {

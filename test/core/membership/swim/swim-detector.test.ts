@@ -1,15 +1,15 @@
 import test from 'ava';
 import type { Message } from '../../../../src/core/message.ts';
 import { LAN } from '../../../../src/core/profiles.ts';
-import { timer } from '../../../../src/core/timer.ts';
+import { createTimerId } from '../../../../src/core/timer.ts';
 import { memberRecordsToJson } from '../../../../src/trace/membership-json.ts';
 import { LoneNode } from '../../lone-node.ts';
 import type { Effect } from '../../recorded-effects.ts';
 import { kinds, sends } from '../../recorded-effects.ts';
 import { records } from './records.ts';
 
-const ROUND = timer('gossip', 0);
-const PATIENCE = timer('gossip', 1);
+const ROUND = createTimerId('gossip', 0);
+const PATIENCE = createTimerId('gossip', 1);
 const SWIM = { ...LAN, detector: 'swim', rememberMembers: false, cluster: 'blue' } as const;
 const { probeIntervalTicks, probeTimeoutTicks } = SWIM;
 
@@ -120,7 +120,7 @@ test('a helper passes the reply on, or reports that there was none', (t) => {
   );
   t.like(passed[0], { to: 2 as never, message: { kind: 'probed', sequence: 40 } });
   const second = findProbe(leader.receive(2, ask));
-  const silent = sends(leader.elapse(timer('gossip', 4 + second.sequence)));
+  const silent = sends(leader.elapse(createTimerId('gossip', 4 + second.sequence)));
   t.like(silent[0], { to: 2 as never, message: { kind: 'not-probed', sequence: 40 } });
 });
 
