@@ -1,9 +1,7 @@
 /** Builds the text of `result.explain()`: why a run did not pass, short enough for an assertion message. */
 import type { StoryLine } from '../explore/explain/line.ts';
-import type { Recording } from '../explore/explain/recording.ts';
-import { chooseRowToExplain } from '../explore/explain/recording.ts';
-import type { Story } from '../explore/explain/story.ts';
-import { explainFailure } from '../explore/explain/story.ts';
+import { chooseRowToExplain, type Recording } from '../explore/explain/recording.ts';
+import { explainFailure, type Story } from '../explore/explain/story.ts';
 import type { JudgedRow } from '../explore/judge.ts';
 import { createRenamer } from '../explore/program-names.ts';
 import { formatCount } from '../lib/words.ts';

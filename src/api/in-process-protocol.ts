@@ -11,8 +11,7 @@ import type { Protocol, ProtocolClass } from '../scenario/protocol.ts';
 import type { ProtocolProgram } from '../scenario/protocol-program.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { formatEvent } from '../trace/format/event.ts';
-import type { Frame } from './stack-frames.ts';
-import { formatFrame, parseStack } from './stack-frames.ts';
+import { type Frame, formatFrame, parseStack } from './stack-frames.ts';
 
 /**
  * Wraps a protocol function or class so that it runs directly in this process, where breakpoints and coverage

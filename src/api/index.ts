@@ -1,13 +1,10 @@
 /** Public entry point of `orrery-sim`: runs simulated scenarios from a test, under one seed or many. */
 import type { ScenarioSource } from './open.ts';
 import type { RunResult } from './result.ts';
-import type { RunOptions } from './run.ts';
-import { runScenario } from './run.ts';
-import type { SimulateOptions } from './simulate.ts';
-import { simulateSeeds } from './simulate.ts';
+import { type RunOptions, runScenario } from './run.ts';
+import { type SimulateOptions, simulateSeeds } from './simulate.ts';
 import type { SimulatedWorld } from './simulated-world.ts';
-import type { SweepOptions } from './sweep.ts';
-import { sweepScenario } from './sweep.ts';
+import { type SweepOptions, sweepScenario } from './sweep.ts';
 import type { SweepSummary } from './sweep-error.ts';
 
 export type { HistoryEvent } from '../check/history/event.ts';

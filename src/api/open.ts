@@ -8,15 +8,13 @@ import { fileURLToPath } from 'node:url';
 import { writeFile } from '../cli/make-folder.ts';
 import { suggestFile } from '../cli/testcase/find.ts';
 import { formatRunCommand } from '../cli/testcase/open-run.ts';
-import type { Testcase } from '../cli/testcase/testcase.ts';
-import { loadTestcase, prepareTestcase } from '../cli/testcase/testcase.ts';
+import { loadTestcase, prepareTestcase, type Testcase } from '../cli/testcase/testcase.ts';
 import { badInput } from '../cli/user-error.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { stringify } from '../hosted/protocol/json-text.ts';
 import { moveCommand } from '../programs/command-words.ts';
 import { ScenarioError } from '../scenario/scenario-error.ts';
-import type { BundledProtocol } from './bundle-protocol.ts';
-import { findAndBundleProtocol } from './bundle-protocol.ts';
+import { type BundledProtocol, findAndBundleProtocol } from './bundle-protocol.ts';
 import { createInProcessProgram } from './in-process-protocol.ts';
 import type { ProgramCommand, ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
 

@@ -1,8 +1,6 @@
-import type { RawRecord } from '../check/formats/field-names.ts';
-import { findCanonicalName } from '../check/formats/field-names.ts';
+import { findCanonicalName, type RawRecord } from '../check/formats/field-names.ts';
 import { formatShortValue, HistoryError } from '../check/history/history-error.ts';
-import type { Json } from '../lib/json.ts';
-import { canonicalJson } from '../lib/json.ts';
+import { canonicalJson, type Json } from '../lib/json.ts';
 import { compareText } from '../lib/order.ts';
 
 /**

@@ -5,8 +5,7 @@ import { formatLeadUp } from '../cli/explain/lead-up.ts';
 import { InternalError } from '../cli/internal-error.ts';
 import { runTestcase } from '../cli/run/run-testcase.ts';
 import { ClientHistory, chooseHistoryModel } from '../explore/client-history.ts';
-import type { Recording } from '../explore/explain/recording.ts';
-import { recordRun } from '../explore/explain/recording.ts';
+import { type Recording, recordRun } from '../explore/explain/recording.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
 import { MAX_SEED } from '../lib/random.ts';
@@ -18,11 +17,9 @@ import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { explainRun } from './explain.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
-import type { OpenedScenario, ScenarioSource } from './open.ts';
-import { openScenario, saveScenario } from './open.ts';
+import { type OpenedScenario, openScenario, type ScenarioSource, saveScenario } from './open.ts';
 import { rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
-import type { RunResult } from './result.ts';
-import { getVerdict, listChecks, toPlainEvent } from './result.ts';
+import { getVerdict, listChecks, type RunResult, toPlainEvent } from './result.ts';
 
 export interface RunOptions {
   /** Seed for all random choices. Default: the scenario's seed, or 1. */

@@ -57,7 +57,7 @@ export interface ScenarioFields {
           readonly start?: number;
         };
   };
-  /** Programs that use the services, each on its own hosts. */
+  /** Client programs of the services, each on its own hosts. */
   readonly clients?:
     | string
     | {
@@ -87,11 +87,11 @@ export interface ScenarioFields {
   readonly cluster?: Cluster;
   /** Baseline network conditions; all but latency end at heal. */
   readonly network?: Network;
-  /** Simulated clients of the store; none by default. */
+  /** Generated key-value requests; none by default. */
   readonly workload?: Workload;
   /** Client workload for Maelstrom programs. */
   readonly maelstrom?: {
-    /** Workload of Maelstrom. */
+    /** Name of the Maelstrom workload. */
     readonly workload:
       | 'echo'
       | 'unique-ids'
@@ -119,7 +119,7 @@ export interface ScenarioFields {
     readonly keyCount?: number;
     /** Maximum number of steps in a transaction. From 1 to 1000. Default: 4. */
     readonly maxTxnLength?: number;
-    /** Writes to a key before another replaces it. From 1 to 100000. Default: 16. */
+    /** Writes to a key before a new key replaces it. From 1 to 100000. Default: 16. */
     readonly maxWritesPerKey?: number;
   };
   /** Scheduled faults and requests, in any order. */
@@ -161,7 +161,7 @@ export interface ScenarioFields {
         readonly clients?: SwarmRange;
         /** Number of keys. From 1 to 100000. Default: {"min":1,"max":16}. */
         readonly keys?: SwarmRange;
-        /** Number of operations of all clients together. From 1 to 10000000. Default: {"min":100,"max":400}. */
+        /** Total number of operations. From 1 to 10000000. Default: {"min":100,"max":400}. */
         readonly operations?: SwarmRange;
         /** Allowed kinds of faults; each run enables a random subset. Default: ["crash","pause","slow","partition","isolate","oneWay","clog","loss","duplicate","reorder","latency","clock","disk","swizzle","flapping"]. */
         readonly faults?: readonly (
@@ -224,18 +224,18 @@ export interface Cluster {
     | number
     | readonly number[]
     | {
-        /** Number of hosts that start at once. From 1 to 10000. Default: 4. */
+        /** Hosts that start at once. From 1 to 10000. Default: 4. */
         readonly together?: number;
-        /** Interval between two groups of hosts. From 0 to 100000. Default: 1. */
+        /** Interval between two groups. From 0 to 100000. Default: 1. */
         readonly every?: number;
       };
   /** Zones, assigned to hosts round-robin; none by default. */
   readonly zones?: readonly string[];
   /** Weights, assigned to hosts round-robin; weight 2 doubles the tokens. */
   readonly weights?: readonly number[];
-  /** Cluster names, assigned to hosts round-robin. */
+  /** Cluster names, assigned to hosts round-robin, to test that separate clusters do not merge. */
   readonly names?: readonly string[];
-  /** Hosts that new nodes ask to join (introducers). Default: ["n1"]. */
+  /** Hosts that new nodes contact to join the cluster. Default: ["n1"]. */
   readonly introducers?: readonly Host[];
   /** Default consistency level; quorum if omitted. */
   readonly consistency?: 'one' | 'quorum' | 'linearizable' | 'cas';
@@ -269,7 +269,7 @@ export interface Network {
 
 /** What simulated clients do. */
 export interface Workload {
-  /** Registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: both in turn; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set. Default: "registers". */
+  /** Registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: alternates between zipf and sequential; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set. Default: "registers". */
   readonly kind?:
     | 'registers'
     | 'crud'
@@ -347,7 +347,7 @@ export interface Expectations {
   readonly 'exact-replicas'?: 'holds' | 'broken';
   /** At the end all running nodes of a cluster see the same members, and none of another cluster. */
   readonly 'ring-agreement'?: 'holds' | 'broken';
-  /** The ring has one sequence of epochs, each decided once; at the end all running owners are in the same one, and no change is pending. */
+  /** With the setting agreedRing, each epoch of the ring is decided once; at the end all running owners are in the same epoch, and no change is pending. */
   readonly 'agreed-ring'?: 'holds' | 'broken';
   /** A node that stays down is removed by all running nodes. */
   readonly 'detector-completeness'?: 'holds' | 'broken';
@@ -357,7 +357,7 @@ export interface Expectations {
   readonly 'minimal-movement'?: 'holds' | 'broken';
   /** A page of keys is in order, and has every key of its range that was written and not deleted. */
   readonly 'complete-listings'?: 'holds' | 'broken';
-  /** A watcher gets only changes that last, for each key in the order of versions, and finally the newest one. */
+  /** A watcher sees only changes that are not lost later, in version order per key, and ends with the newest one. */
   readonly watches?: 'holds' | 'broken';
   /** A node that stays up replies to every operation in time, whichever other nodes fail. */
   readonly 'bounded-stall'?: 'holds' | 'broken';
@@ -365,13 +365,13 @@ export interface Expectations {
   readonly staleness?: string;
   /** After all faults have ended, all replicas of a key have the same version. */
   readonly convergence?: 'holds' | 'broken';
-  /** Each acknowledged increment counts once, and no other does. */
+  /** Each acknowledged increment counts exactly once, and no failed one counts. */
   readonly counters?: 'holds' | 'broken';
   /** While every key has a majority of replicas without faults, enough operations complete. */
   readonly availability?: 'holds' | 'broken' | '1/4' | '1/2' | '3/4' | '9/10' | '99/100' | string;
-  /** No two nodes decide differently about the same matter. */
+  /** Nodes that decide the same question, such as the leader of a term, decide it the same way. */
   readonly agreement?: 'holds' | 'broken';
-  /** Every assertion by `always` in a service is true each time. */
+  /** Every `always` assertion in a service is true each time it is reached. */
   readonly always?: 'holds' | 'broken';
   /** Each operation takes effect at one moment between its request and its reply, so no read returns an older value after another read, or a completed write, has shown a newer one. */
   readonly register?:
@@ -455,7 +455,7 @@ export type Fault =
   | OperationFault
   | CallFault;
 
-/** Power fails, and data that is not durable is lost; the hosts restart at until. */
+/** Power fails, and data that is not durable is lost; the hosts restart at the tick `until`. */
 export interface CrashFault extends FaultStart, HostFaultEnd {
   /** Affected hosts. */
   readonly crash: Hosts;
@@ -538,9 +538,9 @@ export interface DiskFault extends FaultStart, HostFaultEnd {
     readonly host: Hosts;
     /** Delay until entries are durable. From 1 to 100000000. */
     readonly slow?: number;
-    /** No write becomes durable. */
+    /** No write becomes durable, not even one in progress. */
     readonly stall?: true;
-    /** Writes wait until there is space again. */
+    /** Writes in progress complete; new ones wait for free space. */
     readonly full?: true;
     /** A crash leaves a half-written entry. */
     readonly torn?: true;
@@ -633,11 +633,11 @@ export interface BandwidthFault extends FaultStart, LinkFaultEnd, LinkSides {
 export interface PacketFault extends FaultStart, LinkFaultEnd {
   /** The targeted packet, and exactly one effect. */
   readonly packet: {
-    /** The sender. */
+    /** Host that sends the packet. */
     readonly from: Host;
-    /** The receiver. */
+    /** Host that receives the packet. */
     readonly to: Host;
-    /** Tick in which the packet is sent; must be after at. From 0 to 100000000. */
+    /** Tick in which the packet is sent; must be later than `at`. From 0 to 100000000. */
     readonly sent: number;
     /** Position among the packets on this link in this tick. From 1 to 1000000. Default: 1. */
     readonly nth?: number;
@@ -669,7 +669,7 @@ export interface PartitionFault extends FaultStart, LinkFaultEnd {
       };
   /** Cut only links from an earlier group to a later one. Default: false. */
   readonly oneWay?: boolean;
-  /** Repeatedly start and heal the partition; needs until. */
+  /** Repeatedly start and heal the partition; needs `until`. */
   readonly flapping?: {
     /** Interval between the starts of two partitions. From 1 to 100000000. */
     readonly every: number;
@@ -695,7 +695,7 @@ export interface HoldFault extends FaultStart, HostFaultEnd {
   readonly hold: FixedHosts;
 }
 
-/** Links of hosts are clogged one by one in random order, then released in another order. */
+/** Packets of several hosts are held, one host at a time in random order, then released in another order. */
 export interface SwizzleFault extends FaultStart {
   /** Affected hosts. */
   readonly swizzle: FixedHosts;
@@ -718,7 +718,7 @@ export interface RollingRestartFault extends FaultStart {
   };
 }
 
-/** Many hosts crash at once, and restart at until. */
+/** Many hosts crash at once, and restart at the tick `until`. */
 export interface MassFailureFault extends FaultStart, HostFaultEnd {
   /** Hosts to crash, as a list or a share. */
   readonly 'mass-failure':
@@ -756,9 +756,9 @@ export interface RemoveFault extends FaultStart {
   readonly remove: number;
 }
 
-/** Ends all active faults; independent of the top-level heal. */
+/** Ends all active faults; unlike the top-level heal, new faults may follow. */
 export interface HealFault extends FaultStart {
-  /** Always true. */
+  /** Must be true. */
   readonly heal: true;
 }
 
@@ -784,7 +784,7 @@ export interface OperationFault extends FaultStart {
     readonly value?: string | null;
     /** Consistency level; defaults to that of the cluster. */
     readonly level?: 'one' | 'quorum' | 'linearizable' | 'cas';
-    /** Count hints for absent replicas in the quorum of a write, giving up its guarantees. */
+    /** Let hints for absent replicas count toward the write quorum, which gives up its guarantees. */
     readonly sloppy?: true;
     /** Time to live of the written value. From 1 to 100000000. */
     readonly ttl?: number;
@@ -815,7 +815,7 @@ export interface CallFault extends FaultStart {
 export interface FaultStart {
   /** Start tick. From 0 to 100000000. */
   readonly at: number;
-  /** Keys the random choices of the fault; by default 1000 × its position in the list. From 0 to 2000000000. */
+  /** Seed of the random choices of this entry; by default 1000 × its position in the list. From 0 to 2000000000. */
   readonly number?: number;
 }
 
@@ -829,7 +829,7 @@ export interface HostFaultEnd {
 export interface LinkFaultEnd {
   /** End tick; by default the fault lasts until heal or the end of the run. From 0 to 100000000. */
   readonly until?: number;
-  /** ID by which remove ends the fault; defaults to number. From 0 to 2000000000. */
+  /** ID that a `remove` entry can refer to; defaults to `number`. From 0 to 2000000000. */
   readonly fault?: number;
 }
 
@@ -880,11 +880,11 @@ export type Hosts =
         | readonly ('primary' | 'secondary' | 'tertiary' | number)[];
     }
   | {
-      /** Key; selects the first live host that is not its replica. */
+      /** Selects the first live host that is not a replica of this key. */
       readonly 'bystander-of': string;
     }
   | {
-      /** Number of an earlier act; selects the same hosts. From 0 to 2000000000. */
+      /** `number` of an earlier entry; selects the same hosts. From 0 to 2000000000. */
       readonly 'chosen-by': number;
     };
 
@@ -929,11 +929,11 @@ export interface Settings {
   readonly gossipIntervalTicks?: number;
   /** Nodes that a node gossips to in one round. From 1 to 100. */
   readonly gossipFanout?: number;
-  /** Silence after which a member is suspected. From 1 to 1000000. */
+  /** How long a member may be silent before it is suspected. From 1 to 1000000. */
   readonly suspectAfterTicks?: number;
   /** Silence counts from when the newest heartbeat was sent, not from when it was received. */
   readonly suspectBySending?: boolean;
-  /** Silence after which a member is removed, counted from its last heartbeat. From 1 to 1000000. */
+  /** How long a member may be silent before it is removed. From 1 to 1000000. */
   readonly removeAfterTicks?: number;
   /** Retry interval of a join request. From 1 to 1000000. */
   readonly joinRetryTicks?: number;
@@ -945,15 +945,15 @@ export interface Settings {
   readonly operationTimeoutTicks?: number;
   /** Virtual nodes (tokens) of each node on the ring. From 1 to 4096. */
   readonly tokensPerNode?: number;
-  /** Stabilization: time from a change of the ring to the first offer of records. From 1 to 1000000. */
+  /** Time from a change of the ring until records are offered to their new replicas. From 1 to 1000000. */
   readonly stabilizeDelayTicks?: number;
-  /** Stabilization: delay between the offers of successive surviving replicas. From 1 to 1000000. */
+  /** Delay between the offers of records by successive surviving replicas. From 1 to 1000000. */
   readonly stabilizeStaggerTicks?: number;
-  /** Stabilization: retry interval of an unanswered offer. From 1 to 1000000. */
+  /** Retry interval of an unanswered offer of records. From 1 to 1000000. */
   readonly offerRetryTicks?: number;
   /** Gossip rounds between attempts to contact a removed member; 0: never. From 0 to 1000. */
   readonly knockEveryRounds?: number;
-  /** Failure detector; waves assumes that all clocks agree and that no host restarts. */
+  /** Failure detector; waves is a heartbeat detector for large clusters whose clocks agree and whose hosts never restart. */
   readonly detector?: 'heartbeat' | 'swim' | 'waves';
   /** Name of the cluster; nodes with another name are refused. */
   readonly cluster?: string;
@@ -991,13 +991,13 @@ export interface Settings {
   readonly watchMemoryKeys?: number;
   /** Anti-entropy: time in which a node compares its data with every other member; 0: never. From 0 to 1000000. */
   readonly antiEntropyIntervalTicks?: number;
-  /** Maximum lifetime of a hint and minimum of a tombstone; 0: no hints, no purging. From 0 to 1000000. */
+  /** How long hints are kept at most, and tombstones at least; 0: no hints, no purging. From 0 to 1000000. */
   readonly hintLifeTicks?: number;
   /** Purge a tombstone when all owners have it, instead of by age. */
   readonly purgeCompares?: boolean;
-  /** Refuse records that were purged. */
+  /** Reject old records whose tombstones were already purged. */
   readonly purgeFloor?: boolean;
-  /** Count replicas that have no value in the quorum of a read. */
+  /** Replicas that have no value count toward a read quorum. */
   readonly readCountsAnswers?: boolean;
   /** Create, update and delete ask a quorum whether the key exists, and then write. */
   readonly judgeByQuorum?: boolean;
@@ -1005,7 +1005,7 @@ export interface Settings {
   readonly readWriteBack?: boolean;
   /** Agree on the owners of the ring by consensus, epoch by epoch. */
   readonly agreedRing?: boolean;
-  /** Interval between the messages of a node about the ring epoch. From 1 to 1000000. */
+  /** Interval at which a node announces its epoch of the ring. From 1 to 1000000. */
   readonly ringIntervalTicks?: number;
   /** How long an owner may be absent before it is removed from the agreed ring; 0: never. From 0 to 1000000. */
   readonly evictAfterTicks?: number;
@@ -1019,7 +1019,7 @@ export interface Settings {
   readonly fenceEpochs?: boolean;
   /** While the ring changes, require quorums of both rings, not of the next one alone. */
   readonly jointQuorums?: boolean;
-  /** A change of the ring waits until enough old owners have handed over. */
+  /** A ring change waits until enough old owners have handed over their data. */
   readonly countOldOwners?: boolean;
   /** A node that lost ownership discards its data. */
   readonly discardWhenOut?: boolean;
@@ -1027,27 +1027,27 @@ export interface Settings {
   readonly level?: 'one' | 'quorum' | 'linearizable' | 'cas';
   /** A read asks all replicas at once, not only as many as must answer. */
   readonly readAsksAll?: boolean;
-  /** Time until a read asks more replicas. From 1 to 1000000. */
+  /** How long a read waits before it asks more replicas. From 1 to 1000000. */
   readonly nextReplicaTicks?: number;
-  /** Timeout of a ballot of the consensus register. From 1 to 1000000. */
+  /** Timeout of a consensus round (ballot) at level cas. From 1 to 1000000. */
   readonly ballotPatienceTicks?: number;
   /** Maximum backoff after a lost ballot, doubled up to four times. From 1 to 10000. */
   readonly ballotBackoffTicks?: number;
   /** Number of recent compare-and-set writes that a record remembers, to detect retries. From 0 to 1000. */
   readonly lineageLength?: number;
-  /** A replica refuses ballots below its promise. */
+  /** A replica rejects ballots lower than the one that it promised. */
   readonly keepPromises?: boolean;
-  /** Log entries above which a snapshot may be taken; 0: no snapshots. From 0 to 1000000. */
+  /** Minimum log length for a snapshot; 0: no snapshots. From 0 to 1000000. */
   readonly snapshotAfterEntries?: number;
   /** Take a snapshot when the log is this many times larger than the state. From 1 to 1000. */
   readonly snapshotGrowth?: number;
-  /** A restarted node continues with the ring that it last knew. */
+  /** A restarted node resumes with the last ring that it knew. */
   readonly rememberMembers?: boolean;
-  /** A node that was paused does not count the pause as silence of others. */
+  /** A node that was paused does not suspect others for being silent during the pause. */
   readonly excuseByOwnLag?: boolean;
   /** A replica ignores writes that are addressed to its previous incarnation. */
   readonly fenceRestarts?: boolean;
-  /** A version includes the incarnation of its writer. */
+  /** A version includes the incarnation (boot count) of its writer. */
   readonly versionNamesLife?: boolean;
   /** Versions are timestamps of the coordinator's clock (last write wins). */
   readonly versionsByClock?: boolean;
@@ -1075,7 +1075,7 @@ export interface Settings {
   readonly capacityBytes?: number;
   /** Number of keys to prefetch after a read. From 1 to 64. */
   readonly prefetchDepth?: number;
-  /** Hints count in the quorum of every write, not only of a sloppy one. */
+  /** Hints count toward the quorum of all writes, not only sloppy ones. */
   readonly countHints?: boolean;
   /** A replica whose disk lost entries does not reply until it has recovered them. */
   readonly vouchForWhole?: boolean;

@@ -9,8 +9,7 @@ import { findTestGoals } from './assertions.ts';
 import { openScenario } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, resolveFolder } from './options.ts';
 import type { Scenario } from './scenario.ts';
-import type { SimulatedWorld, TestRun } from './simulated-world.ts';
-import { runWithTest } from './simulated-world.ts';
+import { runWithTest, type SimulatedWorld, type TestRun } from './simulated-world.ts';
 import { createSimulationError } from './simulation-error.ts';
 import { sweepScenario } from './sweep.ts';
 

@@ -3,15 +3,13 @@
  * recorded as an act (a scheduled request or fault) of the scenario.
  */
 import { badUsage } from '../cli/user-error.ts';
-import type { Operation, OperationResult } from '../core/operation.ts';
-import { writtenValue } from '../core/operation.ts';
+import { type Operation, type OperationResult, writtenValue } from '../core/operation.ts';
 import { SIGNAL_NAMES } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { nameServiceHosts } from '../scenario/services.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
-import type { AssertionRecorder } from './assertions.ts';
-import { withAssertions } from './assertions.ts';
+import { type AssertionRecorder, withAssertions } from './assertions.ts';
 import { InteractiveRun } from './interactive-run.ts';
 import { requireInteger } from './options.ts';
 import { createSimulatedFetch } from './simulated-fetch.ts';

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { formatLeadUp } from '../cli/explain/lead-up.ts';
 import { canShrink } from '../cli/sweep/shrink-failures.ts';
-import type { ShrinkResult } from '../cli/sweep/shrink-in-worker.ts';
-import { shrinkInWorker, shrinkSeed } from '../cli/sweep/shrink-in-worker.ts';
+import { type ShrinkResult, shrinkInWorker, shrinkSeed } from '../cli/sweep/shrink-in-worker.ts';
 import { recordRun } from '../explore/explain/recording.ts';
 import { parseFingerprint } from '../explore/fingerprint.ts';
 import { SOMETIMES_PREFIX } from '../hosted/globals/define-assertions.ts';
@@ -15,11 +14,9 @@ import type { FailureGroup, TestcaseSummary } from '../sweep/summary.ts';
 import { STUCK_WORKER } from '../sweep/worker-pool.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { formatFailureEvents } from './explain.ts';
-import type { OpenedScenario } from './open.ts';
-import { DEFAULT_FILE_NAME, openScenario } from './open.ts';
+import { DEFAULT_FILE_NAME, type OpenedScenario, openScenario } from './open.ts';
 import type { Scenario } from './scenario.ts';
-import type { SweepFailure } from './sweep-error.ts';
-import { MAX_FAILURES_SHOWN } from './sweep-error.ts';
+import { MAX_FAILURES_SHOWN, type SweepFailure } from './sweep-error.ts';
 
 const MAX_SHRINK_RUNS = 1_000;
 /** Target length of each failure's event list. Short, because one message shows several failures. */

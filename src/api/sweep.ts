@@ -9,14 +9,11 @@ import { must } from '../lib/assert.ts';
 import type { Executor } from '../sweep/backlog.ts';
 import { runSeed } from '../sweep/run-seed.ts';
 import { sweep } from '../sweep/sweep.ts';
-import type { RunSeed } from '../sweep/worker.ts';
-import { runBatch } from '../sweep/worker.ts';
+import { type RunSeed, runBatch } from '../sweep/worker.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
-import type { OpenedScenario, ScenarioSource } from './open.ts';
-import { openScenario } from './open.ts';
+import { type OpenedScenario, openScenario, type ScenarioSource } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
-import type { SweepSummary } from './sweep-error.ts';
-import { SweepError } from './sweep-error.ts';
+import { SweepError, type SweepSummary } from './sweep-error.ts';
 import { shrinkAndDescribeFailures } from './sweep-failures.ts';
 
 export interface SweepOptions {

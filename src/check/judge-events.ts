@@ -4,15 +4,13 @@ import type { EventTable } from './history/event-table.ts';
 import { HistoryError } from './history/history-error.ts';
 import { splitTuples } from './history/independent-keys.ts';
 import { findOutOfOrderRow, orderByTime } from './history/order-by-time.ts';
-import type { PairedEvents } from './history/pair-events.ts';
-import { forEachSuccess, pairEvents } from './history/pair-events.ts';
+import { forEachSuccess, type PairedEvents, pairEvents } from './history/pair-events.ts';
 import { isReadVerb } from './history/verb.ts';
 import { commonFamily, normalizeVerbs } from './history/verb-names.ts';
 import { isPresent } from './json-shapes.ts';
 import { canJudgeAsRegisters, judgeRegisters } from './judge-registers.ts';
 import type { CheckOptions, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
-import type { ModelName } from './models/judge.ts';
-import { createNoModelError, guessModel, judgeModel } from './models/judge.ts';
+import { createNoModelError, guessModel, judgeModel, type ModelName } from './models/judge.ts';
 import type { ModelVerdict } from './models/object-model.ts';
 import type { ClientOperation } from './operation.ts';
 

@@ -1,11 +1,9 @@
 /** Checks register and key-value histories for linearizability and names the anomaly, for `judgeEvents`. */
-import type { Json } from '../lib/json.ts';
-import { canonicalJson } from '../lib/json.ts';
+import { canonicalJson, type Json } from '../lib/json.ts';
 import { guessAbsentValues, markAbsentValues } from './history/absent-values.ts';
 import { clientOperationAt } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
-import type { History, Operation } from './history/history.ts';
-import { operationAt, outcomeCode } from './history/history.ts';
+import { type History, type Operation, operationAt, outcomeCode } from './history/history.ts';
 import { HistoryError } from './history/history-error.ts';
 import { alignInitialValues, guessInitialValues } from './history/initial-values.ts';
 import type { PairedEvents } from './history/pair-events.ts';

@@ -1,6 +1,5 @@
 /** The verdict type that all checkers return, with its constructors. */
-import type { History, Operation } from './history/history.ts';
-import { operationAt } from './history/history.ts';
+import { type History, type Operation, operationAt } from './history/history.ts';
 
 /**
  * The result of a checker. `holds` means passed. `broken` means failed and carries a witness: evidence small

@@ -1,7 +1,6 @@
 /** Entry point of the CLI bundle: runs the command line, and turns its outcome into an exit status. */
 import { maskCredentials } from './credentials.ts';
-import type { ExitStatus } from './exit-status.ts';
-import { EXIT } from './exit-status.ts';
+import { EXIT, type ExitStatus } from './exit-status.ts';
 import { applicationCommand } from './home.ts';
 import { InternalError, isUserError } from './internal-error.ts';
 import { err } from './output.ts';

@@ -1,5 +1,4 @@
-import type { Paint } from '../report/terminal/paint.ts';
-import { PLAIN } from '../report/terminal/paint.ts';
+import { type Paint, PLAIN } from '../report/terminal/paint.ts';
 import { out } from './output.ts';
 
 /**

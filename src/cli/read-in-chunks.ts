@@ -1,6 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import type { FileDecoder } from './decode-text.ts';
-import { NotTextError, TextFileDecoder } from './decode-text.ts';
+import { type FileDecoder, NotTextError, TextFileDecoder } from './decode-text.ts';
 import { waitForPipe } from './output.ts';
 import { describeSystemError, isSystemError } from './system-error.ts';
 import { badInput } from './user-error.ts';

@@ -1,20 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import type { Level } from '../core/operation.ts';
 import type { Answer } from './answer.ts';
-import type { CacheOptions, CacheStats } from './cache.ts';
-import { Cache } from './cache.ts';
+import { Cache, type CacheOptions, type CacheStats } from './cache.ts';
 import { keepCacheCurrent } from './cache-updates.ts';
-import type { Attempt, AttemptResult } from './connections.ts';
-import { Connections } from './connections.ts';
+import { type Attempt, type AttemptResult, Connections } from './connections.ts';
 import { createUnansweredError, createUnreachableError, mayBeTlsMismatch } from './errors.ts';
 import type { Change } from './events.ts';
-import type { ClientOptions } from './options.ts';
-import { checkOptions } from './options.ts';
-import type { RequestKind } from './retry.ts';
-import { backOff, findFailure, maxBackoffMs, RETRY_RULES } from './retry.ts';
+import { type ClientOptions, checkOptions } from './options.ts';
+import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind } from './retry.ts';
 import { RingMap } from './ring-map.ts';
-import type { Watched } from './watch.ts';
-import { watchKeys } from './watch.ts';
+import { type Watched, watchKeys } from './watch.ts';
 
 export type { Answer } from './answer.ts';
 export type { ClientOptions } from './options.ts';

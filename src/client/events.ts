@@ -1,6 +1,5 @@
 import type { Readable } from 'node:stream';
-import type { ServerEvent } from '../lib/server-events.ts';
-import { ServerEventParser } from '../lib/server-events.ts';
+import { type ServerEvent, ServerEventParser } from '../lib/server-events.ts';
 
 /**
  * One event of a watch: the latest value of a key. Intermediate versions may be skipped, and a version may be

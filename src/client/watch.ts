@@ -3,8 +3,7 @@ import { text } from 'node:stream/consumers';
 import { tryParseJson } from '../lib/json.ts';
 import type { StreamResult } from './connections.ts';
 import { createUnreachableError, mayBeTlsMismatch, UnreachableError } from './errors.ts';
-import type { Change } from './events.ts';
-import { parseChange, parseEvents } from './events.ts';
+import { type Change, parseChange, parseEvents } from './events.ts';
 import { backOff } from './retry.ts';
 
 // Re-exported because programs written for version 0.1.0 import the type from this file.

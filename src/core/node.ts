@@ -8,12 +8,9 @@ import { isMembershipMessage } from './membership/membership-message.ts';
 import type { Message } from './message.ts';
 import { MessageRouter } from './message-router.ts';
 import type { NodeOptions } from './node-options.ts';
-import type { NodeParts } from './node-parts.ts';
-import { createNodeParts } from './node-parts.ts';
-import type { MemberChange } from './note.ts';
-import { MEMBER_NOTE_KINDS } from './note.ts';
-import type { Operation } from './operation.ts';
-import { UNAVAILABLE } from './operation.ts';
+import { createNodeParts, type NodeParts } from './node-parts.ts';
+import { MEMBER_NOTE_KINDS, type MemberChange } from './note.ts';
+import { type Operation, UNAVAILABLE } from './operation.ts';
 import type { Epoch } from './ownership/epoch.ts';
 import { stampEpoch } from './ownership/epoch-fence.ts';
 import type { Ownership } from './ownership/ownership.ts';
@@ -22,8 +19,7 @@ import type { StoredRecord } from './record.ts';
 import type { StorageSize } from './replication/record-store.ts';
 import type { Settings } from './settings.ts';
 import type { Tick, Ticks } from './time.ts';
-import type { Timer } from './timer.ts';
-import { timerInstance, timerPurpose } from './timer.ts';
+import { type Timer, timerInstance, timerPurpose } from './timer.ts';
 
 /**
  * One node of the replicated store: a deterministic, synchronous state machine with no I/O.

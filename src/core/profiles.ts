@@ -1,8 +1,7 @@
 import { CLASSIC_CACHE, LAN_CACHE } from './cache/cache-settings.ts';
 import { PROTECTED } from './protections.ts';
 import type { Settings } from './settings.ts';
-import type { Ticks } from './time.ts';
-import { ticks } from './time.ts';
+import { type Ticks, ticks } from './time.ts';
 
 /**
  * The settings for the seven classic testcases, which come from a university course and are graded by its

@@ -1,10 +1,7 @@
 import type { Key } from './ids.ts';
-import type { Operation } from './operation.ts';
-import { writtenValue } from './operation.ts';
-import type { Tick } from './time.ts';
-import { addTicks } from './time.ts';
-import type { Version } from './version.ts';
-import { compareVersion } from './version.ts';
+import { type Operation, writtenValue } from './operation.ts';
+import { addTicks, type Tick } from './time.ts';
+import { compareVersion, type Version } from './version.ts';
 
 /** What a replica stores for a key: a versioned value, or a tombstone (`value` is null) after a delete. */
 export interface StoredRecord {

@@ -1,6 +1,5 @@
 import vue from '@vitejs/plugin-vue';
-import type { Plugin } from 'vite';
-import { defineConfig } from 'vite';
+import { defineConfig, type Plugin } from 'vite';
 
 /** A temporary build asset, which `inlineAssets` moves into the script. */
 const LICENSES_FILE = 'licences.md';

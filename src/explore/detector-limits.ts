@@ -6,8 +6,7 @@
 import type { LinkFaultInterval } from '../check/trace/fault-timeline.ts';
 import { maxRemovalTicks } from '../core/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../core/profiles.ts';
-import type { LinkFault } from '../scenario/faults/link-faults.ts';
-import { getLinkFault, getLinks } from '../scenario/faults/link-faults.ts';
+import { getLinkFault, getLinks, type LinkFault } from '../scenario/faults/link-faults.ts';
 import { cutsLink } from '../scenario/faults/links/partition.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/node-ids.ts';

@@ -3,8 +3,7 @@ import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts
 import { InvariantError } from '../lib/assert.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { formatFingerprint } from './fingerprint.ts';
-import type { JudgedRow } from './judge.ts';
-import { fingerprint } from './judge.ts';
+import { fingerprint, type JudgedRow } from './judge.ts';
 import { judgeRun } from './judge-run.ts';
 
 /** One way in which a run failed. */

@@ -1,6 +1,5 @@
 /** Adapts the checkers of Maelstrom workloads. A "call" is a client's request with its reply. */
-import type { CallRecord } from '../check/calls/call-history.ts';
-import { readCalls } from '../check/calls/call-history.ts';
+import { type CallRecord, readCalls } from '../check/calls/call-history.ts';
 import { judgeWorkload } from '../check/calls/judge-workload.ts';
 import type { TraceIndex } from '../check/trace/trace-index.ts';
 import type { Judgement } from '../check/trace/witness.ts';
@@ -8,8 +7,7 @@ import { ISOLATION_LEVELS } from '../check/transactions/isolation.ts';
 import { broken, holds, vacuous } from '../check/verdict.ts';
 import type { Ratio } from '../lib/ratio.ts';
 import { formatCount } from '../lib/words.ts';
-import type { WorkloadName } from '../scenario/maelstrom/call-workload.ts';
-import { WORKLOAD_NAMES } from '../scenario/maelstrom/call-workload.ts';
+import { WORKLOAD_NAMES, type WorkloadName } from '../scenario/maelstrom/call-workload.ts';
 import { getNodeName } from '../scenario/maelstrom/node-names.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/node-ids.ts';

@@ -1,8 +1,7 @@
 import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { Recorder } from '../trace/recorder.ts';
-import type { JudgedRun } from './judge.ts';
-import { Judge } from './judge.ts';
+import { Judge, type JudgedRun } from './judge.ts';
 
 /** Simulates a scenario and returns its checker verdicts, without keeping the full trace. */
 export function judgeRun(scenario: Scenario): JudgedRun {

@@ -1,6 +1,5 @@
 /** Runs the checkers on a run: those that its scenario names, and those that apply to every run. */
-import type { CallMeasures } from '../check/calls/measure-calls.ts';
-import { measureCalls } from '../check/calls/measure-calls.ts';
+import { type CallMeasures, measureCalls } from '../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../check/history/event.ts';
 import type { History } from '../check/history/history.ts';
 import { TraceIndex } from '../check/trace/trace-index.ts';

@@ -1,7 +1,6 @@
 import type { NodeId } from '../core/ids.ts';
 import type { Configuration } from './configuration.ts';
-import type { Hello } from './grpc/frame.ts';
-import { NOT_ADMITTING } from './grpc/frame.ts';
+import { type Hello, NOT_ADMITTING } from './grpc/frame.ts';
 import type { Mesh } from './grpc/mesh.ts';
 import type { HttpClient } from './http-client.ts';
 import type { Log } from './log.ts';

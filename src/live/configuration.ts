@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import { findSimilarName } from '../lib/similar-name.ts';
-import type { NodeSetting } from './node-settings.ts';
-import { NODE_SETTINGS } from './node-settings.ts';
+import { NODE_SETTINGS, type NodeSetting } from './node-settings.ts';
 import { ServeError } from './serve-error.ts';
 
 type Settings = typeof NODE_SETTINGS;

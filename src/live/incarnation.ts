@@ -9,13 +9,11 @@ import { DEFAULT_REPLICAS } from './cluster-joiner.ts';
 import type { Configuration } from './configuration.ts';
 import type { FaultInjection } from './fault-injection/fault-injection.ts';
 import type { FlightHeader } from './flight/flight-file.ts';
-import type { FlightRecorder } from './flight/flight-recorder.ts';
-import { startFlightRecorder } from './flight/flight-recorder.ts';
+import { type FlightRecorder, startFlightRecorder } from './flight/flight-recorder.ts';
 import { createNodeOptions } from './flight/replay-flight.ts';
 import type { Log } from './log.ts';
 import { nowMicros } from './runtime/clock.ts';
-import type { RuntimeEnvironment } from './runtime/runtime.ts';
-import { Runtime } from './runtime/runtime.ts';
+import { Runtime, type RuntimeEnvironment } from './runtime/runtime.ts';
 import { createCoreSettings } from './settings.ts';
 import type { DataFolder } from './storage/folder.ts';
 

@@ -1,8 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import type { NodeId } from '../core/ids.ts';
 import type { Message, SingleMessage } from '../core/message.ts';
-import type { Operation } from '../core/operation.ts';
-import { writtenValue } from '../core/operation.ts';
+import { type Operation, writtenValue } from '../core/operation.ts';
 import { LAN } from '../core/profiles.ts';
 import type { StoredRecord } from '../core/record.ts';
 import type { LiveNode } from './live-node.ts';

@@ -1,8 +1,7 @@
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import type { LiveNode } from './live-node.ts';
 import type { MemoryLimit } from './memory-limit.ts';
-import type { RequestTotals } from './request-counts.ts';
-import { RequestCounts } from './request-counts.ts';
+import { RequestCounts, type RequestTotals } from './request-counts.ts';
 import type { TlsFiles } from './tls.ts';
 
 /** The Prometheus metrics behind `GET /metrics`. Gauges read the node's state lazily, at scrape time. */

@@ -2,8 +2,7 @@ import type * as v from 'valibot';
 import { ADDRESS_LIST_TYPE, ADDRESS_TYPE, PORT_RANGE_TYPE } from './address-types.ts';
 import { CAPACITY_TYPE, SIZE_TYPE } from './size-types.ts';
 import { DEFAULT_STORAGE, STORAGES } from './storage/engine.ts';
-import type { ValueType } from './value-types.ts';
-import { BOOLEAN_TYPE, enumType, FILE_TYPE, integerType, textType } from './value-types.ts';
+import { BOOLEAN_TYPE, enumType, FILE_TYPE, integerType, textType, type ValueType } from './value-types.ts';
 
 /** Defines one setting of a node. Its flag, environment variable and file key are derived from it. */
 export interface NodeSetting {

@@ -1,5 +1,4 @@
-import type { Server, Socket } from 'node:net';
-import { createServer } from 'node:net';
+import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createSecureServer } from 'node:tls';
 import { getErrorCode } from './error-details.ts';
 import { SECRET_BYTES } from './grpc/pipe.ts';

@@ -1,7 +1,6 @@
 import { readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { checkServerIdentity, createSecureContext } from 'node:tls';
-import type { Certificate } from './certificate-chain.ts';
-import { findChain, findFirstToExpire, parseCertificates } from './certificate-chain.ts';
+import { type Certificate, findChain, findFirstToExpire, parseCertificates } from './certificate-chain.ts';
 import type { Configuration } from './configuration.ts';
 import { getErrorMessage } from './error-details.ts';
 import type { Log } from './log.ts';

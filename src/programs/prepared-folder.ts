@@ -2,8 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import type { ToProgramRecord } from '../pace/traced-server.ts';
-import { TracedServer } from '../pace/traced-server.ts';
+import { type ToProgramRecord, TracedServer } from '../pace/traced-server.ts';
 import { findProgram, serverEnvironment } from './environment.ts';
 import { ProgramError } from './program-error.ts';
 import { LIMITS, lastLines } from './program-runner.ts';

@@ -1,13 +1,11 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { findTracer } from '../pace/find-tracer.ts';
-import type { ServerStep, ToProgramRecord } from '../pace/traced-server.ts';
-import { TracedServer } from '../pace/traced-server.ts';
+import { type ServerStep, type ToProgramRecord, TracedServer } from '../pace/traced-server.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
 import { findProgram, serverEnvironment } from './environment.ts';
 import { getLauncher } from './launcher.ts';
-import type { PreparedFolder } from './prepared-folder.ts';
-import { getPreparedFolder } from './prepared-folder.ts';
+import { getPreparedFolder, type PreparedFolder } from './prepared-folder.ts';
 import { ProgramError } from './program-error.ts';
 import { LIMITS, readLastLines } from './program-runner.ts';
 

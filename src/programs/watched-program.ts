@@ -15,8 +15,7 @@ import { StringDecoder } from 'node:string_decoder';
 import type { ProgramPlan } from '../pace/program-plan.ts';
 import type { ProgramStep, SteppedProgram } from '../scenario/stepped-program.ts';
 import { quoteWord } from './command-words.ts';
-import type { Launcher } from './launcher.ts';
-import { getLauncher } from './launcher.ts';
+import { getLauncher, type Launcher } from './launcher.ts';
 import { ProcessWatch, waitsForTime } from './process-watch.ts';
 
 /** The first step gets a longer timeout, since some languages compile the program at startup. */

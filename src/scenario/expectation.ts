@@ -1,6 +1,5 @@
 /** The checkers (functions that judge a finished run) that a scenario's `expect` section can name. */
-import type { WorkloadName } from './maelstrom/call-workload.ts';
-import { WORKLOAD_NAMES } from './maelstrom/call-workload.ts';
+import { WORKLOAD_NAMES, type WorkloadName } from './maelstrom/call-workload.ts';
 
 /** One entry of `expect`: the verdict that a checker must reach. */
 export interface Expectation {

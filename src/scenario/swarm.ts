@@ -9,8 +9,7 @@ import type { ScenarioFile } from './file/scenario-fields.ts';
 import { planServices } from './file/service-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
 import type { SwarmTargets } from './swarm/fault-generator.ts';
-import type { SwarmKind } from './swarm/kinds.ts';
-import { FAULT_GENERATORS, SWARM_KINDS } from './swarm/kinds.ts';
+import { FAULT_GENERATORS, SWARM_KINDS, type SwarmKind } from './swarm/kinds.ts';
 import { SwarmRandom } from './swarm/swarm-random.ts';
 
 /** Hosts are shuffled by sorting on random keys below this bound, which is large enough to make ties rare. */

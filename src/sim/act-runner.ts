@@ -1,6 +1,5 @@
 import { must } from '../lib/assert.ts';
-import type { RandomStream } from '../lib/random.ts';
-import { draw, scale } from '../lib/random.ts';
+import { draw, type RandomStream, scale } from '../lib/random.ts';
 import type { Act, RingChangeCommand } from '../scenario/act.ts';
 import { formatSelector } from '../scenario/faults/format-fault.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
@@ -9,8 +8,7 @@ import type { Recorder } from '../trace/recorder.ts';
 import type { Host } from './host.ts';
 import { SimulatedHostControls } from './host-controls.ts';
 import type { HostedNode } from './hosted-node.ts';
-import type { SelectedHosts } from './select-hosts.ts';
-import { selectHosts } from './select-hosts.ts';
+import { type SelectedHosts, selectHosts } from './select-hosts.ts';
 import type { World } from './world.ts';
 
 type HostAct = Extract<Act, { readonly hosts: HostSelector }>;

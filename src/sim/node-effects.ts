@@ -4,8 +4,7 @@ import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/custom-protocol.
 import type { DropReason } from '../trace/event.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { DueWrite } from './disk/host-disk.ts';
-import type { Multicast } from './event-kind.ts';
-import { EVENT_KIND, NOT_DELAYED, UNUSED } from './event-kind.ts';
+import { EVENT_KIND, type Multicast, NOT_DELAYED, UNUSED } from './event-kind.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { Host } from './host.ts';
 import type { HostEffects } from './hosted-node.ts';

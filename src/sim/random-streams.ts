@@ -1,5 +1,4 @@
-import type { RandomStream } from '../lib/random.ts';
-import { openStream as openSeededStream } from '../lib/random.ts';
+import { openStream as openSeededStream, type RandomStream } from '../lib/random.ts';
 import type { Future } from '../scenario/scenario.ts';
 
 interface OpenStream {

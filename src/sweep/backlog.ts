@@ -1,6 +1,5 @@
 import type { Batch, BatchResult } from './batch.ts';
-import type { SeedRange } from './seed-range.ts';
-import { countSeeds } from './seed-range.ts';
+import { countSeeds, type SeedRange } from './seed-range.ts';
 
 /** A batch (a range of seeds of one testcase) handed to a worker. */
 export interface Assignment {

@@ -1,6 +1,5 @@
 import type { BatchSource } from './backlog.ts';
-import type { Batch, BatchResult } from './batch.ts';
-import { BatchTally, crashedOutcome } from './batch.ts';
+import { type Batch, type BatchResult, BatchTally, crashedOutcome } from './batch.ts';
 
 /** A seed is reported as crashed once it has killed this many workers while running alone. */
 const MAX_CRASHES = 2;

@@ -1,7 +1,6 @@
 /** Aggregates a sweep's batch results per testcase, grouping the seeds that fail in the same way. */
 import { compareText } from '../lib/order.ts';
-import type { BatchResult, FailureKind } from './batch.ts';
-import { FAILURE_KINDS } from './batch.ts';
+import { type BatchResult, FAILURE_KINDS, type FailureKind } from './batch.ts';
 import { DigestSum } from './digest-sum.ts';
 
 /** Runs that failed in the same way. */

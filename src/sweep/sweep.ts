@@ -1,11 +1,8 @@
-import type { Execution, Executor } from './backlog.ts';
-import { Backlog } from './backlog.ts';
+import { Backlog, type Execution, type Executor } from './backlog.ts';
 import type { BatchResult } from './batch.ts';
 import type { Journal, StoredJournal } from './journal.ts';
-import type { SeedRange } from './seed-range.ts';
-import { countSeeds, findGaps, withoutOverlaps } from './seed-range.ts';
-import type { TestcaseSummary } from './summary.ts';
-import { TestcaseTally } from './summary.ts';
+import { countSeeds, findGaps, type SeedRange, withoutOverlaps } from './seed-range.ts';
+import { type TestcaseSummary, TestcaseTally } from './summary.ts';
 
 export interface SweepOptions {
   readonly testcaseCount: number;

@@ -1,6 +1,5 @@
 import { requestId } from '../core/ids.ts';
-import type { Operation, OperationResult } from '../core/operation.ts';
-import { writtenValue } from '../core/operation.ts';
+import { type Operation, type OperationResult, writtenValue } from '../core/operation.ts';
 import type { ClientOperation, Clients, ClientsWorld } from '../hosted/clients/clients.ts';
 import { assert } from '../lib/assert.ts';
 import type { Host, RealCluster } from './real-cluster.ts';

@@ -1,5 +1,4 @@
-import type { Server, Socket } from 'node:net';
-import { connect, createServer } from 'node:net';
+import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { NetworkFaults } from './network-faults.ts';
 
 const HOST = '127.0.0.1';

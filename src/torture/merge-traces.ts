@@ -1,5 +1,4 @@
-import type { NodeId, RequestId } from '../core/ids.ts';
-import { requestId } from '../core/ids.ts';
+import { type NodeId, type RequestId, requestId } from '../core/ids.ts';
 import type { Note } from '../core/note.ts';
 import { tick } from '../core/time.ts';
 import type { RareEvent } from '../trace/event.ts';

@@ -1,8 +1,6 @@
-import type { RandomStream } from '../lib/random.ts';
-import { draw, scale } from '../lib/random.ts';
+import { draw, type RandomStream, scale } from '../lib/random.ts';
 import { threshold } from '../lib/ratio.ts';
-import type { LinkFault } from '../scenario/faults/link-faults.ts';
-import { getLinkFault, getLinks } from '../scenario/faults/link-faults.ts';
+import { getLinkFault, getLinks, type LinkFault } from '../scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../scenario/faults/links/latency-shape.ts';
 import type { TcpEffect } from '../scenario/faults/links/link-fault.ts';
 import { cutsLink } from '../scenario/faults/links/partition.ts';

@@ -8,8 +8,7 @@ import type { RareEvent } from '../trace/event.ts';
 import { LiveClientsWorld } from './clients-world.ts';
 import { planBackupTicks } from './disk-backups.ts';
 import { RealFaultInjector } from './fault-injector.ts';
-import type { RealClusterOptions, StartedIncarnation } from './real-cluster.ts';
-import { RealCluster } from './real-cluster.ts';
+import { RealCluster, type RealClusterOptions, type StartedIncarnation } from './real-cluster.ts';
 import { TortureError } from './torture-error.ts';
 
 export interface TortureOptions extends Omit<RealClusterOptions, 'onEvent'> {

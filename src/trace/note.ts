@@ -5,8 +5,7 @@ import { list, omittedFromJson, optional } from './fields/compound.ts';
 import { key, node, request } from './fields/ids.ts';
 import { verb } from './fields/operation.ts';
 import { value, version } from './fields/record.ts';
-import type { VariantTable } from './fields/table.ts';
-import { createUnionHasher, unionFromTable } from './fields/table.ts';
+import { createUnionHasher, unionFromTable, type VariantTable } from './fields/table.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from './format/name.ts';
 import { LEGACY_NOTE_HASHES } from './legacy-hashes.ts';
 

@@ -2,8 +2,7 @@ import { KEYS_PER_PLANNING_STEP } from '../../src/core/repair/stabilizer.ts';
 import { assert } from '../../src/lib/assert.ts';
 import { manyKeys, Pair, putAll } from '../core/repair/pair.ts';
 import { bytesOf } from '../core/repair/wire-size.ts';
-import type { Figure } from './measure.ts';
-import { millisOf } from './measure.ts';
+import { type Figure, millisOf } from './measure.ts';
 
 const KEYS = 1_000_000;
 const NAME = 'anti-entropy, a million keys';

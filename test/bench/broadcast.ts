@@ -7,8 +7,7 @@ import { findTracer } from '../../src/pace/find-tracer.ts';
 import { CommandRunner } from '../../src/programs/program-runner.ts';
 import { readScenarioFile } from '../../src/scenario/file/read.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { Figure } from './measure.ts';
-import { millisOf } from './measure.ts';
+import { type Figure, millisOf } from './measure.ts';
 
 /** Reads and broadcasts are as many, so this makes 2000 of each in 20 seconds. */
 const RATE = 200;

@@ -2,14 +2,12 @@ import { spawnSync } from 'node:child_process';
 import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { HistoryEvent } from '../../src/check/history/event.ts';
-import { formatHistoryEvent } from '../../src/check/history/event.ts';
+import { formatHistoryEvent, type HistoryEvent } from '../../src/check/history/event.ts';
 import { createRandom } from '../check/small-history.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { drawEvents } from './check-load.ts';
 import { drawJepsenLog, drawStoreLog } from './jepsen-logs.ts';
-import type { Figure } from './measure.ts';
-import { median } from './measure.ts';
+import { type Figure, median } from './measure.ts';
 import { drawTransactions } from './transactions.ts';
 
 const ROUNDS = 3;

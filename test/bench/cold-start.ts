@@ -3,8 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { Figure } from './measure.ts';
-import { mediansInTurn } from './measure.ts';
+import { type Figure, mediansInTurn } from './measure.ts';
 
 const ROUNDS = 15;
 

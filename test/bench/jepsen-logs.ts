@@ -1,5 +1,4 @@
-import type { RandomBelow } from '../check/small-history.ts';
-import { createRandom } from '../check/small-history.ts';
+import { createRandom, type RandomBelow } from '../check/small-history.ts';
 import { drawEvents } from './check-load.ts';
 
 const CLIENTS = 5;

@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { Figure } from './measure.ts';
-import { median, spread } from './measure.ts';
+import { type Figure, median, spread } from './measure.ts';
 
 /** Nodes, peers that each tells in a tick, packets of a round, and the least share of the flat loop's rate. */
 const LOADS = [

@@ -1,7 +1,6 @@
 import { findTracer } from '../../src/pace/find-tracer.ts';
 import { startTraced } from '../pace/record-program.ts';
-import type { Figure } from './measure.ts';
-import { median, millisOf, spread } from './measure.ts';
+import { type Figure, median, millisOf, spread } from './measure.ts';
 
 const ROUNDS = 7;
 const STEPS = 500;

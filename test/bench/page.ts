@@ -8,8 +8,7 @@ import { browserPath, launch } from '../browser/chromium.ts';
 import { MILLION_EVENTS } from '../browser/million-events.ts';
 import { serveSite } from '../browser/site-server.ts';
 import { testcases } from '../cli/application.ts';
-import type { Figure } from './measure.ts';
-import { median, millisOf } from './measure.ts';
+import { type Figure, median, millisOf } from './measure.ts';
 
 const RUNS = 15;
 const FRAMES = 40;

@@ -1,8 +1,6 @@
-import type { History } from '../../src/check/history/history.ts';
-import { NO_RETURN } from '../../src/check/history/history.ts';
+import { type History, NO_RETURN } from '../../src/check/history/history.ts';
 import { idsOfKey, partitionByKey } from '../../src/check/history/partition.ts';
-import type { Specification } from '../../src/check/specification/specification.ts';
-import { IMPOSSIBLE } from '../../src/check/specification/specification.ts';
+import { IMPOSSIBLE, type Specification } from '../../src/check/specification/specification.ts';
 
 /**
  * The search of Wing and Gong with Lowe's cache as the papers have it, and nothing besides: calls and returns as a linked

@@ -2,8 +2,7 @@ import { key, nodeId } from '../../src/core/ids.ts';
 import { Ring } from '../../src/core/ring/ring.ts';
 import { plainMembers } from '../../src/core/ring/ring-members.ts';
 import { arcsOf, fullest, loads } from '../core/ring/shares.ts';
-import type { Figure } from './measure.ts';
-import { millisOf } from './measure.ts';
+import { type Figure, millisOf } from './measure.ts';
 
 const TOKENS = 256;
 const REPLICAS = 3;

@@ -9,8 +9,7 @@ import { simulate } from '../../src/hosted/simulate.ts';
 import { runInMacrotask } from '../../src/sweep/run-in-macrotask.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { Figure } from './measure.ts';
-import { median } from './measure.ts';
+import { type Figure, median } from './measure.ts';
 
 const SHOP = join(repositoryRoot, 'testcases/services/a-ticket-is-sold-once.yaml');
 const ASKING = join(repositoryRoot, 'test/bench/services/asking.yaml');

@@ -3,8 +3,7 @@ import { buildClassic } from '../../src/scenario/classic/build.ts';
 import { parseClassic } from '../../src/scenario/classic/testcase.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
-import type { Figure } from './measure.ts';
-import { cpuMillisOf, median, mediansInTurn } from './measure.ts';
+import { cpuMillisOf, type Figure, median, mediansInTurn } from './measure.ts';
 
 const ROUNDS = 41;
 const WARM_UP = 200;

@@ -8,8 +8,7 @@ import { CommandRunner } from '../../src/programs/program-runner.ts';
 import { readScenarioFile } from '../../src/scenario/file/read.ts';
 import { CORRECT_NODES } from '../programs/correct-nodes.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { Figure } from './measure.ts';
-import { median, millisOf, spread } from './measure.ts';
+import { type Figure, median, millisOf, spread } from './measure.ts';
 
 const RUNS = 15;
 const PROGRAMS = join(repositoryRoot, 'testcases/programs');

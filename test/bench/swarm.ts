@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { judgeRun } from '../../src/explore/judge-run.ts';
 import { readScenarioFile } from '../../src/scenario/file/read.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { Figure } from './measure.ts';
-import { cpuMillisOf } from './measure.ts';
+import { cpuMillisOf, type Figure } from './measure.ts';
 
 const FILES = ['linearizable.yaml', 'cas.yaml', 'ring-changes-quorum.yaml'];
 /** Until the engine has compiled what is hot. */

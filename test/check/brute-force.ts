@@ -1,5 +1,4 @@
-import type { History, Operation } from '../../src/check/history/history.ts';
-import { operationAt } from '../../src/check/history/history.ts';
+import { type History, type Operation, operationAt } from '../../src/check/history/history.ts';
 import type { Json } from '../../src/lib/json.ts';
 
 const IMPOSSIBLE = Symbol('impossible');

@@ -5,8 +5,7 @@ import test from 'ava';
 import { modelNames } from '../../src/check/models/judge.ts';
 import { MODELS } from '../../src/cli/commands/check.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { CommandResult } from './application.ts';
-import { runShell, temporaryFolder } from './application.ts';
+import { type CommandResult, runShell, temporaryFolder } from './application.ts';
 import { follow } from './follow.ts';
 
 const WRITE =

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { SweepFlags } from '../../src/cli/sweep/flags.ts';
-import { formatResumeCommand } from '../../src/cli/sweep/flags.ts';
+import { formatResumeCommand, type SweepFlags } from '../../src/cli/sweep/flags.ts';
 
 const DEFAULT_FLAGS: SweepFlags = {
   paths: ['a.yaml'],

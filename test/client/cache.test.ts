@@ -1,7 +1,6 @@
 import test from 'ava';
 import type { Answer } from '../../src/client/answer.ts';
-import type { CacheOptions } from '../../src/client/cache.ts';
-import { Cache } from '../../src/client/cache.ts';
+import { Cache, type CacheOptions } from '../../src/client/cache.ts';
 import { canServe } from '../../src/core/cache/cache-settings.ts';
 
 const LONG_MS = 600_000;

@@ -1,9 +1,7 @@
-import type { Key, NodeId, RequestId } from '../../src/core/ids.ts';
-import { key, nodeId, requestId } from '../../src/core/ids.ts';
+import { type Key, key, type NodeId, nodeId, type RequestId, requestId } from '../../src/core/ids.ts';
 import type { Input } from '../../src/core/input.ts';
 import type { Listing } from '../../src/core/listing/listing.ts';
-import type { RecoveredLog } from '../../src/core/log-entry.ts';
-import { EMPTY_LOG } from '../../src/core/log-entry.ts';
+import { EMPTY_LOG, type RecoveredLog } from '../../src/core/log-entry.ts';
 import type { Message } from '../../src/core/message.ts';
 import { Node } from '../../src/core/node.ts';
 import type { Operation } from '../../src/core/operation.ts';
@@ -15,8 +13,7 @@ import type { WatchOptions } from '../../src/core/watch/watch.ts';
 import { assert } from '../../src/lib/assert.ts';
 import { openStream } from '../../src/lib/random.ts';
 import { freezeDeep, hashArrays } from './freeze.ts';
-import type { Effect } from './recorded-effects.ts';
-import { RecordedEffects } from './recorded-effects.ts';
+import { type Effect, RecordedEffects } from './recorded-effects.ts';
 
 /**
  * One node without a network or disk: the test passes inputs and sees the effects. Its ring follows the failure

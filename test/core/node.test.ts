@@ -6,8 +6,7 @@ import { LAN } from '../../src/core/profiles.ts';
 import { createTimerId } from '../../src/core/timer.ts';
 import { freezeDeep, hashArrays } from './freeze.ts';
 import { createIntroducer, LoneNode } from './lone-node.ts';
-import type { Effect } from './recorded-effects.ts';
-import { kinds, sends } from './recorded-effects.ts';
+import { type Effect, kinds, sends } from './recorded-effects.ts';
 
 /** Inputs after which the node has met others, coordinated operations, stored records, and lost a member. */
 function playInputs(node: LoneNode): readonly Effect[] {

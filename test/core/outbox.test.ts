@@ -1,13 +1,10 @@
 import test from 'ava';
 import fc from 'fast-check';
-import type { NodeId } from '../../src/core/ids.ts';
-import { key, nodeId, requestId } from '../../src/core/ids.ts';
+import { key, type NodeId, nodeId, requestId } from '../../src/core/ids.ts';
 import type { Message, SingleMessage } from '../../src/core/message.ts';
 import { unbundle } from '../../src/core/outbox.ts';
-import type { LoneNode } from './lone-node.ts';
-import { createIntroducer } from './lone-node.ts';
-import type { Effect } from './recorded-effects.ts';
-import { replies, sends } from './recorded-effects.ts';
+import { createIntroducer, type LoneNode } from './lone-node.ts';
+import { type Effect, replies, sends } from './recorded-effects.ts';
 import { recordAt } from './replication/records.ts';
 
 const KEYS = Array.from({ length: 12 }, (_, nth) => key(`k${nth}`));

@@ -3,8 +3,7 @@ import fc from 'fast-check';
 import { nodeId } from '../../src/core/ids.ts';
 import { VersionClock } from '../../src/core/replication/version-clock.ts';
 import { tick } from '../../src/core/time.ts';
-import type { Version } from '../../src/core/version.ts';
-import { compareVersion, formatVersion } from '../../src/core/version.ts';
+import { compareVersion, formatVersion, type Version } from '../../src/core/version.ts';
 
 const version = fc.record({
   counter: fc.nat(3),

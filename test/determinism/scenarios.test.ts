@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { findTestcases } from '../../src/cli/testcase/find.ts';
-import type { Testcase } from '../../src/cli/testcase/testcase.ts';
-import { loadTestcase } from '../../src/cli/testcase/testcase.ts';
+import { loadTestcase, type Testcase } from '../../src/cli/testcase/testcase.ts';
 import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
 import { UserError } from '../../src/cli/user-error.ts';
 import { judgeRun } from '../../src/explore/judge-run.ts';

@@ -5,8 +5,7 @@ import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import test from 'ava';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { Digests } from './digests.ts';
-import { recordedDigests } from './digests.ts';
+import { type Digests, recordedDigests } from './digests.ts';
 
 const script = join(repositoryRoot, 'dist/test/determinism/print.js');
 const run = promisify(execFile);

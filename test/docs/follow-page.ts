@@ -1,5 +1,4 @@
-import type { Block } from './markdown.ts';
-import { blocksIn } from './markdown.ts';
+import { type Block, blocksIn } from './markdown.ts';
 import type { Reader } from './reader.ts';
 
 /** Stands for any lines of an output that a page leaves out; once in a block. */

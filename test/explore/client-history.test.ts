@@ -1,8 +1,7 @@
 import test from 'ava';
 import type { HistoryEvent } from '../../src/check/history/event.ts';
 import { operationAt } from '../../src/check/history/history.ts';
-import type { HistoryModel } from '../../src/explore/client-history.ts';
-import { ClientHistory, chooseHistoryModel } from '../../src/explore/client-history.ts';
+import { ClientHistory, chooseHistoryModel, type HistoryModel } from '../../src/explore/client-history.ts';
 import type { RareEvent } from '../../src/trace/event.ts';
 import { decided, gaveUp, replied, requested, sloppy } from '../check/trace/operation-events.ts';
 import { atTick, parseOperation } from '../check/trace/trace-events.ts';

@@ -1,7 +1,6 @@
 import { ticks } from '../../src/core/time.ts';
 import type { Act, Action } from '../../src/scenario/act.ts';
-import type { CheckerName, Expectation } from '../../src/scenario/expectation.ts';
-import { CHECKER_NAMES } from '../../src/scenario/expectation.ts';
+import { CHECKER_NAMES, type CheckerName, type Expectation } from '../../src/scenario/expectation.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../src/scenario/workload.ts';
 

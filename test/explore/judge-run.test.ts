@@ -9,8 +9,7 @@ import type { HostSelector } from '../../src/scenario/host-selector.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { RareEvent } from '../../src/trace/event.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
-import type { ScenarioOptions } from './drills.ts';
-import { createScenario, expectToHold } from './drills.ts';
+import { createScenario, expectToHold, type ScenarioOptions } from './drills.ts';
 
 const numbers = (...of: readonly number[]): HostSelector => ({ kind: 'numbers', numbers: of });
 const sides = (oneWay: boolean): Action => ({

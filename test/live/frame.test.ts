@@ -1,7 +1,6 @@
 import test from 'ava';
 import { nodeId } from '../../src/core/ids.ts';
-import type { Hello } from '../../src/live/grpc/frame.ts';
-import { loadTalkMethod } from '../../src/live/grpc/frame.ts';
+import { type Hello, loadTalkMethod } from '../../src/live/grpc/frame.ts';
 
 const HELLO: Hello = {
   format: 3,

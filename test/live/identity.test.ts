@@ -2,8 +2,7 @@ import { cpSync, rmSync } from 'node:fs';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { openManualCluster } from './manual-cluster.ts';
-import type { Running } from './running.ts';
-import { until } from './running.ts';
+import { type Running, until } from './running.ts';
 
 /** Three nodes that own a ring. `start` passes the right `--join`. */
 async function openRing(t: ExecutionContext) {

@@ -1,8 +1,7 @@
 import type { ExecutionContext } from 'ava';
 import { readConfiguration } from '../../src/live/configuration.ts';
 import type { Log } from '../../src/live/log.ts';
-import type { RunningServer } from '../../src/live/server.ts';
-import { openServer } from '../../src/live/server.ts';
+import { openServer, type RunningServer } from '../../src/live/server.ts';
 
 const silent = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { ServiceError } from '@grpc/grpc-js';
-import { credentials, loadPackageDefinition, Metadata, status } from '@grpc/grpc-js';
+import { credentials, loadPackageDefinition, Metadata, type ServiceError, status } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
 import { repositoryRoot } from '../tidy/repository.ts';
 

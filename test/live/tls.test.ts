@@ -6,8 +6,7 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../src/client/client.ts';
 import { temporaryFolder } from '../cli/application.ts';
-import type { CertificateOptions } from './certificate.ts';
-import { writeCertificate } from './certificate.ts';
+import { type CertificateOptions, writeCertificate } from './certificate.ts';
 import { openLoneServer } from './lone-server.ts';
 import { until } from './running.ts';
 

@@ -1,5 +1,4 @@
-import type { ExitStatus } from '../../src/cli/exit-status.ts';
-import { EXIT } from '../../src/cli/exit-status.ts';
+import { EXIT, type ExitStatus } from '../../src/cli/exit-status.ts';
 import type { MutantsFlags } from '../../src/cli/mutants.ts';
 import { out } from '../../src/cli/output.ts';
 import { choosePaint } from '../../src/cli/paint.ts';
@@ -11,8 +10,7 @@ import type { Mutant } from './mutant.ts';
 import { formatMutantsPage } from './page.ts';
 import { runInWorker } from './run-in-worker.ts';
 import { HUNTS, listHunts, MUTANTS } from './subjects.ts';
-import type { MutantResult, MutantsReport } from './table.ts';
-import { formatMutants } from './table.ts';
+import { formatMutants, type MutantResult, type MutantsReport } from './table.ts';
 import type { Finding } from './worker.ts';
 
 const SHRINK_RUNS = 5000;

@@ -1,12 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { BuildOptions, Plugin } from 'esbuild';
-import { build } from 'esbuild';
+import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { must } from '../../src/lib/assert.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { Mutant } from './mutant.ts';
-import { applyMutant } from './mutant.ts';
+import { applyMutant, type Mutant } from './mutant.ts';
 
 /** The entry of the unchanged core. The script has it under the global name `sound`, for comparison. */
 const SOUND = "export { failuresOf } from './src/explore/failures.ts';";

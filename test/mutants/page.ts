@@ -1,6 +1,5 @@
 import { formatCount } from '../../src/lib/words.ts';
-import type { MutantResult, MutantsReport } from './table.ts';
-import { getEscapeReason, listCheckers } from './table.ts';
+import { getEscapeReason, listCheckers, type MutantResult, type MutantsReport } from './table.ts';
 
 /** Formats `reported.md`: which checker reports each mutant. */
 export function formatMutantsPage({ fates, sound }: MutantsReport): readonly string[] {

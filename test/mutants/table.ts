@@ -1,8 +1,7 @@
 import { formatCount } from '../../src/lib/words.ts';
 import type { Paint } from '../../src/report/terminal/paint.ts';
 import { formatSize } from '../../src/report/terminal/shrink.ts';
-import type { Cell } from '../../src/report/terminal/table.ts';
-import { formatTable } from '../../src/report/terminal/table.ts';
+import { type Cell, formatTable } from '../../src/report/terminal/table.ts';
 import type { Catch } from './hunt.ts';
 import type { Mutant } from './mutant.ts';
 import type { Finding } from './worker.ts';

@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { must } from '../../src/lib/assert.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { Mutant } from './mutant.ts';
-import { applyMutant } from './mutant.ts';
+import { applyMutant, type Mutant } from './mutant.ts';
 
 /** Less strict than the build, because a mutant may leave code unused or unreachable. */
 const OPTIONS: ts.CompilerOptions = {

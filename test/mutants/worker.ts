@@ -4,8 +4,7 @@ import type { Size } from '../../src/explore/shrink/size.ts';
 import { must } from '../../src/lib/assert.ts';
 import { formatScenario } from '../../src/scenario/format/format.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
-import type { Catch } from './hunt.ts';
-import { runHunt } from './hunt.ts';
+import { type Catch, runHunt } from './hunt.ts';
 import type { Hunt } from './hunts/hunt-plan.ts';
 import { HUNTS } from './subjects.ts';
 

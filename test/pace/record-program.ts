@@ -4,8 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findTracer } from '../../src/pace/find-tracer.ts';
 import type { ProgramLimits } from '../../src/pace/program-plan.ts';
-import type { ProgramStep } from '../../src/pace/traced-program.ts';
-import { TracedProgram } from '../../src/pace/traced-program.ts';
+import { type ProgramStep, TracedProgram } from '../../src/pace/traced-program.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 export const PROGRAMS = join(repositoryRoot, 'test/pace/programs');

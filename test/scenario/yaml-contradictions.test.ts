@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { Row } from './bad-file.ts';
-import { assertRefused, BASE, fault } from './bad-file.ts';
+import { assertRefused, BASE, fault, type Row } from './bad-file.ts';
 
 const HOST = 'a host, n1 to n5';
 

@@ -2,8 +2,7 @@ import test from 'ava';
 import fc from 'fast-check';
 import { parseScenario } from '../../src/scenario/file/parse.ts';
 import { ScenarioError } from '../../src/scenario/scenario-error.ts';
-import type { Row } from './bad-file.ts';
-import { assertRefused, BASE, fault } from './bad-file.ts';
+import { assertRefused, BASE, fault, type Row } from './bad-file.ts';
 
 const SHARES = 'a share from 0 to 1, exact: 1%, 0.1%, 1/3 or 0.25';
 

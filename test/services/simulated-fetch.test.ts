@@ -3,8 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
-import type { SimulatedWorld, SimulateOptions } from '../../src/api/index.ts';
-import { SimulationError, simulate } from '../../src/api/index.ts';
+import { type SimulatedWorld, type SimulateOptions, SimulationError, simulate } from '../../src/api/index.ts';
 
 const WEB = `import { createServer } from 'node:http';
 import { gzipSync } from 'node:zlib';

@@ -1,7 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import type { Tick } from '../../src/core/time.ts';
-import { tick } from '../../src/core/time.ts';
+import { type Tick, tick } from '../../src/core/time.ts';
 import { InvariantError } from '../../src/lib/assert.ts';
 import type { ClockFault } from '../../src/scenario/faults/hosts/host-controls.ts';
 import { HostClock } from '../../src/sim/clock.ts';

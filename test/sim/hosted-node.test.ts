@@ -6,8 +6,7 @@ import { Simulation } from '../../src/sim/simulation.ts';
 import type { AnyMessage } from '../../src/trace/custom-protocol.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
-import type { Draft } from './plain-scenario.ts';
-import { plainScenario } from './plain-scenario.ts';
+import { type Draft, plainScenario } from './plain-scenario.ts';
 
 /** A node that greets another one ten ticks after its start, and notes greetings that it receives. */
 class Greeter implements HostedNode {

@@ -6,8 +6,7 @@ import { buildClassic } from '../../src/scenario/classic/build.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { createAuditedRecorder } from './audited-recorder.ts';
-import type { Draft } from './plain-scenario.ts';
-import { plainScenario, testcaseWith } from './plain-scenario.ts';
+import { type Draft, plainScenario, testcaseWith } from './plain-scenario.ts';
 
 function run(scenario: Scenario): readonly TraceEvent[] {
   const { recorder, events } = createAuditedRecorder();

@@ -6,8 +6,7 @@ import { ratio } from '../../src/lib/ratio.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { createAuditedRecorder } from './audited-recorder.ts';
-import type { Draft } from './plain-scenario.ts';
-import { plainScenario } from './plain-scenario.ts';
+import { type Draft, plainScenario } from './plain-scenario.ts';
 
 function run(scenario: Scenario) {
   const { recorder, events } = createAuditedRecorder();

@@ -2,8 +2,7 @@ import { appendFileSync, readFileSync, truncateSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import test from 'ava';
 import { BatchTally } from '../../src/sweep/batch.ts';
-import type { JournalHeader } from '../../src/sweep/journal.ts';
-import { Journal, journalPath, readJournal } from '../../src/sweep/journal.ts';
+import { Journal, type JournalHeader, journalPath, readJournal } from '../../src/sweep/journal.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { seedsOf, sweepScripted, upTo } from './scripted-sweep.ts';
 

@@ -3,11 +3,9 @@ import type { ExecutionContext } from 'ava';
 import type { Executor } from '../../src/sweep/backlog.ts';
 import { Broker } from '../../src/sweep/queue/broker.ts';
 import { QueueDispatcher } from '../../src/sweep/queue/dispatcher.ts';
-import type { QueueWorkerOptions } from '../../src/sweep/queue/queue-worker.ts';
-import { runQueueWorker } from '../../src/sweep/queue/queue-worker.ts';
+import { type QueueWorkerOptions, runQueueWorker } from '../../src/sweep/queue/queue-worker.ts';
 import type { Build } from '../../src/sweep/queue/sweep-registry.ts';
-import type { WorkerScript } from './scripted-worker.ts';
-import { scriptedTestcase, spawnScriptedWorker } from './scripted-worker.ts';
+import { scriptedTestcase, spawnScriptedWorker, type WorkerScript } from './scripted-worker.ts';
 
 export const BUILD: Build = { version: '1', program: 'p', digest: 'd', node: 'n' };
 

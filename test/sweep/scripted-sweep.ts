@@ -3,11 +3,9 @@ import type { Executor } from '../../src/sweep/backlog.ts';
 import type { BatchResult } from '../../src/sweep/batch.ts';
 import type { StoredJournal } from '../../src/sweep/journal.ts';
 import { countSeeds } from '../../src/sweep/seed-range.ts';
-import type { SweepSummary } from '../../src/sweep/sweep.ts';
-import { sweep } from '../../src/sweep/sweep.ts';
+import { type SweepSummary, sweep } from '../../src/sweep/sweep.ts';
 import { WorkerPool } from '../../src/sweep/worker-pool.ts';
-import type { WorkerScript } from './scripted-worker.ts';
-import { scriptedTestcase, spawnScriptedWorker } from './scripted-worker.ts';
+import { scriptedTestcase, spawnScriptedWorker, type WorkerScript } from './scripted-worker.ts';
 
 export interface SweepOutcome {
   readonly summary: SweepSummary;

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import type { Socket } from 'node:net';
-import { connect, createServer } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import test from 'ava';
 import { openStream } from '../../src/lib/random.ts';
 import { LinkProxy } from '../../src/torture/link-proxy.ts';

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { Key } from '../../src/core/ids.ts';
-import { nodeId, requestId } from '../../src/core/ids.ts';
+import { type Key, nodeId, requestId } from '../../src/core/ids.ts';
 import { createMemberRows, NO_NEWS } from '../../src/core/membership/heartbeat-list.ts';
 import type { Message } from '../../src/core/message.ts';
 import { tick } from '../../src/core/time.ts';

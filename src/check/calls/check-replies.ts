@@ -1,10 +1,8 @@
 /** Checks the Maelstrom workloads that need only replies: their format, echoes, and unique IDs. */
-import type { Json } from '../../lib/json.ts';
-import { canonicalJson } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../lib/json.ts';
 import { isObject } from '../json-shapes.ts';
 import type { TraceWitness } from '../trace/witness.ts';
-import type { CallRecord } from './call-history.ts';
-import { createCallWitness, formatCallTick } from './call-history.ts';
+import { type CallRecord, createCallWitness, formatCallTick } from './call-history.ts';
 
 /** The required type of a reply field. */
 type FieldType = { readonly description: string; readonly matches: (value: Json | undefined) => boolean };

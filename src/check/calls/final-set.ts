@@ -1,9 +1,7 @@
 import { must } from '../../lib/assert.ts';
-import type { Json } from '../../lib/json.ts';
-import { canonicalJson } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../lib/json.ts';
 import type { TraceWitness } from '../trace/witness.ts';
-import type { CallRecord } from './call-history.ts';
-import { createCallWitness, formatCallTick } from './call-history.ts';
+import { type CallRecord, createCallWitness, formatCallTick } from './call-history.ts';
 
 /** The message fields that carry set elements, which differ between workloads. */
 export interface SetFields {

@@ -1,6 +1,5 @@
 import type { TraceWitness } from '../trace/witness.ts';
-import type { CallRecord } from './call-history.ts';
-import { createCallWitness, formatCallTick } from './call-history.ts';
+import { type CallRecord, createCallWitness, formatCallTick } from './call-history.ts';
 
 /** Limit on enumerated sums. Beyond it, the check accepts any value between the minimum and the maximum. */
 const MAX_SUMS = 100_000;

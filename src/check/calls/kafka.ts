@@ -1,9 +1,7 @@
-import type { Json } from '../../lib/json.ts';
-import { canonicalJson, isList } from '../../lib/json.ts';
+import { canonicalJson, isList, type Json } from '../../lib/json.ts';
 import { getOrAdd } from '../collections.ts';
 import type { TraceWitness } from '../trace/witness.ts';
-import type { CallRecord, MessageBody } from './call-history.ts';
-import { createCallWitness, formatCallTick } from './call-history.ts';
+import { type CallRecord, createCallWitness, formatCallTick, type MessageBody } from './call-history.ts';
 
 /** A message in a log, and the first send or poll that revealed its offset. */
 interface LoggedMessage {

@@ -5,17 +5,14 @@
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionHistory } from '../history/partition.ts';
-import type { Budget } from '../linearizable/round-robin.ts';
-import { defaultBudget, searchRoundRobin } from '../linearizable/round-robin.ts';
+import { type Budget, defaultBudget, searchRoundRobin } from '../linearizable/round-robin.ts';
 import { createSubHistory } from '../linearizable/sub-history.ts';
 import { removeUnreadOpenWrites } from '../linearizable/unread-writes.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
 import { createKAtomicRegister } from '../specification/k-atomic.ts';
-import type { ConsistencyModel } from './check-model.ts';
-import { CONSISTENCY_MODELS } from './check-model.ts';
+import { CONSISTENCY_MODELS, type ConsistencyModel } from './check-model.ts';
 import { checkConvergent } from './convergent.ts';
-import type { KeyHistory } from './key-history.ts';
-import { buildKeyHistory } from './key-history.ts';
+import { buildKeyHistory, type KeyHistory } from './key-history.ts';
 import { checkRegular } from './regular.ts';
 import { checkSession } from './session.ts';
 

@@ -1,8 +1,7 @@
 import { NO_RETURN } from '../history/history.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { broken, createHistoryWitness, holds, undecided } from '../verdict.ts';
-import type { KeyHistory } from './key-history.ts';
-import { getCallTime, getReturnTime, INITIAL } from './key-history.ts';
+import { getCallTime, getReturnTime, INITIAL, type KeyHistory } from './key-history.ts';
 
 /**
  * Checks convergence of one key: once writes have stopped, every process's last read returns the same value.

@@ -1,13 +1,10 @@
 import type { Json } from '../../lib/json.ts';
-import type { History } from '../history/history.ts';
-import { NO_RETURN, outcomeCode } from '../history/history.ts';
-import type { OperationsByKey } from '../history/partition.ts';
-import { idsOfKey } from '../history/partition.ts';
+import { type History, NO_RETURN, outcomeCode } from '../history/history.ts';
+import { idsOfKey, type OperationsByKey } from '../history/partition.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { isBlindWrite, isReadOnly } from '../history/verb.ts';
 import { findInitialNumber } from '../specification/register.ts';
-import type { HistoryWitness } from '../verdict.ts';
-import { createHistoryWitness } from '../verdict.ts';
+import { createHistoryWitness, type HistoryWitness } from '../verdict.ts';
 
 /** Pseudo operation ID for the write of the initial value, which is called and returns before all events. */
 export const INITIAL = -1;

@@ -1,11 +1,9 @@
 import type { Json } from '../../lib/json.ts';
-import type { History } from '../history/history.ts';
-import { outcomeCode } from '../history/history.ts';
+import { type History, outcomeCode } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { verbCode } from '../history/verb.ts';
 import { findInitialNumber } from '../specification/register.ts';
-import type { HistoryWitness, Verdict } from '../verdict.ts';
-import { broken, createHistoryWitness, holds } from '../verdict.ts';
+import { broken, createHistoryWitness, type HistoryWitness, holds, type Verdict } from '../verdict.ts';
 
 /**
  * Checks that every observed value is either the initial value or was written to the same key by an operation

@@ -1,8 +1,6 @@
 import { NO_RETURN } from '../history/history.ts';
-import type { HistoryWitness, Verdict } from '../verdict.ts';
-import { broken, createHistoryWitness, holds } from '../verdict.ts';
-import type { KeyHistory } from './key-history.ts';
-import { findImpossibleRead, getCallTime, getReturnTime, INITIAL } from './key-history.ts';
+import { broken, createHistoryWitness, type HistoryWitness, holds, type Verdict } from '../verdict.ts';
+import { findImpossibleRead, getCallTime, getReturnTime, INITIAL, type KeyHistory } from './key-history.ts';
 
 /**
  * Checks that one key behaves as a regular register: each read returns either a concurrent write, or a write

@@ -1,11 +1,8 @@
 import { must } from '../../lib/assert.ts';
 import { outcomeCode } from '../history/history.ts';
-import type { HistoryWitness, Verdict } from '../verdict.ts';
-import { broken, createHistoryWitness, holds } from '../verdict.ts';
-import type { KeyHistory } from './key-history.ts';
-import { findImpossibleRead, getCallTime, getReturnTime } from './key-history.ts';
-import type { OrderEdge } from './version-order.ts';
-import { findCycle } from './version-order.ts';
+import { broken, createHistoryWitness, type HistoryWitness, holds, type Verdict } from '../verdict.ts';
+import { findImpossibleRead, getCallTime, getReturnTime, type KeyHistory } from './key-history.ts';
+import { findCycle, type OrderEdge } from './version-order.ts';
 
 /** The session guarantees to check, which constrain what one process sees, and an assumption about writes. */
 export interface SessionGuarantees {

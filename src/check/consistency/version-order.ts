@@ -1,8 +1,7 @@
 import { must } from '../../lib/assert.ts';
 import { addToList } from '../collections.ts';
 import { NO_RETURN } from '../history/history.ts';
-import type { KeyHistory } from './key-history.ts';
-import { getCallTime, getReturnTime, INITIAL } from './key-history.ts';
+import { getCallTime, getReturnTime, INITIAL, type KeyHistory } from './key-history.ts';
 
 /** A constraint that write `from` precedes write `to`. `because` lists the operations that imply it. */
 export interface OrderEdge {

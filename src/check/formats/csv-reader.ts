@@ -1,10 +1,8 @@
-import type { Json } from '../../lib/json.ts';
-import { tryParseJson } from '../../lib/json.ts';
+import { type Json, tryParseJson } from '../../lib/json.ts';
 import { wouldBeRounded } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { findCanonicalName } from './field-names.ts';
-import type { FormatReader } from './format-reader.ts';
-import { isTruncatedRecord, LineSplitter } from './format-reader.ts';
+import { type FormatReader, isTruncatedRecord, LineSplitter } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const DURATION_FIELDS = ['duration', 'nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const;

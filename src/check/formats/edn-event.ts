@@ -1,7 +1,6 @@
 import type { Json } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
-import type { EventTable } from '../history/event-table.ts';
-import { eventTypes } from '../history/event-table.ts';
+import { type EventTable, eventTypes } from '../history/event-table.ts';
 import type { EdnCursor } from './edn.ts';
 
 // ASCII codes.

@@ -4,8 +4,7 @@ import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
 import { EdnCursor, EdnError, UnfinishedError } from './edn.ts';
 import { EdnEventParser } from './edn-event.ts';
-import type { FormatReader } from './format-reader.ts';
-import { isTruncatedRecord } from './format-reader.ts';
+import { type FormatReader, isTruncatedRecord } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const LINE_FEED = 10;

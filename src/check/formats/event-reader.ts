@@ -1,8 +1,7 @@
 import { EventTable } from '../history/event-table.ts';
 import { CsvReader, findDelimiter } from './csv-reader.ts';
 import { EdnReader } from './edn-reader.ts';
-import type { CanonicalName } from './field-names.ts';
-import { findCanonicalName } from './field-names.ts';
+import { type CanonicalName, findCanonicalName } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { JepsenLogReader } from './jepsen-log-reader.ts';
 import { JsonReader } from './json-reader.ts';

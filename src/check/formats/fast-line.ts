@@ -1,7 +1,6 @@
 import type { EventType } from '../history/event.ts';
 import { eventTypes } from '../history/event-table.ts';
-import type { Verb } from '../history/verb.ts';
-import { verbNames } from '../history/verb.ts';
+import { type Verb, verbNames } from '../history/verb.ts';
 
 /**
  * The text that starts a line, for each event type. A line looks like this:

@@ -3,8 +3,7 @@ import type { Json } from '../../lib/json.ts';
 import type { ProcessName } from '../history/event.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
-import type { CanonicalFields } from './field-names.ts';
-import { canonicalizeFields } from './field-names.ts';
+import { type CanonicalFields, canonicalizeFields } from './field-names.ts';
 
 /** Returns a record's key as a string. Throws a `HistoryError` if it is neither a string nor an integer. */
 export function parseKey(key: Json | undefined, line: number): string | undefined {

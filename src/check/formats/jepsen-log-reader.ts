@@ -5,8 +5,7 @@ import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { EdnCursor, EdnError, UnfinishedError } from './edn.ts';
 import { EdnReader } from './edn-reader.ts';
-import type { FormatReader } from './format-reader.ts';
-import { LineSplitter } from './format-reader.ts';
+import { type FormatReader, LineSplitter } from './format-reader.ts';
 import { JsonReader } from './json-reader.ts';
 
 /**

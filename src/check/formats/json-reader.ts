@@ -1,14 +1,11 @@
-import type { Json } from '../../lib/json.ts';
-import { isList, tryParseJson } from '../../lib/json.ts';
+import { isList, type Json, tryParseJson } from '../../lib/json.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
 import { FastLineParser, NO_MATCH } from './fast-line.ts';
-import type { CanonicalFields, RawRecord } from './field-names.ts';
-import { canonicalizeFields } from './field-names.ts';
-import type { FormatReader } from './format-reader.ts';
-import { isTruncatedRecord } from './format-reader.ts';
+import { type CanonicalFields, canonicalizeFields, type RawRecord } from './field-names.ts';
+import { type FormatReader, isTruncatedRecord } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const LINE_FEED = 10;

@@ -4,13 +4,10 @@ import type { EventTable } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isReadVerb } from '../history/verb.ts';
 import { isObject, isPresent } from '../json-shapes.ts';
-import type { CanonicalFields } from './field-names.ts';
-import { canonicalizeFields } from './field-names.ts';
+import { type CanonicalFields, canonicalizeFields } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
-import type { Instant } from './interval.ts';
-import { parseInterval } from './interval.ts';
-import type { Status } from './status.ts';
-import { isError, parseStatus } from './status.ts';
+import { type Instant, parseInterval } from './interval.ts';
+import { isError, parseStatus, type Status } from './status.ts';
 
 /** Numeric operation codes from the key-value example of Porcupine, a Go linearizability checker. */
 const PORCUPINE_VERBS = ['get', 'put', 'append'];

@@ -1,13 +1,10 @@
-import type { Json } from '../../lib/json.ts';
-import { isList } from '../../lib/json.ts';
+import { isList, type Json } from '../../lib/json.ts';
 import type { EventType, ProcessName } from '../history/event.ts';
-import type { EventTable } from '../history/event-table.ts';
-import { eventTypes } from '../history/event-table.ts';
+import { type EventTable, eventTypes } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isReadVerb } from '../history/verb.ts';
 import { isPresent } from '../json-shapes.ts';
-import type { RawRecord } from './field-names.ts';
-import { canonicalizeFields } from './field-names.ts';
+import { canonicalizeFields, type RawRecord } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { hasDuration } from './interval.ts';
 import { addOperation } from './operation-record.ts';

@@ -1,10 +1,8 @@
 /** Normalizes tool-specific conventions in recorded results, for `judgeEvents`. */
 
 import { isPair } from '../json-shapes.ts';
-import type { EventTable } from './event-table.ts';
-import { eventCode } from './event-table.ts';
-import type { PairedEvents } from './pair-events.ts';
-import { forEachSuccess } from './pair-events.ts';
+import { type EventTable, eventCode } from './event-table.ts';
+import { forEachSuccess, type PairedEvents } from './pair-events.ts';
 import { ABSENT } from './value-table.ts';
 
 /** Operations for which a result of `false` means "refused". For all others, `false` is an ordinary value. */

@@ -3,8 +3,7 @@
 import { lowerBound } from '../../lib/lower-bound.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { EventTable } from './event-table.ts';
-import type { PairedEvents } from './pair-events.ts';
-import { NO_END, pairEvents } from './pair-events.ts';
+import { NO_END, type PairedEvents, pairEvents } from './pair-events.ts';
 
 /** Returns the operation with index `id` in call order. */
 export function clientOperationAt(table: EventTable, pairs: PairedEvents, id: number): ClientOperation {

@@ -2,8 +2,7 @@ import { assert } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
 import type { ProcessName } from './event.ts';
 import type { ValueTable } from './value-table.ts';
-import type { Family, Verb } from './verb.ts';
-import { verbNames } from './verb.ts';
+import { type Family, type Verb, verbNames } from './verb.ts';
 
 /** `failed`: definitely had no effect. `unknown`: may take effect at any time after the call, or never. */
 export type Outcome = 'ok' | 'failed' | 'unknown';

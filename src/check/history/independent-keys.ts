@@ -1,7 +1,6 @@
 import type { Json } from '../../lib/json.ts';
 import { isPair, isPresent } from '../json-shapes.ts';
-import type { EventTable } from './event-table.ts';
-import { eventCode, UNNAMED } from './event-table.ts';
+import { type EventTable, eventCode, UNNAMED } from './event-table.ts';
 import { createErrorAt } from './pair-events.ts';
 import { ABSENT } from './value-table.ts';
 

@@ -1,9 +1,7 @@
 /** Guesses the initial values of registers from their first reads, if the user does not pass `--initial`. */
-import type { Json } from '../../lib/json.ts';
-import { canonicalJson } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../lib/json.ts';
 import { isPresent } from '../json-shapes.ts';
-import type { History } from './history.ts';
-import { NO_RETURN, outcomeCode } from './history.ts';
+import { type History, NO_RETURN, outcomeCode } from './history.ts';
 import { ABSENT } from './value-table.ts';
 import { isReadOnly, verbCode } from './verb.ts';
 

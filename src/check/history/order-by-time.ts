@@ -1,6 +1,5 @@
 /** Sorts a history's events by timestamp, for files whose lines are not in chronological order. */
-import type { EventTable } from './event-table.ts';
-import { eventCode } from './event-table.ts';
+import { type EventTable, eventCode } from './event-table.ts';
 import { createErrorAt } from './pair-events.ts';
 
 /** Returns the first row whose timestamp is earlier than that of a previous row, if there is one. */

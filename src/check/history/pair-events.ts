@@ -1,5 +1,4 @@
-import type { EventTable } from './event-table.ts';
-import { eventCode, eventTypes, UNNAMED } from './event-table.ts';
+import { type EventTable, eventCode, eventTypes, UNNAMED } from './event-table.ts';
 import { HistoryError } from './history-error.ts';
 
 /** The completion row of an operation that was still in flight when the history ended. */

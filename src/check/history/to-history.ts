@@ -1,16 +1,12 @@
 import type { Json } from '../../lib/json.ts';
 import { findCasPair } from '../formats/field-values.ts';
 import { isPair } from '../json-shapes.ts';
-import type { EventTable } from './event-table.ts';
-import { UNNAMED } from './event-table.ts';
-import type { History } from './history.ts';
-import { createColumns, NO_RETURN, outcomeCode } from './history.ts';
+import { type EventTable, UNNAMED } from './event-table.ts';
+import { createColumns, type History, NO_RETURN, outcomeCode } from './history.ts';
 import type { HistoryError } from './history-error.ts';
-import type { PairedEvents } from './pair-events.ts';
-import { createErrorAt, NO_END } from './pair-events.ts';
+import { createErrorAt, NO_END, type PairedEvents } from './pair-events.ts';
 import { ABSENT } from './value-table.ts';
-import type { Family } from './verb.ts';
-import { isReadOnly, verbCode, verbNames } from './verb.ts';
+import { type Family, isReadOnly, verbCode, verbNames } from './verb.ts';
 import { getFamily, parseVerb } from './verb-names.ts';
 
 /**

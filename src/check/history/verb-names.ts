@@ -1,7 +1,6 @@
 /** Normalizes verbs, the operation names in a history, to the names that the checkers expect. */
 import type { EventTable } from './event-table.ts';
-import type { Family, Verb } from './verb.ts';
-import { verbCode, verbNames } from './verb.ts';
+import { type Family, type Verb, verbCode, verbNames } from './verb.ts';
 
 /** Returns `text` as a `Verb`, or undefined if it is not a register or store operation. */
 export function parseVerb(text: unknown): Verb | undefined {

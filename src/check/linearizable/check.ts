@@ -3,26 +3,20 @@
  * witness: a few operations that contradict each other.
  */
 import { must } from '../../lib/assert.ts';
-import type { Json } from '../../lib/json.ts';
-import { canonicalJson } from '../../lib/json.ts';
-import type { History, Operation } from '../history/history.ts';
-import { outcomeCode } from '../history/history.ts';
+import { canonicalJson, type Json } from '../../lib/json.ts';
+import { type History, type Operation, outcomeCode } from '../history/history.ts';
 import type { PartitionedHistory } from '../history/partition.ts';
 import { idsOfKey, partitionByKey, partitionHistory, rowsOfKey } from '../history/partition.ts';
 import { isReadOnly, verbCode } from '../history/verb.ts';
 import { createRegister } from '../specification/register.ts';
 import type { CreateSpecification, Specification } from '../specification/specification.ts';
 import { createStoreKey } from '../specification/store-key.ts';
-import type { HistoryWitness, Verdict } from '../verdict.ts';
-import { broken, createHistoryWitness } from '../verdict.ts';
-import type { Budget } from './round-robin.ts';
-import { defaultBudget, searchRoundRobin } from './round-robin.ts';
+import { broken, createHistoryWitness, type HistoryWitness, type Verdict } from '../verdict.ts';
+import { type Budget, defaultBudget, searchRoundRobin } from './round-robin.ts';
 import { findLongestOrder, shrink } from './shrink.ts';
-import type { SubHistory } from './sub-history.ts';
-import { createSubHistory, truncateAt } from './sub-history.ts';
+import { createSubHistory, type SubHistory, truncateAt } from './sub-history.ts';
 import { removeUnreadOpenWrites } from './unread-writes.ts';
-import type { RegisterViolation } from './zones.ts';
-import { ZoneChecker } from './zones.ts';
+import { type RegisterViolation, ZoneChecker } from './zones.ts';
 
 export interface LinearizableOptions {
   /** Initial value of registers. Defaults to `null`. Store keys always start out missing. */

@@ -1,7 +1,6 @@
 import { NO_RETURN } from '../history/history.ts';
 import { isBlindWrite, isReadOnly, MISMATCH, replacesState } from '../history/verb.ts';
-import type { Specification } from '../specification/specification.ts';
-import { IMPOSSIBLE } from '../specification/specification.ts';
+import { IMPOSSIBLE, type Specification } from '../specification/specification.ts';
 import { EntryList } from './entry-list.ts';
 import { LinearizedSet } from './linearized-set.ts';
 import type { SubHistory } from './sub-history.ts';

@@ -1,12 +1,9 @@
 import { must } from '../../lib/assert.ts';
-import type { Operation } from '../history/history.ts';
-import { operationAt } from '../history/history.ts';
+import { type Operation, operationAt } from '../history/history.ts';
 import type { Specification } from '../specification/specification.ts';
-import type { Dependencies } from './dependencies.ts';
-import { findRegisterDependencies } from './dependencies.ts';
+import { type Dependencies, findRegisterDependencies } from './dependencies.ts';
 import { Search } from './search.ts';
-import type { SubHistory } from './sub-history.ts';
-import { selectOperations, truncateAt } from './sub-history.ts';
+import { type SubHistory, selectOperations, truncateAt } from './sub-history.ts';
 
 /** Each trial search may take `STEPS_PER_OPERATION` steps per operation, plus `BASE_STEPS`. */
 const STEPS_PER_OPERATION = 64;

@@ -1,5 +1,4 @@
-import type { History } from '../history/history.ts';
-import { NO_RETURN, outcomeCode } from '../history/history.ts';
+import { type History, NO_RETURN, outcomeCode } from '../history/history.ts';
 import { isReadOnly } from '../history/verb.ts';
 
 /**

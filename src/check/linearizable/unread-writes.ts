@@ -2,8 +2,7 @@
 import { NO_RETURN } from '../history/history.ts';
 import { dependsOnUnnamedValue, isBlindWrite } from '../history/verb.ts';
 import { Numbering } from './numbering.ts';
-import type { SubHistory } from './sub-history.ts';
-import { selectOperations } from './sub-history.ts';
+import { type SubHistory, selectOperations } from './sub-history.ts';
 
 /**
  * Returns a flag for each position in the sub-history: 1 if the operation is a blind (unconditional) write

@@ -1,6 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import type { History } from '../history/history.ts';
-import { NO_RETURN, outcomeCode } from '../history/history.ts';
+import { type History, NO_RETURN, outcomeCode } from '../history/history.ts';
 import type { OperationsByKey, PartitionedHistory } from '../history/partition.ts';
 import { isBlindWrite, isReadOnly, MISMATCH } from '../history/verb.ts';
 import { findInitialNumber } from '../specification/register.ts';

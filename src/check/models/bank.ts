@@ -1,7 +1,5 @@
-import type { Json } from '../../lib/json.ts';
-import { isList } from '../../lib/json.ts';
-import type { JsonObject } from '../json-shapes.ts';
-import { isObject } from '../json-shapes.ts';
+import { isList, type Json } from '../../lib/json.ts';
+import { isObject, type JsonObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import { createValueError, expectObject } from './expect-value.ts';

@@ -2,11 +2,9 @@
  * Type checks for the values in a history. Each `expect` function returns the value with a narrowed type, or
  * throws a `HistoryError` that names the operation and its line.
  */
-import type { Json } from '../../lib/json.ts';
-import { isList } from '../../lib/json.ts';
+import { isList, type Json } from '../../lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
-import type { JsonObject } from '../json-shapes.ts';
-import { isObject, isPair } from '../json-shapes.ts';
+import { isObject, isPair, type JsonObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
 
 export function expectNumber(operation: ClientOperation, value: Json | undefined): number {

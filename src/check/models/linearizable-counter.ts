@@ -2,8 +2,7 @@ import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import { getAmount, getInitialValue, getReadValue, judgeReadBounds } from './counter.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import type { SearchModel } from './search/search-objects.ts';
-import { searchObjects } from './search/search-objects.ts';
+import { type SearchModel, searchObjects } from './search/search-objects.ts';
 import { createTimeline, findFirstToReturn, returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 

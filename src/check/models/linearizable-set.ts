@@ -1,8 +1,7 @@
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import type { SetRead } from './set-history.ts';
-import { findFirstProofs, NO_ELEMENT, SetHistory } from './set-history.ts';
+import { findFirstProofs, NO_ELEMENT, SetHistory, type SetRead } from './set-history.ts';
 import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 

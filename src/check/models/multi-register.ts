@@ -7,8 +7,7 @@ import type { Access, GetAccesses, Registers } from './registers/accesses.ts';
 import { isAccessList, parseAccesses, toAccessKey } from './registers/accesses.ts';
 import { guessInitialRegisters } from './registers/initial-registers.ts';
 import { judgeEachRegister } from './registers/single-registers.ts';
-import type { SearchModel } from './search/search-objects.ts';
-import { searchObjects } from './search/search-objects.ts';
+import { type SearchModel, searchObjects } from './search/search-objects.ts';
 import { judgeEach } from './verdicts.ts';
 
 /**

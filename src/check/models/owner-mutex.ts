@@ -2,8 +2,7 @@ import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import { findLockPeriods, findOverlap, getOwner, groupByOwner, isSequential } from './lock-periods.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import type { SearchModel } from './search/search-objects.ts';
-import { searchObjects } from './search/search-objects.ts';
+import { type SearchModel, searchObjects } from './search/search-objects.ts';
 import { judgeEach } from './verdicts.ts';
 
 /** The `maxHoldCount` of a lock that its owner cannot acquire again. */

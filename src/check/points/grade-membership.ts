@@ -6,8 +6,7 @@
 import { formatCount } from '../../lib/words.ts';
 import type { MAX_DETAILED_GROUP as LOG_WRITER_LIMIT } from '../../trace/classic/log-line.ts';
 import { getRemovalTimeLimit } from './deadlines.ts';
-import type { LoggedCluster } from './logged-cluster.ts';
-import { formatAddress } from './logged-cluster.ts';
+import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
 import type { FalseRemoval, MembershipLog } from './membership-log.ts';
 import type { ClaimResult, PointsRow } from './points-table.ts';
 import { createGradedRow, createUngradableRow, NO_NODES } from './points-table.ts';

@@ -4,13 +4,10 @@
  */
 import type { RequestRecord, ResultRecord } from '../../trace/classic/log-record.ts';
 import { getStartDelay } from './deadlines.ts';
-import type { ExpectedResults } from './judge-operation.ts';
-import { judgeOperation } from './judge-operation.ts';
-import type { LoggedCluster } from './logged-cluster.ts';
-import { formatAddress } from './logged-cluster.ts';
+import { type ExpectedResults, judgeOperation } from './judge-operation.ts';
+import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
 import type { LoggedOperation, OperationLog } from './operation-log.ts';
-import type { ClaimResult, PointsRow } from './points-table.ts';
-import { createGradedRow, NO_NODES } from './points-table.ts';
+import { type ClaimResult, createGradedRow, NO_NODES, type PointsRow } from './points-table.ts';
 import type { GradedStep, StoreClaim } from './store-rubric.ts';
 import {
   CREATE_CLAIM,

@@ -11,8 +11,7 @@ import { CREATE_TICK, DELETE_TICK, gradeCreate, gradeDelete, gradeReadsOrUpdates
 import { LoggedCluster } from './logged-cluster.ts';
 import { MembershipLog } from './membership-log.ts';
 import { OperationLog } from './operation-log.ts';
-import type { PointsRow, PointsTable } from './points-table.ts';
-import { createPointsTable } from './points-table.ts';
+import { createPointsTable, type PointsRow, type PointsTable } from './points-table.ts';
 import { listGradedSteps } from './store-rubric.ts';
 import type { ClassicTestcaseKind } from './subject.ts';
 

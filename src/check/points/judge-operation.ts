@@ -1,7 +1,6 @@
 import type { ResultRecord } from '../../trace/classic/log-record.ts';
 import { RESULT_TICKS } from './deadlines.ts';
-import type { LoggedCluster } from './logged-cluster.ts';
-import { formatAddress } from './logged-cluster.ts';
+import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
 import type { LoggedOperation } from './operation-log.ts';
 import type { ClaimResult } from './points-table.ts';
 

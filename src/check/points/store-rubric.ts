@@ -1,7 +1,6 @@
 /** The grading rubric for the classic key-value testcases. Shared by `Grader` and `CourseGrader`. */
 import type { ExpectedResults } from './judge-operation.ts';
-import type { ClaimResult, PointsRow } from './points-table.ts';
-import { createGradedRow, createUngradableRow } from './points-table.ts';
+import { type ClaimResult, createGradedRow, createUngradableRow, type PointsRow } from './points-table.ts';
 
 /** One graded requirement, called a claim. */
 export interface StoreClaim {

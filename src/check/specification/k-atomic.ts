@@ -2,8 +2,7 @@ import { assert, must } from '../../lib/assert.ts';
 import { getOrAddNumber } from '../collections.ts';
 import type { History } from '../history/history.ts';
 import { isBlindWrite, isReadOnly } from '../history/verb.ts';
-import type { Specification } from './specification.ts';
-import { IMPOSSIBLE } from './specification.ts';
+import { IMPOSSIBLE, type Specification } from './specification.ts';
 
 /**
  * Returns the sequential specification of a k-atomic register, whose reads may return any of the last k

@@ -2,8 +2,7 @@ import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { isReadOnly, MISMATCH, verbCode } from '../history/verb.ts';
-import type { CreateSpecification } from './specification.ts';
-import { IMPOSSIBLE } from './specification.ts';
+import { type CreateSpecification, IMPOSSIBLE } from './specification.ts';
 
 /**
  * Returns the sequential specification of a register with `read`, `write` and `cas`, for the linearizability

@@ -2,8 +2,7 @@ import { unreachable } from '../../lib/assert.ts';
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { MISMATCH, verbNames } from '../history/verb.ts';
-import type { Specification } from './specification.ts';
-import { IMPOSSIBLE } from './specification.ts';
+import { IMPOSSIBLE, type Specification } from './specification.ts';
 import { TextStates } from './text-states.ts';
 
 /**

@@ -1,10 +1,8 @@
 import type { Version } from '../../core/version.ts';
 import { formatCount } from '../../lib/words.ts';
 import { findMax, groupBy } from '../collections.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, undecided, vacuous } from '../verdict.ts';
-import type { FinalCopy } from './final-copies.ts';
-import { findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';
+import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
+import { type FinalCopy, findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';
 import { PurgedTombstones } from './purged-tombstones.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';

@@ -1,8 +1,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import { formatCount } from '../../lib/words.ts';
 import { findMax, groupBy } from '../collections.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, vacuous } from '../verdict.ts';
+import { broken, holds, type Verdict, vacuous } from '../verdict.ts';
 import type { AgreementOptions } from './ring-agreement.ts';
 import type { IndexedNote, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';

@@ -1,6 +1,5 @@
 import { formatCount } from '../../lib/words.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, vacuous } from '../verdict.ts';
+import { broken, holds, type Verdict, vacuous } from '../verdict.ts';
 import type { IndexedNote, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 

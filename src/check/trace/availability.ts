@@ -1,8 +1,7 @@
 import type { Ratio } from '../../lib/ratio.ts';
 import { formatCount } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
-import type { RequestEvents, TraceIndex } from './trace-index.ts';
-import { isDefiniteAnswer, listRequestAndReply } from './trace-index.ts';
+import { isDefiniteAnswer, listRequestAndReply, type RequestEvents, type TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
 
 export interface AvailabilityOptions {

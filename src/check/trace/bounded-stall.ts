@@ -1,10 +1,7 @@
 import { formatCount } from '../../lib/words.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, undecided } from '../verdict.ts';
-import type { FaultInterval } from './fault-timeline.ts';
-import { FaultTimeline } from './fault-timeline.ts';
-import type { RequestEvents, TraceIndex } from './trace-index.ts';
-import { isDefiniteAnswer } from './trace-index.ts';
+import { broken, holds, undecided, type Verdict } from '../verdict.ts';
+import { type FaultInterval, FaultTimeline } from './fault-timeline.ts';
+import { isDefiniteAnswer, type RequestEvents, type TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 export interface StallOptions {

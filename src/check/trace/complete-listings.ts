@@ -2,12 +2,10 @@ import type { Key } from '../../core/ids.ts';
 import { compareText } from '../../lib/order.ts';
 import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, undecided, vacuous } from '../verdict.ts';
+import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import type { IndexedEvent, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
-import type { AcknowledgedWrite } from './writes.ts';
-import { findAcknowledgedWrites } from './writes.ts';
+import { type AcknowledgedWrite, findAcknowledgedWrites } from './writes.ts';
 
 type ListRequestEvent = Extract<RareEvent, { readonly kind: 'keys-requested' }>;
 type ListReplyEvent = Extract<RareEvent, { readonly kind: 'keys-replied' }>;

@@ -1,8 +1,7 @@
 import type { Key, NodeId } from '../../core/ids.ts';
 import { formatCount } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
-import type { FinalCopy } from './final-copies.ts';
-import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import { PurgedTombstones } from './purged-tombstones.ts';
 import { checkRingAgreement } from './ring-agreement.ts';
 import type { TraceIndex } from './trace-index.ts';

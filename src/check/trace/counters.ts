@@ -1,12 +1,9 @@
 import type { Key } from '../../core/ids.ts';
 import { formatCount } from '../../lib/words.ts';
 import { findMax, getOrAdd } from '../collections.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, undecided, vacuous } from '../verdict.ts';
-import type { FinalCopy } from './final-copies.ts';
-import { findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';
-import type { RequestEvents, TraceIndex } from './trace-index.ts';
-import { listRequestAndReply } from './trace-index.ts';
+import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
+import { type FinalCopy, findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';
+import { listRequestAndReply, type RequestEvents, type TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 /** The increments of one key that succeeded, and those with an unknown outcome. */

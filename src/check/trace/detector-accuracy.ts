@@ -1,10 +1,8 @@
 import type { NodeId } from '../../core/ids.ts';
 import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds } from '../verdict.ts';
-import type { FaultInterval, LinkFaultInterval } from './fault-timeline.ts';
-import { FaultTimeline } from './fault-timeline.ts';
+import { broken, holds, type Verdict } from '../verdict.ts';
+import { type FaultInterval, FaultTimeline, type LinkFaultInterval } from './fault-timeline.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 

@@ -1,8 +1,7 @@
 import type { RequestId } from '../../core/ids.ts';
 import { formatCount } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
-import type { TraceIndex } from './trace-index.ts';
-import { getReadValue } from './trace-index.ts';
+import { getReadValue, type TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
 
 /**

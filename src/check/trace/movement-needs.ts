@@ -2,8 +2,7 @@
 import type { Key, NodeId } from '../../core/ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { groupBy } from '../collections.ts';
-import type { CreatePreferenceLists } from './preference-lists.ts';
-import { cacheByRing } from './preference-lists.ts';
+import { type CreatePreferenceLists, cacheByRing } from './preference-lists.ts';
 import type { TraceIndex } from './trace-index.ts';
 
 /**

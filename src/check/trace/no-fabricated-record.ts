@@ -1,10 +1,7 @@
 import { formatCount } from '../../lib/words.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds } from '../verdict.ts';
-import type { FinalCopy } from './final-copies.ts';
-import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
-import type { TraceIndex } from './trace-index.ts';
-import { listRequestAndReply } from './trace-index.ts';
+import { broken, holds, type Verdict } from '../verdict.ts';
+import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import { listRequestAndReply, type TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import { formatVersion } from './writes.ts';
 import { WrittenValues } from './written-values.ts';

@@ -1,10 +1,8 @@
 import type { Operation } from '../../core/operation.ts';
 import { formatCount } from '../../lib/words.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds } from '../verdict.ts';
+import { broken, holds, type Verdict } from '../verdict.ts';
 import type { CreatePreferenceLists } from './preference-lists.ts';
-import type { Quorum } from './required-replicas.ts';
-import { RequiredReplicas } from './required-replicas.ts';
+import { type Quorum, RequiredReplicas } from './required-replicas.ts';
 import type { Decision, IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
 import { listRequestAndReply } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';

@@ -1,5 +1,4 @@
-import type { CreatePreferenceLists } from './preference-lists.ts';
-import { cacheByRing } from './preference-lists.ts';
+import { type CreatePreferenceLists, cacheByRing } from './preference-lists.ts';
 import type { Decision, TraceIndex } from './trace-index.ts';
 
 /** A set of replicas and how many of them must reply. */

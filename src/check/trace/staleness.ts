@@ -3,8 +3,7 @@ import type { Version } from '../../core/version.ts';
 import { formatCount } from '../../lib/words.ts';
 import { addToList, findMax } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
-import type { Decision, RequestEvents, TraceIndex } from './trace-index.ts';
-import { getReadValue } from './trace-index.ts';
+import { type Decision, getReadValue, type RequestEvents, type TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions } from './writes.ts';
 

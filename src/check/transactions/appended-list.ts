@@ -2,8 +2,7 @@ import type { Json } from '../../lib/json.ts';
 import { addToList } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { getReadList } from './list-reads.ts';
-import type { Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
+import { hasKnownReads, isRead, type Transaction, toMapKey } from './transaction.ts';
 
 /** One append step in a `list-append` history. */
 export interface Append {

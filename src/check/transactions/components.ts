@@ -1,6 +1,5 @@
 import { NO_EDGE } from './dependency-graph.ts';
-import type { FilteredGraph } from './filtered-graph.ts';
-import { FILTERED_OUT } from './filtered-graph.ts';
+import { FILTERED_OUT, type FilteredGraph } from './filtered-graph.ts';
 
 /** The component of a state that is on no cycle. */
 export const NO_COMPONENT = 0;

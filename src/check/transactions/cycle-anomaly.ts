@@ -1,9 +1,7 @@
 import { must } from '../../lib/assert.ts';
 import type { Anomaly } from './anomaly.ts';
-import type { Path } from './cycles.ts';
-import { findCycle, findSingleReadWriteCycle } from './cycles.ts';
-import type { DependencyGraph } from './dependency-graph.ts';
-import { DEPENDENCY } from './dependency-graph.ts';
+import { findCycle, findSingleReadWriteCycle, type Path } from './cycles.ts';
+import { DEPENDENCY, type DependencyGraph } from './dependency-graph.ts';
 import { FilteredGraph } from './filtered-graph.ts';
 import type { IsolationLevel } from './isolation.ts';
 import type { Transaction } from './transaction.ts';

@@ -3,8 +3,7 @@
  * searches move between "states", the nodes of a `FilteredGraph`.
  */
 import { findComponents, NO_COMPONENT } from './components.ts';
-import type { DependencyGraph } from './dependency-graph.ts';
-import { DEPENDENCY, NO_EDGE } from './dependency-graph.ts';
+import { DEPENDENCY, type DependencyGraph, NO_EDGE } from './dependency-graph.ts';
 import { FILTERED_OUT, FilteredGraph } from './filtered-graph.ts';
 
 /** The edges of a path or cycle, in order. */

@@ -1,5 +1,4 @@
-import type { DependencyGraph } from './dependency-graph.ts';
-import { DEPENDENCY } from './dependency-graph.ts';
+import { DEPENDENCY, type DependencyGraph } from './dependency-graph.ts';
 
 /** Returned in place of a state for an edge that the view leaves out. */
 export const FILTERED_OUT = -1;

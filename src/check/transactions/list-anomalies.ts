@@ -1,10 +1,8 @@
 import type { Json } from '../../lib/json.ts';
-import type { Anomaly } from './anomaly.ts';
-import { AnomalyList } from './anomaly.ts';
+import { type Anomaly, AnomalyList } from './anomaly.ts';
 import type { AppendedList, Lists } from './appended-list.ts';
 import { findInternalContradiction, getReadList, isSameJson } from './list-reads.ts';
-import type { Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
+import { hasKnownReads, isRead, type Transaction, toMapKey } from './transaction.ts';
 
 /**
  * Finds the `list-append` anomalies that need no dependency graph. As a side effect, registers each

@@ -3,8 +3,7 @@ import type { Append, AppendedList, Lists } from './appended-list.ts';
 import type { DependencyExplainer, ExplainedGraph } from './cycle-anomaly.ts';
 import { DEPENDENCY, DependencyGraph } from './dependency-graph.ts';
 import { addRealTimeEdges } from './real-time.ts';
-import type { Transaction } from './transaction.ts';
-import { isRead, toMapKey } from './transaction.ts';
+import { isRead, type Transaction, toMapKey } from './transaction.ts';
 
 const { writeWrite, writeRead, readWrite, readUpdate } = DEPENDENCY;
 

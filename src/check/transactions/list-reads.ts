@@ -3,11 +3,9 @@
  * `[verb, key, value]`, such as `["append", "x", 3]` or `["r", "x", [1, 2]]`.
  */
 import { must } from '../../lib/assert.ts';
-import type { Json } from '../../lib/json.ts';
-import { canonicalJson, isList } from '../../lib/json.ts';
+import { canonicalJson, isList, type Json } from '../../lib/json.ts';
 import { createValueError } from '../models/expect-value.ts';
-import type { Step, Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
+import { hasKnownReads, isRead, type Step, type Transaction, toMapKey } from './transaction.ts';
 
 /** Returns the list that a read step returned. `null` counts as an empty list. */
 export function getReadList({ operation }: Transaction, [, , value]: Step): readonly Json[] {

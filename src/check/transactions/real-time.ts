@@ -1,7 +1,6 @@
 import { must } from '../../lib/assert.ts';
 import { returnPosition } from '../models/timeline.ts';
-import type { DependencyGraph } from './dependency-graph.ts';
-import { DEPENDENCY } from './dependency-graph.ts';
+import { DEPENDENCY, type DependencyGraph } from './dependency-graph.ts';
 import type { Transaction } from './transaction.ts';
 
 /**

@@ -1,10 +1,7 @@
 import type { Json } from '../../lib/json.ts';
-import type { Anomaly } from './anomaly.ts';
-import { AnomalyList } from './anomaly.ts';
-import type { Registers, Version } from './register-history.ts';
-import { findVersion } from './register-history.ts';
-import type { Step, Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
+import { type Anomaly, AnomalyList } from './anomaly.ts';
+import { findVersion, type Registers, type Version } from './register-history.ts';
+import { hasKnownReads, isRead, type Step, type Transaction, toMapKey } from './transaction.ts';
 
 /**
  * Finds the `rw-register` anomalies that need no dependency graph: internal inconsistencies, non-repeatable,

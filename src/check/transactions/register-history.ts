@@ -4,8 +4,7 @@
  */
 import type { Json } from '../../lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
-import type { Transaction } from './transaction.ts';
-import { hasKnownReads, isRead, toMapKey } from './transaction.ts';
+import { hasKnownReads, isRead, type Transaction, toMapKey } from './transaction.ts';
 
 /** One value of a register. Each value may be written to a register only once. */
 export interface Version {

@@ -7,15 +7,12 @@ import { formatRegisterName, parseAccesses } from '../models/registers/accesses.
 import { guessInitialRegisters } from '../models/registers/initial-registers.ts';
 import { judgeEach } from '../models/verdicts.ts';
 import { findCycleAnomalies } from './cycle-anomaly.ts';
-import type { IsolationLevel } from './isolation.ts';
-import { isWeaker } from './isolation.ts';
+import { type IsolationLevel, isWeaker } from './isolation.ts';
 import { findRegisterAnomalies } from './register-anomalies.ts';
 import { buildRegisterGraph } from './register-dependencies.ts';
-import type { Registers } from './register-history.ts';
-import { collectRegisters } from './register-history.ts';
+import { collectRegisters, type Registers } from './register-history.ts';
 import { hasSerialOrder } from './serial-order.ts';
-import type { Transaction } from './transaction.ts';
-import { isStepList, toTransaction } from './transaction.ts';
+import { isStepList, type Transaction, toTransaction } from './transaction.ts';
 import { createIsolationVerdict } from './verdict.ts';
 
 const STEP_VERBS = ['w', 'write', 'r', 'read'];

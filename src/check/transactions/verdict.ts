@@ -3,8 +3,7 @@ import type { ModelVerdict } from '../models/object-model.ts';
 import { createBrokenVerdict } from '../models/verdicts.ts';
 import { holds } from '../verdict.ts';
 import type { Anomaly } from './anomaly.ts';
-import type { IsolationLevel } from './isolation.ts';
-import { isWeaker, levelBelow } from './isolation.ts';
+import { type IsolationLevel, isWeaker, levelBelow } from './isolation.ts';
 
 const STRONGEST_LEVEL: IsolationLevel = 'strict-serializable';
 

@@ -6,12 +6,10 @@ import { UnansweredError } from '../../client/errors.ts';
 import { compareText } from '../../lib/order.ts';
 import { formatCount } from '../../lib/words.ts';
 import { findProblemMessage, formatResponse, withRequestErrors } from '../client/request.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { badInput, UserError } from '../user-error.ts';
-import type { SavedKey } from './snapshot-file.ts';
-import { readSnapshot, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
+import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
 
 const CONCURRENT_REQUESTS = 64;
 const MAX_KEYS_PER_PAGE = 2_000;

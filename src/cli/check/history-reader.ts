@@ -3,8 +3,7 @@ import { EventReader, looksLikeHistory } from '../../check/formats/event-reader.
 import { EventTable } from '../../check/history/event-table.ts';
 import { HistoryError } from '../../check/history/history-error.ts';
 import { readInChunks } from '../read-in-chunks.ts';
-import type { UserError } from '../user-error.ts';
-import { badInput } from '../user-error.ts';
+import { badInput, type UserError } from '../user-error.ts';
 
 /** Number of leading characters used to decide whether a file looks like a history. */
 const HEAD_LENGTH = 8192;

@@ -1,5 +1,4 @@
-import type { Dirent } from 'node:fs';
-import { readdirSync, statSync } from 'node:fs';
+import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareText } from '../../lib/order.ts';
 import { explainSystemError } from '../system-error.ts';

@@ -1,13 +1,10 @@
 /** Implements `add-node` and `remove-node`: requests a ring change, then polls until it completes. */
 import type { Client } from '../../client/client.ts';
 import { formatCount } from '../../lib/words.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { err, out } from '../output.ts';
-import type { RingResponse } from './format-responses.ts';
-import { formatRing, hasField } from './format-responses.ts';
-import type { ClientFlags } from './request.ts';
-import { createClient, printResponse, withRequestErrors } from './request.ts';
+import { formatRing, hasField, type RingResponse } from './format-responses.ts';
+import { type ClientFlags, createClient, printResponse, withRequestErrors } from './request.ts';
 
 const POLL_INTERVAL_MS = 200;
 const OWNER_STATE = 'owner';

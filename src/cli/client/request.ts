@@ -2,12 +2,10 @@
 import { readFileSync } from 'node:fs';
 import type { Answer } from '../../client/answer.ts';
 import { Client } from '../../client/client.ts';
-import type { Advice } from '../../client/errors.ts';
-import { OptionsError, UnansweredError, UnreachableError } from '../../client/errors.ts';
+import { type Advice, OptionsError, UnansweredError, UnreachableError } from '../../client/errors.ts';
 import { findLossyNumber } from '../../live/rest/lossy-number.ts';
 import { readEnvironmentVariable } from '../environment.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { err, out } from '../output.ts';
 import { explainFileError } from '../system-error.ts';
 import { badInput, badUsage } from '../user-error.ts';

@@ -1,9 +1,7 @@
 import type { Client } from '../../client/client.ts';
 import type { Change } from '../../client/events.ts';
-import type { Watched } from '../../client/watch.ts';
-import { WatchRefusedError } from '../../client/watch.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { type Watched, WatchRefusedError } from '../../client/watch.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { err, out } from '../output.ts';
 import { badInput } from '../user-error.ts';
 import { formatProblem, withRequestErrors } from './request.ts';

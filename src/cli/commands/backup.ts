@@ -5,8 +5,7 @@
 import type { Argv } from 'yargs';
 import { DEFAULT_STORAGE, STORAGES } from '../../live/storage/engine.ts';
 import { declareNodeAddressFlags } from './client.ts';
-import type { GlobalFlags } from './flags.ts';
-import { defineCommand, textFlag } from './flags.ts';
+import { defineCommand, type GlobalFlags, textFlag } from './flags.ts';
 
 const declareSnapshotFlags = (parser: Argv<GlobalFlags>) =>
   declareNodeAddressFlags(parser)

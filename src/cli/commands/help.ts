@@ -1,7 +1,6 @@
 import { findSimilarName } from '../../lib/similar-name.ts';
 import { wrapLines } from '../../report/terminal/wrap.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { out } from '../output.ts';
 import { badUsage } from '../user-error.ts';
 import { defineCommand, formatExamples, switchFlag } from './flags.ts';

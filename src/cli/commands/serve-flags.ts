@@ -2,11 +2,9 @@
 import type { Argv, Options } from 'yargs';
 import { joinWithOr } from '../../lib/words.ts';
 import { toKebabCase } from '../../live/configuration.ts';
-import type { NodeSetting } from '../../live/node-settings.ts';
-import { NODE_SETTINGS } from '../../live/node-settings.ts';
+import { NODE_SETTINGS, type NodeSetting } from '../../live/node-settings.ts';
 import { BOOLEAN_TYPE } from '../../live/value-types.ts';
-import type { GlobalFlags } from './flags.ts';
-import { textFlag } from './flags.ts';
+import { type GlobalFlags, textFlag } from './flags.ts';
 
 /**
  * Declares the flags shared by `serve` and `cluster`: settings without a scope, and those of scope `own`,

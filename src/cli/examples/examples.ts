@@ -2,8 +2,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'n
 import { dirname, extname, join, relative } from 'node:path';
 import { formatCount } from '../../lib/words.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { makeFolder } from '../make-folder.ts';
 import { out } from '../output.ts';
 import { EXAMPLES_FOLDER, listExamples } from '../testcase/examples.ts';

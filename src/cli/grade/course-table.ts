@@ -1,7 +1,6 @@
 /** The table that `grade --log` prints for a course: one row per student, one result per testcase. */
 import { CourseGrader } from '../../check/points/course/course-grader.ts';
-import type { PointsTable } from '../../check/points/points-table.ts';
-import { isMissed } from '../../check/points/points-table.ts';
+import { isMissed, type PointsTable } from '../../check/points/points-table.ts';
 import { findTestcaseKind } from '../../check/points/subject.ts';
 import type { Verdict } from '../../explore/verdict.ts';
 import { must } from '../../lib/assert.ts';

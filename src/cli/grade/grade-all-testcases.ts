@@ -12,14 +12,11 @@ import { joinWithAnd } from '../../lib/words.ts';
 import { badUsage } from '../user-error.ts';
 import type { GradedCourse, TestcaseResult } from './course-table.ts';
 import { createMissingResult, createResult, createUnreadableResult } from './course-table.ts';
-import type { LogFolder } from './find-logs.ts';
-import { findStudentFolder } from './find-logs.ts';
-import type { GradingRules, LogResult } from './grade-log.ts';
-import { tryGradeLog } from './grade-log.ts';
+import { findStudentFolder, type LogFolder } from './find-logs.ts';
+import { type GradingRules, type LogResult, tryGradeLog } from './grade-log.ts';
 import { findStudentInPath, findTestcaseInPath, NO_STUDENT } from './log-path.ts';
 import { notALogError } from './read-log-file.ts';
-import type { UnnamedRun } from './unnamed-runs.ts';
-import { findRuns, gradeUnnamedRuns, listCandidateTestcases } from './unnamed-runs.ts';
+import { findRuns, gradeUnnamedRuns, listCandidateTestcases, type UnnamedRun } from './unnamed-runs.ts';
 
 interface SubmittedFile {
   readonly path: string;

@@ -4,15 +4,12 @@
  */
 import { CourseGrader } from '../../check/points/course/course-grader.ts';
 import { Grader } from '../../check/points/grader.ts';
-import type { PointsTable } from '../../check/points/points-table.ts';
-import { isMissed } from '../../check/points/points-table.ts';
+import { isMissed, type PointsTable } from '../../check/points/points-table.ts';
 import { findTestcaseKind } from '../../check/points/subject.ts';
-import type { Verdict } from '../../explore/verdict.ts';
-import { getPointsVerdict } from '../../explore/verdict.ts';
+import { getPointsVerdict, type Verdict } from '../../explore/verdict.ts';
 import { must } from '../../lib/assert.ts';
 import { formatCount } from '../../lib/words.ts';
-import type { LineRange } from '../../trace/classic/line-range.ts';
-import { LineRangeFilter } from '../../trace/classic/line-range.ts';
+import { type LineRange, LineRangeFilter } from '../../trace/classic/line-range.ts';
 import type { LogRecord } from '../../trace/classic/log-record.ts';
 import { LogReader } from '../../trace/classic/read-log.ts';
 import type { LoggedRun } from '../../trace/classic/run-finder.ts';

@@ -1,12 +1,9 @@
 /** Implements `grade --log FOLDER --as TESTCASE`: all logs in the folder are for the same testcase. */
 import { basename, join, parse } from 'node:path';
 import { badInput } from '../user-error.ts';
-import type { GradedCourse } from './course-table.ts';
-import { createMissingResult, createResult } from './course-table.ts';
-import type { LogFolder } from './find-logs.ts';
-import { findStudentFolder } from './find-logs.ts';
-import type { GradingRules } from './grade-log.ts';
-import { tryGradeLog } from './grade-log.ts';
+import { createMissingResult, createResult, type GradedCourse } from './course-table.ts';
+import { findStudentFolder, type LogFolder } from './find-logs.ts';
+import { type GradingRules, tryGradeLog } from './grade-log.ts';
 import { parseDownloadedName } from './log-path.ts';
 
 /** Returns one row per log, followed by one row, marked as missing, per subfolder without a log. */

@@ -3,11 +3,9 @@ import { isMissed } from '../../check/points/points-table.ts';
 import { gradeRun } from '../../explore/run-grader.ts';
 import { getPointsVerdict } from '../../explore/verdict.ts';
 import { must } from '../../lib/assert.ts';
-import type { Grade } from '../../report/terminal/grade.ts';
-import { formatGrades } from '../../report/terminal/grade.ts';
+import { formatGrades, type Grade } from '../../report/terminal/grade.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../scenario/read.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { InternalError } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
@@ -16,8 +14,7 @@ import { runTestcase } from '../run/run-testcase.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../testcase/examples.ts';
 import { findTestcases } from '../testcase/find.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
-import type { Testcase } from '../testcase/testcase.ts';
-import { loadTestcases } from '../testcase/testcase.ts';
+import { loadTestcases, type Testcase } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';
 
 export interface GradeOptions {

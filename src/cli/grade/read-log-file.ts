@@ -1,6 +1,5 @@
 /** Reads a `dbg.log`, the log of a student's program, in whatever encoding it was handed in. */
-import type { FileDecoder } from '../decode-text.ts';
-import { NotTextError, TextFileDecoder } from '../decode-text.ts';
+import { type FileDecoder, NotTextError, TextFileDecoder } from '../decode-text.ts';
 import { readInChunks } from '../read-in-chunks.ts';
 import { badInput, UserError } from '../user-error.ts';
 

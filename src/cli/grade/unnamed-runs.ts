@@ -1,11 +1,9 @@
 /** Grades student logs whose paths do not name a testcase, by guessing the testcase from their content. */
 import { TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
 import { joinWithAnd } from '../../lib/words.ts';
-import type { LoggedRun } from '../../trace/classic/run-finder.ts';
-import { LogRunSplitter } from '../../trace/classic/run-finder.ts';
+import { type LoggedRun, LogRunSplitter } from '../../trace/classic/run-finder.ts';
 import { UserError } from '../user-error.ts';
-import type { GradingRules, LogResult } from './grade-log.ts';
-import { tryGradeLog } from './grade-log.ts';
+import { type GradingRules, type LogResult, tryGradeLog } from './grade-log.ts';
 import { mayBeOtherText, notALogError, readLogFile, withoutPosition } from './read-log-file.ts';
 
 /** One run in a log whose path names no testcase. A log may contain several runs. */

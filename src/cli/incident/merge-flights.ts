@@ -1,5 +1,4 @@
-import type { RequestId } from '../../core/ids.ts';
-import { requestId } from '../../core/ids.ts';
+import { type RequestId, requestId } from '../../core/ids.ts';
 import { tick } from '../../core/time.ts';
 import { must } from '../../lib/assert.ts';
 import type { NodeFault } from '../../live/controller/fault-log.ts';

@@ -1,8 +1,7 @@
 import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { joinWithAnd } from '../../lib/words.ts';
 import type { Incident } from '../../live/controller/incident.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { badInput } from '../user-error.ts';

@@ -1,12 +1,10 @@
 import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Configuration } from '../../live/configuration.ts';
-import { toKebabCase } from '../../live/configuration.ts';
+import { type Configuration, toKebabCase } from '../../live/configuration.ts';
 import type { ControllerOptions } from '../../live/controller/worker-pool.ts';
 import { getRecordPath } from '../../live/flight/record-files.ts';
-import type { NodeSetting } from '../../live/node-settings.ts';
-import { NODE_SETTINGS } from '../../live/node-settings.ts';
+import { NODE_SETTINGS, type NodeSetting } from '../../live/node-settings.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../home.ts';
 import { err } from '../output.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';

@@ -1,6 +1,5 @@
 import type { WorkerPool } from '../../live/controller/worker-pool.ts';
-import type { RingResponse } from '../client/format-responses.ts';
-import { formatIndentedTable, formatPercent } from '../client/format-responses.ts';
+import { formatIndentedTable, formatPercent, type RingResponse } from '../client/format-responses.ts';
 import { out } from '../output.ts';
 
 const POLL_INTERVAL_MS = 1_000;

@@ -1,19 +1,15 @@
 import { constants } from 'node:os';
 import type { Configuration } from '../../live/configuration.ts';
 import type { FaultCommand } from '../../live/fault-injection/fault-injection.ts';
-import type { Log } from '../../live/log.ts';
-import { createLogger } from '../../live/log.ts';
+import { createLogger, type Log } from '../../live/log.ts';
 import { ServeError } from '../../live/serve-error.ts';
-import type { RunningServer } from '../../live/server.ts';
-import { openServer } from '../../live/server.ts';
+import { openServer, type RunningServer } from '../../live/server.ts';
 import { StorageError } from '../../live/storage/storage-error.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { makeDataFolder } from '../make-folder.ts';
 import { isSystemError } from '../system-error.ts';
 import { badInput, UserError } from '../user-error.ts';
-import type { Flags } from './configure.ts';
-import { readNodeSettings } from './configure.ts';
+import { type Flags, readNodeSettings } from './configure.ts';
 
 /** How long a failed node keeps answering health probes with the reason, before it exits. */
 const FAILURE_VISIBLE_MS = 1_000;

@@ -1,12 +1,9 @@
 import { formatCount } from '../../lib/words.ts';
 import { readConfiguration } from '../../live/configuration.ts';
 import { ServeError } from '../../live/serve-error.ts';
-import type { InitialValue } from '../../live/storage/offline.ts';
-import { readStoppedNodes, restoreFolder } from '../../live/storage/offline.ts';
-import type { SavedKey } from '../backup/snapshot-file.ts';
-import { readSnapshot, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { type InitialValue, readStoppedNodes, restoreFolder } from '../../live/storage/offline.ts';
+import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { applicationCommand } from '../home.ts';
 import { makeFolder } from '../make-folder.ts';
 import { out } from '../output.ts';

@@ -3,16 +3,14 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Document } from 'yaml';
 import { stringifyYaml } from '../../scenario/format/format.ts';
 import { sanitize } from '../../trace/format/name.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { makeFolder } from '../make-folder.ts';
 import { out } from '../output.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { run } from '../run/run.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import { testcaseName } from '../testcase/testcase-name.ts';
-import type { MaelstromOptions } from './scenario-file.ts';
-import { createScenarioFile } from './scenario-file.ts';
+import { createScenarioFile, type MaelstromOptions } from './scenario-file.ts';
 
 export interface MaelstromCommandOptions extends Omit<MaelstromOptions, 'program'> {
   readonly logStderr: boolean;

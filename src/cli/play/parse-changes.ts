@@ -1,5 +1,4 @@
-import type { Change } from '../../explore/recorded/change.ts';
-import { isChange } from '../../explore/recorded/change.ts';
+import { type Change, isChange } from '../../explore/recorded/change.ts';
 import { tryParseJson } from '../../lib/json.ts';
 import { badUsage } from '../user-error.ts';
 

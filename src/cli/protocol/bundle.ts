@@ -13,8 +13,7 @@ import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from
 import { suggestFile } from '../testcase/find.ts';
 import { badInput } from '../user-error.ts';
 import { ALLOWED_BUILTINS, suggestAlternative } from './builtin-modules.ts';
-import type { ProtocolEntry } from './entry.ts';
-import { createEntrySettings } from './entry.ts';
+import { createEntrySettings, type ProtocolEntry } from './entry.ts';
 
 /** Separates the code of a bundle from its source map. */
 export const SOURCE_MAP_PREFIX = '//# sourceMappingURL=data:application/json;base64,';

@@ -1,13 +1,11 @@
 import { TIMER_DECODERS } from '../../core/timer.ts';
-import type { EventFilter } from '../../explore/select-events.ts';
-import { EventSelection } from '../../explore/select-events.ts';
+import { type EventFilter, EventSelection } from '../../explore/select-events.ts';
 import { formatCount } from '../../lib/words.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../report/terminal/replay.ts';
 import type { ReplayedIncarnation } from '../../torture/replayed-incarnation.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { suggestFile } from '../testcase/find.ts';

@@ -2,12 +2,9 @@
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { PointsRow } from '../../check/points/points-table.ts';
-import type { FailureOdds } from '../../explore/explain/futures.ts';
-import { findSteepestRise } from '../../explore/explain/futures.ts';
-import type { Recording } from '../../explore/explain/recording.ts';
-import { chooseRowToExplain, recordRun } from '../../explore/explain/recording.ts';
-import type { Story } from '../../explore/explain/story.ts';
-import { explainFailure } from '../../explore/explain/story.ts';
+import { type FailureOdds, findSteepestRise } from '../../explore/explain/futures.ts';
+import { chooseRowToExplain, type Recording, recordRun } from '../../explore/explain/recording.ts';
+import { explainFailure, type Story } from '../../explore/explain/story.ts';
 import type { JudgedRow } from '../../explore/judge.ts';
 import { createRenamer } from '../../explore/program-names.ts';
 import {
@@ -15,13 +12,11 @@ import {
   describeRecording,
   renameNodesInStory,
 } from '../../explore/recorded/describe-recording.ts';
-import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
-import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
+import { formatRecordedRun, type RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { simulateStoredRecords } from '../../explore/recorded/stored-records.ts';
 import { getScenarioVerdict } from '../../explore/verdict.ts';
 import { formatCount } from '../../lib/words.ts';
-import type { ReportContent, ReportRow } from '../../report/html/page.ts';
-import { formatPage } from '../../report/html/page.ts';
+import { formatPage, type ReportContent, type ReportRow } from '../../report/html/page.ts';
 import { formatTotal } from '../../report/terminal/points.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
 import { version } from '../home.ts';

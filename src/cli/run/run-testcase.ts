@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import type { HistoryEvent } from '../../check/history/event.ts';
-import { formatHistoryEvent } from '../../check/history/event.ts';
+import { formatHistoryEvent, type HistoryEvent } from '../../check/history/event.ts';
 import { ClientHistory, chooseHistoryModel } from '../../explore/client-history.ts';
 import { Judge } from '../../explore/judge.ts';
 import { LogGrader } from '../../explore/run-grader.ts';
@@ -16,8 +15,7 @@ import { formatPathFromRun } from '../testcase/saved-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { formatTraceLine } from '../trace-line.ts';
 import { RunFolder } from './run-folder.ts';
-import type { RunListeners, SimulatedRun } from './simulate-run.ts';
-import { simulateRun } from './simulate-run.ts';
+import { type RunListeners, type SimulatedRun, simulateRun } from './simulate-run.ts';
 
 export interface RunPlan {
   /** A `scenario` is judged by the checkers it expects to pass. A `classic` one is graded by its log. */

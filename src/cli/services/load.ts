@@ -8,11 +8,9 @@ import { Script } from 'node:vm';
 import { ProgramError } from '../../programs/program-error.ts';
 import { ServerRunner } from '../../programs/server-runner.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
-import type { ProcessPlan, ServerName } from '../../scenario/services.ts';
-import { getProgramKey } from '../../scenario/services.ts';
+import { getProgramKey, type ProcessPlan, type ServerName } from '../../scenario/services.ts';
 import type { StartServer } from '../../services/command/server-program.ts';
-import type { ServiceBundle } from '../../services/create-program.ts';
-import { createServicesProgram } from '../../services/create-program.ts';
+import { createServicesProgram, type ServiceBundle } from '../../services/create-program.ts';
 import { ServiceFolder } from '../../services/fs/service-folder.ts';
 import { findMentionedGlobals } from '../../services/process/globals.ts';
 import { ServiceProcess } from '../../services/process/service-process.ts';
@@ -21,8 +19,7 @@ import { INSTALL_ROOT } from '../home.ts';
 import { findAssertions } from '../protocol/find-assertions.ts';
 import { findStuckLine, runWithTimeLimit } from '../protocol/watchdog.ts';
 import { badInput } from '../user-error.ts';
-import type { BundledService } from './bundle.ts';
-import { bundleService } from './bundle.ts';
+import { type BundledService, bundleService } from './bundle.ts';
 import { SourceLocator } from './source-locator.ts';
 
 /** Extra time for runs with external commands, which compute in real time and have their own timeouts. */

@@ -1,6 +1,5 @@
 import { OtherBuildError, runQueueWorker } from '../../sweep/queue/queue-worker.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { err } from '../output.ts';
 import { badInput } from '../user-error.ts';
 import { identifyBuild } from './build.ts';

@@ -10,8 +10,7 @@ import { makeFolder } from '../make-folder.ts';
 import { err } from '../output.ts';
 import { formatExplainHint } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
-import type { ShrinkRequest } from './shrink-in-worker.ts';
-import { shrinkInWorker } from './shrink-in-worker.ts';
+import { type ShrinkRequest, shrinkInWorker } from './shrink-in-worker.ts';
 
 /** Limit on the number of failure groups to shrink, since each is slow. */
 const MAX_GROUPS = 20;

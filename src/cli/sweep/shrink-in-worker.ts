@@ -2,12 +2,9 @@
 import { findFailures } from '../../explore/failures.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
-import type { ShrunkTestcase } from '../shrink/shrink.ts';
-import { shrinkFailure } from '../shrink/shrink.ts';
-import type { Testcase } from '../testcase/testcase.ts';
-import { prepareTestcase } from '../testcase/testcase.ts';
-import type { SpawnOptions } from './spawn-worker.ts';
-import { spawnWorker } from './spawn-worker.ts';
+import { type ShrunkTestcase, shrinkFailure } from '../shrink/shrink.ts';
+import { prepareTestcase, type Testcase } from '../testcase/testcase.ts';
+import { type SpawnOptions, spawnWorker } from './spawn-worker.ts';
 
 /** Identifies the run to shrink, and limits the effort. */
 export interface ShrinkPlan {

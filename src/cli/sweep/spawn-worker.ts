@@ -1,5 +1,4 @@
-import type { ChildProcess } from 'node:child_process';
-import { fork } from 'node:child_process';
+import { type ChildProcess, fork } from 'node:child_process';
 import type { Executor } from '../../sweep/backlog.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
 import { WorkerPool } from '../../sweep/worker-pool.ts';

@@ -5,23 +5,18 @@ import { formatSweepJson } from '../../report/sweep-result.ts';
 import { formatSweep } from '../../report/terminal/sweep.ts';
 import { FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
 import type { Executor } from '../../sweep/backlog.ts';
-import type { JournalHeader, StoredJournal } from '../../sweep/journal.ts';
-import { Journal } from '../../sweep/journal.ts';
+import { Journal, type JournalHeader, type StoredJournal } from '../../sweep/journal.ts';
 import type { Broker } from '../../sweep/queue/broker.ts';
-import type { SweepSummary } from '../../sweep/sweep.ts';
-import { sweep } from '../../sweep/sweep.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT, EXIT_BY_VERDICT } from '../exit-status.ts';
+import { type SweepSummary, sweep } from '../../sweep/sweep.ts';
+import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../exit-status.ts';
 import { makeFolder } from '../make-folder.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import { findTestcases } from '../testcase/find.ts';
-import type { Testcase } from '../testcase/testcase.ts';
-import { loadTestcase } from '../testcase/testcase.ts';
+import { loadTestcase, type Testcase } from '../testcase/testcase.ts';
 import { badInput, badUsage } from '../user-error.ts';
-import type { SweepFlags } from './flags.ts';
-import { formatResumeCommand, formatSweepName, formatWorkerCommand } from './flags.ts';
+import { formatResumeCommand, formatSweepName, formatWorkerCommand, type SweepFlags } from './flags.ts';
 import { ProgressPrinter } from './progress.ts';
 import {
   createQueueExecutor,

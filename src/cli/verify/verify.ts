@@ -5,19 +5,15 @@ import {
   findDivergingRange,
   findVisibleDivergence,
 } from '../../explore/find-divergence.ts';
-import type { Verification } from '../../report/terminal/verify.ts';
-import { formatVerification } from '../../report/terminal/verify.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { EXIT } from '../exit-status.ts';
+import { formatVerification, type Verification } from '../../report/terminal/verify.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { APPLICATION_FILE } from '../home.ts';
 import { runGuarded } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
-import type { Testcase } from '../testcase/testcase.ts';
-import { loadTestcase } from '../testcase/testcase.ts';
-import type { ObservedRun } from './observe-run.ts';
-import { observeRun } from './observe-run.ts';
+import { loadTestcase, type Testcase } from '../testcase/testcase.ts';
+import { type ObservedRun, observeRun } from './observe-run.ts';
 
 /**
  * A deliberately unusual environment for the second process: a UTC+12:45 time zone, and Turkish, where the

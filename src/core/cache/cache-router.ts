@@ -8,8 +8,7 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Tick } from '../time.ts';
 import { compareVersion } from '../version.ts';
-import type { CacheParts } from './cache.ts';
-import { Cache } from './cache.ts';
+import { Cache, type CacheParts } from './cache.ts';
 import { CopyDirectory } from './copy-directory.ts';
 
 interface CacheRouterParts extends CacheParts {

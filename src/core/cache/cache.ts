@@ -3,22 +3,18 @@ import type { Effects } from '../effect.ts';
 import type { Key, NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { Operation } from '../operation.ts';
-import type { StoredRecord } from '../record.ts';
-import { isExpired } from '../record.ts';
+import { isExpired, type StoredRecord } from '../record.ts';
 import { replyToClient, toReadResult } from '../replication/client-reply.ts';
 import { buildQuorum } from '../replication/key-quorum.ts';
 import { targetIncarnations } from '../replication/target-incarnations.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick, Ticks } from '../time.ts';
-import { addTicks } from '../time.ts';
+import { addTicks, type Tick, type Ticks } from '../time.ts';
 import { createTimerId } from '../timer.ts';
 import { compareVersion } from '../version.ts';
-import type { QueryResult } from './cache-query.ts';
-import { CacheQuery } from './cache-query.ts';
+import { CacheQuery, type QueryResult } from './cache-query.ts';
 import { canServe, tracksCopies } from './cache-settings.ts';
-import type { CachedCopy } from './prefetcher.ts';
-import { Prefetcher } from './prefetcher.ts';
+import { type CachedCopy, Prefetcher } from './prefetcher.ts';
 
 /** A cache query times out after a quarter of the operation timeout, which leaves time for a normal read. */
 const TIMEOUT_DIVISOR = 4;

@@ -6,8 +6,7 @@ import type { StoredRecord } from '../record.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import type { Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type Version } from '../version.ts';
 import { tracksCopies } from './cache-settings.ts';
 
 /** The pseudo request ID of the revocation timer. Negative IDs are the node's own, not a client's. */

@@ -7,8 +7,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import type { Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type Version } from '../version.ts';
 import type { WriteAheadLog } from './write-ahead-log.ts';
 
 const RELEARN_TIMER = createTimerId('relearn');

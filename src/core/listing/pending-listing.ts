@@ -3,8 +3,7 @@ import type { Key, NodeId } from '../ids.ts';
 import { UNAVAILABLE } from '../operation.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
-import type { Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type Version } from '../version.ts';
 import type { KeyPage, ListedKey, Listing } from './listing.ts';
 import type { ScannedKeys } from './scan-keys.ts';
 

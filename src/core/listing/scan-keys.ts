@@ -1,6 +1,5 @@
 import { compareText } from '../../lib/order.ts';
-import type { StoredRecord } from '../record.ts';
-import { recordAt } from '../record.ts';
+import { recordAt, type StoredRecord } from '../record.ts';
 import type { Tick } from '../time.ts';
 import type { ListedKey, Listing } from './listing.ts';
 

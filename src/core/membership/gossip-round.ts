@@ -1,6 +1,5 @@
 /** Shared by the `heartbeat` and `waves` failure detectors: peer selection, and memory for messages. */
-import type { RandomStream } from '../../lib/random.ts';
-import { sampleBelow } from '../../lib/random.ts';
+import { type RandomStream, sampleBelow } from '../../lib/random.ts';
 import type { NodeId } from '../ids.ts';
 
 /**

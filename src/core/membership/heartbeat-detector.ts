@@ -7,8 +7,7 @@ import type { DetectorOptions, FailureDetector, MembershipListener } from './det
 import { drawPeers } from './gossip-round.ts';
 import type { HeartbeatList } from './heartbeat-list.ts';
 import { HeartbeatTable } from './heartbeat-table.ts';
-import type { MembershipMessage } from './membership-message.ts';
-import { withClusterName } from './membership-message.ts';
+import { type MembershipMessage, withClusterName } from './membership-message.ts';
 import { DEFAULT_SEAT } from './seat.ts';
 
 /** Keeps the choice of a removed member independent of other random numbers from the same stream. */

@@ -3,14 +3,12 @@ import type { NodeId } from '../ids.ts';
 import { UNKNOWN_INCARNATION } from '../replication/target-incarnations.ts';
 import type { RingMembers } from '../ring/ring-members.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
-import { earliest, isAfter } from '../time.ts';
+import { earliest, isAfter, type Tick } from '../time.ts';
 import type { MembershipListener, MembershipView } from './detector.ts';
 import { WordAllocator } from './gossip-round.ts';
 import type { HeartbeatList, MemberRows } from './heartbeat-list.ts';
 import { areSameRows, createMemberRows, mergeHeartbeats, NO_NEWS } from './heartbeat-list.ts';
-import type { Seat } from './seat.ts';
-import { DEFAULT_SEAT } from './seat.ts';
+import { DEFAULT_SEAT, type Seat } from './seat.ts';
 
 /** The node that owns the table, as of startup. */
 interface BootingNode {

@@ -1,9 +1,7 @@
-import type { RandomStream } from '../../lib/random.ts';
-import { drawBelow } from '../../lib/random.ts';
+import { drawBelow, type RandomStream } from '../../lib/random.ts';
 import type { NodeId } from '../ids.ts';
 import type { Settings } from '../settings.ts';
-import type { Ticks } from '../time.ts';
-import { ticks } from '../time.ts';
+import { type Ticks, ticks } from '../time.ts';
 
 // These purposes keep the random numbers independent of others from the same stream.
 const FIRST_INTRODUCER_DRAW = 2;

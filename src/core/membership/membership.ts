@@ -5,8 +5,7 @@ import { createTimerId } from '../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener, MembershipView } from './detector.ts';
 import { HeartbeatDetector } from './heartbeat-detector.ts';
 import { IntroducerSchedule } from './introducer-schedule.ts';
-import type { MembershipMessage } from './membership-message.ts';
-import { withClusterName } from './membership-message.ts';
+import { type MembershipMessage, withClusterName } from './membership-message.ts';
 import { SwimDetector } from './swim/swim-detector.ts';
 import { WaveGossip } from './waves/wave-gossip.ts';
 

@@ -1,15 +1,11 @@
-import type { RandomStream } from '../../lib/random.ts';
-import { drawBelow } from '../../lib/random.ts';
+import { drawBelow, type RandomStream } from '../../lib/random.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
-import type { Tick, Ticks } from '../time.ts';
-import { addTicks } from '../time.ts';
-import type { Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { addTicks, type Tick, type Ticks } from '../time.ts';
+import { compareVersion, type Version } from '../version.ts';
 import type { Epoch } from './epoch.ts';
-import type { EpochVote } from './epoch-proposal.ts';
-import { acceptEpoch, EpochProposal, promiseBallot } from './epoch-proposal.ts';
+import { acceptEpoch, EpochProposal, type EpochVote, promiseBallot } from './epoch-proposal.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
 
 export type EpochConsensusMessage = Extract<

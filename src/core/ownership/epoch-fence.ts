@@ -5,8 +5,7 @@
  */
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
-import type { Message } from '../message.ts';
-import { KINDS_WITH_EPOCH } from '../message.ts';
+import { KINDS_WITH_EPOCH, type Message } from '../message.ts';
 import type { Epoch } from './epoch.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
 

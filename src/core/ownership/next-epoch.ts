@@ -3,8 +3,7 @@
  * returns the next epoch, or undefined if the transition does not apply. `Owner` explains `since` and `stays`.
  */
 import type { NodeId } from '../ids.ts';
-import type { Epoch, Owner } from './epoch.ts';
-import { sortOwners } from './epoch.ts';
+import { type Epoch, type Owner, sortOwners } from './epoch.ts';
 
 /** The nodes to add to and remove from the ring. */
 export interface RingChange {

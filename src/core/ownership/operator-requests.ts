@@ -2,8 +2,7 @@ import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
 import type { Epoch } from './epoch.ts';
-import type { RingChangeRequest } from './ring-change-request.ts';
-import { isResolved, requestKey } from './ring-change-request.ts';
+import { isResolved, type RingChangeRequest, requestKey } from './ring-change-request.ts';
 
 /**
  * The open ring change requests that operators have sent to this node. They are kept in the write-ahead log,

@@ -1,7 +1,6 @@
 import type { NodeId } from '../ids.ts';
 import type { Seat } from '../membership/seat.ts';
-import type { Epoch, Owner } from './epoch.ts';
-import { findOwner } from './epoch.ts';
+import { type Epoch, findOwner, type Owner } from './epoch.ts';
 import type { RingChange } from './next-epoch.ts';
 
 /**

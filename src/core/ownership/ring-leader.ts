@@ -2,8 +2,7 @@ import type { NodeId } from '../ids.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
-import type { Epoch } from './epoch.ts';
-import { presentAndFutureOwners } from './epoch.ts';
+import { type Epoch, presentAndFutureOwners } from './epoch.ts';
 import {
   beginChange,
   cancelChange,

@@ -9,11 +9,9 @@ import type { PurgeGuard } from '../replication/version-check.ts';
 import type { VersionClock } from '../replication/version-clock.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
-import { ticks } from '../time.ts';
+import { type Tick, ticks } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import type { KeyVersion, Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type KeyVersion, type Version } from '../version.ts';
 import { ComparisonRound } from './comparison-round.ts';
 import { Expiry } from './expiry.ts';
 import { FullMembership } from './full-membership.ts';
@@ -21,8 +19,7 @@ import { sliceOfLeaf } from './hash-tree.ts';
 import { PurgeFloors } from './purge-floors.ts';
 import { SharedTrees } from './shared-trees.ts';
 import type { Stabilizer } from './stabilizer.ts';
-import type { ComparisonResult } from './tombstone-purge.ts';
-import { TombstonePurge } from './tombstone-purge.ts';
+import { type ComparisonResult, TombstonePurge } from './tombstone-purge.ts';
 
 const PERIODIC_TIMER = createTimerId('anti-entropy');
 /** A soft limit on the keys in a reply: slices are never split, and none is added beyond the limit. */

@@ -1,7 +1,6 @@
 import type { Effects } from '../effect.ts';
 import type { Key, NodeId } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
-import { isExpired, recordAt } from '../record.ts';
+import { isExpired, recordAt, type StoredRecord } from '../record.ts';
 import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';

@@ -1,8 +1,7 @@
 import type { Key, NodeId } from '../ids.ts';
 import type { StoredRecord } from '../record.ts';
 import type { Tick } from '../time.ts';
-import type { Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type Version } from '../version.ts';
 
 /** A write that this node keeps for `owner`, a replica that was unreachable at the time. */
 export interface Hint {

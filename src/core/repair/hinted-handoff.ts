@@ -5,13 +5,10 @@ import type { Message } from '../message.ts';
 import type { StoredRecord } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
-import { addTicks } from '../time.ts';
+import { addTicks, type Tick } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import type { KeyVersion } from '../version.ts';
-import { compareVersion } from '../version.ts';
-import type { Hint } from './hint-store.ts';
-import { sizeOfHint } from './hint-store.ts';
+import { compareVersion, type KeyVersion } from '../version.ts';
+import { type Hint, sizeOfHint } from './hint-store.ts';
 
 const HAND_OFF_TIMER = createTimerId('hand-off');
 const MAX_BATCH_SIZE = 256;

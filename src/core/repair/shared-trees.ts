@@ -4,8 +4,7 @@ import type { StoredRecord } from '../record.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
-import type { KeyVersion, Version } from '../version.ts';
-import { listVersions } from '../version.ts';
+import { type KeyVersion, listVersions, type Version } from '../version.ts';
 import { computeChange, HashTree } from './hash-tree.ts';
 import { SliceIndex } from './slice-index.ts';
 

@@ -8,11 +8,9 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import type { KeyVersion, Version } from '../version.ts';
-import { compareVersion, listVersions } from '../version.ts';
+import { compareVersion, type KeyVersion, listVersions, type Version } from '../version.ts';
 import { PendingOffers } from './pending-offers.ts';
-import type { OfferPlan } from './plan-offers.ts';
-import { planOffersAfterChange, planOffersBeforeChange } from './plan-offers.ts';
+import { type OfferPlan, planOffersAfterChange, planOffersBeforeChange } from './plan-offers.ts';
 
 const STABILIZE_TIMER = createTimerId('stabilize');
 /** Planning yields after this many keys, so that a node with many keys stays responsive. */

@@ -1,13 +1,10 @@
 import type { Effects } from '../effect.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import type { Note } from '../note.ts';
-import { createReadNote } from '../note.ts';
-import type { Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { createReadNote, type Note } from '../note.ts';
+import { compareVersion, type Version } from '../version.ts';
 import type { RecordStore } from './record-store.ts';
-import type { PurgeGuard } from './version-check.ts';
-import { findKnownVersions, highestKnownVersion } from './version-check.ts';
+import { findKnownVersions, highestKnownVersion, type PurgeGuard } from './version-check.ts';
 
 /**
  * The replica side of per-key consensus (CASPaxos); `ConsensusRegister` is the proposer. An acceptor promises

@@ -2,10 +2,8 @@ import { ChurnMap } from '../../lib/churn-map.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import type { Operation, OperationResult } from '../operation.ts';
-import { UNAVAILABLE, writtenValue } from '../operation.ts';
-import type { StoredRecord } from '../record.ts';
-import { createRecord, isNewer } from '../record.ts';
+import { type Operation, type OperationResult, UNAVAILABLE, writtenValue } from '../operation.ts';
+import { createRecord, isNewer, type StoredRecord } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
@@ -14,11 +12,9 @@ import { compareVersion } from '../version.ts';
 import { replyToClient, toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { findNewestRecord } from './consensus-proposal.ts';
-import type { KeyQuorum } from './key-quorum.ts';
-import { buildQuorum } from './key-quorum.ts';
+import { buildQuorum, type KeyQuorum } from './key-quorum.ts';
 import type { ReadReply } from './quorum.ts';
-import type { TargetIncarnations } from './target-incarnations.ts';
-import { addTargetIncarnation, targetIncarnations } from './target-incarnations.ts';
+import { addTargetIncarnation, type TargetIncarnations, targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
 
 /** A read or put in progress. A read skips the `storing` round if a majority returns the same record. */

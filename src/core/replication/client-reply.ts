@@ -1,8 +1,7 @@
 import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Note } from '../note.ts';
-import type { Operation, OperationResult } from '../operation.ts';
-import { writtenValue } from '../operation.ts';
+import { type Operation, type OperationResult, writtenValue } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
 import type { Version } from '../version.ts';
 

@@ -1,8 +1,6 @@
 import type { RequestId } from '../ids.ts';
-import type { Operation } from '../operation.ts';
-import { writtenValue } from '../operation.ts';
-import type { Tick, Ticks } from '../time.ts';
-import { ticks } from '../time.ts';
+import { type Operation, writtenValue } from '../operation.ts';
+import { type Tick, type Ticks, ticks } from '../time.ts';
 
 /** A client operation together with its timing, as passed to the protocol that coordinates it. */
 export interface ClientRequest {

@@ -1,11 +1,8 @@
 import type { NodeId, RequestId } from '../ids.ts';
-import type { Operation, OperationResult } from '../operation.ts';
-import { UNAVAILABLE, writtenValue } from '../operation.ts';
-import type { StoredRecord } from '../record.ts';
-import { createRecord, recordAt } from '../record.ts';
+import { type Operation, type OperationResult, UNAVAILABLE, writtenValue } from '../operation.ts';
+import { createRecord, recordAt, type StoredRecord } from '../record.ts';
 import type { Tick } from '../time.ts';
-import type { Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type Version } from '../version.ts';
 import { toReadResult } from './client-reply.ts';
 import { KeyQuorum } from './key-quorum.ts';
 import {

@@ -1,6 +1,5 @@
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
-import { NO_NODES } from '../ids.ts';
+import { type Key, NO_NODES, type NodeId } from '../ids.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { PendingOperation } from './pending-operation.ts';

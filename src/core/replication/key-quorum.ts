@@ -1,9 +1,7 @@
-import type { Key, NodeId } from '../ids.ts';
-import { NO_NODES } from '../ids.ts';
+import { type Key, NO_NODES, type NodeId } from '../ids.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { QuorumSize } from './level.ts';
-import type { QuorumDecision } from './quorum.ts';
-import { decideQuorum } from './quorum.ts';
+import { decideQuorum, type QuorumDecision } from './quorum.ts';
 
 /** The replicas of a key in one ring, and how many of them make a quorum. */
 interface RingQuorum {

@@ -3,11 +3,9 @@
  * retried write and avoid applying it twice. A write's ID is the client's idempotency token, if it has one.
  */
 import { hashText } from '../../lib/hash.ts';
-import type { Operation } from '../operation.ts';
-import { writtenValue } from '../operation.ts';
+import { type Operation, writtenValue } from '../operation.ts';
 import type { Lineage, StoredRecord } from '../record.ts';
-import type { Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type Version } from '../version.ts';
 
 /**
  * A write with a token is followed by an extra entry whose `id` is its fingerprint, because the stored format

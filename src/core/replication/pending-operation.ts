@@ -1,8 +1,6 @@
 import type { Effects } from '../effect.ts';
-import type { NodeId, RequestId } from '../ids.ts';
-import { NO_NODES } from '../ids.ts';
-import type { Operation, OperationResult } from '../operation.ts';
-import { writtenValue } from '../operation.ts';
+import { NO_NODES, type NodeId, type RequestId } from '../ids.ts';
+import { type Operation, type OperationResult, writtenValue } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
 import type { Tick } from '../time.ts';
 import { recordDecision } from './client-reply.ts';

@@ -1,5 +1,4 @@
-import type { NodeId } from '../ids.ts';
-import { NO_NODES } from '../ids.ts';
+import { NO_NODES, type NodeId } from '../ids.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { KeyQuorum } from './key-quorum.ts';
 

@@ -4,8 +4,7 @@
  */
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
-import { isNewer, recordAt } from '../record.ts';
+import { isNewer, recordAt, type StoredRecord } from '../record.ts';
 import type { Tick } from '../time.ts';
 import type { PendingOperation } from './pending-operation.ts';
 import type { ReadReply } from './quorum.ts';

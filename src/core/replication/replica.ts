@@ -1,13 +1,10 @@
 import type { Effects } from '../effect.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { Message, WriteJudgement } from '../message.ts';
-import type { Note } from '../note.ts';
-import { createReadNote } from '../note.ts';
-import type { StoredRecord } from '../record.ts';
-import { isNewer } from '../record.ts';
+import { createReadNote, type Note } from '../note.ts';
+import { isNewer, type StoredRecord } from '../record.ts';
 import type { Tick } from '../time.ts';
-import type { KeyVersion, Version } from '../version.ts';
-import { compareVersion, formatVersion } from '../version.ts';
+import { compareVersion, formatVersion, type KeyVersion, type Version } from '../version.ts';
 import type { RecordStore } from './record-store.ts';
 import type { KnownVersions, PurgeGuard } from './version-check.ts';
 import { checkVersion, findKnownVersions, highestKnownVersion } from './version-check.ts';

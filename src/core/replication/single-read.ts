@@ -1,8 +1,7 @@
 import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import type { Operation, OperationResult } from '../operation.ts';
-import { UNAVAILABLE } from '../operation.ts';
+import { type Operation, type OperationResult, UNAVAILABLE } from '../operation.ts';
 import { recordAt } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';

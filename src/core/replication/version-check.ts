@@ -1,6 +1,5 @@
 import type { StoredRecord } from '../record.ts';
-import type { KeyVersion, Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type KeyVersion, type Version } from '../version.ts';
 import type { RecordStore } from './record-store.ts';
 
 /** Keeps a replica from resurrecting deleted values after their tombstones have been purged. */

@@ -1,12 +1,10 @@
 import { finishHash, mixHash } from '../../lib/hash.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { MembershipView } from '../membership/detector.ts';
-import type { Epoch, Owner } from '../ownership/epoch.ts';
-import { presentAndFutureOwners } from '../ownership/epoch.ts';
+import { type Epoch, type Owner, presentAndFutureOwners } from '../ownership/epoch.ts';
 import { majorityOfReplicas } from '../ownership/owner-count.ts';
 import type { Settings } from '../settings.ts';
-import type { ReplicaPlacement } from './joint-ring.ts';
-import { JointRing } from './joint-ring.ts';
+import { JointRing, type ReplicaPlacement } from './joint-ring.ts';
 import type { Ring } from './ring.ts';
 import type { RingCache } from './ring-cache.ts';
 import type { RingMembers } from './ring-members.ts';

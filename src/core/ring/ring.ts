@@ -3,8 +3,7 @@ import type { Key, NodeId } from '../ids.ts';
 import { getZone } from '../membership/seat.ts';
 import { keyHigh, keyPosition } from './position.ts';
 import type { RingMembers } from './ring-members.ts';
-import type { Tokens } from './tokens.ts';
-import { findTokenAtOrAfter, mergeTokens, placeTokens } from './tokens.ts';
+import { findTokenAtOrAfter, mergeTokens, placeTokens, type Tokens } from './tokens.ts';
 
 /**
  * A consistent-hash ring. Each node has many tokens (virtual nodes) in [0, 2^64), and a key is stored on the

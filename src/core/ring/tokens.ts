@@ -1,7 +1,6 @@
 import type { NodeId } from '../ids.ts';
 import { getWeight } from '../membership/seat.ts';
-import type { RingPosition } from './position.ts';
-import { tokenPosition } from './position.ts';
+import { type RingPosition, tokenPosition } from './position.ts';
 import type { RingMembers } from './ring-members.ts';
 
 /**

@@ -1,6 +1,5 @@
 import type { Key } from '../ids.ts';
-import type { KeyVersion, Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
+import { compareVersion, type KeyVersion, type Version } from '../version.ts';
 import type { WatchPosition } from './watch-event.ts';
 
 interface ReportedVersion {

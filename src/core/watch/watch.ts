@@ -5,10 +5,8 @@ import { buildQuorum } from '../replication/key-quorum.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
-import type { KeyVersion, Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
-import type { ConfirmedRecord } from './quorum-poll.ts';
-import { QuorumPoll } from './quorum-poll.ts';
+import { compareVersion, type KeyVersion, type Version } from '../version.ts';
+import { type ConfirmedRecord, QuorumPoll } from './quorum-poll.ts';
 import type { ChangeCursor, Selection, WatchPosition } from './watch-event.ts';
 import { Checkpoint, ReportedVersions } from './watch-progress.ts';
 

@@ -1,6 +1,5 @@
 import { findSignal } from '../../explore/explain/signal-note.ts';
-import type { Playback } from '../../explore/recorded/playback.ts';
-import { getNodeName } from '../../explore/recorded/playback.ts';
+import { getNodeName, type Playback } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 

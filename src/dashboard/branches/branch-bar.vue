@@ -5,8 +5,7 @@
 import { computed } from 'vue';
 import { labelVerdict } from '../../report/terminal/verdict-label.ts';
 import { usePlayer } from '../player/player.ts';
-import type { Branch } from './branch.ts';
-import { findFirstDifference } from './branch.ts';
+import { type Branch, findFirstDifference } from './branch.ts';
 
 const player = usePlayer();
 /** Where the compared runs diverge, as an event and as text; undefined unless two runs are compared. */

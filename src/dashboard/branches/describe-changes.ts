@@ -1,5 +1,4 @@
-import type { Change } from '../../explore/recorded/change.ts';
-import { isRemoval } from '../../explore/recorded/change.ts';
+import { type Change, isRemoval } from '../../explore/recorded/change.ts';
 import type { Playback } from '../../explore/recorded/playback.ts';
 import { formatCount } from '../../lib/words.ts';
 import { renameHosts } from '../../scenario/format/rename-hosts.ts';

@@ -1,6 +1,5 @@
 import type { Change } from '../../explore/recorded/change.ts';
-import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
+import { type EventLog, getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 
 const SENT = getKindCode('sent');

@@ -1,5 +1,4 @@
-import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { getKindCode } from '../../explore/recorded/event-log.ts';
+import { type EventLog, getKindCode } from '../../explore/recorded/event-log.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 
 const SENT = getKindCode('sent');

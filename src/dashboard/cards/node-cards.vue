@@ -11,8 +11,7 @@ import { getRingView } from '../ring/views.ts';
 import { hostColorName } from '../style/palette.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { describeHostFaults, getOpinion, listCurrentNodes, OPINION } from '../world/world-state.ts';
-import type { MessageCounts } from './count-messages.ts';
-import { countMessages } from './count-messages.ts';
+import { countMessages, type MessageCounts } from './count-messages.ts';
 import NodeDetail from './node-detail.vue';
 
 /** The window, in ticks, over which messages are counted. */

@@ -17,8 +17,7 @@ import { listLifelines } from './lifelines.ts';
 import MessageFilter from './message-filter.vue';
 import { findPacketAt } from './packet-at.ts';
 import { PacketIndex } from './packet-index.ts';
-import type { DiagramContent } from './painter.ts';
-import { DiagramPainter, LEFT_MARGIN, RIGHT_MARGIN, xToTick } from './painter.ts';
+import { type DiagramContent, DiagramPainter, LEFT_MARGIN, RIGHT_MARGIN, xToTick } from './painter.ts';
 
 const props = defineProps<{
   /** The explanation of the selected failure. Its `slice` lists the events that led to the failure. */

@@ -4,8 +4,7 @@
 
 import { computed } from 'vue';
 import { usePlayer } from '../player/player.ts';
-import type { Family } from './families.ts';
-import { FAMILIES } from './families.ts';
+import { FAMILIES, type Family } from './families.ts';
 import { filter } from './filter.ts';
 
 const player = usePlayer();

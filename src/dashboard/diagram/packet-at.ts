@@ -1,5 +1,4 @@
-import type { DiagramContent } from './painter.ts';
-import { lineOf } from './painter.ts';
+import { type DiagramContent, lineOf } from './painter.ts';
 
 /** A click selects a packet only within this distance of its line. */
 const MAX_DISTANCE_PX = 8;

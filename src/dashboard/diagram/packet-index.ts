@@ -1,5 +1,4 @@
-import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
+import { type EventLog, getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
 
 const BLOCK_PACKETS = 512;

@@ -1,13 +1,10 @@
-import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
+import { type EventLog, getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
-import type { TimeRange } from '../band/time-range.ts';
-import { listAxisTicks } from '../band/time-range.ts';
+import { listAxisTicks, type TimeRange } from '../band/time-range.ts';
 import type { Branch } from '../branches/branch.ts';
-import type { Palette } from '../style/palette.ts';
-import { hostColorName } from '../style/palette.ts';
+import { hostColorName, type Palette } from '../style/palette.ts';
 import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from './families.ts';
 import type { LifelineSegment } from './lifelines.ts';
 import type { PacketIndex } from './packet-index.ts';

@@ -1,5 +1,4 @@
-import type { ComputedRef, ShallowRef } from 'vue';
-import { computed, shallowRef, watch } from 'vue';
+import { type ComputedRef, computed, type ShallowRef, shallowRef, watch } from 'vue';
 import type { Story } from '../../explore/explain/story.ts';
 import type { RunFindings } from '../../explore/recorded/finding.ts';
 import { listFaultIntervals } from '../band/fault-intervals.ts';

@@ -5,8 +5,7 @@
 import { computed, ref, watch } from 'vue';
 import type { Tab } from '../panels/tabs.ts';
 import { usePlayer } from '../player/player.ts';
-import type { Lesson } from './lessons.ts';
-import { LESSONS } from './lessons.ts';
+import { LESSONS, type Lesson } from './lessons.ts';
 
 const emit = defineEmits<{ close: []; run: [file: string]; selectTab: [tab: Tab] }>();
 

@@ -1,8 +1,6 @@
-import type { Ref } from 'vue';
-import { nextTick, onMounted, ref, watch } from 'vue';
+import { nextTick, onMounted, type Ref, ref, watch } from 'vue';
 import type { Branch } from '../branches/branch.ts';
-import type { Tab } from '../panels/tabs.ts';
-import { TABS } from '../panels/tabs.ts';
+import { TABS, type Tab } from '../panels/tabs.ts';
 import type { Player } from '../player/player.ts';
 import { useWindowEvent } from '../shell/use-window-event.ts';
 import { formatFragment, parseChanges, parseFragment } from './fragment.ts';

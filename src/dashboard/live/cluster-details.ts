@@ -10,8 +10,7 @@ import type {
   RecordsResponse,
 } from './controller-responses.ts';
 import { formatNodeList } from './describe-safety.ts';
-import type { KnownRecord } from './known-records.ts';
-import { mergeRecords } from './known-records.ts';
+import { type KnownRecord, mergeRecords } from './known-records.ts';
 import type { NodeUpdate } from './updates.ts';
 
 const MAX_KEYS = 200;

@@ -2,10 +2,8 @@ import { computed, ref, shallowRef } from 'vue';
 import { createCards, findExitedProcesses } from './card.ts';
 import type { ClusterDetails } from './cluster-details.ts';
 import type { ControllerClient } from './controller-client.ts';
-import type { Fault } from './faults.ts';
-import { trackFaults } from './faults.ts';
-import type { ServerEvent } from './read-events.ts';
-import { readEvents } from './read-events.ts';
+import { type Fault, trackFaults } from './faults.ts';
+import { readEvents, type ServerEvent } from './read-events.ts';
 import type { ClusterUpdate, NodeStatus, NodeUpdate } from './updates.ts';
 
 /** Delay before reconnecting after the event stream closes. */

@@ -1,7 +1,6 @@
 import { joinWithAnd } from '../../lib/words.ts';
 import type { NodeCard } from './card.ts';
-import type { ControllerResponse } from './controller-client.ts';
-import { describeFailure } from './controller-client.ts';
+import { type ControllerResponse, describeFailure } from './controller-client.ts';
 
 /** What the live cluster page knows about the keys and the nodes that store them. */
 export interface ClusterSnapshot {

@@ -4,8 +4,7 @@
 import { computed, ref, watch } from 'vue';
 import { getBandHeight, paintBand } from '../band/band-painter.ts';
 import { Palette } from '../style/palette.ts';
-import type { Size } from '../style/use-canvas.ts';
-import { useCanvas } from '../style/use-canvas.ts';
+import { type Size, useCanvas } from '../style/use-canvas.ts';
 import { chooseScale, listIntervals } from './fault-timeline.ts';
 import type { Fault } from './faults.ts';
 

@@ -5,10 +5,8 @@
 import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import RecordedApp from '../recorded/recorded-app.vue';
 import { RecordedSource } from '../recorded/recorded-source.ts';
-import type { ControllerClient } from './controller-client.ts';
-import { describeFailure } from './controller-client.ts';
-import type { IncidentId } from './use-incident.ts';
-import { formatIncidentQuery } from './use-incident.ts';
+import { type ControllerClient, describeFailure } from './controller-client.ts';
+import { formatIncidentQuery, type IncidentId } from './use-incident.ts';
 
 const props = defineProps<{ controller: ControllerClient; incident: IncidentId }>();
 const emit = defineEmits<{ close: [] }>();

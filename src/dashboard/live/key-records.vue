@@ -5,8 +5,7 @@ import { computed } from 'vue';
 import { formatReplicaRole } from '../ring/placement.ts';
 import LegibleText from '../style/legible-text.vue';
 import type { KeyRecord } from './controller-responses.ts';
-import type { KnownRecord } from './known-records.ts';
-import { describeHolders, findNewestVersion } from './known-records.ts';
+import { describeHolders, findNewestVersion, type KnownRecord } from './known-records.ts';
 
 const props = defineProps<{
   selectedKey: string;

@@ -4,8 +4,7 @@
 
 import { computed, ref, watch } from 'vue';
 import type { MenuAction } from '../ring/actions.ts';
-import type { Arcs } from '../ring/arc-painter.ts';
-import { paintArcs } from '../ring/arc-painter.ts';
+import { type Arcs, paintArcs } from '../ring/arc-painter.ts';
 import { CENTER, ORBIT_RADIUS, placeNodes, SIDE } from '../ring/layout.ts';
 import { formatReplicaRole } from '../ring/placement.ts';
 import ReplicaLinks from '../ring/replica-links.vue';

@@ -1,8 +1,6 @@
 import { shallowRef } from 'vue';
-import type { LoadSample } from './load-history.ts';
-import { appendSample } from './load-history.ts';
-import type { Rates } from './request-rates.ts';
-import { computeRates } from './request-rates.ts';
+import { appendSample, type LoadSample } from './load-history.ts';
+import { computeRates, type Rates } from './request-rates.ts';
 import type { NodeStatus, RequestCounters } from './updates.ts';
 
 /** Rates are averaged over this many intervals, since a single interval is too noisy under light load. */

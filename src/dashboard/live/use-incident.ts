@@ -1,5 +1,4 @@
-import type { Ref } from 'vue';
-import { ref } from 'vue';
+import { type Ref, ref } from 'vue';
 import { useWindowEvent } from '../shell/use-window-event.ts';
 
 /** Identifies an incident, a past fault of the live cluster, by its node and the Unix time of its start. */

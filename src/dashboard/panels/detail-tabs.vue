@@ -2,13 +2,11 @@
 // The tabbed panel next to the ring. The story, events and messages tabs are built in; the parent supplies
 // the others.
 
-import type { Component } from 'vue';
-import { computed, defineAsyncComponent } from 'vue';
+import { type Component, computed, defineAsyncComponent } from 'vue';
 import type { Findings } from '../findings/use-findings.ts';
 import StoryPanel from '../story/story-panel.vue';
 import EventList from './event-list.vue';
-import type { Tab } from './tabs.ts';
-import { TABS } from './tabs.ts';
+import { TABS, type Tab } from './tabs.ts';
 
 const MessageDiagram = defineAsyncComponent(() => import('../diagram/message-diagram.vue'));
 

@@ -1,7 +1,5 @@
-import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { getKindCode, NO_MESSAGE } from '../../explore/recorded/event-log.ts';
-import type { Family } from '../diagram/families.ts';
-import { FAMILIES, familyIndexOf } from '../diagram/families.ts';
+import { type EventLog, getKindCode, NO_MESSAGE } from '../../explore/recorded/event-log.ts';
+import { FAMILIES, type Family, familyIndexOf } from '../diagram/families.ts';
 
 /** The filter of the event list. */
 export interface EventFilter {

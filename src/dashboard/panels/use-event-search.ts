@@ -1,5 +1,4 @@
-import type { Ref } from 'vue';
-import { ref, shallowRef, watch } from 'vue';
+import { type Ref, ref, shallowRef, watch } from 'vue';
 import type { Player } from '../player/player.ts';
 
 /** Searching all events is slow, so it waits for a pause in typing. */

@@ -1,5 +1,4 @@
-import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { findTickStarts } from '../../explore/recorded/event-log.ts';
+import { type EventLog, findTickStarts } from '../../explore/recorded/event-log.ts';
 
 /** Compensates for rounding errors, so that `eventsAt(timeOf(n))` equals n. */
 const EPSILON = 1e-9;

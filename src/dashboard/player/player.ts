@@ -1,13 +1,10 @@
-import type { InjectionKey, Ref, ShallowRef } from 'vue';
-import { computed, inject, ref, shallowRef } from 'vue';
+import { computed, type InjectionKey, inject, type Ref, ref, type ShallowRef, shallowRef } from 'vue';
 import type { Change } from '../../explore/recorded/change.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
-import type { TimeRange } from '../band/time-range.ts';
-import { clampView, followTime, viewAround, zoomView } from '../band/time-range.ts';
-import type { Branch } from '../branches/branch.ts';
-import { createBranch } from '../branches/branch.ts';
+import { clampView, followTime, type TimeRange, viewAround, zoomView } from '../band/time-range.ts';
+import { type Branch, createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
 import { describeChanges } from '../branches/describe-changes.ts';
 import type { ArgsOf, RunMethod, RunSource } from '../simulator/run-source.ts';

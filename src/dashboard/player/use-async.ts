@@ -1,5 +1,4 @@
-import type { ShallowRef } from 'vue';
-import { shallowRef, watch } from 'vue';
+import { type ShallowRef, shallowRef, watch } from 'vue';
 
 /**
  * An asynchronous `computed`, with which components query the simulator. The ref is undefined while loading.

@@ -8,8 +8,7 @@ import { decompressText } from '../link/compress.ts';
 import HistoryApp from './history-app.vue';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';
-import type { RunMetadata } from './run-metadata.ts';
-import { appendChangeFlag } from './run-metadata.ts';
+import { appendChangeFlag, type RunMetadata } from './run-metadata.ts';
 import '../style/theme.css';
 import './print.css';
 

@@ -1,6 +1,5 @@
 import type { NodeState } from '../world/world-state.ts';
-import type { PlacedNode } from './layout.ts';
-import { placeBadge, placeLeftBadge } from './layout.ts';
+import { type PlacedNode, placeBadge, placeLeftBadge } from './layout.ts';
 
 /** A node as `ring-nodes.vue` draws it. */
 export interface DrawnNode extends PlacedNode {

@@ -1,6 +1,5 @@
 import type { NodeId } from '../../core/ids.ts';
-import type { RingPosition } from '../../core/ring/position.ts';
-import { tokenPosition } from '../../core/ring/position.ts';
+import { type RingPosition, tokenPosition } from '../../core/ring/position.ts';
 
 /**
  * Geometry of the ring drawing, shared by the player and the live cluster page. Lengths are SVG units in a

@@ -2,8 +2,7 @@ import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import type { Branch } from '../branches/branch.ts';
 import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from '../diagram/families.ts';
 import type { Palette } from '../style/palette.ts';
-import type { PlacedNode } from './layout.ts';
-import { CENTER } from './layout.ts';
+import { CENTER, type PlacedNode } from './layout.ts';
 
 const DROPPED_KIND_CODE = getKindCode('dropped');
 /** Limit on animated packets. More would be impossible to follow. */

@@ -1,8 +1,7 @@
 import type { Key } from '../../core/ids.ts';
 import { Ring } from '../../core/ring/ring.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
-import type { RingView } from './views.ts';
-import { createRingMembers } from './views.ts';
+import { createRingMembers, type RingView } from './views.ts';
 
 /** Display names of a key's first replicas, in clockwise order from the key's position. */
 export const REPLICA_ROLES = ['PRIMARY', 'SECONDARY', 'TERTIARY'] as const;

@@ -3,8 +3,7 @@
 // styles them. Activating a node emits `openMenu` with the place for its context menu. The slot
 // draws behind each node.
 
-import type { DrawnNode } from './drawn-node.ts';
-import { listBadges } from './drawn-node.ts';
+import { type DrawnNode, listBadges } from './drawn-node.ts';
 import NodeShape from './node-shape.vue';
 
 defineProps<{ nodes: readonly Node[] }>();

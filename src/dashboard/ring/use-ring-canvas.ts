@@ -1,5 +1,4 @@
-import type { ComputedRef, Ref } from 'vue';
-import { computed } from 'vue';
+import { type ComputedRef, computed, type Ref } from 'vue';
 import { useCanvas } from '../style/use-canvas.ts';
 import { SIDE as SVG_SIDE } from './layout.ts';
 

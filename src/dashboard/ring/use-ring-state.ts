@@ -1,5 +1,4 @@
-import type { Ref } from 'vue';
-import { computed } from 'vue';
+import { computed, type Ref } from 'vue';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
@@ -14,8 +13,7 @@ import {
   OPINION,
 } from '../world/world-state.ts';
 import type { DrawnNode } from './drawn-node.ts';
-import type { PlacedNode } from './layout.ts';
-import { placeNodes } from './layout.ts';
+import { type PlacedNode, placeNodes } from './layout.ts';
 import { formatReplicaRole, KeyPlacements } from './placement.ts';
 import { compareRingViews, getRingView } from './views.ts';
 

@@ -3,8 +3,7 @@ import type { RingMembers } from '../../core/ring/ring-members.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { NodeRows } from '../world/node-rows.ts';
-import type { WorldState } from '../world/world-state.ts';
-import { getOpinion, OPINION } from '../world/world-state.ts';
+import { getOpinion, OPINION, type WorldState } from '../world/world-state.ts';
 
 /** The hash ring as one node sees it. Nodes can disagree during faults and ring changes. */
 export interface RingView {

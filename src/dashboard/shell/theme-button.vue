@@ -3,8 +3,7 @@
 // theme.
 
 import { computed } from 'vue';
-import type { Theme } from '../style/use-theme.ts';
-import { useTheme } from '../style/use-theme.ts';
+import { type Theme, useTheme } from '../style/use-theme.ts';
 
 const SUN_DISC = 'M8 3.5a4.5 4.5 0 100 9 4.5 4.5 0 000-9z';
 const SUN_RAYS =

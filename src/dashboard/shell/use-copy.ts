@@ -1,5 +1,4 @@
-import type { Ref } from 'vue';
-import { ref } from 'vue';
+import { type Ref, ref } from 'vue';
 
 /** `copied` lasts only briefly; `failed` lasts until the next successful copy. */
 export type CopyStatus = 'idle' | 'copied' | 'failed';

@@ -1,5 +1,4 @@
-import type { Ref } from 'vue';
-import { ref } from 'vue';
+import { type Ref, ref } from 'vue';
 import type { Player } from '../player/player.ts';
 import { useWindowEvent } from './use-window-event.ts';
 

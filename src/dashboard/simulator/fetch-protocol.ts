@@ -1,5 +1,4 @@
-import type { Bundle } from '../../hosted/protocol/create-program.ts';
-import { createProgram, parseProtocolName } from '../../hosted/protocol/create-program.ts';
+import { type Bundle, createProgram, parseProtocolName } from '../../hosted/protocol/create-program.ts';
 import { readScenarioFile } from '../../scenario/file/read.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import { readTestcase } from '../../scenario/read.ts';

@@ -1,5 +1,4 @@
-import type { Ref, ShallowRef } from 'vue';
-import { onBeforeUnmount, onMounted, shallowRef } from 'vue';
+import { onBeforeUnmount, onMounted, type Ref, type ShallowRef, shallowRef } from 'vue';
 
 /** An element's size in CSS pixels. */
 export interface Size {

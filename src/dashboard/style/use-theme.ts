@@ -1,5 +1,4 @@
-import type { Ref } from 'vue';
-import { ref, watchEffect } from 'vue';
+import { type Ref, ref, watchEffect } from 'vue';
 
 const STORAGE_KEY = 'orrery-theme';
 

@@ -3,8 +3,7 @@ import type { Playback } from '../../explore/recorded/playback.ts';
 import { must } from '../../lib/assert.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { NodeRows } from './node-rows.ts';
-import type { NodeState, WorldState } from './world-state.ts';
-import { OPINION } from './world-state.ts';
+import { type NodeState, OPINION, type WorldState } from './world-state.ts';
 
 /** Maps the kind code of a membership event to the resulting opinion of the node about its peer. */
 const OPINION_AFTER: ReadonlyMap<number, number> = new Map([

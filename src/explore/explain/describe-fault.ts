@@ -1,7 +1,6 @@
 import { addToList } from '../../check/collections.ts';
 import type { Act } from '../../scenario/act.ts';
-import type { FormatHosts } from '../../scenario/faults/format-fault.ts';
-import { formatSelector } from '../../scenario/faults/format-fault.ts';
+import { type FormatHosts, formatSelector } from '../../scenario/faults/format-fault.ts';
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
 import type { HostSelector } from '../../scenario/host-selector.ts';

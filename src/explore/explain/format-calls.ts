@@ -1,13 +1,11 @@
 import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { Json } from '../../lib/json.ts';
-import { canonicalJson, isList } from '../../lib/json.ts';
+import { canonicalJson, isList, type Json } from '../../lib/json.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
 import { formatProgramBody, nodeName, sanitize } from '../../trace/format/name.ts';
 import { draftServiceReplyLines, isService } from './format-maelstrom-services.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine } from './line.ts';
+import { draftLine, type LineDraft } from './line.ts';
 
 /** The request fields that say what a call is about. Messages that contain the same value are related. */
 const SUBJECT_FIELDS = ['message', 'element', 'key', 'msg', 'keys'];

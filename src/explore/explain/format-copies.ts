@@ -7,10 +7,8 @@ import { formatDrop } from '../../trace/format/event.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import type { Focus } from './focus.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine } from './line.ts';
-import type { PacketFate } from './operation-trace.ts';
-import { findDelivery } from './operation-trace.ts';
+import { draftLine, type LineDraft } from './line.ts';
+import { findDelivery, type PacketFate } from './operation-trace.ts';
 
 /**
  * Drafts the lines of a failure explanation that follow the stored copies of the failing keys: background

@@ -7,8 +7,7 @@ import { nodeName } from '../../trace/format/name.ts';
 import { runsMaelstrom } from '../scenario-kind.ts';
 import { describeFault } from './describe-fault.ts';
 import { findHostFault, formatHostFault } from './host-faults.ts';
-import type { LineDraft, NodePosition } from './line.ts';
-import { draftLine, draftMergeableLine, formatHosts } from './line.ts';
+import { draftLine, draftMergeableLine, formatHosts, type LineDraft, type NodePosition } from './line.ts';
 
 /** Drafts a line of a failure explanation for each relevant host or link fault within a tick range. */
 export function draftFaultLines(

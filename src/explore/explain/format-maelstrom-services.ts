@@ -3,8 +3,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatProgramBody, nodeName } from '../../trace/format/name.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine } from './line.ts';
+import { draftLine, type LineDraft } from './line.ts';
 
 /** Omitted from the output, since they say nothing about the content of a message. */
 const MESSAGE_ID_FIELDS = ['msg_id', 'in_reply_to'];

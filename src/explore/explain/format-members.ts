@@ -1,5 +1,4 @@
-import type { NodeId } from '../../core/ids.ts';
-import { nodeId } from '../../core/ids.ts';
+import { type NodeId, nodeId } from '../../core/ids.ts';
 import type { HeartbeatList } from '../../core/membership/heartbeat-list.ts';
 import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
@@ -7,8 +6,7 @@ import { formatDrop } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import { findNewestHeartbeat } from '../../trace/membership-json.ts';
 import { isMemberNote } from './focus.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine } from './line.ts';
+import { draftLine, type LineDraft } from './line.ts';
 
 /** A node, and a member in that node's membership list. */
 export interface ObservedMember {

@@ -2,8 +2,7 @@ import type { NodeId } from '../../core/ids.ts';
 import type { AnyNote } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine, draftMergeableLine } from './line.ts';
+import { draftLine, draftMergeableLine, type LineDraft } from './line.ts';
 
 // The log lines that `ServiceProcess` writes when a service waits, such as `waits (500 ms)`, and when it exits.
 const WAIT_NOTE = /^waits \(/;

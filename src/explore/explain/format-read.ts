@@ -11,8 +11,7 @@ import {
   draftLostRequestLines,
   draftRequestLine,
 } from './format-write.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine, draftMergeableLine, formatNodes } from './line.ts';
+import { draftLine, draftMergeableLine, formatNodes, type LineDraft } from './line.ts';
 import {
   findReplicas,
   findWrittenRecord,

@@ -1,8 +1,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatKey, nodeName } from '../../trace/format/name.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine } from './line.ts';
+import { draftLine, type LineDraft } from './line.ts';
 import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';
 

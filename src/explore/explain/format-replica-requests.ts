@@ -1,10 +1,8 @@
 import { formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine, formatNodes } from './line.ts';
+import { draftLine, formatNodes, type LineDraft } from './line.ts';
 import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';
-import type { ReplicaRequest } from './replica-request.ts';
-import { parseReplicaRequest } from './replica-request.ts';
+import { parseReplicaRequest, type ReplicaRequest } from './replica-request.ts';
 
 /**
  * Describes the first phase of a write, as a clause to append to a sentence: `; n1 sends it to the replicas

@@ -1,12 +1,10 @@
 import type { Settings } from '../../core/settings.ts';
 import type { Version } from '../../core/version.ts';
 import { formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
-import type { LineDraft } from './line.ts';
-import { draftMergeableLine } from './line.ts';
+import { draftMergeableLine, type LineDraft } from './line.ts';
 import { formatWrittenValue } from './operation-facts.ts';
 import type { OperationTrace, ReplicaResult } from './operation-trace.ts';
-import type { ReplicaRequest } from './replica-request.ts';
-import { findReplicaRequest } from './replica-request.ts';
+import { findReplicaRequest, type ReplicaRequest } from './replica-request.ts';
 
 /** The setting that decides whether a replica waits for the disk before it acknowledges a write. */
 export type Durability = Pick<Settings, 'acknowledgeDurable'>;

@@ -1,5 +1,4 @@
-import type { Coherence } from '../../core/cache/cache-settings.ts';
-import { canServe } from '../../core/cache/cache-settings.ts';
+import { type Coherence, canServe } from '../../core/cache/cache-settings.ts';
 import type { Level } from '../../core/operation.ts';
 import { resolveSettings } from '../../core/profiles.ts';
 import type { Protections } from '../../core/protections.ts';

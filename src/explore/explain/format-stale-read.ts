@@ -1,12 +1,9 @@
-import type { Version } from '../../core/version.ts';
-import { compareVersion } from '../../core/version.ts';
+import { compareVersion, type Version } from '../../core/version.ts';
 import { formatValue, nodeName } from '../../trace/format/name.ts';
 import type { CausalGraph } from './causal-graph.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine } from './line.ts';
+import { draftLine, type LineDraft } from './line.ts';
 import { findWrittenRecord, formatClient, formatWrittenValue } from './operation-facts.ts';
-import type { OperationTrace } from './operation-trace.ts';
-import { collectOperations } from './operation-trace.ts';
+import { collectOperations, type OperationTrace } from './operation-trace.ts';
 
 /** A completed operation, with the record version that it wrote or read. */
 interface CompletedOperation {

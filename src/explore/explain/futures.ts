@@ -1,7 +1,6 @@
 import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { JudgedRow } from '../judge.ts';
-import { fingerprint } from '../judge.ts';
+import { fingerprint, type JudgedRow } from '../judge.ts';
 import { judgeRun } from '../judge-run.ts';
 
 /**

@@ -1,6 +1,5 @@
 import { addToList } from '../../check/collections.ts';
-import type { FaultInterval } from '../../check/trace/fault-timeline.ts';
-import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
+import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Key, NodeId, RequestId } from '../../core/ids.ts';
 import { joinWithAnd } from '../../lib/words.ts';

@@ -3,8 +3,7 @@ import { simulate } from '../../hosted/simulate.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
-import type { JudgedRow, JudgedRun } from '../judge.ts';
-import { Judge } from '../judge.ts';
+import { Judge, type JudgedRow, type JudgedRun } from '../judge.ts';
 import { RunGrader } from '../run-grader.ts';
 
 /** A finished run with its full trace and its verdicts: the input for explaining a failure. */

@@ -1,6 +1,5 @@
 import type { StoredRecord } from '../../core/record.ts';
-import type { Version } from '../../core/version.ts';
-import { compareVersion } from '../../core/version.ts';
+import { compareVersion, type Version } from '../../core/version.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { Delivery, OperationTrace, ReplicaResult } from './operation-trace.ts';
 

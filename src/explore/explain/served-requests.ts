@@ -3,8 +3,7 @@ import type { NodeId } from '../../core/ids.ts';
 import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
-import type { LineDraft } from './line.ts';
-import { draftLine } from './line.ts';
+import { draftLine, type LineDraft } from './line.ts';
 import { parseHttpSegment } from './segment.ts';
 
 /** The start line of a request or response, and when the server received or sent it. */

@@ -1,7 +1,6 @@
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import type { CausalGraph } from './causal-graph.ts';
-import type { Focus } from './focus.ts';
-import { isRelevant } from './focus.ts';
+import { type Focus, isRelevant } from './focus.ts';
 
 /** The events that begin or end a fault of a host or link. */
 const FAULT_KINDS = new Set<TraceEvent['kind']>([

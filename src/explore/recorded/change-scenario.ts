@@ -5,8 +5,7 @@ import { renameHosts } from '../../scenario/format/rename-hosts.ts';
 import { toFileFields } from '../../scenario/format/scenario.ts';
 import { listHostNames } from '../../scenario/host-names.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { Change, Removal } from './change.ts';
-import { isRemoval } from './change.ts';
+import { type Change, isRemoval, type Removal } from './change.ts';
 
 /**
  * Each act (scheduled step of a scenario) has a `number`, which identifies it and keys its random choices.

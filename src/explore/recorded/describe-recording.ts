@@ -12,8 +12,7 @@ import { describeSurvival } from '../explain/survival.ts';
 import { createRenamer } from '../program-names.ts';
 import { findFailures } from './find-failures.ts';
 import { explainFinding } from './finding-story.ts';
-import type { PlayedRun } from './played-run.ts';
-import { convertRecording } from './played-run.ts';
+import { convertRecording, type PlayedRun } from './played-run.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
 /** Limits how many failures get a story (a step-by-step explanation), as each scans the whole trace. */

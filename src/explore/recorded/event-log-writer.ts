@@ -1,7 +1,6 @@
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { EventLog } from './event-log.ts';
-import { getKindCode, NO_MESSAGE, NONE, OUTCOMES } from './event-log.ts';
+import { type EventLog, getKindCode, NO_MESSAGE, NONE, OUTCOMES } from './event-log.ts';
 
 /** The number of rows that the columns start with. It doubles whenever they are full. */
 const INITIAL_CAPACITY = 1 << 14;

@@ -6,16 +6,13 @@ import { isFaultEnding } from '../../scenario/faults/end-acts.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { formatKey, formatValue, nodeName } from '../../trace/format/name.ts';
-import type { OperationFailure } from '../explain/operation-failure.ts';
-import { explainOperationFailures } from '../explain/operation-failure.ts';
+import { explainOperationFailures, type OperationFailure } from '../explain/operation-failure.ts';
 import type { Recording } from '../explain/recording.ts';
 import { findServedRequests, summarizeServedRequests } from '../explain/served-requests.ts';
-import type { Story } from '../explain/story.ts';
-import { explainFailure } from '../explain/story.ts';
+import { explainFailure, type Story } from '../explain/story.ts';
 import type { JudgedRow } from '../judge.ts';
 import type { Finding } from './finding.ts';
-import type { PlayedRun } from './played-run.ts';
-import { toRecording } from './played-run.ts';
+import { type PlayedRun, toRecording } from './played-run.ts';
 
 /**
  * Lists the failures of a run for the player, each as a `Finding` with a one-sentence headline. Unexpected

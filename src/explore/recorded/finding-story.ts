@@ -1,11 +1,9 @@
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { recordRun } from '../explain/recording.ts';
-import type { Story } from '../explain/story.ts';
-import { explainFailure } from '../explain/story.ts';
+import { explainFailure, type Story } from '../explain/story.ts';
 import type { JudgedRow } from '../judge.ts';
 import type { Finding } from './finding.ts';
-import type { PlayedRun } from './played-run.ts';
-import { toRecording } from './played-run.ts';
+import { type PlayedRun, toRecording } from './played-run.ts';
 
 /** A failed operation has no verdict of its own, so it is explained as a violation of `availability`. */
 const AVAILABILITY_ROW: JudgedRow = {

@@ -1,7 +1,6 @@
 import { must } from '../../lib/assert.ts';
 import type { Story } from '../explain/story.ts';
-import type { EventLog } from './event-log.ts';
-import { NONE } from './event-log.ts';
+import { type EventLog, NONE } from './event-log.ts';
 import type { RunFindings } from './finding.ts';
 import type { OperationBar, Playback } from './playback.ts';
 import type { Holding, StoredRecords } from './stored-records.ts';

@@ -2,8 +2,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { JudgedRun } from '../judge.ts';
 import { delayScenario } from '../shrink/times.ts';
 import { listDelayedVariants, listExtendedSchedules } from './next-schedules.ts';
-import type { Schedule } from './run-schedule.ts';
-import { runSchedule, runSchedules } from './run-schedule.ts';
+import { runSchedule, runSchedules, type Schedule } from './run-schedule.ts';
 
 /** `runSchedules` guards each call with a watchdog against endless loops, which costs as much as a run. */
 const RUNS_PER_WATCHDOG = 50;

@@ -6,8 +6,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { runAndJudge } from '../explain/recording.ts';
 import { runUntilFailure } from '../failures.ts';
 import type { JudgedRun } from '../judge.ts';
-import type { TrackedPacket } from '../packet-tracker.ts';
-import { PacketTracker } from '../packet-tracker.ts';
+import { PacketTracker, type TrackedPacket } from '../packet-tracker.ts';
 import { addPacketFaults } from '../shrink/packets.ts';
 
 /** A packet that is lost or delayed. */

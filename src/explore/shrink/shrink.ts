@@ -1,17 +1,14 @@
 /** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
-import type { Expectation } from '../../scenario/expectation.ts';
-import { CHECKER_NAMES } from '../../scenario/expectation.ts';
+import { CHECKER_NAMES, type Expectation } from '../../scenario/expectation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { Failure } from '../failures.ts';
-import { findFailures } from '../failures.ts';
+import { type Failure, findFailures } from '../failures.ts';
 import { parseFingerprint } from '../fingerprint.ts';
 import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import { replaceRandomFaults, simplifyLatency, weakenFaults } from './network.ts';
 import { resetActNumbers, resetStartTicksAndRemarks } from './normalize.ts';
 import { ShrinkSearch } from './search.ts';
-import type { Size } from './size.ts';
-import { measureSize } from './size.ts';
+import { measureSize, type Size } from './size.ts';
 import { closeGaps, endEarlier, shortenFaults } from './times.ts';
 import { replaceWorkload, shortenWorkload } from './workload.ts';
 

@@ -3,16 +3,14 @@ import type { KeyPage, Listing } from '../../core/listing/listing.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import { must } from '../../lib/assert.ts';
 import { hashText } from '../../lib/hash.ts';
-import type { RandomStream } from '../../lib/random.ts';
-import { draw, scale } from '../../lib/random.ts';
+import { draw, type RandomStream, scale } from '../../lib/random.ts';
 import { threshold } from '../../lib/ratio.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { WatchPlan, WorkloadPlan } from '../../scenario/workload.ts';
 import type { RandomStreams } from '../../sim/random-streams.ts';
 import { drawOperations } from './draw-operation.ts';
 import { KnownValues } from './known-values.ts';
-import type { WatchersWorld } from './watchers.ts';
-import { Watchers } from './watchers.ts';
+import { Watchers, type WatchersWorld } from './watchers.ts';
 
 /** What `Clients` needs from its environment. The simulator's implementation is `RequestQueue`. */
 export interface ClientsWorld extends WatchersWorld {

@@ -1,9 +1,7 @@
-import type { Key } from '../../core/ids.ts';
-import { key as toKey } from '../../core/ids.ts';
+import { type Key, key as toKey } from '../../core/ids.ts';
 import type { Operation } from '../../core/operation.ts';
 import { ticks } from '../../core/time.ts';
-import type { RandomStream } from '../../lib/random.ts';
-import { draw, scale } from '../../lib/random.ts';
+import { draw, type RandomStream, scale } from '../../lib/random.ts';
 import { threshold } from '../../lib/ratio.ts';
 import type { WorkloadPlan } from '../../scenario/workload.ts';
 import type { KnownValues } from './known-values.ts';

@@ -1,9 +1,7 @@
-import type { RequestId } from '../../core/ids.ts';
-import { requestId } from '../../core/ids.ts';
+import { type RequestId, requestId } from '../../core/ids.ts';
 import type { BatchedRequest } from '../../core/input.ts';
 import type { KeyPage, Listing } from '../../core/listing/listing.ts';
-import type { Operation, OperationResult } from '../../core/operation.ts';
-import { writtenValue } from '../../core/operation.ts';
+import { type Operation, type OperationResult, writtenValue } from '../../core/operation.ts';
 import type { WatchEvent } from '../../core/watch/watch-event.ts';
 import { must } from '../../lib/assert.ts';
 import type { Tick } from '../../lib/numbers.ts';

@@ -1,5 +1,4 @@
-import type { NodePromise } from './node-promise.ts';
-import { resolvePromise } from './node-promise.ts';
+import { type NodePromise, resolvePromise } from './node-promise.ts';
 
 type RequestKind = 'next' | 'throw' | 'return';
 

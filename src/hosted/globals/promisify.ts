@@ -1,6 +1,5 @@
 import type { EventLoop } from './event-loop.ts';
-import type { NodePromise } from './node-promise.ts';
-import { resolvePromise } from './node-promise.ts';
+import { type NodePromise, resolvePromise } from './node-promise.ts';
 
 /** `util.promisify.custom`: the property under which a function can provide its own promisified version. */
 export const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom');

@@ -1,6 +1,5 @@
 import type { AwaitMarker } from './async-generator.ts';
-import type { NodePromise } from './node-promise.ts';
-import { resolvePromise } from './node-promise.ts';
+import { type NodePromise, resolvePromise } from './node-promise.ts';
 
 type Method = 'next' | 'throw' | 'return';
 type AnyIterator = Readonly<Partial<Record<Method, (input?: unknown) => unknown>>>;

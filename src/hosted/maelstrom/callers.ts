@@ -3,10 +3,8 @@ import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
 import type { Host } from '../../sim/host.ts';
 import type { World } from '../../sim/world.ts';
 import type { Recorder } from '../../trace/recorder.ts';
-import type { Conversation } from './conversation.ts';
-import { KafkaClient } from './conversation.ts';
-import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
-import { formatReplyBody } from './maelstrom-protocol.ts';
+import { type Conversation, KafkaClient } from './conversation.ts';
+import { formatReplyBody, type MaelstromNode, type MessageBody } from './maelstrom-protocol.ts';
 
 /** The timer kind for call timeouts. Lower numbers are reserved for `RequestQueue`. */
 export const CALL_TIMEOUT_EVENT = 16;

@@ -1,5 +1,4 @@
-import type { Operation } from '../../core/operation.ts';
-import { UNAVAILABLE } from '../../core/operation.ts';
+import { type Operation, UNAVAILABLE } from '../../core/operation.ts';
 import { assert } from '../../lib/assert.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../lib/numbers.ts';
 import type { SteppedProgram } from '../../scenario/stepped-program.ts';
@@ -10,8 +9,7 @@ import type { RequestQueue } from '../clients/request-queue.ts';
 import type { ClientInput } from '../serving-node.ts';
 import type { Callers } from './callers.ts';
 import type { HostNames } from './host-names.ts';
-import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
-import { parseMessage } from './maelstrom-protocol.ts';
+import { type MaelstromNode, type MessageBody, parseMessage } from './maelstrom-protocol.ts';
 import { createRequestBody, getRequestId, parseResult, STORE_CLIENT } from './store-client.ts';
 
 /** The dependencies of a `ProgramNode`. */

@@ -2,8 +2,7 @@ import { assert } from '../../lib/assert.ts';
 import type { NodeId } from '../../lib/numbers.ts';
 import type { HostEffects } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
-import type { MaelstromNode } from './maelstrom-protocol.ts';
-import { parseMessage } from './maelstrom-protocol.ts';
+import { type MaelstromNode, parseMessage } from './maelstrom-protocol.ts';
 import type { Service } from './services/service.ts';
 
 /**

@@ -1,7 +1,6 @@
 import type { NodeContext, Protocol, ProtocolClass } from '../../scenario/protocol.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
-import type { Globals, SimulatedEnvironment } from '../globals/create-globals.ts';
-import { createGlobals } from '../globals/create-globals.ts';
+import { createGlobals, type Globals, type SimulatedEnvironment } from '../globals/create-globals.ts';
 import { EventLoop } from '../globals/event-loop.ts';
 import type { Realm } from '../globals/realm.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';

@@ -1,6 +1,5 @@
 import type { BatchedRequest } from '../../core/input.ts';
-import type { Operation } from '../../core/operation.ts';
-import { UNAVAILABLE } from '../../core/operation.ts';
+import { type Operation, UNAVAILABLE } from '../../core/operation.ts';
 import { assert, InvariantError } from '../../lib/assert.ts';
 import type { NodeId, Tick, Timer } from '../../lib/numbers.ts';
 import type { SignalName } from '../../scenario/faults/hosts/host-controls.ts';
@@ -13,8 +12,7 @@ import type { ClientInput, ServingNode } from '../serving-node.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { stringify } from './json-text.ts';
 import { findMisspelledHandler } from './misspelled-handler.ts';
-import type { ProtocolNodeOptions } from './protocol-runtime.ts';
-import { ASYNC_NOT_EXPORTED_MESSAGE, ProtocolRuntime } from './protocol-runtime.ts';
+import { ASYNC_NOT_EXPORTED_MESSAGE, type ProtocolNodeOptions, ProtocolRuntime } from './protocol-runtime.ts';
 
 /** A node that sends itself more messages than this in one step is assumed to be in an infinite loop. */
 const MAX_MESSAGES_TO_SELF = 10_000;

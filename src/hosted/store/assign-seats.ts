@@ -1,5 +1,4 @@
-import type { Seat } from '../../core/membership/seat.ts';
-import { packSeat } from '../../core/membership/seat.ts';
+import { packSeat, type Seat } from '../../core/membership/seat.ts';
 import { must } from '../../lib/assert.ts';
 import { compareText } from '../../lib/order.ts';
 import type { HostPlan } from '../../scenario/scenario.ts';

@@ -1,10 +1,8 @@
 import { fetchStatuses } from '../controller/node-requests.ts';
 import type { Worker } from '../controller/worker.ts';
-import type { WorkerPool } from '../controller/worker-pool.ts';
-import { createNoNodeProblem } from '../controller/worker-pool.ts';
+import { createNoNodeProblem, type WorkerPool } from '../controller/worker-pool.ts';
 import { badRequest, Problem } from '../rest/problem.ts';
-import type { HttpReply } from '../rest/reply.ts';
-import { jsonReply } from '../rest/reply.ts';
+import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import { requireKey, requireParameter } from './legacy-request.ts';
 
 /** Number of keys that `/api/testKeys` writes. */

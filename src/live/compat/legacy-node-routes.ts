@@ -1,8 +1,7 @@
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import type { NodeContext } from '../rest/node-routes.ts';
 import { Problem } from '../rest/problem.ts';
-import type { HttpReply } from '../rest/reply.ts';
-import { jsonReply } from '../rest/reply.ts';
+import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import { dumpRecords } from '../rest/status-routes.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import { requireKey, requireParameter } from './legacy-request.ts';

@@ -8,8 +8,7 @@ import { lockFolder } from '../storage/lock.ts';
 import { readClusterEvents } from './cluster-events.ts';
 import { EventFeed } from './event-feed.ts';
 import { createControllerHandler } from './routes.ts';
-import type { ControllerOptions } from './worker-pool.ts';
-import { WorkerPool } from './worker-pool.ts';
+import { type ControllerOptions, WorkerPool } from './worker-pool.ts';
 
 const REQUEST_TIMEOUT_MS = 30_000;
 

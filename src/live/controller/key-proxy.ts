@@ -3,14 +3,12 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { readValueBody } from '../rest/body.ts';
 import { parseKeyInPath } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
-import type { HttpReply } from '../rest/reply.ts';
-import { jsonReply } from '../rest/reply.ts';
+import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import type { Exchange } from '../rest/route-table.ts';
 import { OBSERVER_HEADER } from '../rest/router.ts';
 import { getFromAnyNode, getFromNode, READ_TIMEOUT_MS } from './node-requests.ts';
 import type { Worker } from './worker.ts';
-import type { WorkerPool } from './worker-pool.ts';
-import { createNoNodeProblem } from './worker-pool.ts';
+import { createNoNodeProblem, type WorkerPool } from './worker-pool.ts';
 
 /** Timeout of a proxied write. It exceeds a node's default deadline. */
 const WRITE_TIMEOUT_MS = 12_000;

@@ -15,15 +15,12 @@ import {
   textResponse,
 } from '../rest/openapi.ts';
 import { badRequest, Problem } from '../rest/problem.ts';
-import type { HttpReply } from '../rest/reply.ts';
-import { jsonReply, sendError } from '../rest/reply.ts';
+import { type HttpReply, jsonReply, sendError } from '../rest/reply.ts';
 import { parseRemovalMode } from '../rest/ring-changes.ts';
-import type { Route } from '../rest/route-table.ts';
-import { createExchange, RouteTable } from '../rest/route-table.ts';
+import { createExchange, type Route, RouteTable } from '../rest/route-table.ts';
 import { routeRequest } from '../rest/router.ts';
 import { describeWorkers } from './cluster-events.ts';
-import type { EventFeed } from './event-feed.ts';
-import { streamEvents } from './event-feed.ts';
+import { type EventFeed, streamEvents } from './event-feed.ts';
 import { findIncident } from './incident.ts';
 import { collectRecords, forwardRead, forwardToAnyNode, forwardWrite } from './key-proxy.ts';
 import { getFromNode } from './node-requests.ts';

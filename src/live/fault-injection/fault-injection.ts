@@ -1,13 +1,10 @@
 import type { Settings } from '../../core/settings.ts';
 import { tryParseJson } from '../../lib/json.ts';
-import type { Clock } from '../runtime/clock.ts';
-import { nowMicros } from '../runtime/clock.ts';
+import { type Clock, nowMicros } from '../runtime/clock.ts';
 import { ServeError } from '../serve-error.ts';
 import type { Engine } from '../storage/engine.ts';
-import type { ClockFault } from './faulty-clock.ts';
-import { FaultyClock } from './faulty-clock.ts';
-import type { DiskFault } from './faulty-engine.ts';
-import { FaultyEngine } from './faulty-engine.ts';
+import { type ClockFault, FaultyClock } from './faulty-clock.ts';
+import { type DiskFault, FaultyEngine } from './faulty-engine.ts';
 
 /**
  * The startup options that a torture test (a fault scenario run against real processes) passes to a node, as

@@ -4,8 +4,7 @@ import type { Configuration } from '../configuration.ts';
 import { getErrorMessage } from '../error-details.ts';
 import type { Log } from '../log.ts';
 import { ServeError } from '../serve-error.ts';
-import type { FlightHeader } from './flight-file.ts';
-import { FlightWriter } from './flight-file.ts';
+import { type FlightHeader, FlightWriter } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 import { keepPreviousRecord } from './record-files.ts';
 

@@ -4,8 +4,7 @@ import type { Message } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
 import type { OperationResult } from '../../core/operation.ts';
 import type { Tick } from '../../core/time.ts';
-import type { RecorderOptions } from '../../trace/recorder.ts';
-import { Recorder } from '../../trace/recorder.ts';
+import { Recorder, type RecorderOptions } from '../../trace/recorder.ts';
 
 /**
  * Feeds a node's inputs and effects to a trace `Recorder`, which hashes them into a digest. Both the flight

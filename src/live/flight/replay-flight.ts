@@ -7,8 +7,7 @@ import type { NodeOptions } from '../../core/node-options.ts';
 import { openStream } from '../../lib/random.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { RecorderOptions } from '../../trace/recorder.ts';
-import type { FlightHeader } from './flight-file.ts';
-import { openFlight } from './flight-file.ts';
+import { type FlightHeader, openFlight } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 
 /** The result of replaying a flight record, the file of all inputs of one run of a live node. */

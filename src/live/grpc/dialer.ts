@@ -1,13 +1,11 @@
 import { isIP } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
-import type { MethodDefinition } from '@grpc/grpc-js';
-import { Client, credentials, Metadata } from '@grpc/grpc-js';
+import { Client, credentials, Metadata, type MethodDefinition } from '@grpc/grpc-js';
 import { splitAddress } from '../address.ts';
 import type { Tls } from '../tls.ts';
 import type { Frame, Hello } from './frame.ts';
 import { Pipe } from './pipe.ts';
-import type { StreamListener } from './stream.ts';
-import { PeerStream } from './stream.ts';
+import { PeerStream, type StreamListener } from './stream.ts';
 
 const MIN_RETRY_DELAY_MS = 50;
 const MAX_RETRY_DELAY_MS = 3_000;

@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
-import type { MethodDefinition, ServerDuplexStream } from '@grpc/grpc-js';
-import { status } from '@grpc/grpc-js';
+import { type MethodDefinition, type ServerDuplexStream, status } from '@grpc/grpc-js';
 import type { NodeId } from '../../core/ids.ts';
 import type { Message } from '../../core/message.ts';
 import { messageField } from '../../trace/message.ts';
@@ -11,13 +10,10 @@ import type { Tls } from '../tls.ts';
 import type { Tracing } from '../tracing/tracing.ts';
 import type { Address, AddressBook } from './address-book.ts';
 import { Dialer } from './dialer.ts';
-import type { IsKnownProcess } from './duplicate-nodes.ts';
-import { DuplicateNodes } from './duplicate-nodes.ts';
-import type { Frame, Hello, RingIdentity } from './frame.ts';
-import { MESSAGE_FORMAT, NOT_ADMITTING } from './frame.ts';
+import { DuplicateNodes, type IsKnownProcess } from './duplicate-nodes.ts';
+import { type Frame, type Hello, MESSAGE_FORMAT, NOT_ADMITTING, type RingIdentity } from './frame.ts';
 import { Pipe, SECRET_BYTES } from './pipe.ts';
-import type { StreamListener } from './stream.ts';
-import { PeerStream } from './stream.ts';
+import { PeerStream, type StreamListener } from './stream.ts';
 
 const HOST_AND_PORT = /^[^\s/]+:\d{1,5}$/;
 

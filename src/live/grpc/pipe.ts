@@ -1,5 +1,4 @@
-import type { Socket } from 'node:net';
-import { connect, isIP } from 'node:net';
+import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { splitAddress } from '../address.ts';
 import type { Tls } from '../tls.ts';

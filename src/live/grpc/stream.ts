@@ -5,10 +5,8 @@ import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import type { TraceContext } from '../tracing/tracing.ts';
 import type { Address } from './address-book.ts';
-import type { Frame, Hello } from './frame.ts';
-import { MESSAGE_FORMAT } from './frame.ts';
-import type { Pipe } from './pipe.ts';
-import { LENGTH_PREFIX_BYTES } from './pipe.ts';
+import { type Frame, type Hello, MESSAGE_FORMAT } from './frame.ts';
+import { LENGTH_PREFIX_BYTES, type Pipe } from './pipe.ts';
 
 /** Limit on unsent bytes per peer. Further messages are dropped, as on a congested network. */
 const MAX_BACKLOG_BYTES = 64 * 1024 * 1024;

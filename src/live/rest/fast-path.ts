@@ -2,11 +2,9 @@ import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { AccessControl } from './access-control.ts';
-import type { FastPathRequest } from './fast-path-request.ts';
-import { FastPathRequestReader } from './fast-path-request.ts';
+import { type FastPathRequest, FastPathRequestReader } from './fast-path-request.ts';
 import type { KvRoutes } from './kv.ts';
-import type { ResponseWriter } from './reply.ts';
-import { sendError } from './reply.ts';
+import { type ResponseWriter, sendError } from './reply.ts';
 
 export interface FastPathOptions {
   readonly kv: KvRoutes;

@@ -1,5 +1,4 @@
-import type { Server } from 'node:http';
-import { createServer, STATUS_CODES } from 'node:http';
+import { createServer, type Server, STATUS_CODES } from 'node:http';
 import { getErrorCode } from '../error-details.ts';
 import { LIMITS } from '../limits.ts';
 import { Problem } from './problem.ts';

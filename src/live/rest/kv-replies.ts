@@ -3,8 +3,7 @@ import type { Key } from '../../core/ids.ts';
 import type { OperationResult } from '../../core/operation.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
 import { Problem } from './problem.ts';
-import type { ResponseWriter } from './reply.ts';
-import { sendBody } from './reply.ts';
+import { type ResponseWriter, sendBody } from './reply.ts';
 
 export function sendNotFound(response: ResponseWriter): void {
   sendBody(response, 404, '{"found":false}');

@@ -18,8 +18,7 @@ import {
 import { extractValue } from './kv-value.ts';
 import { parseKeyInPath, QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
-import type { ResponseWriter } from './reply.ts';
-import { sendBody, sendNotModified, sendProblem } from './reply.ts';
+import { type ResponseWriter, sendBody, sendNotModified, sendProblem } from './reply.ts';
 
 export interface KvOptions {
   readonly requestQueue: RequestQueue;

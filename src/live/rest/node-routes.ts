@@ -5,8 +5,7 @@ import type { LiveNode } from '../live-node.ts';
 import type { MemoryLimit } from '../memory-limit.ts';
 import type { Metrics } from '../metrics.ts';
 import { describeArcs } from './describe-ring.ts';
-import type { KeyContext } from './key-routes.ts';
-import { KEY_ROUTES } from './key-routes.ts';
+import { KEY_ROUTES, type KeyContext } from './key-routes.ts';
 import {
   createOpenApiDocument,
   jsonBody,
@@ -18,8 +17,7 @@ import {
 import { QueryParameters } from './parameters.ts';
 import { Problem } from './problem.ts';
 import { jsonReply } from './reply.ts';
-import type { RingChanges } from './ring-changes.ts';
-import { parseRemovalMode } from './ring-changes.ts';
+import { parseRemovalMode, type RingChanges } from './ring-changes.ts';
 import type { Route } from './route-table.ts';
 import {
   describeNodes,

@@ -1,9 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import type { Key } from '../../core/ids.ts';
-import { key } from '../../core/ids.ts';
+import { type Key, key } from '../../core/ids.ts';
 import type { Level, Token } from '../../core/operation.ts';
-import type { Ticks } from '../../core/time.ts';
-import { ticks } from '../../core/time.ts';
+import { type Ticks, ticks } from '../../core/time.ts';
 import { LIMITS } from '../limits.ts';
 import { badRequest, Problem } from './problem.ts';
 

@@ -7,8 +7,7 @@ import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
 import { readBodyField } from './body.ts';
 import { badRequest, Problem } from './problem.ts';
-import type { HttpReply } from './reply.ts';
-import { jsonReply } from './reply.ts';
+import { type HttpReply, jsonReply } from './reply.ts';
 
 /** `go-on` resumes a halted change. */
 const ACTIONS = ['cancel', 'halt', 'go-on'] as const;

@@ -2,8 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { assert } from '../../lib/assert.ts';
 import type { RouteDescription } from './openapi.ts';
 import { methodNotAllowed, Problem } from './problem.ts';
-import type { HttpReply } from './reply.ts';
-import { sendReply } from './reply.ts';
+import { type HttpReply, sendReply } from './reply.ts';
 
 /** A request and its response, with the URL split into path and query. */
 export interface Exchange {

@@ -3,10 +3,8 @@ import { performance } from 'node:perf_hooks';
 import { getEffectiveMethod } from '../compat/legacy-request.ts';
 import type { SpanResult, Tracing } from '../tracing/tracing.ts';
 import type { AccessControl } from './access-control.ts';
-import type { HttpReply } from './reply.ts';
-import { sendError, sendReply } from './reply.ts';
-import type { Exchange, RouteTable } from './route-table.ts';
-import { createExchange } from './route-table.ts';
+import { type HttpReply, sendError, sendReply } from './reply.ts';
+import { createExchange, type Exchange, type RouteTable } from './route-table.ts';
 
 /** What a node or the cluster controller needs to route a request. */
 export interface Routing<Context> {

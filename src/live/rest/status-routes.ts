@@ -5,11 +5,9 @@ import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
 import type { MemoryLimit } from '../memory-limit.ts';
 import { describeRing } from './describe-ring.ts';
-import type { QueryParameters } from './parameters.ts';
-import { parseKeyInPath } from './parameters.ts';
+import { parseKeyInPath, type QueryParameters } from './parameters.ts';
 import { Problem } from './problem.ts';
-import type { HttpReply } from './reply.ts';
-import { jsonReply } from './reply.ts';
+import { type HttpReply, jsonReply } from './reply.ts';
 
 /**
  * Handles `GET /ring`. During a ring change, only the ring leader knows which owners the change is waiting

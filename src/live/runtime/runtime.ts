@@ -1,8 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import type { Effects } from '../../core/effect.ts';
 import { GatedNode } from '../../core/identity/gated-node.ts';
-import type { Key, NodeId, RequestId } from '../../core/ids.ts';
-import { requestId } from '../../core/ids.ts';
+import { type Key, type NodeId, type RequestId, requestId } from '../../core/ids.ts';
 import type { Input } from '../../core/input.ts';
 import type { GetVersion, KeyPage, Listing } from '../../core/listing/listing.ts';
 import type { LogEntry } from '../../core/log-entry.ts';

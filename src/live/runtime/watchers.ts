@@ -1,8 +1,7 @@
 import type { WatchEvent, WatchPosition } from '../../core/watch/watch-event.ts';
 import { must } from '../../lib/assert.ts';
 import type { Runtime } from './runtime.ts';
-import type { Subscriber, WatchRequest } from './watch-feed.ts';
-import { WatchFeed } from './watch-feed.ts';
+import { type Subscriber, WatchFeed, type WatchRequest } from './watch-feed.ts';
 
 /** A client that stops reading is disconnected after this long. */
 const BLOCKED_TIMEOUT_MS = 30_000;

@@ -1,16 +1,12 @@
 import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
-import type { NodeId } from '../../core/ids.ts';
-import { nodeId } from '../../core/ids.ts';
+import { type NodeId, nodeId } from '../../core/ids.ts';
 import { getErrorCode } from '../error-details.ts';
 import type { Address } from '../grpc/address-book.ts';
-import type { Engine, StorageName } from './engine.ts';
-import { DEFAULT_STORAGE } from './engine.ts';
+import { DEFAULT_STORAGE, type Engine, type StorageName } from './engine.ts';
 import { MemoryEngine, openEngine } from './engines.ts';
-import type { Identity } from './identity.ts';
-import { readIdentity, writeIdentity } from './identity.ts';
-import type { FolderLock } from './lock.ts';
-import { LockedEngine, lockFolder } from './lock.ts';
+import { type Identity, readIdentity, writeIdentity } from './identity.ts';
+import { type FolderLock, LockedEngine, lockFolder } from './lock.ts';
 import { checkRestoreComplete } from './restore-marker.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 

@@ -2,8 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '../../core/log-entry.ts';
 import { assert } from '../../lib/assert.ts';
 import type { Engine } from './engine.ts';
-import type { StorageError } from './storage-error.ts';
-import { toStorageError } from './storage-error.ts';
+import { type StorageError, toStorageError } from './storage-error.ts';
 
 export interface GroupCommitListener {
   /** Called when all entries up to and including `index` are durable. */

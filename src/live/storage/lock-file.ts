@@ -1,11 +1,9 @@
 import { fstatSync, readFileSync, rmSync } from 'node:fs';
-import type { FileHandle } from 'node:fs/promises';
-import { open, readFile } from 'node:fs/promises';
+import { type FileHandle, open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getErrorCode } from '../error-details.ts';
-import type { Machine } from './machine.ts';
-import { isProcessRunning, readStartTime } from './machine.ts';
+import { isProcessRunning, type Machine, readStartTime } from './machine.ts';
 import { createInUseError, createRemoteLockError } from './storage-error.ts';
 
 const RENEWAL_INTERVAL_MS = 1_000;

@@ -4,8 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { Engine, Recovery } from './engine.ts';
 import { getLockPath, LockFile, readLock } from './lock-file.ts';
-import type { Machine } from './machine.ts';
-import { THIS_MACHINE } from './machine.ts';
+import { type Machine, THIS_MACHINE } from './machine.ts';
 import { hasOtherOwner, openOwnerSocket } from './owner-socket.ts';
 import { createInUseError, toStorageError } from './storage-error.ts';
 

@@ -1,6 +1,5 @@
 import { constants, write } from 'node:fs';
-import type { FileHandle } from 'node:fs/promises';
-import { open, readdir, rm } from 'node:fs/promises';
+import { type FileHandle, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { LogEntry } from '../../core/log-entry.ts';

@@ -1,6 +1,5 @@
 import { open } from 'node:fs/promises';
-import type { Batch } from './batch.ts';
-import { readBatches } from './batch.ts';
+import { type Batch, readBatches } from './batch.ts';
 import type { RecoveredEntries } from './recovered-entries.ts';
 
 /** Reads a snapshot file, or consecutive log files, during the recovery of `LogFileEngine`. */

@@ -1,7 +1,6 @@
 import { formatCount } from '../../lib/words.ts';
 import type { HistoryBar, HistoryReport } from '../terminal/history-report.ts';
-import type { PageParts } from './document.ts';
-import { formatDocument } from './document.ts';
+import { formatDocument, type PageParts } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
 import { drawOperations } from './operation-bars.ts';
 

@@ -3,8 +3,7 @@ import type { Story } from '../../explore/explain/story.ts';
 import type { JudgedRow } from '../../explore/judge.ts';
 import { formatRise } from '../terminal/odds.ts';
 import { labelVerdict } from '../terminal/verdict-label.ts';
-import type { PageParts } from './document.ts';
-import { formatDocument } from './document.ts';
+import { formatDocument, type PageParts } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
 import { drawOddsChart } from './odds-chart.ts';
 

@@ -1,11 +1,9 @@
 import type { Ratio } from '../../lib/ratio.ts';
 import { formatCount } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
-import type { NodeAction, NodeEvent } from './node-actions.ts';
-import { formatNodeAction, toNodeAction } from './node-actions.ts';
+import { formatNodeAction, type NodeAction, type NodeEvent, toNodeAction } from './node-actions.ts';
 import type { Paint } from './paint.ts';
-import type { ScenarioRequest } from './requests.ts';
-import { formatRequests } from './requests.ts';
+import { formatRequests, type ScenarioRequest } from './requests.ts';
 import { RingChanges } from './ring-changes.ts';
 
 /** Lookups for information that the scenario has but the trace events lack. */

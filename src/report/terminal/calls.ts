@@ -1,7 +1,6 @@
 import type { CallMeasures, Quantiles } from '../../check/calls/measure-calls.ts';
 import type { Paint } from './paint.ts';
-import type { LabeledRow } from './table.ts';
-import { formatLabeledRows } from './table.ts';
+import { formatLabeledRows, type LabeledRow } from './table.ts';
 
 /**
  * Formats the statistics of client calls to programs under test, modeled on Maelstrom's: outcomes, messages

@@ -4,10 +4,8 @@ import type { ClientOperation } from '../../check/operation.ts';
 import { formatCount } from '../../lib/words.ts';
 import { sanitize } from '../../trace/format/name.ts';
 import { formatClientOperation } from './client-operation.ts';
-import type { Paint } from './paint.ts';
-import { getVerdictPaint, paintVerdict } from './paint.ts';
-import type { Cell } from './table.ts';
-import { formatTable } from './table.ts';
+import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';
+import { type Cell, formatTable } from './table.ts';
 
 /** An operation history and the checker's verdict on it. */
 export interface CheckedHistory {

@@ -2,8 +2,7 @@ import type { PointsTable } from '../../check/points/points-table.ts';
 import { formatCount } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatPointsScore } from './points.ts';
-import type { Cell } from './table.ts';
-import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
+import { type Cell, createStatusCell, formatTable, INDENT_CELL } from './table.ts';
 
 /** The graded results of one testcase across many seeds. The field names are those of `grade --json`. */
 export interface Grade {

@@ -2,8 +2,7 @@ import { operationsNear } from '../../check/history/client-operations.ts';
 import type { EventTable } from '../../check/history/event-table.ts';
 import type { ClientOperation } from '../../check/operation.ts';
 import type { DependencyStep } from '../../check/transactions/anomaly.ts';
-import type { CheckedHistory } from './check.ts';
-import { formatClaim } from './check.ts';
+import { type CheckedHistory, formatClaim } from './check.ts';
 import { formatClientOperation } from './client-operation.ts';
 
 /** An operation as a bar. `from` and `to` are the ranks of its call and return among the drawn events. */

@@ -1,11 +1,9 @@
 import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import { sanitize } from '../../trace/format/name.ts';
 import type { ClassicResult, CommonResult } from '../result.ts';
-import type { Paint } from './paint.ts';
-import { getVerdictPaint, paintVerdict } from './paint.ts';
+import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';
-import type { Cell, LabeledRow } from './table.ts';
-import { formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
+import { type Cell, formatLabeledRows, formatTable, INDENT_CELL, type LabeledRow } from './table.ts';
 
 /** Where a run's output was written, and how to reproduce it. */
 export interface RunFiles {

@@ -1,10 +1,7 @@
 import { must } from '../../lib/assert.ts';
-import type { Ratio } from '../../lib/ratio.ts';
-import { NEVER, parseRatio } from '../../lib/ratio.ts';
-import type { Diagnostic } from '../scenario-error.ts';
-import { throwIfErrors } from '../scenario-error.ts';
-import type { ConfLine } from './read-lines.ts';
-import { readConfLines } from './read-lines.ts';
+import { NEVER, parseRatio, type Ratio } from '../../lib/ratio.ts';
+import { type Diagnostic, throwIfErrors } from '../scenario-error.ts';
+import { type ConfLine, readConfLines } from './read-lines.ts';
 
 /** The operation that a key-value testcase tests. */
 export type CrudTest = 'create' | 'read' | 'update' | 'delete';

@@ -1,14 +1,12 @@
 /** Expands the `network`, `faults` and `maelstrom` sections of a scenario file into acts (single scheduled steps). */
 import type { Act } from '../act.ts';
 import { UNNUMBERED_REQUEST } from '../faults/compound/operation.ts';
-import type { FaultEntry } from '../faults/entry-types.ts';
-import { expandEntry } from '../faults/entry-types.ts';
+import { expandEntry, type FaultEntry } from '../faults/entry-types.ts';
 import type { LinkFault } from '../faults/link-faults.ts';
 import type { NetworkPlan } from '../file/network-fields.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { planMaelstromActs } from './calls.ts';
-import type { ExpansionContext } from './expansion.ts';
-import { NUMBERS_PER_ENTRY, numberActs } from './expansion.ts';
+import { type ExpansionContext, NUMBERS_PER_ENTRY, numberActs } from './expansion.ts';
 
 /** The number (see `Act`) of the final `heal` act. Acts from entries in `faults` are numbered from 1000. */
 export const HEAL_ACT_NUMBER = 999;

@@ -10,8 +10,7 @@ import type { CallBody, WorkloadParameters } from '../maelstrom/call-workload.ts
 import { listNodeNames } from '../maelstrom/node-names.ts';
 import { WORKLOADS } from '../maelstrom/workloads.ts';
 import { shuffle } from './choose-hosts.ts';
-import type { ExpansionContext } from './expansion.ts';
-import { createFaultActs, numberActs } from './expansion.ts';
+import { createFaultActs, type ExpansionContext, numberActs } from './expansion.ts';
 
 /** First act numbers for generated calls and partitions, far above those of the entries in `faults`. */
 const FIRST_CALL_NUMBER = 1_000_000_000;

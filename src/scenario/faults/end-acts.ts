@@ -4,8 +4,7 @@
  */
 import type { Act, Action } from '../act.ts';
 import type { HostSelector } from '../host-selector.ts';
-import type { HostAction } from './host-faults.ts';
-import { getHostFault, HOST_FAULTS } from './host-faults.ts';
+import { getHostFault, HOST_FAULTS, type HostAction } from './host-faults.ts';
 
 /** Returns whether `endAct` ends the fault that `startAct` started. */
 export function endsFaultOf(endAct: Act, startAct: Act): boolean {

@@ -5,8 +5,7 @@
 import { must } from '../../lib/assert.ts';
 import type { UnnumberedAct } from '../act.ts';
 import { chooseHosts, createSelector } from '../expand/choose-hosts.ts';
-import type { ExpansionContext } from '../expand/expansion.ts';
-import { createFaultActs } from '../expand/expansion.ts';
+import { createFaultActs, type ExpansionContext } from '../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../file/field-kit.ts';
 import type { FieldSchemas } from '../file/schema-builders.ts';
 import { call } from './compound/call.ts';
@@ -22,11 +21,9 @@ import { partition } from './compound/partition.ts';
 import { rollingRestart } from './compound/rolling-restart.ts';
 import { setLoss } from './compound/set-loss.ts';
 import { swizzle } from './compound/swizzle.ts';
-import type { HostAction } from './host-faults.ts';
-import { HOST_FAULTS } from './host-faults.ts';
+import { HOST_FAULTS, type HostAction } from './host-faults.ts';
 import type { HostFault } from './hosts/host-fault.ts';
-import type { LinkFault } from './link-faults.ts';
-import { LINK_FAULTS } from './link-faults.ts';
+import { LINK_FAULTS, type LinkFault } from './link-faults.ts';
 import type { LinkFields, SimpleLinkFault } from './links/link-fault.ts';
 import type { LinkSet } from './links/link-rule.ts';
 

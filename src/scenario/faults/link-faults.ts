@@ -8,8 +8,7 @@ import type { LinkFaultDefinition } from './links/link-fault.ts';
 import type { LinkSet } from './links/link-rule.ts';
 import { loss } from './links/loss.ts';
 import { packet } from './links/packet.ts';
-import type { Partition } from './links/partition.ts';
-import { partition } from './links/partition.ts';
+import { type Partition, partition } from './links/partition.ts';
 import { reorder } from './links/reorder.ts';
 
 /**

@@ -1,6 +1,5 @@
 import { joinWithOr } from '../../lib/words.ts';
-import type { CheckerName } from '../expectation.ts';
-import { PROTOCOL_CHECKERS } from '../expectation.ts';
+import { type CheckerName, PROTOCOL_CHECKERS } from '../expectation.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';

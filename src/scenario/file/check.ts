@@ -5,20 +5,16 @@
  */
 
 import type { Act } from '../act.ts';
-import type { ExpandedEntry } from '../expand/acts.ts';
-import { expandActs, expandEntries } from '../expand/acts.ts';
-import type { ExpansionContext } from '../expand/expansion.ts';
-import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
-import type { Schedule } from '../expand/schedule.ts';
-import { planSchedule } from '../expand/schedule.ts';
+import { type ExpandedEntry, expandActs, expandEntries } from '../expand/acts.ts';
+import { type ExpansionContext, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
+import { planSchedule, type Schedule } from '../expand/schedule.ts';
 import { planWorkload } from '../expand/workload.ts';
 import { isFaultEnding } from '../faults/end-acts.ts';
 import { ENTRY_TYPES } from '../faults/entry-types.ts';
 import { checkProtocol } from './check-protocol.ts';
 import { DEFAULT_QUORUM, DEFAULT_REPLICAS } from './cluster-fields.ts';
 import type { SchemaDiagnostic } from './diagnostics.ts';
-import type { PositionTree } from './positions.ts';
-import { findPlace } from './positions.ts';
+import { findPlace, type PositionTree } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
 

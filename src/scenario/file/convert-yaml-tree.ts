@@ -1,7 +1,5 @@
-import type { Document, ParsedNode } from 'yaml';
-import { isAlias, isMap, isScalar, isSeq } from 'yaml';
-import type { Place } from '../scenario-error.ts';
-import { ScenarioError } from '../scenario-error.ts';
+import { type Document, isAlias, isMap, isScalar, isSeq, type ParsedNode } from 'yaml';
+import { type Place, ScenarioError } from '../scenario-error.ts';
 import type { LocatedContent, PositionTree } from './positions.ts';
 
 /** The maximum nesting depth of lists and maps in a testcase. */

@@ -2,8 +2,7 @@
 import type * as v from 'valibot';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import type { FieldDiagnostic } from '../scenario-error.ts';
-import type { Path, PositionTree } from './positions.ts';
-import { findPlace } from './positions.ts';
+import { findPlace, type Path, type PositionTree } from './positions.ts';
 import { CUSTOM_PROBLEM } from './with-check.ts';
 
 /** An error in a field of a scenario file. */

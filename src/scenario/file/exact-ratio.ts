@@ -1,6 +1,5 @@
 /** Parses and formats the ratios in scenario files as exact fractions, so that runs never depend on float rounding. */
-import type { Ratio } from '../../lib/ratio.ts';
-import { parseRatio } from '../../lib/ratio.ts';
+import { parseRatio, type Ratio } from '../../lib/ratio.ts';
 
 export const ALLOWED_SHARES = 'a share from 0 to 1, exact: 1%, 0.1%, 1/3 or 0.25';
 

@@ -1,11 +1,9 @@
 /** The schema of a scenario file's `expect` section, which maps checker names to the verdicts that they must reach. */
 import * as v from 'valibot';
 import { joinWithOr } from '../../lib/words.ts';
-import type { Expectation } from '../expectation.ts';
-import { CHECKER_NAMES } from '../expectation.ts';
+import { CHECKER_NAMES, type Expectation } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
-import type { Json, ValueDescription } from './schema-builders.ts';
-import { isMap } from './schema-builders.ts';
+import { isMap, type Json, type ValueDescription } from './schema-builders.ts';
 
 /** The verdicts that can be expected of any checker: it passes (`holds`) or finds a violation (`broken`). */
 export const VERDICTS = ['holds', 'broken'];

@@ -2,8 +2,7 @@
 import * as v from 'valibot';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import type { CommonEntryFields } from '../faults/compound/compound-fault.ts';
-import type { FaultEntry } from '../faults/entry-types.ts';
-import { ENTRY_TYPES } from '../faults/entry-types.ts';
+import { ENTRY_TYPES, type FaultEntry } from '../faults/entry-types.ts';
 import { createFieldKit, linkUntil } from './field-kit.ts';
 import { actNumber, tick } from './scalars.ts';
 import type { FieldSchemas, Schema } from './schema-builders.ts';

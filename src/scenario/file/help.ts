@@ -5,8 +5,7 @@
 import { MAX_HOST_COUNT } from './cluster-fields.ts';
 import { COMMON_FIELD_NAMES, createEntrySchemas } from './fault-field.ts';
 import { formatGuide } from './guide.ts';
-import type { Outline, OutlineField } from './outline.ts';
-import { createOutline, toJsonSchema } from './outline.ts';
+import { createOutline, type Outline, type OutlineField, toJsonSchema } from './outline.ts';
 import { createScenarioSchema } from './scenario-fields.ts';
 import type { Json } from './schema-builders.ts';
 

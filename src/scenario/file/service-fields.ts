@@ -4,8 +4,7 @@
  */
 import * as v from 'valibot';
 import type { HostPlan } from '../scenario.ts';
-import type { ProcessPlan, ServerName } from '../services.ts';
-import { nameServiceHosts, SERVER_PORTS } from '../services.ts';
+import { nameServiceHosts, type ProcessPlan, SERVER_PORTS, type ServerName } from '../services.ts';
 import { integer, text, tick } from './scalars.ts';
 import { choice, listOf, objectOf, optional, recordOf, required, scalar } from './schema-builders.ts';
 

@@ -1,8 +1,7 @@
 /** Adds cross-field checks to valibot schemas, with errors that point at the offending field. */
 import * as v from 'valibot';
 import type { Path } from './positions.ts';
-import type { FieldSchemas, Schema } from './schema-builders.ts';
-import { objectOf } from './schema-builders.ts';
+import { type FieldSchemas, objectOf, type Schema } from './schema-builders.ts';
 
 /** The `expected` value of issues from `withCheck`. Tells `convertIssue` that `received` holds the problem text. */
 export const CUSTOM_PROBLEM = 'custom problem';

@@ -11,8 +11,7 @@ import {
   tick,
 } from './scalars.ts';
 import { objectOf, optional } from './schema-builders.ts';
-import type { ReportError } from './with-check.ts';
-import { withCheck } from './with-check.ts';
+import { type ReportError, withCheck } from './with-check.ts';
 
 /** The schema of `workload.watch`: clients that subscribe to changes of keys. */
 const watchField = withCheck(

@@ -1,7 +1,5 @@
-import type { CST, Document } from 'yaml';
-import { Composer, LineCounter, Parser } from 'yaml';
-import type { Diagnostic, Place } from '../scenario-error.ts';
-import { ScenarioError, throwIfErrors } from '../scenario-error.ts';
+import { Composer, type CST, type Document, LineCounter, Parser } from 'yaml';
+import { type Diagnostic, type Place, ScenarioError, throwIfErrors } from '../scenario-error.ts';
 import { convertYamlTree, MAX_DEPTH } from './convert-yaml-tree.ts';
 import type { LocatedContent } from './positions.ts';
 

@@ -6,8 +6,7 @@ import { toOperationFields } from '../faults/compound/operation.ts';
 import { endsFaultOf } from '../faults/end-acts.ts';
 import { getHostFault } from '../faults/host-faults.ts';
 import { toDiskField } from '../faults/hosts/restart.ts';
-import type { LinkFault } from '../faults/link-faults.ts';
-import { getLinkFault } from '../faults/link-faults.ts';
+import { getLinkFault, type LinkFault } from '../faults/link-faults.ts';
 import { formatRatio } from '../file/exact-ratio.ts';
 import type { HostSelector } from '../host-selector.ts';
 

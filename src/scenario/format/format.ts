@@ -7,8 +7,7 @@ import { buildScenario } from '../build.ts';
 import { parseScenario } from '../file/parse.ts';
 import type { Scenario } from '../scenario.ts';
 import { ScenarioError } from '../scenario-error.ts';
-import type { FileStyle } from './scenario.ts';
-import { toFileFields } from './scenario.ts';
+import { type FileStyle, toFileFields } from './scenario.ts';
 
 const LINE_WIDTH = 120;
 /** A collection is written on one line if its JSON is at most this long. */

@@ -12,8 +12,7 @@ import { listHostNames } from '../host-names.ts';
 import type { Scenario } from '../scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
-import type { Fields } from './acts.ts';
-import { toEntries, toEntry } from './acts.ts';
+import { type Fields, toEntries, toEntry } from './acts.ts';
 import { renameHosts } from './rename-hosts.ts';
 
 /**

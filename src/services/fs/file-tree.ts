@@ -1,7 +1,6 @@
 import { posix } from 'node:path';
 import { FileSystemError } from './file-error.ts';
-import type { TreeNode } from './folder.ts';
-import { Folder } from './folder.ts';
+import { Folder, type TreeNode } from './folder.ts';
 import { StoredFile } from './stored-file.ts';
 import type { TreeEntry } from './tree-entry.ts';
 

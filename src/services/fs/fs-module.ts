@@ -6,16 +6,14 @@ import { createUnsupportedModule, withUnsupported } from '../modules/unsupported
 import { parseCallback, parsePath } from './arguments.ts';
 import type { FileCall, FileCalls, RunAsync } from './call-variants.ts';
 import { createExists, mapCalls, withCallback, withPromise } from './call-variants.ts';
-import type { HandleModule } from './file-handle.ts';
-import { FileHandle } from './file-handle.ts';
+import { FileHandle, type HandleModule } from './file-handle.ts';
 import { HostFiles } from './host-files.ts';
 import { OpenFiles, STDOUT_FD } from './open-files.ts';
 import { createPathCalls } from './path-calls.ts';
 import { Dirent, Stats } from './stats.ts';
 import { createStreams } from './streams.ts';
 import { runInPool } from './thread-pool.ts';
-import type { Transfer } from './transfer.ts';
-import { readFromArguments, writeFromArguments } from './transfer.ts';
+import { readFromArguments, type Transfer, writeFromArguments } from './transfer.ts';
 
 /**
  * Creates the `fs` module for one process, backed by its host's simulated file system. Most functions are

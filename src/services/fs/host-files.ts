@@ -1,12 +1,10 @@
 import { posix } from 'node:path';
 import { EPOCH_MS } from '../../hosted/globals/define-date.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { DiskEntry } from './disk-entry.ts';
-import { restoreEntry } from './disk-entry.ts';
+import { type DiskEntry, restoreEntry } from './disk-entry.ts';
 import { FileSystemError } from './file-error.ts';
 import { FileTree } from './file-tree.ts';
-import type { TreeNode } from './folder.ts';
-import { Folder } from './folder.ts';
+import { Folder, type TreeNode } from './folder.ts';
 import type { ServiceFolder } from './service-folder.ts';
 import { StoredFile } from './stored-file.ts';
 

@@ -1,8 +1,7 @@
 import { constants } from 'node:fs';
 import { parseFlags } from './arguments.ts';
 import { FileSystemError, runSystemCall } from './file-error.ts';
-import type { TreeNode } from './folder.ts';
-import { Folder } from './folder.ts';
+import { Folder, type TreeNode } from './folder.ts';
 import type { HostFiles } from './host-files.ts';
 
 /** Descriptors 0 to 2 are standard input, output and error. */

@@ -1,11 +1,9 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
-import type { FileOptions } from './arguments.ts';
-import { parseData, parseOptions, parsePath } from './arguments.ts';
+import { type FileOptions, parseData, parseOptions, parsePath } from './arguments.ts';
 import type { FileCall, FileCalls } from './call-variants.ts';
 import { FileSystemError, runSystemCall } from './file-error.ts';
-import type { TreeNode } from './folder.ts';
-import { Folder } from './folder.ts';
+import { Folder, type TreeNode } from './folder.ts';
 import type { HostFiles } from './host-files.ts';
 import type { OpenFiles } from './open-files.ts';
 import { Dirent, Stats } from './stats.ts';

@@ -1,6 +1,5 @@
 import { constants } from 'node:fs';
-import type { TreeNode } from './folder.ts';
-import { Folder } from './folder.ts';
+import { Folder, type TreeNode } from './folder.ts';
 
 const BLOCK_BYTES = 4096;
 

@@ -9,8 +9,7 @@ import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { FORM_BOUNDARY } from './fetch.ts';
-import type { ExternalResponse } from './http-operation.ts';
-import { formatRequestLine, HTTP_KEY_PATTERN } from './http-operation.ts';
+import { type ExternalResponse, formatRequestLine, HTTP_KEY_PATTERN } from './http-operation.ts';
 
 /** The port of a service that does not configure one. */
 export const DEFAULT_PORT = 80;

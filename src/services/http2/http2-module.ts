@@ -2,8 +2,7 @@ import http2 from 'node:http2';
 import type { ModuleContext } from '../modules/module-context.ts';
 import { connect as connectSocket } from '../net/net-module.ts';
 import { SimulatedServer } from '../net/server.ts';
-import type { SimulatedSocket } from '../net/socket.ts';
-import { currentNetwork } from '../net/socket.ts';
+import { currentNetwork, type SimulatedSocket } from '../net/socket.ts';
 import { Session } from './session.ts';
 
 interface ConnectOptions {

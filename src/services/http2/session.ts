@@ -2,8 +2,7 @@ import { EventEmitter } from 'node:events';
 import { constants, getDefaultSettings } from 'node:http2';
 import type { SimulatedSocket } from '../net/socket.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { Frame, Headers } from './frame.ts';
-import { encodeFrame, FrameReader, normalizeHeaders } from './frame.ts';
+import { encodeFrame, type Frame, FrameReader, type Headers, normalizeHeaders } from './frame.ts';
 import { SessionStream } from './stream.ts';
 
 type OnPing = (error: Error | null, duration: number, payload: Buffer) => void;

@@ -1,7 +1,6 @@
 import { constants } from 'node:http2';
 import { Duplex } from 'node:stream';
-import type { Frame, Headers } from './frame.ts';
-import { normalizeHeaders } from './frame.ts';
+import { type Frame, type Headers, normalizeHeaders } from './frame.ts';
 
 const { NGHTTP2_CANCEL, NGHTTP2_FLAG_END_STREAM, NGHTTP2_NO_ERROR } = constants;
 

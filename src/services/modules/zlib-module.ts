@@ -1,5 +1,4 @@
-import type { TransformCallback } from 'node:stream';
-import { Transform } from 'node:stream';
+import { Transform, type TransformCallback } from 'node:stream';
 import zlib from 'node:zlib';
 import type { ServiceProcess } from '../process/service-process.ts';
 

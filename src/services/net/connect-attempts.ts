@@ -1,10 +1,8 @@
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { Connection } from '../tcp/connection.ts';
-import { CONNECT_TIMEOUT_MS, IGNORE_EVENTS } from '../tcp/connection.ts';
+import { CONNECT_TIMEOUT_MS, type Connection, IGNORE_EVENTS } from '../tcp/connection.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { findHosts } from './addresses.ts';
-import type { ErrorCode } from './system-error.ts';
-import { createSystemError } from './system-error.ts';
+import { createSystemError, type ErrorCode } from './system-error.ts';
 
 /** How long Node waits before it tries the next address. Source: its `autoSelectFamilyAttemptTimeout`. */
 export const ATTEMPT_TIMEOUT_MS = 250;

@@ -3,8 +3,7 @@ import { ProcessClass } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
 import { ATTEMPT_TIMEOUT_MS } from './connect-attempts.ts';
 import { SimulatedServer } from './server.ts';
-import type { ConnectOptions, SimulatedSocket } from './socket.ts';
-import { currentNetwork } from './socket.ts';
+import { type ConnectOptions, currentNetwork, type SimulatedSocket } from './socket.ts';
 
 /** The part of the module that other simulated modules use. */
 export interface NetModule {

@@ -1,8 +1,6 @@
 import { EventEmitter } from 'node:events';
-import type { Connection, ConnectionHandler } from '../tcp/connection.ts';
-import { IGNORE_EVENTS } from '../tcp/connection.ts';
-import type { SocketOptions } from './socket.ts';
-import { currentNetwork, SimulatedSocket } from './socket.ts';
+import { type Connection, type ConnectionHandler, IGNORE_EVENTS } from '../tcp/connection.ts';
+import { currentNetwork, SimulatedSocket, type SocketOptions } from './socket.ts';
 import { createSystemError } from './system-error.ts';
 
 type Callback = (...args: unknown[]) => void;

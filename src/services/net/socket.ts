@@ -5,11 +5,9 @@ import { ServiceProcess } from '../process/service-process.ts';
 import type { Connection, ConnectionHandler } from '../tcp/connection.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { getAddress, resolveName } from './addresses.ts';
-import type { ConnectTarget } from './connect-attempts.ts';
-import { ATTEMPT_TIMEOUT_MS, connectToAny } from './connect-attempts.ts';
+import { ATTEMPT_TIMEOUT_MS, type ConnectTarget, connectToAny } from './connect-attempts.ts';
 import { HttpTrace } from './http-trace.ts';
-import type { ErrorCode } from './system-error.ts';
-import { createSystemError } from './system-error.ts';
+import { createSystemError, type ErrorCode } from './system-error.ts';
 
 /** Source: tcp(7), tcp_keepalive_time. */
 const DEFAULT_KEEP_ALIVE_MS = 7_200_000;

@@ -2,8 +2,7 @@
 import { PassThrough } from 'node:stream';
 import { makeCallable } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
-import type { NetModule } from './net-module.ts';
-import { connect } from './net-module.ts';
+import { connect, type NetModule } from './net-module.ts';
 import { SimulatedServer } from './server.ts';
 import { currentNetwork, SimulatedSocket } from './socket.ts';
 

@@ -7,8 +7,7 @@ import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error
 import { must } from '../../lib/assert.ts';
 import type { NodeContext } from '../../scenario/protocol.ts';
 import type { NodeRuntime } from '../../scenario/protocol-program.ts';
-import type { ProcessPlan, ServiceHost } from '../../scenario/services.ts';
-import { nameServiceHosts } from '../../scenario/services.ts';
+import { nameServiceHosts, type ProcessPlan, type ServiceHost } from '../../scenario/services.ts';
 import type { ServiceFolder } from '../fs/service-folder.ts';
 import { runAndDrainJobs, withRejectionHandler } from './drain-jobs.ts';
 import { withServiceLocale } from './locale.ts';

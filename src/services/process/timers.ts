@@ -1,8 +1,7 @@
 import { promisify } from 'node:util';
 import type { NodePromise } from '../../hosted/globals/node-promise.ts';
 import { defineTimerPromises } from '../../hosted/globals/timer-promises.ts';
-import type { TimerLoop, Timers } from '../../hosted/globals/timers.ts';
-import { defineTimers } from '../../hosted/globals/timers.ts';
+import { defineTimers, type TimerLoop, type Timers } from '../../hosted/globals/timers.ts';
 import { keepContext } from './drain-jobs.ts';
 import type { ServiceProcess } from './service-process.ts';
 

@@ -1,8 +1,6 @@
-import type { Server } from 'node:net';
-import { createServer } from 'node:net';
+import { createServer, type Server } from 'node:net';
 import { Connection } from './connection.ts';
-import type { CommandListener } from './redis.ts';
-import { Redis } from './redis.ts';
+import { type CommandListener, Redis } from './redis.ts';
 
 type RedisOptions = {
   /** The password that clients must send, like `requirepass`. */

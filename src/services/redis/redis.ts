@@ -1,5 +1,4 @@
-import type { ClientConnection } from './clients/client.ts';
-import { Client } from './clients/client.ts';
+import { Client, type ClientConnection } from './clients/client.ts';
 import { KeyIndex } from './clients/key-index.ts';
 import { PubSub } from './clients/pub-sub.ts';
 import { WaitingClients } from './clients/waiting-clients.ts';
@@ -10,8 +9,7 @@ import { findCommand } from './commands/find-command.ts';
 import { CommandError } from './data/command-error.ts';
 import type { Database } from './data/database.ts';
 import { Keyspace } from './data/keyspace.ts';
-import type { Reply } from './protocol/reply.ts';
-import { ErrorReply, Status } from './protocol/reply.ts';
+import { ErrorReply, type Reply, Status } from './protocol/reply.ts';
 
 const QUEUED = new Status('QUEUED');
 

@@ -1,6 +1,5 @@
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { ConnectionHandler, ConnectionIdentity } from './connection.ts';
-import { Connection } from './connection.ts';
+import { Connection, type ConnectionHandler, type ConnectionIdentity } from './connection.ts';
 import type { Segment } from './segment.ts';
 
 /** Called for each incoming connection. Returns the handler for the connection's events. */

@@ -1,5 +1,4 @@
-import type { RandomStream } from '../../lib/random.ts';
-import { draw } from '../../lib/random.ts';
+import { draw, type RandomStream } from '../../lib/random.ts';
 import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 
 /**

@@ -4,8 +4,7 @@ import { threshold } from '../../lib/ratio.ts';
 import type { DiskFault } from '../../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 import type { RandomStreams } from '../random-streams.ts';
-import type { Recovery } from './disk-content.ts';
-import { DiskContent } from './disk-content.ts';
+import { DiskContent, type Recovery } from './disk-content.ts';
 
 /**
  * A write that is scheduled to become durable at `durableAt`: either log entry `index`, or the snapshot that

@@ -1,7 +1,6 @@
 import { assert } from '../../lib/assert.ts';
 import { draw, scale } from '../../lib/random.ts';
-import type { LinkFault } from '../../scenario/faults/link-faults.ts';
-import { getLinkFault } from '../../scenario/faults/link-faults.ts';
+import { getLinkFault, type LinkFault } from '../../scenario/faults/link-faults.ts';
 import type { PacketRule, RuleContext, RuleStage } from '../../scenario/faults/links/link-rule.ts';
 import { RULE_STAGES } from '../../scenario/faults/links/link-rule.ts';
 import { hostNumber } from '../node-ids.ts';

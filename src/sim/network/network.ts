@@ -1,8 +1,7 @@
 import { assert } from '../../lib/assert.ts';
 import { mixHash } from '../../lib/hash.ts';
 import type { Tick } from '../../lib/numbers.ts';
-import type { Ratio } from '../../lib/ratio.ts';
-import { NEVER } from '../../lib/ratio.ts';
+import { NEVER, type Ratio } from '../../lib/ratio.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../scenario/faults/links/latency-shape.ts';
 import type { Packet } from '../../scenario/faults/links/link-rule.ts';
@@ -10,8 +9,7 @@ import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { DropReason } from '../../trace/event.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { ActiveRules, createLinkRule, PERMANENT } from './active-rules.ts';
-import type { LatencySource } from './latency-shape.ts';
-import { createLatencySource } from './latency-shape.ts';
+import { createLatencySource, type LatencySource } from './latency-shape.ts';
 import { LinkCounter } from './link-counter.ts';
 import { RandomShare } from './random-share.ts';
 

@@ -1,7 +1,5 @@
-import type { RandomStream } from '../../lib/random.ts';
-import { draw } from '../../lib/random.ts';
-import type { Ratio } from '../../lib/ratio.ts';
-import { threshold } from '../../lib/ratio.ts';
+import { draw, type RandomStream } from '../../lib/random.ts';
+import { type Ratio, threshold } from '../../lib/ratio.ts';
 import type { Packet } from '../../scenario/faults/links/link-rule.ts';
 
 /**

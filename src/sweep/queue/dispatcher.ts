@@ -4,10 +4,8 @@ import type { Assignment, Backlog, Execution, OnBatchResult } from '../backlog.t
 import type { Batch } from '../batch.ts';
 import { CrashIsolation } from '../crash-isolation.ts';
 import type { Broker } from './broker.ts';
-import type { PartialResult } from './job.ts';
-import { countJobs, isWholeBatch, parseProcessCount } from './job.ts';
-import type { QueuedSweep } from './sweep-registry.ts';
-import { SweepRegistry } from './sweep-registry.ts';
+import { countJobs, isWholeBatch, type PartialResult, parseProcessCount } from './job.ts';
+import { type QueuedSweep, SweepRegistry } from './sweep-registry.ts';
 
 const POLL_INTERVAL_MS = 100;
 const REFRESH_INTERVAL_MS = 1_000;

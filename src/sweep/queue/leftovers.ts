@@ -1,8 +1,7 @@
 /** Recovers and deletes what a sweep left in Redis. A sweep's ID is also the name of its queue. */
 import type { Batch, BatchResult } from '../batch.ts';
 import type { Broker } from './broker.ts';
-import type { PartialResult } from './job.ts';
-import { countJobs, isWholeBatch } from './job.ts';
+import { countJobs, isWholeBatch, type PartialResult } from './job.ts';
 import { SweepRegistry } from './sweep-registry.ts';
 
 /** Bookkeeping keys that BullMQ creates for a queue, apart from its jobs. */

@@ -6,11 +6,9 @@ import type { Batch } from '../batch.ts';
 import { WorkerPool } from '../worker-pool.ts';
 import type { Broker } from './broker.ts';
 import { QueueInbox } from './inbox.ts';
-import type { PartialResult } from './job.ts';
-import { formatWorkerName } from './job.ts';
+import { formatWorkerName, type PartialResult } from './job.ts';
 import { deleteWorkerKeys } from './leftovers.ts';
-import type { Build, QueuedSweep } from './sweep-registry.ts';
-import { describeMismatch, SweepRegistry } from './sweep-registry.ts';
+import { type Build, describeMismatch, type QueuedSweep, SweepRegistry } from './sweep-registry.ts';
 
 export interface QueueWorkerOptions {
   /** This machine's build. Only sweeps with a matching build are served. */

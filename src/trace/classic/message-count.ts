@@ -1,6 +1,5 @@
 import { assert } from '../../lib/assert.ts';
-import type { EventReader } from '../digest.ts';
-import { EVENT_WORDS, NODE_WORD, unpackKind, unpackTick } from '../digest.ts';
+import { EVENT_WORDS, type EventReader, NODE_WORD, unpackKind, unpackTick } from '../digest.ts';
 import { RECEIVED, SENT } from '../recorder.ts';
 import { MAX_DETAILED_GROUP } from './log-line.ts';
 

@@ -1,6 +1,5 @@
 import type { OperationKind } from '../../core/operation.ts';
-import type { LineScanner } from './line-scanner.ts';
-import { NO_MATCH } from './line-scanner.ts';
+import { type LineScanner, NO_MATCH } from './line-scanner.ts';
 import type { LogRecord } from './log-record.ts';
 
 const VERBS: readonly { readonly verb: OperationKind; readonly requestPrefix: string }[] = [

@@ -7,8 +7,7 @@ import { text, trueIfPresent, uint } from './basic.ts';
 import { list, omittedFromJson, optional } from './compound.ts';
 import type { Field } from './field.ts';
 import { key, node, tick } from './ids.ts';
-import type { Fields } from './object.ts';
-import { object } from './object.ts';
+import { type Fields, object } from './object.ts';
 
 export const version = object<Version>(
   { counter: uint, writer: node, incarnation: uint, expired: optional(trueIfPresent) },

@@ -6,8 +6,7 @@
  */
 import { missing } from '../../lib/assert.ts';
 import type { Field } from './field.ts';
-import type { Fields, Tagged, Variant } from './object.ts';
-import { object, unionByCode } from './object.ts';
+import { type Fields, object, type Tagged, unionByCode, type Variant } from './object.ts';
 
 /** Describes one variant of a discriminated union, such as one kind of message. */
 interface VariantDefinition<T extends Tagged, Omitted extends PropertyKey = 'kind'> {

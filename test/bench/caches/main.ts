@@ -1,6 +1,5 @@
 import type { Settings } from '../../../src/core/settings.ts';
-import type { Trial } from './trial.ts';
-import { LOADS, trial } from './trial.ts';
+import { LOADS, type Trial, trial } from './trial.ts';
 
 const COHERENCE: readonly Settings['cacheCoherence'][] = ['ttl', 'validate', 'invalidate', 'update', 'lease'];
 const PREFETCH: readonly Settings['cachePrefetch'][] = [

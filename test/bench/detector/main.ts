@@ -4,8 +4,7 @@ import type { DetectorName } from '../../../src/core/settings.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { chart } from './chart.ts';
 import { expected } from './formulas.ts';
-import type { Trial } from './trial.ts';
-import { trial } from './trial.ts';
+import { type Trial, trial } from './trial.ts';
 
 const FOLDER = join(repositoryRoot, 'out/detector');
 const LOSSES = [0, 10, 20, 40];

@@ -1,5 +1,4 @@
-import type { Done, Load } from './load.ts';
-import { MAX_DELAY, sum } from './load.ts';
+import { type Done, type Load, MAX_DELAY, sum } from './load.ts';
 import { peerOf, Xorshift } from './peers.ts';
 
 /** A power of two above the longest delay. */

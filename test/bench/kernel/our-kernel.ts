@@ -2,13 +2,11 @@ import type { NodeId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import type { Tick } from '../../../src/core/time.ts';
 import { EventQueue } from '../../../src/sim/event-queue.ts';
-import type { PacketSink } from '../../../src/sim/network/network.ts';
-import { Network } from '../../../src/sim/network/network.ts';
+import { Network, type PacketSink } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
 import type { DropReason } from '../../../src/trace/event.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
-import type { Done, Load } from './load.ts';
-import { LOSS, MAX_DELAY, sum } from './load.ts';
+import { type Done, LOSS, type Load, MAX_DELAY, sum } from './load.ts';
 import { peerOf, Xorshift } from './peers.ts';
 
 const ARRIVE = 0;

@@ -1,7 +1,6 @@
 /** One contender in a process of its own: `run.js flat 1000 3 2000000 3`; prints its rates and memory as JSON. */
 import { flatLoop } from './flat-loop.ts';
-import type { Contender } from './load.ts';
-import { loadOf } from './load.ts';
+import { type Contender, loadOf } from './load.ts';
 import { objectHeap } from './object-heap.ts';
 import { ourKernel } from './our-kernel.ts';
 

@@ -1,5 +1,4 @@
-import type { Socket } from 'node:net';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import type { Outcome, Protocol } from './protocols.ts';
 
 /** Delay before a lost connection is opened again. Unit: milliseconds. */

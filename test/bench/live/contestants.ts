@@ -6,8 +6,7 @@ import { WORKER_FLAGS } from '../../../src/cli/home.ts';
 import { application } from '../../cli/application.ts';
 import { freePorts, until } from '../../live/running.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import type { Contestant } from './contestant.ts';
-import { openContestant } from './contestant.ts';
+import { type Contestant, openContestant } from './contestant.ts';
 
 const NODES = 3;
 /** A file system in memory, where there is one. */

@@ -1,5 +1,4 @@
-import type { Contestant } from './contestant.ts';
-import { getDefaultProtocol } from './contestant.ts';
+import { type Contestant, getDefaultProtocol } from './contestant.ts';
 import type { LoadProcess } from './load-process.ts';
 
 /** What clients of the surviving nodes see while one node is killed. Times in milliseconds. */

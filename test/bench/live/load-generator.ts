@@ -1,9 +1,7 @@
 import { Connection } from './connection.ts';
 import { Histogram } from './histogram.ts';
-import type { Load, LoadResult } from './load.ts';
-import { KEYS } from './load.ts';
-import type { Outcome } from './protocols.ts';
-import { PROTOCOLS } from './protocols.ts';
+import { KEYS, type Load, type LoadResult } from './load.ts';
+import { type Outcome, PROTOCOLS } from './protocols.ts';
 
 /** A prime, so that consecutive requests go through all keys in a scattered order. */
 const KEY_STRIDE = 7_919;

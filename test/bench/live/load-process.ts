@@ -1,11 +1,8 @@
-import type { ChildProcess } from 'node:child_process';
-import { fork } from 'node:child_process';
+import { type ChildProcess, fork } from 'node:child_process';
 import { join } from 'node:path';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import type { Contestant } from './contestant.ts';
-import { getDefaultProtocol } from './contestant.ts';
-import type { Load, LoadResult } from './load.ts';
-import { KEYS } from './load.ts';
+import { type Contestant, getDefaultProtocol } from './contestant.ts';
+import { KEYS, type Load, type LoadResult } from './load.ts';
 
 const WARM_UP_MS = 5_000;
 

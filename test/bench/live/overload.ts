@@ -1,5 +1,4 @@
-import type { Contestant } from './contestant.ts';
-import { getDefaultProtocol } from './contestant.ts';
+import { type Contestant, getDefaultProtocol } from './contestant.ts';
 import type { LoadProcess } from './load-process.ts';
 
 /** The result of an open loop, which sends at a fixed rate. Latencies count from when a request was due. */

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import type { Contestant } from './contestant.ts';
-import { getDefaultProtocol } from './contestant.ts';
+import { type Contestant, getDefaultProtocol } from './contestant.ts';
 import type { LoadProcess } from './load-process.ts';
 import type { Verb } from './protocols.ts';
 

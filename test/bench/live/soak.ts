@@ -1,6 +1,5 @@
 import { median } from '../measure.ts';
-import type { Contestant } from './contestant.ts';
-import { getDefaultProtocol, residentBytes } from './contestant.ts';
+import { type Contestant, getDefaultProtocol, residentBytes } from './contestant.ts';
 import type { LoadProcess } from './load-process.ts';
 
 /** Memory of all nodes together under a lasting load. */

@@ -3,8 +3,7 @@ import type { OpenLoop } from './overload.ts';
 import type { Rate } from './rates.ts';
 import type { SingleTime } from './single-times.ts';
 import type { Soak } from './soak.ts';
-import type { Target } from './targets.ts';
-import { isMet } from './targets.ts';
+import { isMet, type Target } from './targets.ts';
 
 /** The header of each table. */
 export const HEADERS = {

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { CallRecord, MessageBody } from '../../../src/check/calls/call-history.ts';
-import { readCalls } from '../../../src/check/calls/call-history.ts';
+import { type CallRecord, type MessageBody, readCalls } from '../../../src/check/calls/call-history.ts';
 import { judgeWorkload } from '../../../src/check/calls/judge-workload.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
 import type { NodeId } from '../../../src/core/ids.ts';

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { SingleModel } from '../../../src/check/consistency/check-model.ts';
-import { checkModel, SINGLE_MODELS } from '../../../src/check/consistency/check-model.ts';
+import { checkModel, SINGLE_MODELS, type SingleModel } from '../../../src/check/consistency/check-model.ts';
 import { findConsistencyByKey } from '../../../src/check/consistency/consistency-by-key.ts';
 import type { History } from '../../../src/check/history/history.ts';
 import { HistoryBuilder } from '../../../src/check/history/history-builder.ts';

@@ -1,8 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { EventReader } from '../../../src/check/formats/event-reader.ts';
-import type { HistoryEvent } from '../../../src/check/history/event.ts';
-import { formatHistoryEvent } from '../../../src/check/history/event.ts';
+import { formatHistoryEvent, type HistoryEvent } from '../../../src/check/history/event.ts';
 import { HistoryError } from '../../../src/check/history/history-error.ts';
 import { judgeEvents } from '../../../src/check/judge-events.ts';
 import type { HistoryCheckResult } from '../../../src/check/judged-events.ts';

@@ -1,9 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
-import type { HistoryEvent } from '../../../src/check/history/event.ts';
-import { formatHistoryEvent } from '../../../src/check/history/event.ts';
-import type { History } from '../../../src/check/history/history.ts';
-import { operationAt } from '../../../src/check/history/history.ts';
+import { formatHistoryEvent, type HistoryEvent } from '../../../src/check/history/event.ts';
+import { type History, operationAt } from '../../../src/check/history/history.ts';
 import { HistoryError } from '../../../src/check/history/history-error.ts';
 import { drawEvents } from '../../bench/check-load.ts';
 import { HistoryReader, readHistory } from './history-reader.ts';

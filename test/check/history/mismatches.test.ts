@@ -6,8 +6,7 @@ import type { ClientOperation } from '../../../src/check/operation.ts';
 import type { Json } from '../../../src/lib/json.ts';
 import { hasOrder } from '../models/every-order.ts';
 import { smallValue } from '../models/small-objects.ts';
-import type { SmallObject } from '../models/small-operations.ts';
-import { createRandomOperations } from '../models/small-operations.ts';
+import { createRandomOperations, type SmallObject } from '../models/small-operations.ts';
 
 function judge(log: string, options?: CheckOptions): HistoryCheckResult {
   const reader = new EventReader();

@@ -8,8 +8,7 @@ import { createKAtomicRegister } from '../../../src/check/specification/k-atomic
 import { createRegister, findInitialNumber } from '../../../src/check/specification/register.ts';
 import { createStoreKey } from '../../../src/check/specification/store-key.ts';
 import { bruteForce } from '../brute-force.ts';
-import type { Kind } from '../small-history.ts';
-import { createRandom, createRandomHistory } from '../small-history.ts';
+import { createRandom, createRandomHistory, type Kind } from '../small-history.ts';
 import { searchWholeStore } from '../specification/whole-store.ts';
 
 test('zones and search agree on 100 000 small random histories of unique values', (t) => {

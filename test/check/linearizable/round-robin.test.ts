@@ -3,8 +3,7 @@ import type { HistoryEvent } from '../../../src/check/history/event.ts';
 import { idsOfKey, partitionByKey } from '../../../src/check/history/partition.ts';
 import { searchRoundRobin } from '../../../src/check/linearizable/round-robin.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
-import type { Specification } from '../../../src/check/specification/specification.ts';
-import { IMPOSSIBLE } from '../../../src/check/specification/specification.ts';
+import { IMPOSSIBLE, type Specification } from '../../../src/check/specification/specification.ts';
 import { buildHistory } from '../small-history.ts';
 
 test('a violation is found although the search of another key takes exponential time', (t) => {

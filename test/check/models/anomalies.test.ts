@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { ModelName } from '../../../src/check/models/judge.ts';
-import { judgeModel } from '../../../src/check/models/judge.ts';
+import { judgeModel, type ModelName } from '../../../src/check/models/judge.ts';
 import { parseOperations } from './parse-operations.ts';
 
 /** Histories with an anomaly. The operations of its witness are marked with `*`. */

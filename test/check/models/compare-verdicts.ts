@@ -1,10 +1,8 @@
 import type { ExecutionContext } from 'ava';
-import type { ModelName } from '../../../src/check/models/judge.ts';
-import { judgeModel } from '../../../src/check/models/judge.ts';
+import { judgeModel, type ModelName } from '../../../src/check/models/judge.ts';
 import type { ModelOptions, ModelVerdict } from '../../../src/check/models/object-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { SmallObject } from './small-operations.ts';
-import { createRandomOperations } from './small-operations.ts';
+import { createRandomOperations, type SmallObject } from './small-operations.ts';
 
 const HISTORY_COUNT = 10_000;
 

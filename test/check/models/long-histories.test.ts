@@ -1,11 +1,9 @@
 import test from 'ava';
-import type { ModelName } from '../../../src/check/models/judge.ts';
-import { judgeModel } from '../../../src/check/models/judge.ts';
+import { judgeModel, type ModelName } from '../../../src/check/models/judge.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import type { Json } from '../../../src/lib/json.ts';
 import { smallBank, smallCounter, smallLock, smallQueue, smallRegisters, smallSet } from './small-objects.ts';
-import type { SmallObject } from './small-operations.ts';
-import { createRandomOperations } from './small-operations.ts';
+import { createRandomOperations, type SmallObject } from './small-operations.ts';
 
 /** Returns the wrong result of an operation; undefined if another one should be changed. */
 type ResultFault = (

@@ -1,7 +1,6 @@
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import type { Json } from '../../../src/lib/json.ts';
-import type { RandomBelow } from '../small-history.ts';
-import { createRandom } from '../small-history.ts';
+import { createRandom, type RandomBelow } from '../small-history.ts';
 
 export interface ObjectRequest {
   readonly f: string;

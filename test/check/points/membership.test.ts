@@ -1,7 +1,6 @@
 import test from 'ava';
 import { failure, joining, membershipLog, removal } from './example-logs.ts';
-import type { Fault } from './log-faults.ts';
-import { assertLost, atEnd, before, change, grade, twice, without } from './log-faults.ts';
+import { assertLost, atEnd, before, change, type Fault, grade, twice, without } from './log-faults.ts';
 
 const SINGLE = membershipLog(10, [7]);
 const MULTI = membershipLog(10, [3, 4, 5, 6, 7]);

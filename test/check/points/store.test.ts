@@ -2,8 +2,7 @@ import test from 'ava';
 import type { ClassicTestcaseKind } from '../../../src/check/points/subject.ts';
 import type { ExampleLog } from './example-logs.ts';
 import { createLog, deleteLog, failure, logWithFailures, membershipLog } from './example-logs.ts';
-import type { Fault } from './log-faults.ts';
-import { assertLost, atEnd, before, change, grade, twice, without } from './log-faults.ts';
+import { assertLost, atEnd, before, change, type Fault, grade, twice, without } from './log-faults.ts';
 
 const RIGHT: readonly (readonly [ClassicTestcaseKind, ExampleLog, readonly number[]])[] = [
   ['create', createLog(10), [3]],

@@ -1,6 +1,5 @@
 import { checkCompleteListings } from '../../../src/check/trace/complete-listings.ts';
-import type { Key } from '../../../src/core/ids.ts';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, key, nodeId, requestId } from '../../../src/core/ids.ts';
 import { ticks } from '../../../src/core/time.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { testChecker } from './checker-cases.ts';

@@ -1,7 +1,6 @@
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { hasOrder } from '../models/every-order.ts';
-import type { Lists, Steps } from './small-transactions.ts';
-import { applySteps } from './small-transactions.ts';
+import { applySteps, type Lists, type Steps } from './small-transactions.ts';
 
 /** Whether some serial order explains all reads. */
 export function isSerializable(operations: readonly ClientOperation[]): boolean {

@@ -1,6 +1,5 @@
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { Lists, Steps } from './small-transactions.ts';
-import { applySteps } from './small-transactions.ts';
+import { applySteps, type Lists, type Steps } from './small-transactions.ts';
 
 /** Whether snapshot isolation explains all reads: tries every order of beginnings and commits. */
 export function hasSnapshots(operations: readonly ClientOperation[]): boolean {

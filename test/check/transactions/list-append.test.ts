@@ -6,8 +6,7 @@ import type { Json } from '../../../src/lib/json.ts';
 import { createRandom } from '../small-history.ts';
 import { isSerializable, withoutTime } from './every-serial-order.ts';
 import { hasSnapshots } from './every-snapshot.ts';
-import type { Steps } from './small-transactions.ts';
-import { createRandomTransactions } from './small-transactions.ts';
+import { createRandomTransactions, type Steps } from './small-transactions.ts';
 
 const HISTORIES = 2_000;
 

@@ -1,7 +1,6 @@
 import test from 'ava';
 import { mergeFlights } from '../../../src/cli/incident/merge-flights.ts';
-import type { NodeId } from '../../../src/core/ids.ts';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { key, type NodeId, nodeId, requestId } from '../../../src/core/ids.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { LAN } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';

@@ -1,6 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import type { Debugger } from 'node:inspector';
-import { Session } from 'node:inspector';
+import { type Debugger, Session } from 'node:inspector';
 import { SourceMap } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,12 +1,9 @@
-import type { Acknowledgement } from '../../../src/core/durability/write-ahead-log.ts';
-import { WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
+import { type Acknowledgement, WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
 import { nodeId, requestId } from '../../../src/core/ids.ts';
-import type { LogEntry, RecoveredLog } from '../../../src/core/log-entry.ts';
-import { EMPTY_LOG, lostEntry } from '../../../src/core/log-entry.ts';
+import { EMPTY_LOG, type LogEntry, lostEntry, type RecoveredLog } from '../../../src/core/log-entry.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';
-import type { DueWrite } from '../../../src/sim/disk/host-disk.ts';
-import { HostDisk } from '../../../src/sim/disk/host-disk.ts';
+import { type DueWrite, HostDisk } from '../../../src/sim/disk/host-disk.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
 import { RecordedEffects, sends } from '../recorded-effects.ts';
 

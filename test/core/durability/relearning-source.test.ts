@@ -5,8 +5,7 @@ import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { LoneNode } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { sends } from '../recorded-effects.ts';
+import { type Effect, sends } from '../recorded-effects.ts';
 
 const PLUM = key('plum');
 const REQUEST = requestId(1);

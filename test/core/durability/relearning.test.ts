@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { Key } from '../../../src/core/ids.ts';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';

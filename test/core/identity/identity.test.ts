@@ -4,8 +4,7 @@ import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { addTicks, ticks } from '../../../src/core/time.ts';
 import { must } from '../../../src/lib/assert.ts';
-import type { Packet } from './claimants.ts';
-import { logOf, Process } from './claimants.ts';
+import { logOf, type Packet, Process } from './claimants.ts';
 
 /** Several rounds in which every message arrives and every write is durable at once. */
 function settle(claimant: Process, owners: readonly Process[]): void {

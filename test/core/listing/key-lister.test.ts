@@ -4,8 +4,7 @@ import type { KeyPage } from '../../../src/core/listing/listing.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import { createIntroducer } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { sends } from '../recorded-effects.ts';
+import { type Effect, sends } from '../recorded-effects.ts';
 import { recordAt } from '../replication/records.ts';
 
 const REQUEST = requestId(3);

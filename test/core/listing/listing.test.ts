@@ -1,11 +1,9 @@
 import test from 'ava';
 import fc from 'fast-check';
-import type { Key, NodeId } from '../../../src/core/ids.ts';
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { type Key, key, type NodeId, nodeId } from '../../../src/core/ids.ts';
 import type { KeyPage, Listing } from '../../../src/core/listing/listing.ts';
 import { PendingListing } from '../../../src/core/listing/pending-listing.ts';
-import type { OrderedRecords } from '../../../src/core/listing/scan-keys.ts';
-import { scanKeys } from '../../../src/core/listing/scan-keys.ts';
+import { type OrderedRecords, scanKeys } from '../../../src/core/listing/scan-keys.ts';
 import type { StoredRecord } from '../../../src/core/record.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import { plainMembers } from '../../../src/core/ring/ring-members.ts';

@@ -6,8 +6,7 @@ import { HeartbeatTable } from '../../../src/core/membership/heartbeat-table.ts'
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
-import type { Row } from './lists.ts';
-import { createList, RecordedTable } from './lists.ts';
+import { createList, RecordedTable, type Row } from './lists.ts';
 
 const TREMOVE = 20;
 const TFAIL = 5;

@@ -1,5 +1,4 @@
-import type { NodeId } from '../../../src/core/ids.ts';
-import { nodeId } from '../../../src/core/ids.ts';
+import { type NodeId, nodeId } from '../../../src/core/ids.ts';
 import type { HeartbeatList } from '../../../src/core/membership/heartbeat-list.ts';
 import { createMemberRows, NO_NEWS } from '../../../src/core/membership/heartbeat-list.ts';
 import { HeartbeatTable } from '../../../src/core/membership/heartbeat-table.ts';

@@ -6,8 +6,7 @@ import { createTimerId } from '../../../src/core/timer.ts';
 import { chiSquare } from '../../lib/chi-square.ts';
 import { hashArrays } from '../freeze.ts';
 import { createIntroducer, LoneNode } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { kinds, sends } from '../recorded-effects.ts';
+import { type Effect, kinds, sends } from '../recorded-effects.ts';
 import { createList, getRows } from './lists.ts';
 
 const JOIN = createTimerId('join');

@@ -1,5 +1,4 @@
-import type { Key } from '../../../src/core/ids.ts';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Input } from '../../../src/core/input.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { Message } from '../../../src/core/message.ts';
@@ -12,8 +11,7 @@ import type { Settings } from '../../../src/core/settings.ts';
 import { tick } from '../../../src/core/time.ts';
 import type { Timer } from '../../../src/core/timer.ts';
 import { openStream } from '../../../src/lib/random.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { RecordedEffects } from '../recorded-effects.ts';
+import { type Effect, RecordedEffects } from '../recorded-effects.ts';
 import { owners } from './epochs.ts';
 
 /**

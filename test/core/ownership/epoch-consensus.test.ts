@@ -3,16 +3,14 @@ import fc from 'fast-check';
 import { WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
 import { nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import type { EpochConsensusMessage } from '../../../src/core/ownership/epoch-consensus.ts';
-import { EpochConsensus } from '../../../src/core/ownership/epoch-consensus.ts';
+import { EpochConsensus, type EpochConsensusMessage } from '../../../src/core/ownership/epoch-consensus.ts';
 import { acceptEpoch, EpochProposal, promiseBallot } from '../../../src/core/ownership/epoch-proposal.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { ticks } from '../../../src/core/time.ts';
 import { openStream } from '../../../src/lib/random.ts';
 import { kinds, RecordedEffects } from '../recorded-effects.ts';
 import { epochOf } from './epochs.ts';
-import type { VoterStep } from './voters.ts';
-import { Voters } from './voters.ts';
+import { type VoterStep, Voters } from './voters.ts';
 
 const SLOT = 2;
 const ALL = [1, 2, 3, 4, 5];

@@ -1,7 +1,6 @@
 import { nodeId } from '../../../src/core/ids.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
-import type { Epoch, Owner } from '../../../src/core/ownership/epoch.ts';
-import { createFirstEpoch } from '../../../src/core/ownership/epoch.ts';
+import { createFirstEpoch, type Epoch, type Owner } from '../../../src/core/ownership/epoch.ts';
 
 /** Owners without zones; `since` is the epoch that added them. */
 export function owners(ids: readonly number[], since = 1): readonly Owner[] {

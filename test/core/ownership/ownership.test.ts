@@ -6,8 +6,7 @@ import type { Epoch } from '../../../src/core/ownership/epoch.ts';
 import { cancelChange } from '../../../src/core/ownership/next-epoch.ts';
 import type { Settings } from '../../../src/core/settings.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { kinds, sends } from '../recorded-effects.ts';
+import { type Effect, kinds, sends } from '../recorded-effects.ts';
 import { AgreedNode } from './agreed-node.ts';
 import { epochOf, owners } from './epochs.ts';
 

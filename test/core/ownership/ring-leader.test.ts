@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { NodeId } from '../../../src/core/ids.ts';
-import { nodeId } from '../../../src/core/ids.ts';
+import { type NodeId, nodeId } from '../../../src/core/ids.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';
 import { cancelChange } from '../../../src/core/ownership/next-epoch.ts';

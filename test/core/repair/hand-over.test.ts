@@ -1,14 +1,12 @@
 import test from 'ava';
-import type { Key } from '../../../src/core/ids.ts';
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { type Key, key, nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { KEYS_PER_PLANNING_STEP } from '../../../src/core/repair/stabilizer.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import type { KeyVersion } from '../../../src/core/version.ts';
 import { AgreedNode } from '../ownership/agreed-node.ts';
 import { epochOf } from '../ownership/epochs.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { kinds, sends } from '../recorded-effects.ts';
+import { type Effect, kinds, sends } from '../recorded-effects.ts';
 
 const STABILIZE = createTimerId('stabilize');
 const KEY = key('k');

@@ -7,10 +7,8 @@ import { HintStore, sizeOfHint } from '../../../src/core/repair/hint-store.ts';
 import type { Settings } from '../../../src/core/settings.ts';
 import { tick, ticks } from '../../../src/core/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import type { LoneNode } from '../lone-node.ts';
-import { createIntroducer } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { kinds, sends } from '../recorded-effects.ts';
+import { createIntroducer, type LoneNode } from '../lone-node.ts';
+import { type Effect, kinds, sends } from '../recorded-effects.ts';
 
 const OWNER = nodeId(2);
 const EVERYTHING = 1000;

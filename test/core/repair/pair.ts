@@ -1,5 +1,4 @@
-import type { Key, NodeId } from '../../../src/core/ids.ts';
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { type Key, key, type NodeId, nodeId } from '../../../src/core/ids.ts';
 import type { Input } from '../../../src/core/input.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { Message } from '../../../src/core/message.ts';
@@ -7,8 +6,7 @@ import { Node } from '../../../src/core/node.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import type { Settings } from '../../../src/core/settings.ts';
 import { tick } from '../../../src/core/time.ts';
-import type { Timer } from '../../../src/core/timer.ts';
-import { createTimerId } from '../../../src/core/timer.ts';
+import { createTimerId, type Timer } from '../../../src/core/timer.ts';
 import { must } from '../../../src/lib/assert.ts';
 import { openStream } from '../../../src/lib/random.ts';
 import { RecordedEffects } from '../recorded-effects.ts';

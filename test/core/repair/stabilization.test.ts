@@ -10,8 +10,7 @@ import { compareText } from '../../../src/lib/order.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
-import type { Draft } from '../../sim/plain-scenario.ts';
-import { plainScenario } from '../../sim/plain-scenario.ts';
+import { type Draft, plainScenario } from '../../sim/plain-scenario.ts';
 
 const KEYS = Array.from({ length: 30 }, (_, n) => key(`key${n}`));
 const CREATED = 20;

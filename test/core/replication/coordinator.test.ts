@@ -1,14 +1,11 @@
 import test from 'ava';
-import type { Key, NodeId } from '../../../src/core/ids.ts';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, type NodeId, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
 import type { StoredRecord } from '../../../src/core/record.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import type { LoneNode } from '../lone-node.ts';
-import { createIntroducer } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { kinds, replies, sends } from '../recorded-effects.ts';
+import { createIntroducer, type LoneNode } from '../lone-node.ts';
+import { type Effect, kinds, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
 
 const REQUEST = requestId(5);

@@ -4,13 +4,11 @@ import { scanKeys } from '../../../src/core/listing/scan-keys.ts';
 import type { Message } from '../../../src/core/message.ts';
 import type { Level, Operation } from '../../../src/core/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
-import { isExpired, recordAt as seenAt } from '../../../src/core/record.ts';
+import { isExpired, type StoredRecord, recordAt as seenAt } from '../../../src/core/record.ts';
 import { tick } from '../../../src/core/time.ts';
 import { compareVersion } from '../../../src/core/version.ts';
 import { createIntroducer } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { replies, sends } from '../recorded-effects.ts';
+import { type Effect, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
 
 const REQUEST = requestId(5);

@@ -4,8 +4,7 @@ import type { Operation } from '../../../src/core/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import type { StoredRecord } from '../../../src/core/record.ts';
 import { createIntroducer } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { replies, sends } from '../recorded-effects.ts';
+import { type Effect, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
 
 const REQUEST = requestId(5);

@@ -1,9 +1,7 @@
 import test from 'ava';
-import type { NodeId } from '../../../src/core/ids.ts';
-import { nodeId } from '../../../src/core/ids.ts';
+import { type NodeId, nodeId } from '../../../src/core/ids.ts';
 import { majorityOfReplicas } from '../../../src/core/ownership/owner-count.ts';
-import type { ReplyState } from '../../../src/core/replication/key-quorum.ts';
-import { KeyQuorum } from '../../../src/core/replication/key-quorum.ts';
+import { KeyQuorum, type ReplyState } from '../../../src/core/replication/key-quorum.ts';
 
 /** Replicas of one key in one ring. */
 const part = (ids: readonly number[]) => ({

@@ -1,16 +1,13 @@
 import test from 'ava';
-import type { Key, NodeId } from '../../../src/core/ids.ts';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, type NodeId, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import type { Level, Operation } from '../../../src/core/operation.ts';
 import { CLASSIC, DRILL } from '../../../src/core/profiles.ts';
 import { chooseProtocol } from '../../../src/core/replication/level.ts';
 import { sortForReading } from '../../../src/core/replication/read-order.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import type { LoneNode } from '../lone-node.ts';
-import { createIntroducer } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { kinds, replies, sends } from '../recorded-effects.ts';
+import { createIntroducer, type LoneNode } from '../lone-node.ts';
+import { type Effect, kinds, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
 
 const REQUEST = requestId(5);

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { NodeId } from '../../../src/core/ids.ts';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { type NodeId, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Operation, OperationResult } from '../../../src/core/operation.ts';
 import { KeyQuorum } from '../../../src/core/replication/key-quorum.ts';
 import { PendingOperation } from '../../../src/core/replication/pending-operation.ts';

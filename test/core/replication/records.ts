@@ -1,5 +1,4 @@
-import type { Key } from '../../../src/core/ids.ts';
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { type Key, key, nodeId } from '../../../src/core/ids.ts';
 import type { StoredRecord } from '../../../src/core/record.ts';
 
 export const SOME_KEY = key('k');

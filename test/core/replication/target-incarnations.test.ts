@@ -5,8 +5,7 @@ import type { Message } from '../../../src/core/message.ts';
 import type { Level } from '../../../src/core/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { LoneNode } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { sends } from '../recorded-effects.ts';
+import { type Effect, sends } from '../recorded-effects.ts';
 
 const REQUEST = requestId(5);
 

@@ -4,8 +4,7 @@ import { keyPosition } from '../../../src/core/ring/position.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import { plainMembers } from '../../../src/core/ring/ring-members.ts';
 import { compareText } from '../../../src/lib/order.ts';
-import type { Arc } from './shares.ts';
-import { arcsOf, fullest, loads } from './shares.ts';
+import { type Arc, arcsOf, fullest, loads } from './shares.ts';
 
 const TOKENS = 256;
 const REPLICAS = 3;

@@ -1,7 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import type { Key, NodeId } from '../../../src/core/ids.ts';
-import { key } from '../../../src/core/ids.ts';
+import { type Key, key, type NodeId } from '../../../src/core/ids.ts';
 import { keyPosition, tokenPosition } from '../../../src/core/ring/position.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import { plainMembers } from '../../../src/core/ring/ring-members.ts';

@@ -5,10 +5,8 @@ import { CLASSIC } from '../../../src/core/profiles.ts';
 import { ticks } from '../../../src/core/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import type { WatchEvent } from '../../../src/core/watch/watch-event.ts';
-import type { LoneNode } from '../lone-node.ts';
-import { createIntroducer } from '../lone-node.ts';
-import type { Effect } from '../recorded-effects.ts';
-import { sends } from '../recorded-effects.ts';
+import { createIntroducer, type LoneNode } from '../lone-node.ts';
+import { type Effect, sends } from '../recorded-effects.ts';
 import { recordAt } from '../replication/records.ts';
 
 const WATCH = requestId(7);

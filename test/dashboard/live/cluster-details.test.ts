@@ -1,7 +1,6 @@
 import test from 'ava';
 import { ClusterDetails } from '../../../src/dashboard/live/cluster-details.ts';
-import type { ControllerResponse } from '../../../src/dashboard/live/controller-client.ts';
-import { ControllerClient } from '../../../src/dashboard/live/controller-client.ts';
+import { ControllerClient, type ControllerResponse } from '../../../src/dashboard/live/controller-client.ts';
 import { self } from './cluster-state.ts';
 
 /** Answers every question for keys alike. */

@@ -1,7 +1,6 @@
 import test from 'ava';
 import { chooseScale, listIntervals } from '../../../src/dashboard/live/fault-timeline.ts';
-import type { ClusterState, Fault } from '../../../src/dashboard/live/faults.ts';
-import { trackFaults } from '../../../src/dashboard/live/faults.ts';
+import { type ClusterState, type Fault, trackFaults } from '../../../src/dashboard/live/faults.ts';
 import type { ClusterUpdate, NodeFault } from '../../../src/dashboard/live/updates.ts';
 import { processes, self } from './cluster-state.ts';
 

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { NodeCard } from '../../../src/dashboard/live/card.ts';
-import { createCards } from '../../../src/dashboard/live/card.ts';
+import { createCards, type NodeCard } from '../../../src/dashboard/live/card.ts';
 import {
   describeKeyFailure,
   describeOutlook,

@@ -2,8 +2,7 @@ import { MAX_NODES } from '../../../src/cli/live/configure.ts';
 import { MAX_CHARACTERS } from '../../../src/cli/testcase/read-text.ts';
 import { toKebabCase } from '../../../src/live/configuration.ts';
 import { LIMITS } from '../../../src/live/limits.ts';
-import type { NodeSetting } from '../../../src/live/node-settings.ts';
-import { NODE_SETTINGS } from '../../../src/live/node-settings.ts';
+import { NODE_SETTINGS, type NodeSetting } from '../../../src/live/node-settings.ts';
 import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
 import { code, plain, table } from './table.ts';
 

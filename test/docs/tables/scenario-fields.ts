@@ -1,8 +1,7 @@
 import { must } from '../../../src/lib/assert.ts';
 import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
 import { createEntrySchemas } from '../../../src/scenario/file/fault-field.ts';
-import type { Outline, OutlineField } from '../../../src/scenario/file/outline.ts';
-import { createOutline } from '../../../src/scenario/file/outline.ts';
+import { createOutline, type Outline, type OutlineField } from '../../../src/scenario/file/outline.ts';
 import { createScenarioSchema } from '../../../src/scenario/file/scenario-fields.ts';
 import { code, plain, table } from './table.ts';
 

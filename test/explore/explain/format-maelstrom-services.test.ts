@@ -3,8 +3,7 @@ import { chooseRowToExplain } from '../../../src/explore/explain/recording.ts';
 import { explainFailure } from '../../../src/explore/explain/story.ts';
 import { createRenamer } from '../../../src/explore/program-names.ts';
 import { must } from '../../../src/lib/assert.ts';
-import type { ScriptedNode } from '../../hosted/maelstrom/scripted-runner.ts';
-import { replyTo, runScripted } from '../../hosted/maelstrom/scripted-runner.ts';
+import { replyTo, runScripted, type ScriptedNode } from '../../hosted/maelstrom/scripted-runner.ts';
 
 /** A counter that acknowledges additions without storing them in lin-kv. */
 const forgetful: ScriptedNode = (_, send) => {

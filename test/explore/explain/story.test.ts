@@ -1,7 +1,6 @@
 import test from 'ava';
 import { chooseRowToExplain, recordRun } from '../../../src/explore/explain/recording.ts';
-import type { Story } from '../../../src/explore/explain/story.ts';
-import { explainFailure } from '../../../src/explore/explain/story.ts';
+import { explainFailure, type Story } from '../../../src/explore/explain/story.ts';
 import { must } from '../../../src/lib/assert.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';

@@ -1,7 +1,6 @@
 import test from 'ava';
 import { findFailures } from '../../../src/explore/failures.ts';
-import type { ExploreOptions } from '../../../src/explore/schedules/explore-schedules.ts';
-import { exploreSchedules } from '../../../src/explore/schedules/explore-schedules.ts';
+import { type ExploreOptions, exploreSchedules } from '../../../src/explore/schedules/explore-schedules.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import type { Protocol } from '../../../src/scenario/protocol.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { ScriptedNode } from './scripted-runner.ts';
-import { replyTo, runScripted } from './scripted-runner.ts';
+import { replyTo, runScripted, type ScriptedNode } from './scripted-runner.ts';
 
 const echo: ScriptedNode = (_, send) => ({
   receive: (src, body) => send(src, replyTo(body, { echo: body['echo'] })),

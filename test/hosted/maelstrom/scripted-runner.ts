@@ -1,5 +1,4 @@
-import type { RunVerdicts } from '../../../src/explore/explain/recording.ts';
-import { runAndJudge } from '../../../src/explore/explain/recording.ts';
+import { type RunVerdicts, runAndJudge } from '../../../src/explore/explain/recording.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../../src/scenario/stepped-program.ts';

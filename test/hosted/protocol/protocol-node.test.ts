@@ -7,8 +7,7 @@ import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/scena
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
-import type { Draft } from '../../sim/plain-scenario.ts';
-import { plainScenario } from '../../sim/plain-scenario.ts';
+import { type Draft, plainScenario } from '../../sim/plain-scenario.ts';
 
 const OK: Answer = { kind: 'ok', value: null };
 

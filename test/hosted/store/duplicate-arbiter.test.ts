@@ -1,7 +1,6 @@
 import test from 'ava';
 import { nodeId } from '../../../src/core/ids.ts';
-import type { StoreProcess } from '../../../src/hosted/store/duplicate-arbiter.ts';
-import { DuplicateArbiter } from '../../../src/hosted/store/duplicate-arbiter.ts';
+import { DuplicateArbiter, type StoreProcess } from '../../../src/hosted/store/duplicate-arbiter.ts';
 
 const SILENCE_TICKS = 50;
 const [N1, N2, N3] = [nodeId(1), nodeId(2), nodeId(3)];

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { Attempt } from '../../../src/live/controller/send-hedged.ts';
-import { sendHedged } from '../../../src/live/controller/send-hedged.ts';
+import { type Attempt, sendHedged } from '../../../src/live/controller/send-hedged.ts';
 
 const after =
   (ms: number, status: number | undefined): Attempt =>

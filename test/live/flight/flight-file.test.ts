@@ -6,8 +6,7 @@ import { nodeId } from '../../../src/core/ids.ts';
 import type { Input } from '../../../src/core/input.ts';
 import { LAN } from '../../../src/core/profiles.ts';
 import { tick } from '../../../src/core/time.ts';
-import type { FlightHeader } from '../../../src/live/flight/flight-file.ts';
-import { FlightWriter, openFlight } from '../../../src/live/flight/flight-file.ts';
+import { type FlightHeader, FlightWriter, openFlight } from '../../../src/live/flight/flight-file.ts';
 
 const HEADER: FlightHeader = {
   id: nodeId(1),

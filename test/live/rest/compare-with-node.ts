@@ -1,9 +1,7 @@
-import type { IncomingMessage } from 'node:http';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
 import { Dice, openStream } from '../../../src/lib/random.ts';
-import type { FastPathRequest } from '../../../src/live/rest/fast-path-request.ts';
-import { FastPathRequestReader } from '../../../src/live/rest/fast-path-request.ts';
+import { type FastPathRequest, FastPathRequestReader } from '../../../src/live/rest/fast-path-request.ts';
 
 /** Parts of a request: what most clients send, and what few clients, proxies and attackers do. */
 interface Parts {

@@ -1,10 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import test from 'ava';
-import type { Key, NodeId } from '../../../src/core/ids.ts';
-import { requestId } from '../../../src/core/ids.ts';
+import { type Key, type NodeId, requestId } from '../../../src/core/ids.ts';
 import type { WatchEvent } from '../../../src/core/watch/watch-event.ts';
-import type { WatchingRuntime, WatchRequest } from '../../../src/live/runtime/watch-feed.ts';
-import { WatchFeed } from '../../../src/live/runtime/watch-feed.ts';
+import { WatchFeed, type WatchingRuntime, type WatchRequest } from '../../../src/live/runtime/watch-feed.ts';
 import { Watcher } from '../../../src/live/runtime/watchers.ts';
 
 /** A node whose watches report what a test says. */

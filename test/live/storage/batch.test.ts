@@ -3,8 +3,7 @@ import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
-import type { Batch } from '../../../src/live/storage/batch.ts';
-import { encodeBatch, readBatches } from '../../../src/live/storage/batch.ts';
+import { type Batch, encodeBatch, readBatches } from '../../../src/live/storage/batch.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { createPut } from './create-put.ts';
 

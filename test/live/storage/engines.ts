@@ -1,7 +1,6 @@
 import { DurableState } from '../../../src/core/durability/durable-state.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import type { Engine } from '../../../src/live/storage/engine.ts';
-import { STORAGES } from '../../../src/live/storage/engine.ts';
+import { type Engine, STORAGES } from '../../../src/live/storage/engine.ts';
 import { openEngine } from '../../../src/live/storage/engines.ts';
 import { InMemoryEngine } from './in-memory-engine.ts';
 

@@ -1,5 +1,4 @@
-import type { FileHandle } from 'node:fs/promises';
-import { open } from 'node:fs/promises';
+import { type FileHandle, open } from 'node:fs/promises';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { lockFolder } from '../../../src/live/storage/lock.ts';

@@ -1,7 +1,6 @@
 import test from 'ava';
 import { DataFolder } from '../../../src/live/storage/folder.ts';
-import type { InitialValue } from '../../../src/live/storage/offline.ts';
-import { readStoppedNodes, restoreFolder } from '../../../src/live/storage/offline.ts';
+import { type InitialValue, readStoppedNodes, restoreFolder } from '../../../src/live/storage/offline.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';

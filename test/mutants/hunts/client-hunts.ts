@@ -1,8 +1,7 @@
 import { key } from '../../../src/core/ids.ts';
 import { ticks } from '../../../src/core/time.ts';
 import { allHosts, away, outages, powerCuts, skewedClocks } from './host-faults.ts';
-import type { Hunt } from './hunt-plan.ts';
-import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
+import { buildScenario, type Hunt, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
 import { isolations, packetFaults } from './link-faults.ts';
 import { toActions } from './requests.ts';
 

@@ -1,7 +1,6 @@
 import { key } from '../../../src/core/ids.ts';
 import { ticks } from '../../../src/core/time.ts';
-import type { Hunt } from './hunt-plan.ts';
-import { buildScenario, holds, huntDice, NO_REMOVALS, share } from './hunt-plan.ts';
+import { buildScenario, type Hunt, holds, huntDice, NO_REMOVALS, share } from './hunt-plan.ts';
 import { toActions } from './requests.ts';
 
 const HOSTS = 6;

@@ -1,7 +1,6 @@
 import { key } from '../../../src/core/ids.ts';
 import { ticks } from '../../../src/core/time.ts';
-import type { Hunt } from './hunt-plan.ts';
-import { buildScenario, holds, huntDice, NO_REMOVALS } from './hunt-plan.ts';
+import { buildScenario, type Hunt, holds, huntDice, NO_REMOVALS } from './hunt-plan.ts';
 import type { DrawInterleaving } from './interleavings.ts';
 import { ballotBetweenRounds, proposalSurvives, voterForgets } from './interleavings.ts';
 import { LinkFaults } from './link-faults.ts';

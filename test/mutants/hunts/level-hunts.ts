@@ -1,8 +1,7 @@
 import { key } from '../../../src/core/ids.ts';
 import { ticks } from '../../../src/core/time.ts';
 import { only, skewedClocks, slowDisks } from './host-faults.ts';
-import type { Hunt } from './hunt-plan.ts';
-import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
+import { buildScenario, type Hunt, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
 import { packetFaults } from './link-faults.ts';
 import { toActions } from './requests.ts';
 

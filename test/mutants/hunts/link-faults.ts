@@ -1,8 +1,7 @@
 import type { Dice } from '../../../src/lib/random.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import type { FaultPeriod } from './host-faults.ts';
-import type { TimedAction } from './hunt-plan.ts';
-import { share } from './hunt-plan.ts';
+import { share, type TimedAction } from './hunt-plan.ts';
 
 /** Creates faults of single links, and numbers them. */
 export class LinkFaults {

@@ -4,8 +4,7 @@ import type { CheckerName } from '../../../src/scenario/expectation.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../src/scenario/workload.ts';
 import { only, outages } from './host-faults.ts';
-import type { Hunt } from './hunt-plan.ts';
-import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
+import { buildScenario, type Hunt, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
 import { isolations, packetFaults } from './link-faults.ts';
 
 const CONVERGENCE_CHECKERS: readonly CheckerName[] = [

@@ -5,8 +5,7 @@ import type { Hunt, TimedAction } from './hunt-plan.ts';
 import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
 import { createOwnerLookup, findHalfOwnedSlices, SAME_SLICE_PAIRS } from './keys.ts';
 import { isolate, LinkFaults } from './link-faults.ts';
-import type { PlannedRequest } from './requests.ts';
-import { toActions } from './requests.ts';
+import { type PlannedRequest, toActions } from './requests.ts';
 
 const HOSTS = 5;
 const PAIRS = SAME_SLICE_PAIRS.slice(0, 16);

@@ -4,8 +4,7 @@ import type { Expectation } from '../../../src/scenario/expectation.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../src/scenario/workload.ts';
 import { only, slowDisks } from './host-faults.ts';
-import type { Hunt, TimedAction } from './hunt-plan.ts';
-import { buildScenario, holds, huntDice, share, WORKLOAD } from './hunt-plan.ts';
+import { buildScenario, type Hunt, holds, huntDice, share, type TimedAction, WORKLOAD } from './hunt-plan.ts';
 import { isolations, LinkFaults, packetFaults } from './link-faults.ts';
 
 const AGREED: Scenario['settings'] = {

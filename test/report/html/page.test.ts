@@ -1,9 +1,7 @@
 import test from 'ava';
-import type { Recording } from '../../../src/explore/explain/recording.ts';
-import { chooseRowToExplain, recordRun } from '../../../src/explore/explain/recording.ts';
+import { chooseRowToExplain, type Recording, recordRun } from '../../../src/explore/explain/recording.ts';
 import { explainFailure } from '../../../src/explore/explain/story.ts';
-import type { ReportContent } from '../../../src/report/html/page.ts';
-import { formatPage } from '../../../src/report/html/page.ts';
+import { formatPage, type ReportContent } from '../../../src/report/html/page.ts';
 import type { Action } from '../../../src/scenario/act.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { staleRead } from '../../explore/explain/counterexample.ts';

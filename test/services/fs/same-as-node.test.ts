@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { Steps } from './play-steps.ts';
-import { playSteps } from './play-steps.ts';
+import { playSteps, type Steps } from './play-steps.ts';
 
 const CASES: Readonly<Record<string, Steps>> = {
   'synchronous functions read, write, list, move and delete': (fs, folder, print) => {

@@ -1,7 +1,6 @@
 import test from 'ava';
 import { key } from '../../../src/core/ids.ts';
-import type { LogEntry } from '../../../src/core/log-entry.ts';
-import { lostEntry } from '../../../src/core/log-entry.ts';
+import { type LogEntry, lostEntry } from '../../../src/core/log-entry.ts';
 import { InvariantError } from '../../../src/lib/assert.ts';
 import { ratio } from '../../../src/lib/ratio.ts';
 import { HostDisk } from '../../../src/sim/disk/host-disk.ts';

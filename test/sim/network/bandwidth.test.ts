@@ -1,8 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { ratio } from '../../../src/lib/ratio.ts';
-import type { Installation, Sending } from './experiment.ts';
-import { EVERY_LINK, HOSTS, simulateNetwork } from './experiment.ts';
+import { EVERY_LINK, HOSTS, type Installation, type Sending, simulateNetwork } from './experiment.ts';
 import { traffic } from './traffic.ts';
 
 const limit = (packetsPerTick: number, queue: number): Installation => ({

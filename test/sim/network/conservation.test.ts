@@ -2,8 +2,7 @@ import test from 'ava';
 import fc from 'fast-check';
 import { ratio } from '../../../src/lib/ratio.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
-import type { Installation } from './experiment.ts';
-import { EVERY_LINK, HOSTS, selectFates, simulateNetwork } from './experiment.ts';
+import { EVERY_LINK, HOSTS, type Installation, selectFates, simulateNetwork } from './experiment.ts';
 import { installations, traffic } from './traffic.ts';
 
 const PARAMETERS = { seed: 12, numRuns: 150 };

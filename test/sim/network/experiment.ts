@@ -5,8 +5,7 @@ import type { LatencyShape } from '../../../src/scenario/faults/links/latency-sh
 import type { LinkSet } from '../../../src/scenario/faults/links/link-rule.ts';
 import { Network } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
-import type { Fate } from './wire.ts';
-import { createMessage, FateRecorder } from './wire.ts';
+import { createMessage, type Fate, FateRecorder } from './wire.ts';
 
 export const HOSTS = 5;
 export const ONE_TICK: LatencyShape = { kind: 'uniform', min: 1, max: 1 };

@@ -7,8 +7,7 @@ import { Network } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
 import type { Sending } from './experiment.ts';
 import { createStream, EVERY_LINK, HOSTS, ONE_TICK, selectFates, simulateNetwork } from './experiment.ts';
-import type { Fate } from './wire.ts';
-import { createMessage, FateRecorder } from './wire.ts';
+import { createMessage, type Fate, FateRecorder } from './wire.ts';
 
 const HALF = ratio(1, 2);
 const ALWAYS = ratio(1, 1);

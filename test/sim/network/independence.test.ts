@@ -3,8 +3,7 @@ import fc from 'fast-check';
 import { ratio } from '../../../src/lib/ratio.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../../src/scenario/faults/links/latency-shape.ts';
-import type { Installation } from './experiment.ts';
-import { EVERY_LINK, HOSTS, selectFates, simulateNetwork } from './experiment.ts';
+import { EVERY_LINK, HOSTS, type Installation, selectFates, simulateNetwork } from './experiment.ts';
 import { installations, memorylessFault, traffic } from './traffic.ts';
 import type { Fate } from './wire.ts';
 

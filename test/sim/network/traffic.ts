@@ -3,8 +3,7 @@ import { ratio } from '../../../src/lib/ratio.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../../src/scenario/faults/links/latency-shape.ts';
 import type { LinkSet } from '../../../src/scenario/faults/links/link-rule.ts';
-import type { Installation, Sending } from './experiment.ts';
-import { EVERY_LINK, HOSTS } from './experiment.ts';
+import { EVERY_LINK, HOSTS, type Installation, type Sending } from './experiment.ts';
 
 const host = fc.integer({ min: 1, max: HOSTS });
 

@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { Key } from '../../../src/core/ids.ts';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, nodeId, requestId } from '../../../src/core/ids.ts';
 import type { Note } from '../../../src/core/note.ts';
 import type { Operation, OperationKind } from '../../../src/core/operation.ts';
 import { tick } from '../../../src/core/time.ts';

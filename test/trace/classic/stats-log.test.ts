@@ -1,6 +1,5 @@
 import test from 'ava';
-import type { Key } from '../../../src/core/ids.ts';
-import { nodeId } from '../../../src/core/ids.ts';
+import { type Key, nodeId } from '../../../src/core/ids.ts';
 import type { Note } from '../../../src/core/note.ts';
 import { tick } from '../../../src/core/time.ts';
 import { formatStatsLine } from '../../../src/trace/classic/stats-log.ts';

@@ -4,8 +4,7 @@ import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
-import type { QueuedElement } from './queued-elements.ts';
-import { earliestDequeueTime, latestDequeueTime } from './queued-elements.ts';
+import { earliestDequeueTime, latestDequeueTime, type QueuedElement } from './queued-elements.ts';
 import { findWronglyEmptyDequeue } from './wrongly-empty.ts';
 
 /**

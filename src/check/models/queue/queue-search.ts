@@ -3,8 +3,7 @@ import { canonicalJson } from '../../../lib/json.ts';
 import type { Budget } from '../../linearizable/round-robin.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict, ObjectHistory } from '../object-model.ts';
-import type { SearchModel } from '../search/search-objects.ts';
-import { searchObjects } from '../search/search-objects.ts';
+import { type SearchModel, searchObjects } from '../search/search-objects.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
 import type { QueueOperations } from './queue-operations.ts';
 

@@ -2,8 +2,7 @@ import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
-import type { QueuedElement } from './queued-elements.ts';
-import { earliestDequeueTime } from './queued-elements.ts';
+import { earliestDequeueTime, type QueuedElement } from './queued-elements.ts';
 
 /**
  * Finds a dequeue that reported an empty queue even though, at every instant between its call and return,

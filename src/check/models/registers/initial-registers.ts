@@ -2,8 +2,7 @@ import type { Json } from '../../../lib/json.ts';
 import { isCommonInitialValue } from '../../history/initial-values.ts';
 import type { ObjectHistory } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';
-import type { GetAccesses, Registers } from './accesses.ts';
-import { toAccessKey } from './accesses.ts';
+import { type GetAccesses, type Registers, toAccessKey } from './accesses.ts';
 
 /**
  * Infers the initial register values for the `multi-register` model. A read shows an initial value if it was

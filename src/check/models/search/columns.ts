@@ -1,10 +1,8 @@
 import type { Json } from '../../../lib/json.ts';
 import { getOrAddNumber } from '../../collections.ts';
-import type { History, Outcome } from '../../history/history.ts';
-import { createColumns, NO_RETURN, outcomeCode } from '../../history/history.ts';
+import { createColumns, type History, NO_RETURN, type Outcome, outcomeCode } from '../../history/history.ts';
 import { ABSENT, ValueTable } from '../../history/value-table.ts';
-import type { Family, Verb } from '../../history/verb.ts';
-import { verbCode } from '../../history/verb.ts';
+import { type Family, type Verb, verbCode } from '../../history/verb.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ObjectHistory } from '../object-model.ts';
 

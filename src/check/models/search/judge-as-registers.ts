@@ -3,8 +3,7 @@ import { checkLinearizable } from '../../linearizable/check.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory } from '../object-model.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
-import type { OperationRow } from './columns.ts';
-import { toColumns } from './columns.ts';
+import { type OperationRow, toColumns } from './columns.ts';
 
 /**
  * Checks register and key-value models with `checkLinearizable`, which is faster than `searchObjects`.

@@ -1,7 +1,6 @@
 import { must } from '../../../lib/assert.ts';
 import type { ClientOperation } from '../../operation.ts';
-import type { Specification } from '../../specification/specification.ts';
-import { IMPOSSIBLE } from '../../specification/specification.ts';
+import { IMPOSSIBLE, type Specification } from '../../specification/specification.ts';
 import type { ObjectHistory } from '../object-model.ts';
 
 /** How an object behaves when operations run one at a time. A `Specification` with states of any type. */

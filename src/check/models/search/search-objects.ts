@@ -1,8 +1,7 @@
 import { must } from '../../../lib/assert.ts';
 import type { Json } from '../../../lib/json.ts';
 import { buildDependencies } from '../../linearizable/dependencies.ts';
-import type { Budget } from '../../linearizable/round-robin.ts';
-import { searchRoundRobin } from '../../linearizable/round-robin.ts';
+import { type Budget, searchRoundRobin } from '../../linearizable/round-robin.ts';
 import { shrink } from '../../linearizable/shrink.ts';
 import { createSubHistory, truncateAt } from '../../linearizable/sub-history.ts';
 import type { ClientOperation } from '../../operation.ts';
@@ -10,8 +9,7 @@ import { undecided } from '../../verdict.ts';
 import type { ModelVerdict, ObjectHistory } from '../object-model.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
 import { toColumns } from './columns.ts';
-import type { SequentialObject } from './numbered-states.ts';
-import { NumberedStates } from './numbered-states.ts';
+import { NumberedStates, type SequentialObject } from './numbered-states.ts';
 
 /** A sequential specification, plus the hints that `searchObjects` needs for pruning and shrinking. */
 export interface SearchModel<State> extends SequentialObject<State> {

@@ -1,8 +1,6 @@
 import { formatCount } from '../../../lib/words.ts';
-import type { MembershipPoints } from '../grade-membership.ts';
-import { MAX_DETAILED_GROUP } from '../grade-membership.ts';
-import type { ClaimResult, PointsRow } from '../points-table.ts';
-import { createGradedRow, createUngradableRow } from '../points-table.ts';
+import { MAX_DETAILED_GROUP, type MembershipPoints } from '../grade-membership.ts';
+import { type ClaimResult, createGradedRow, createUngradableRow, type PointsRow } from '../points-table.ts';
 import type { MemberLines } from './member-lines.ts';
 
 export interface MembershipTestcase {

@@ -1,10 +1,8 @@
-import type { RandomStream } from '../../../lib/random.ts';
-import { sampleBelow } from '../../../lib/random.ts';
+import { type RandomStream, sampleBelow } from '../../../lib/random.ts';
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
-import type { MembershipMessage } from '../membership-message.ts';
-import { withClusterName } from '../membership-message.ts';
+import { type MembershipMessage, withClusterName } from '../membership-message.ts';
 import type { MemberTable } from './member-table.ts';
 import { NO_ACCUSER, RECORD_WORDS } from './record.ts';
 import { RumourQueue } from './rumour-queue.ts';

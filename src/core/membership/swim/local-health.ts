@@ -1,6 +1,5 @@
 import type { Settings } from '../../settings.ts';
-import type { Ticks } from '../../time.ts';
-import { ticks } from '../../time.ts';
+import { type Ticks, ticks } from '../../time.ts';
 
 /**
  * Lifeguard's local health score: how much this SWIM node doubts its own observations. 0 is healthy. The

@@ -3,8 +3,7 @@ import { UNKNOWN_INCARNATION } from '../../replication/target-incarnations.ts';
 import type { RingMembers } from '../../ring/ring-members.ts';
 import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
-import type { Seat } from '../seat.ts';
-import { DEFAULT_SEAT } from '../seat.ts';
+import { DEFAULT_SEAT, type Seat } from '../seat.ts';
 import type { MemberHistory } from './member-history.ts';
 import {
   ACCUSER,

@@ -1,5 +1,4 @@
-import type { RandomStream } from '../../../lib/random.ts';
-import { Dice } from '../../../lib/random.ts';
+import { Dice, type RandomStream } from '../../../lib/random.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Tick, Ticks } from '../../time.ts';
 import type { MemberTable } from './member-table.ts';

@@ -1,6 +1,5 @@
 import { must } from '../../../lib/assert.ts';
-import type { RandomStream } from '../../../lib/random.ts';
-import { sampleBelow } from '../../../lib/random.ts';
+import { type RandomStream, sampleBelow } from '../../../lib/random.ts';
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';

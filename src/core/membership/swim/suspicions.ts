@@ -1,5 +1,4 @@
-import type { NodeId } from '../../ids.ts';
-import { NO_NODES } from '../../ids.ts';
+import { NO_NODES, type NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
 import type { Tick } from '../../time.ts';
 import { suspicionTicks, wantedConfirmations } from './suspicion-ticks.ts';

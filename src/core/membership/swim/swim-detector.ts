@@ -1,8 +1,7 @@
 import { drawBelow } from '../../../lib/random.ts';
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
-import type { Tick, Ticks } from '../../time.ts';
-import { ticks } from '../../time.ts';
+import { type Tick, type Ticks, ticks } from '../../time.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
 import type { MembershipMessage } from '../membership-message.ts';
 import { Gossip } from './gossip.ts';

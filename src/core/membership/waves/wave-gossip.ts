@@ -4,8 +4,7 @@ import type { Tick } from '../../time.ts';
 import { GOSSIP_TIMER } from '../../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
 import { drawPeers } from '../gossip-round.ts';
-import type { MembershipMessage } from '../membership-message.ts';
-import { withClusterName } from '../membership-message.ts';
+import { type MembershipMessage, withClusterName } from '../membership-message.ts';
 import { WaveTable } from './wave-table.ts';
 
 /**

@@ -6,10 +6,8 @@ import type { Settings } from '../../settings.ts';
 import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
 import { WordAllocator } from '../gossip-round.ts';
-import type { Seat } from '../seat.ts';
-import { createDefaultSeats, DEFAULT_SEAT } from '../seat.ts';
-import type { Waves } from './waves.ts';
-import { bitMask, countBits, hasMember, listMembers, lowestMember, wordIndex } from './waves.ts';
+import { createDefaultSeats, DEFAULT_SEAT, type Seat } from '../seat.ts';
+import { bitMask, countBits, hasMember, listMembers, lowestMember, type Waves, wordIndex } from './waves.ts';
 
 /** Node IDs are used as bit positions, so they must be below this. */
 const NODE_ID_LIMIT = 0x10_0000;

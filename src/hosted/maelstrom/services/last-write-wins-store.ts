@@ -1,10 +1,8 @@
 import { must } from '../../../lib/assert.ts';
-import type { Json } from '../../../lib/json.ts';
-import { canonicalJson } from '../../../lib/json.ts';
+import { canonicalJson, type Json } from '../../../lib/json.ts';
 import type { Dice } from '../../../lib/random.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
-import type { Service } from './service.ts';
-import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
+import { applyToKey, createUnsupportedReply, getKey, type Service } from './service.ts';
 
 /** The same as for `eventual` in maelstrom/service.clj. */
 const REPLICA_COUNT = 2;

@@ -1,7 +1,6 @@
 import type { Json } from '../../../lib/json.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
-import type { Service } from './service.ts';
-import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
+import { applyToKey, createUnsupportedReply, getKey, type Service } from './service.ts';
 
 /** Maelstrom's `lin-kv` service, a key-value store in which every request sees all earlier ones. */
 export class LinearizableStore implements Service {

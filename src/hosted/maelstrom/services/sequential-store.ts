@@ -1,9 +1,7 @@
-import type { Json } from '../../../lib/json.ts';
-import { canonicalJson } from '../../../lib/json.ts';
+import { canonicalJson, type Json } from '../../../lib/json.ts';
 import type { Dice } from '../../../lib/random.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
-import type { Service } from './service.ts';
-import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
+import { applyToKey, createUnsupportedReply, getKey, type Service } from './service.ts';
 
 /** How many of the most recent states can be read. States are numbered, and each write creates a new one. */
 const REMEMBERED_STATES = 32;

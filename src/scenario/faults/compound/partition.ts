@@ -7,8 +7,7 @@ import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { ReportError } from '../../file/with-check.ts';
 import type { DrawnEntry, FaultGenerator, GeneratorContext } from '../../swarm/fault-generator.ts';
 import { drawDelayTicks, drawVictims, withRandomVictim } from '../../swarm/fault-generator.ts';
-import type { CommonEntryFields } from './compound-fault.ts';
-import { defineCompoundFault } from './compound-fault.ts';
+import { type CommonEntryFields, defineCompoundFault } from './compound-fault.ts';
 import { drawPartitionShape, SHAPE_NAMES } from './partition-shapes.ts';
 
 const ALLOWED_VALUES = `groups of hosts [[n1], [n2, n3]], ${SHAPE_NAMES.join(', ')}, { isolate: hosts } or { isolate-primary: key }`;

@@ -1,5 +1,4 @@
-import type { SignalName } from './host-controls.ts';
-import { SIGNAL_NAMES } from './host-controls.ts';
+import { SIGNAL_NAMES, type SignalName } from './host-controls.ts';
 import { defineHostFault } from './host-fault.ts';
 
 export interface Signal {

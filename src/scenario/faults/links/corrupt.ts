@@ -1,6 +1,5 @@
 import { formatRatio } from '../../file/exact-ratio.ts';
-import type { ShareFault } from './link-fault.ts';
-import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
+import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
 
 /** The selected packets arrive with a bad checksum. They appear in the trace but never reach the node. */
 export type Corrupt = ShareFault<'corrupt'>;

@@ -1,8 +1,6 @@
 import { formatRatio } from '../../file/exact-ratio.ts';
-import type { FaultGenerator } from '../../swarm/fault-generator.ts';
-import { drawShare } from '../../swarm/fault-generator.ts';
-import type { ShareFault } from './link-fault.ts';
-import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
+import { drawShare, type FaultGenerator } from '../../swarm/fault-generator.ts';
+import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
 
 /** The selected packets arrive twice. Faults stack: two on one link can yield four copies. */
 export type Duplicate = ShareFault<'duplicate'>;

@@ -1,7 +1,6 @@
 import { formatPercent } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import type { FaultGenerator } from '../../swarm/fault-generator.ts';
-import { drawDelayTicks } from '../../swarm/fault-generator.ts';
+import { drawDelayTicks, type FaultGenerator } from '../../swarm/fault-generator.ts';
 import { formatLinks, formatTicks } from '../format-fault.ts';
 import type { LatencyShape, Span } from './latency-shape.ts';
 import { defineLinkFault } from './link-fault.ts';

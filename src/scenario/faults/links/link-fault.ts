@@ -1,12 +1,10 @@
 /** The interfaces that network fault definitions implement, and functions that those definitions share. */
-import type { Ratio } from '../../../lib/ratio.ts';
-import { formatPercent } from '../../../lib/ratio.ts';
+import { formatPercent, type Ratio } from '../../../lib/ratio.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FixedHosts } from '../../file/hosts.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { ReportError } from '../../file/with-check.ts';
-import type { FormatHosts } from '../format-fault.ts';
-import { formatLinks } from '../format-fault.ts';
+import { type FormatHosts, formatLinks } from '../format-fault.ts';
 import type { Severity, Tagged } from '../hosts/host-fault.ts';
 import type { LatencyShape } from './latency-shape.ts';
 import type { LinkSet, PacketRule, RuleContext, RuleStage } from './link-rule.ts';

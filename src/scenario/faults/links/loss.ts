@@ -1,7 +1,6 @@
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { drawShare, withRandomVictim } from '../../swarm/fault-generator.ts';
-import type { ShareFault } from './link-fault.ts';
-import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
+import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
 
 export type Loss = ShareFault<'loss'>;
 

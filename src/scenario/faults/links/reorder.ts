@@ -1,10 +1,8 @@
 import { assert } from '../../../lib/assert.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import type { FaultGenerator } from '../../swarm/fault-generator.ts';
-import { drawDelayTicks, drawShare } from '../../swarm/fault-generator.ts';
+import { drawDelayTicks, drawShare, type FaultGenerator } from '../../swarm/fault-generator.ts';
 import { formatTicks } from '../format-fault.ts';
-import type { ShareFault } from './link-fault.ts';
-import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
+import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
 
 /** Delays the selected packets. The delay is added after any bandwidth queue, so it blocks no other packets. */
 export interface Reorder extends ShareFault<'reorder'> {

@@ -1,8 +1,6 @@
 import type { Database } from '../data/database.ts';
-import type { ProtocolVersion } from '../protocol/encode-reply.ts';
-import { encodeReply } from '../protocol/encode-reply.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { ErrorReply } from '../protocol/reply.ts';
+import { encodeReply, type ProtocolVersion } from '../protocol/encode-reply.ts';
+import { ErrorReply, type Reply } from '../protocol/reply.ts';
 
 /** The part of `Connection` that the server uses. */
 export type ClientConnection = {

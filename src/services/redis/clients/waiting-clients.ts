@@ -1,9 +1,7 @@
 import { Blocked } from '../commands/blocked.ts';
 import type { CommandRequest } from '../commands/command.ts';
-import type { Database } from '../data/database.ts';
-import { getType } from '../data/database.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { NULL_ARRAY } from '../protocol/reply.ts';
+import { type Database, getType } from '../data/database.ts';
+import { NULL_ARRAY, type Reply } from '../protocol/reply.ts';
 import type { Client } from './client.ts';
 import { KeyIndex } from './key-index.ts';
 

@@ -1,6 +1,5 @@
 import type { ValueType } from '../data/database.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { NULL_ARRAY } from '../protocol/reply.ts';
+import { NULL_ARRAY, type Reply } from '../protocol/reply.ts';
 
 /**
  * Returned instead of a reply when a Redis command such as BLPOP must wait. The server then blocks the

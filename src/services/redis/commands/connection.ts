@@ -1,7 +1,6 @@
 import { CommandError, syntaxError, wrongArity } from '../data/command-error.ts';
 import { parseInteger } from '../data/numbers.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { Collection, OK, Status } from '../protocol/reply.ts';
+import { Collection, OK, type Reply, Status } from '../protocol/reply.ts';
 import { OptionReader, readInteger } from './arguments.ts';
 import { checkPrintable } from './clients.ts';
 import type { CommandContext, CommandTable } from './command.ts';

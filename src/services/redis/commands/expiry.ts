@@ -1,8 +1,7 @@
 import { CommandError } from '../data/command-error.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
-import type { TimeUnit } from './expiry-time.ts';
-import { readExpiry } from './expiry-time.ts';
+import { readExpiry, type TimeUnit } from './expiry-time.ts';
 
 /** The Redis commands that set, remove or query a key's time to live. */
 export const EXPIRY_COMMANDS: CommandTable = {

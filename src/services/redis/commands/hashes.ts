@@ -1,8 +1,7 @@
 import { CommandError, syntaxError } from '../data/command-error.ts';
 import { addDecimals, readDecimal } from '../data/long-double.ts';
 import { pickOne, pickSeveral } from '../data/sample.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { Collection, OK } from '../protocol/reply.ts';
+import { Collection, OK, type Reply } from '../protocol/reply.ts';
 import { readInteger, readPairs } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { addInteger, readBigInteger } from './counters.ts';

@@ -1,5 +1,4 @@
-import type { Reply } from '../protocol/reply.ts';
-import { Collection, Status } from '../protocol/reply.ts';
+import { Collection, type Reply, Status } from '../protocol/reply.ts';
 import type { Command, CommandTable } from './command.ts';
 import { exactArgs, minArgs, NO_FLAGS } from './define-command.ts';
 

@@ -1,6 +1,5 @@
 import { CommandError, syntaxError } from '../data/command-error.ts';
-import type { Database, Value } from '../data/database.ts';
-import { getType } from '../data/database.ts';
+import { type Database, getType, type Value } from '../data/database.ts';
 import { createGlob } from '../data/glob.ts';
 import { List } from '../data/list.ts';
 import { SortedSet } from '../data/sorted-set.ts';

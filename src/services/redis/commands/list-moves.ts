@@ -1,16 +1,13 @@
 import { must } from '../../../lib/assert.ts';
 import { syntaxError } from '../data/command-error.ts';
 import type { Database } from '../data/database.ts';
-import type { ListEnd } from '../data/list.ts';
-import { List } from '../data/list.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { NULL_ARRAY } from '../protocol/reply.ts';
+import { List, type ListEnd } from '../data/list.ts';
+import { NULL_ARRAY, type Reply } from '../protocol/reply.ts';
 import { Blocked } from './blocked.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { exactArgs, minArgs, WRITE } from './define-command.ts';
 import { takeItems } from './lists.ts';
-import type { MultiPop } from './pop-arguments.ts';
-import { readMultiPop, readTimeout } from './pop-arguments.ts';
+import { type MultiPop, readMultiPop, readTimeout } from './pop-arguments.ts';
 
 const ENDS: readonly ListEnd[] = ['left', 'right'];
 

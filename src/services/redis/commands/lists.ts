@@ -1,8 +1,6 @@
 import { CommandError, syntaxError, wrongArity } from '../data/command-error.ts';
-import type { ListEnd } from '../data/list.ts';
-import { List } from '../data/list.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { NULL_ARRAY, OK } from '../protocol/reply.ts';
+import { List, type ListEnd } from '../data/list.ts';
+import { NULL_ARRAY, OK, type Reply } from '../protocol/reply.ts';
 import { OptionReader, readCount, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';

@@ -1,7 +1,6 @@
 import type { Client } from '../clients/client.ts';
 import type { Member } from '../data/sorted-set.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { Double } from '../protocol/reply.ts';
+import { Double, type Reply } from '../protocol/reply.ts';
 
 export function toPair({ member, score }: Member): Reply[] {
   return [member, new Double(score)];

@@ -1,6 +1,5 @@
 import { CommandError, syntaxError } from '../data/command-error.ts';
-import type { Database } from '../data/database.ts';
-import { getType } from '../data/database.ts';
+import { type Database, getType } from '../data/database.ts';
 import { createGlob } from '../data/glob.ts';
 import { formatDouble } from '../data/numbers.ts';
 import { OptionReader, readInteger } from './arguments.ts';

@@ -1,15 +1,13 @@
 import { syntaxError } from '../data/command-error.ts';
 import type { Database } from '../data/database.ts';
 import type { Member } from '../data/sorted-set.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { NULL_ARRAY } from '../protocol/reply.ts';
+import { NULL_ARRAY, type Reply } from '../protocol/reply.ts';
 import { readCount } from './arguments.ts';
 import { Blocked } from './blocked.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { minArgs, WRITE } from './define-command.ts';
 import { createScoresReply, toPair } from './members-reply.ts';
-import type { MultiPop } from './pop-arguments.ts';
-import { readMultiPop, readTimeout } from './pop-arguments.ts';
+import { type MultiPop, readMultiPop, readTimeout } from './pop-arguments.ts';
 
 type Side = 'MIN' | 'MAX';
 const SIDES: readonly Side[] = ['MIN', 'MAX'];

@@ -1,12 +1,10 @@
 import { CommandError, syntaxError } from '../data/command-error.ts';
 import type { Database } from '../data/database.ts';
-import type { Member } from '../data/sorted-set.ts';
-import { SortedSet } from '../data/sorted-set.ts';
+import { type Member, SortedSet } from '../data/sorted-set.ts';
 import { OptionReader, readInteger } from './arguments.ts';
 import type { Command, CommandTable } from './command.ts';
 import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';
-import type { RangeKind, Ranks } from './member-range.ts';
-import { readMemberRange } from './member-range.ts';
+import { type RangeKind, type Ranks, readMemberRange } from './member-range.ts';
 import { createMembersReply } from './members-reply.ts';
 
 /** Options that a command's name implies, as ZREVRANGE implies REV. The command rejects them as arguments. */

@@ -1,8 +1,7 @@
 import { CommandError, syntaxError } from '../data/command-error.ts';
 import { pickOne, pickSeveral } from '../data/sample.ts';
 import { SortedSet } from '../data/sorted-set.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { Double, NULL_ARRAY } from '../protocol/reply.ts';
+import { Double, NULL_ARRAY, type Reply } from '../protocol/reply.ts';
 import { readDouble, readInteger } from './arguments.ts';
 import type { CommandContext, CommandTable } from './command.ts';
 import { exactArgs, minArgs, READ, WRITE } from './define-command.ts';

@@ -1,7 +1,6 @@
 import type { Client } from '../clients/client.ts';
 import { CommandError } from '../data/command-error.ts';
-import type { Reply } from '../protocol/reply.ts';
-import { NULL_ARRAY, OK } from '../protocol/reply.ts';
+import { NULL_ARRAY, OK, type Reply } from '../protocol/reply.ts';
 import type { CommandContext, CommandTable, ServerState } from './command.ts';
 import { exactArgs, minArgs, NO_FLAGS } from './define-command.ts';
 

@@ -1,6 +1,5 @@
 import { CommandError } from './command-error.ts';
-import type { CommandClock } from './database.ts';
-import { Database } from './database.ts';
+import { type CommandClock, Database } from './database.ts';
 
 const DATABASE_COUNT = 16;
 

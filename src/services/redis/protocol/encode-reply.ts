@@ -1,6 +1,5 @@
 import { formatDouble } from '../data/numbers.ts';
-import type { Reply } from './reply.ts';
-import { Collection, Double, ErrorReply, NULL_ARRAY, Status, VerbatimText } from './reply.ts';
+import { Collection, Double, ErrorReply, NULL_ARRAY, type Reply, Status, VerbatimText } from './reply.ts';
 
 export type ProtocolVersion = 2 | 3;
 

@@ -6,11 +6,9 @@ import { unpackReleased } from '../../../live/unpack-released.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { computeGrowth } from '../soak.ts';
 import { Certificates } from './certificates.ts';
-import type { Year } from './events.ts';
-import { EVENTS, restartAll } from './events.ts';
+import { EVENTS, restartAll, type Year } from './events.ts';
 import { Machines } from './machines.ts';
-import type { YearResult } from './report.ts';
-import { formatPage, formatSummary, isGoodYear } from './report.ts';
+import { formatPage, formatSummary, isGoodYear, type YearResult } from './report.ts';
 import { Workload } from './workload.ts';
 
 const SIZE = 5;

@@ -10,8 +10,7 @@ import {
   membershipLog,
   removal,
 } from '../example-logs.ts';
-import type { Fault } from '../log-faults.ts';
-import { atEnd, change, twice, without } from '../log-faults.ts';
+import { atEnd, change, type Fault, twice, without } from '../log-faults.ts';
 import { countLines } from './count-lines.ts';
 
 function pointsOf(subject: ClassicTestcaseKind, log: ExampleLog): readonly number[] {

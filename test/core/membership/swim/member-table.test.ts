@@ -1,8 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { nodeId } from '../../../../src/core/ids.ts';
-import type { RecordFields } from './records.ts';
-import { createRecordedTable } from './records.ts';
+import { createRecordedTable, type RecordFields } from './records.ts';
 
 const someRecord: fc.Arbitrary<RecordFields> = fc.record({
   member: fc.integer({ min: 1, max: 6 }),

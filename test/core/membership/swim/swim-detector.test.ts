@@ -4,8 +4,7 @@ import { LAN } from '../../../../src/core/profiles.ts';
 import { createTimerId } from '../../../../src/core/timer.ts';
 import { memberRecordsToJson } from '../../../../src/trace/membership-json.ts';
 import { LoneNode } from '../../lone-node.ts';
-import type { Effect } from '../../recorded-effects.ts';
-import { kinds, sends } from '../../recorded-effects.ts';
+import { type Effect, kinds, sends } from '../../recorded-effects.ts';
 import { records } from './records.ts';
 
 const ROUND = createTimerId('gossip', 0);
