@@ -4,8 +4,8 @@
 const CHAR_CODE_0 = 48;
 const CHAR_CODE_9 = 57;
 const CHAR_CODE_POINT = 46;
-/** Matches string literals too, in order to skip the digits inside them. */
-const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
+/** Matches the parts of string literals one by one: a pattern for a whole literal overflows on a long one. */
+const ESCAPE_QUOTE_OR_NUMBER = /\\.|"|-?\d[\d.eE+-]*/g;
 /** A JavaScript number preserves any decimal with up to this many digits. */
 const EXACT_DIGITS = 15;
 /** The length of the shortest number literal that might be rounded. */
@@ -36,7 +36,11 @@ function isDigitOrPoint(charCode: number): boolean {
  * `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`.
  */
 export function quoteLongNumbers(text: string): string {
-  return text.replace(STRING_OR_NUMBER, (token) => (wouldBeRounded(token) ? `"${token}"` : token));
+  let isInString = false;
+  return text.replace(ESCAPE_QUOTE_OR_NUMBER, (token) => {
+    if (token === '"') isInString = !isInString;
+    return !isInString && wouldBeRounded(token) ? `"${token}"` : token;
+  });
 }
 
 /** Returns whether `text` is a long decimal literal that does not survive a round trip through `Number`. */
