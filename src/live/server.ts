@@ -2,6 +2,7 @@ import type { Server as HttpServer } from 'node:http';
 import type { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
+import type { NodeId } from '../core/ids.ts';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
 import { type Configuration, checkAccessSettings } from './configuration.ts';
@@ -58,9 +59,11 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   const { drill: faultOptionsJson, token } = configuration;
   const faultInjection = faultOptionsJson === undefined ? undefined : FaultInjection.parse(faultOptionsJson);
   const httpClient = new HttpClient({ token, tls });
+  // Its packages may be missing, which must show before the folder is created and locked.
+  const openTracing = await loadTracing(configuration);
 
   const folder = await DataFolder.open({ ...configuration, path: configuration.data });
-  const tracing = await openTracing(configuration, folder);
+  const tracing = openTracing?.(folder.nodeId);
   const services: Services = { configuration, log, tls, httpClient, tracing };
   const servers = createServers(services);
   const { port } = servers;
@@ -189,18 +192,17 @@ const OPEN_TELEMETRY_PACKAGES = ['exporter-trace-otlp-http', 'resources', 'sdk-t
   .map((name) => `@opentelemetry/${name}`)
   .join(' ');
 
-/** Sets up tracing if `--otlp-endpoint` is set. Its packages are optional, so they are loaded lazily. */
-async function openTracing(
-  { otlpEndpoint }: Configuration,
-  folder: DataFolder,
-): Promise<Tracing | undefined> {
+/** Loads the optional packages for tracing if `--otlp-endpoint` is set. Returns the function that starts it. */
+async function loadTracing({
+  otlpEndpoint,
+}: Configuration): Promise<((node: NodeId) => Tracing) | undefined> {
   if (otlpEndpoint === undefined) return undefined;
   const { openTelemetry } = await importOptional(
     () => import('./tracing/open-telemetry.ts'),
     '--otlp-endpoint',
     OPEN_TELEMETRY_PACKAGES,
   );
-  return openTelemetry(otlpEndpoint, folder.nodeId);
+  return (node) => openTelemetry(otlpEndpoint, node);
 }
 
 /** Returns a function that hands a socket to a gRPC server that has no port of its own. */

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import test from 'ava';
 import { freePorts, Running } from '../live/running.ts';
 import { InstalledPackage } from './installed.ts';
@@ -83,6 +84,14 @@ for (const [line, status, says] of COMMANDS)
     t.is(ended.status, status, ended.stdout + ended.stderr);
     t.regex(ended.stdout + ended.stderr, says);
   });
+
+test.serial('a node that lacks the packages for tracing says so before it creates its folder', (t) => {
+  const line = 'serve --data traced --listen 127.0.0.1:0 --otlp-endpoint http://127.0.0.1:1';
+  const { status, stderr } = installed.run(line.split(' '));
+  t.is(status, 3);
+  t.regex(stderr, /npm install @opentelemetry/);
+  t.false(existsSync(`${installed.folder}/traced`));
+});
 
 test.serial(
   'a cluster runs from the package, for its commands and for a program with the client',
