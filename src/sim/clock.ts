@@ -1,9 +1,7 @@
 import { assert, unreachable } from '../lib/assert.ts';
 import type { Tick } from '../lib/numbers.ts';
-import type { ClockFault } from '../scenario/faults/hosts/host-controls.ts';
+import { type ClockFault, MAX_DRIFT_TERM } from '../scenario/faults/hosts/host-controls.ts';
 
-/** Upper bound for the numerator and denominator of a drift. Keeps products with up to 2^33 ticks exact. */
-const MAX_DRIFT_TERM = 0x10_0000;
 /** A repaired clock that is ahead takes this many world ticks for one of its own, until it is right again. */
 const SLEW_FACTOR = 2;
 

@@ -187,6 +187,13 @@ const VALUES: readonly Row[] = [
     fault('{ at: 1, clock: { host: n1, drift: 0 } }'),
     '5:40: drift cannot be 0; allowed: a speed above 0',
   ],
+  ...['2000000', '2000001/1000000', '200.0001'].map(
+    (drift): Row => [
+      `a drift of ${drift}, which a clock cannot follow exactly`,
+      fault(`{ at: 1, clock: { host: n1, drift: ${drift} } }`),
+      'with at most six digits in a number',
+    ],
+  ),
   [
     'an unknown fate of a disk',
     fault('{ at: 1, restart: n1, disk: broken }'),

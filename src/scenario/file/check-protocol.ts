@@ -27,6 +27,8 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
       reportError(path, NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
     if (entryKind === 'signal' && services === undefined)
       reportError(path, 'only services can receive signals', 'crash or restart');
+    if (entryKind === 'join' && services !== undefined)
+      reportError(path, 'a service has no cluster to join', 'a service of its own with start: TICK');
   }
   if (protocol !== undefined || services !== undefined) rejectStoreFields(file, reportError);
   else if (onError !== undefined)

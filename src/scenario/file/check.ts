@@ -30,7 +30,7 @@ export function checkAcrossFields(file: ScenarioFile, positions: PositionTree): 
   checkOperationMix(file, reportError);
   checkProtocol(file, reportError);
   // Services declare their own hosts, even in a swarm.
-  const minRandomHosts = file.services ? undefined : getRandomRanges(file, 'cluster')?.nodes.min;
+  const minRandomHosts = getRandomRanges(file, 'cluster')?.nodes.min;
   const context: ExpansionContext = { seed: file.seed, hostCount: minRandomHosts ?? file.cluster.nodes };
   const schedule = planSchedule(file, context);
   const entries = expandEntries(file, context);
@@ -42,7 +42,7 @@ export function checkAcrossFields(file: ScenarioFile, positions: PositionTree): 
 
 /** Returns the swarm's ranges if it generates this section. Checks then assume the smallest values. */
 function getRandomRanges(file: ScenarioFile, section: 'cluster' | 'workload'): ScenarioFile['swarm'] {
-  return file.fieldsInFile.includes(section) ? undefined : file.swarm;
+  return file.services !== undefined || file.fieldsInFile.includes(section) ? undefined : file.swarm;
 }
 
 /** Checks each entry's act numbers, its times, and the constraints of its type. */

@@ -1,5 +1,6 @@
 /** Parses and formats the ratios in scenario files as exact fractions, so that runs never depend on float rounding. */
 import { parseRatio, type Ratio } from '../../lib/ratio.ts';
+import { MAX_DRIFT_TERM } from '../faults/hosts/host-controls.ts';
 
 export const ALLOWED_SHARES = 'a share from 0 to 1, exact: 1%, 0.1%, 1/3 or 0.25';
 
@@ -17,14 +18,17 @@ export function parseShare(input: unknown): Ratio | undefined {
   return share !== undefined && share.numerator <= share.denominator ? share : undefined;
 }
 
-/** Parses a positive rate, such as `2`, `11/10` or `1.5`. Returns undefined if invalid. */
+/** Parses the speed of a clock, such as `2`, `11/10` or `1.5`. Returns undefined if invalid. */
 export function parseRate(input: unknown): Ratio | undefined {
-  if (typeof input === 'number')
-    return Number.isInteger(input) && input >= 1 ? { numerator: input, denominator: 1 } : undefined;
+  const rate = parseNumber(input);
+  return rate !== undefined && rate.numerator >= 1 && rate.numerator <= MAX_DRIFT_TERM ? rate : undefined;
+}
+
+function parseNumber(input: unknown): Ratio | undefined {
+  if (Number.isInteger(input)) return { numerator: Number(input), denominator: 1 };
   if (typeof input !== 'string') return undefined;
   const decimal = DECIMAL_PATTERN.exec(input);
-  const rate = decimal === null ? parseFraction(input) : fromDecimal(decimal[1] ?? '', decimal[2] ?? '');
-  return rate !== undefined && rate.numerator >= 1 ? rate : undefined;
+  return decimal === null ? parseFraction(input) : fromDecimal(decimal[1] ?? '', decimal[2] ?? '');
 }
 
 /** Formats a ratio so that parsing it gives the same numerator and denominator. */

@@ -30,12 +30,15 @@ export type SignalName = (typeof SIGNAL_NAMES)[number];
 export type DiskAtRestart =
   | { readonly kind: 'kept' }
   | { readonly kind: 'lost' }
-  /** The disk has been exchanged with that of host `with`. */
+  /** The disk has been exchanged with that of `otherHost`. */
   | { readonly kind: 'swapped'; readonly otherHost: number }
   /** A backup taken `ticks` before the host went down. */
   | { readonly kind: 'older'; readonly ticks: number }
-  /** A copy of the disk of host `of`, taken `ticks` ago. The host runs a clone of that node until it next crashes. */
+  /** A copy of the disk of `sourceHost`, taken `ticks` ago. The host runs a clone of that node until it next crashes. */
   | { readonly kind: 'copied'; readonly sourceHost: number; readonly ticks: number };
+
+/** Upper bound for the numerator and denominator of a drift. Keeps products with up to 2^33 ticks exact. */
+export const MAX_DRIFT_TERM = 0x10_0000;
 
 /** A change to a host's clock. `sound` restores a healthy clock. */
 export type ClockFault =
