@@ -80,7 +80,7 @@ export function createUnansweredError(
   cause: unknown,
   { isWrite, mayNeedTls }: { readonly isWrite: boolean; readonly mayNeedTls: boolean },
 ): UnansweredError {
-  const warning = isWrite ? '; the write may have happened' : '';
+  const warning = isWrite ? '; the change may have happened' : '';
   return mayNeedTls && CLOSED_CODE.test(getCode(cause))
     ? new UnansweredError(`the connection was closed without an answer${warning}`, {
         cause,

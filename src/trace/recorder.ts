@@ -80,7 +80,7 @@ export class Recorder {
     this.#onEvent?.({ kind: 'dropped', tick, node, to, message, reason });
   }
 
-  /** Records a delivery. The message is not hashed again, since `sent` has done that. */
+  /** Records a delivery. The message is not hashed again, since `recordSent` has done that. */
   recordReceived(tick: Tick, node: NodeId, from: NodeId, message: AnyMessage): void {
     this.digest.add(RECEIVED, tick, node, from, NONE);
     this.receivedCount += 1;

@@ -151,7 +151,7 @@ const COMMANDS: readonly (readonly [string, readonly string[], number, RegExp])[
     3,
     /quorum: scenarios have no points; run them without grade, or sweep them/,
   ],
-  ['nothing to verify', ['verify'], 64, /no testcase is named/],
+  ['nothing to verify', ['verify'], 64, /missing argument: a testcase file/],
 ];
 
 for (const [what, args, expected, message] of COMMANDS) {

@@ -69,7 +69,7 @@ test('more schedules than allowed are refused with their number', async (t) => {
 });
 
 for (const [args, message] of [
-  [['explore'], /no testcase is named/],
+  [['explore'], /missing argument: a scenario file/],
   [['explore', 'vote.yaml', '--deviations', '11'], /--deviations is '11'; allowed: an integer from 0 to 10/],
   [['explore', 'vote.yaml', '--late', 'x'], /--late is 'x'/],
 ] as const)

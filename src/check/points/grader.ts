@@ -16,9 +16,9 @@ import { listGradedSteps } from './store-rubric.ts';
 import type { ClassicTestcaseKind } from './subject.ts';
 
 /**
- * Grades a run of a classic (`*.conf`) testcase from its `dbg.log` alone, using the strict rules. Call `add`
+ * Grades a run of a classic (`*.conf`) testcase from its `dbg.log` alone, using the strict rules. Call `addRecord`
  * with the `APP` records, which announce the nodes, and then with all other records in time order. Then call
- * `table`. `CourseGrader` is the lenient alternative.
+ * `grade`. `CourseGrader` is the lenient alternative.
  */
 export class Grader {
   readonly #subject: ClassicTestcaseKind;
@@ -102,7 +102,7 @@ export class Grader {
   }
 }
 
-/** Orders records for `add`: `APP` records first, then by tick, with operations before their results. */
+/** Orders records for `addRecord`: `APP` records first, then by tick, with operations before their results. */
 function getSortPosition({ kind, tick }: LogRecord): number {
   // Ticks start at 0, so -1 sorts first.
   if (kind === 'app') return -1;

@@ -65,7 +65,7 @@ function printSummary(replayed: ReplayedIncarnation, paint: Paint): ExitStatus {
 /** Returns the node's state after its last input, in the form of a simulated host's. It lists no timers. */
 function createFinalState(replayed: ReplayedIncarnation): Parameters<typeof formatNodeState>[0] {
   const { node, startedAt, endedAt, finalState } = replayed;
-  // `survey` (the node's final members and records) is undefined if the node had left the ring.
+  // The final state (the node's members and records) is undefined if the node had left the ring.
   const { members = [], records = [] } = finalState ?? {};
   return {
     host: node,

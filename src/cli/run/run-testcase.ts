@@ -58,7 +58,6 @@ export function runTestcase(plan: RunPlan): ScenarioResult {
         : getScenarioVerdict(judgement, points),
     rows: judgement?.rows ?? [],
     points,
-    // `answers` and `calls` are the released names of these fields.
     requestCounts,
     ...(callDurations === undefined ? {} : { calls: callDurations }),
     ...simulatedRun,

@@ -90,7 +90,7 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
   if (command !== undefined) return { ...testcase, build: addProgramRunner(build, command, file) };
   if (services !== undefined) {
     const bundle = source.program ?? bundleServices(file, services);
-    // Services have no protocol file, so the placeholder `SERVICES` stands in for its name.
+    // Services have no protocol file, so a placeholder stands in for its name.
     return addHostedCode(testcase, protocol ?? SERVICES_PLACEHOLDER, loadServices(bundle), bundle);
   }
   // Without a protocol of their own, the nodes run the built-in store.

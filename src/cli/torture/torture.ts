@@ -128,7 +128,7 @@ async function runAndObserve(
   });
   const replays = await withLiveBundle(async (live) =>
     run.incarnations.flatMap((incarnation) => {
-      // `flight` is the path of the recorded inputs. An incarnation that failed to start has no such file.
+      // An incarnation that failed to start has no flight record.
       const replayed = live.replayFlightFile(incarnation.flightRecordPath);
       return replayed === undefined ? [] : [{ incarnation, replayed }];
     }),

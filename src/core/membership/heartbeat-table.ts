@@ -13,8 +13,8 @@ import { DEFAULT_SEAT, type Seat } from './seat.ts';
 /** The node that owns the table, as of startup. */
 interface BootingNode {
   readonly id: NodeId;
-  /** The node's zone and weight. */
   readonly incarnation: number;
+  /** The node's zone and weight. */
   readonly seat: Seat;
   readonly now: Tick;
   /** The other members that this node knew before it restarted, with their zones and weights. */

@@ -69,7 +69,7 @@ function explainRefusal({ replicaReplies }: OperationTrace, { node, eventIndex }
       return formatHigherBallot(message.higher);
   }
   // No reply gives a reason, for example because the replica is the coordinator itself.
-  return 'it holds or has promised something newer';
+  return 'its own copy or a promise rules the write out';
 }
 
 /** Describes the Paxos prepares that replicas rejected, which their replies show by a `higher` ballot. */

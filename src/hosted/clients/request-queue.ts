@@ -23,7 +23,7 @@ const NO_REQUEST = 0;
 
 /**
  * Connects simulated clients to simulated nodes. It puts requests into the simulator's event queue, routes
- * each reply to the waiting client, and records both in the trace (`rare` takes all infrequent events).
+ * each reply to the waiting client, and records both in the trace.
  */
 export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode> {
   readonly #world: World<ServingNode>;

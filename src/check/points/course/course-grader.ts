@@ -12,7 +12,7 @@ import { StoreLines } from './store-lines.ts';
 /**
  * Grades a `dbg.log` as the shell scripts of the course Cloud Computing Concepts do, by counting lines that
  * contain certain words. More lenient than `Grader`, and used for logs of other programs. Call `addLine` for
- * every line and `add` for every parsed record, in any order, then call `table`.
+ * every line and `addRecord` for every parsed record, in any order, then call `grade`.
  */
 export class CourseGrader {
   readonly #subject: ClassicTestcaseKind;
