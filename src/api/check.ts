@@ -60,15 +60,15 @@ export function checkHistory(
     throw badUsage(`model is ${model}; allowed: ${modelNames.join(', ')}`);
   if (isolation !== undefined && !ISOLATION_LEVELS.includes(isolation))
     throw badUsage(`isolation is ${isolation}; allowed: ${ISOLATION_LEVELS.join(', ')}`);
-  const judged = judgeEvents(readEvents(history), options);
-  const { verdict, ...rest } = judged;
+  const result = judgeEvents(readEvents(history), options);
+  const { verdict, ...rest } = result;
+  const formatLocation = (line: number): string => `line ${line}`;
   return {
     verdict: verdict.kind,
     ...rest,
     ...(verdict.kind === 'holds' ? {} : { why: verdict.why }),
     ...(verdict.kind === 'broken' ? { witness: verdict.operations } : {}),
-    explain: () =>
-      formatCheck({ name: 'history', judged, placeOf: (line) => `line ${line}` }, PLAIN).join('\n'),
+    explain: () => formatCheck({ name: 'history', result, formatLocation }, PLAIN).join('\n'),
   };
 }
 

@@ -81,12 +81,12 @@ async function shrinkGroup(
   signal: AbortSignal | undefined,
 ): Promise<ShrinkResult | undefined> {
   const { checker } = parseFingerprint(fingerprint);
-  const plan = { seed, checker, path: join(folder, DEFAULT_FILE_NAME), runs: MAX_SHRINK_RUNS };
+  const plan = { seed, checker, outputPath: join(folder, DEFAULT_FILE_NAME), maxRuns: MAX_SHRINK_RUNS };
   if (inProcessProtocol !== undefined)
-    return shrinkSeed(testcase, { ...plan, timeMs: IN_PROCESS_SHRINK_TIMEOUT_MS });
+    return shrinkSeed(testcase, { ...plan, timeBudgetMs: IN_PROCESS_SHRINK_TIMEOUT_MS });
   const { source, name } = testcase;
   return shrinkInWorker(
-    { ...plan, kind: 'shrink', testcase: source, name, timeMs: SHRINK_TIMEOUT_MS },
+    { ...plan, kind: 'shrink', testcase: source, name, timeBudgetMs: SHRINK_TIMEOUT_MS },
     // Hard limit, for a worker that overruns its own time limit.
     2 * SHRINK_TIMEOUT_MS,
     { stderr: 'ignore', signal },

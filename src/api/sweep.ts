@@ -21,9 +21,9 @@ export interface SweepOptions {
   readonly seeds?: number | readonly [first: number, last: number] | undefined;
   /** Number of worker processes. Default: one per core. */
   readonly workers?: number | undefined;
-  /** Time limit for the whole sweep: milliseconds, or a string such as `90s`, `10m` or `8h`. */
+  /** Time limit for the whole sweep (for one run, see `timeout`): milliseconds, or a string such as `10m`. */
   readonly time?: number | string | undefined;
-  /** Time limit for one run, in milliseconds. A slower run counts as failed. Default: one minute. */
+  /** Time limit for each single run, in milliseconds. A slower run counts as failed. Default: one minute. */
   readonly timeout?: number | undefined;
   /** Base folder for relative paths, as in `run`. */
   readonly folder?: string | URL | undefined;
@@ -36,7 +36,7 @@ export interface SweepOptions {
 export interface SweepProgress {
   /** Number of finished runs. */
   readonly done: number;
-  /** Number of planned runs. */
+  /** Total number of runs, finished or not. */
   readonly wanted: number;
   /** Number of runs that did not pass. */
   readonly failed: number;
@@ -90,10 +90,10 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   signal?.throwIfAborted();
   const testcaseSummary = must(testcases[0], 'summary');
   const { title } = testcase.build(seeds.from);
-  const { runs, held: passedCount, digest } = testcaseSummary;
+  const { runs, held, digest } = testcaseSummary;
   // An aborted sweep has already thrown.
   const ended = endReason === 'time' ? 'time' : 'finished';
-  const summary: SweepSummary = { title, runs, failed: runs - passedCount, ended, digest };
+  const summary: SweepSummary = { title, runs, failed: runs - held, ended, digest };
   const failures = await shrinkAndDescribeFailures(opened, testcaseSummary, signal);
   signal?.throwIfAborted();
   if (failures.length > 0 || runs === 0) throw new SweepError(summary, failures);
@@ -125,12 +125,15 @@ function createInProcessExecutor(run: RunSeed): Executor {
   return (backlog, onResult) => {
     let isStopped = false;
     const runAll = async (): Promise<void> => {
-      for (let next = backlog.take(); next !== undefined; next = isStopped ? undefined : backlog.take())
-        await runBatch(next.batch, run, {
+      while (!isStopped) {
+        const assignment = backlog.take();
+        if (assignment === undefined) return;
+        await runBatch(assignment.batch, run, {
           send: (report) => {
             if (report.kind === 'ran' && !isStopped) onResult(report.result, report.durationMs);
           },
         });
+      }
     };
     return {
       ended: runAll(),

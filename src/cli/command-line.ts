@@ -114,7 +114,7 @@ export async function runCommandLine(
 ): Promise<ExitStatus> {
   // yargs would misread `-`, and operands after `--`, so they are disguised until it has parsed them.
   const markedArgs = markOperands(replaceDashWithStdin(expandHelpCommand(args)));
-  rejectMisplacedCommand(markedArgs);
+  rejectMisplacedOrMisspelledCommand(markedArgs);
   const parser = createParser(markedArgs);
   let status: ExitStatus = EXIT.ok;
   for (const { run, ...declaration } of [
@@ -190,8 +190,8 @@ function expandHelpCommand(args: readonly string[]): readonly string[] {
   return first === 'help' && VISIBLE_COMMAND_NAMES.includes(topic) ? [topic, '--help', ...rest] : args;
 }
 
-/** Throws if the command is misspelled or not first. The default command would take it for a testcase. */
-function rejectMisplacedCommand(args: readonly string[]): void {
+/** Runs before yargs, whose default command would take such a command for a testcase. */
+function rejectMisplacedOrMisspelledCommand(args: readonly string[]): void {
   const [firstArg = ''] = args;
   if (firstArg.startsWith('-') || VISIBLE_COMMAND_NAMES.includes(firstArg)) return;
   // A word is not a command if it is the value of a flag, or the name of an existing file.

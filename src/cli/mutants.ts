@@ -24,7 +24,7 @@ export interface MutantsFlags {
 
 /** The exports of `test/mutants/command.ts`. */
 export interface MutationTesting {
-  readonly testMutants: (request: MutantsFlags) => Promise<ExitStatus>;
+  readonly testMutants: (flags: MutantsFlags) => Promise<ExitStatus>;
 }
 
 /**
@@ -32,7 +32,7 @@ export interface MutationTesting {
  * them. Only works in a checkout: mutants are built from source, and `test/mutants` is bundled on demand.
  * @throws UserError if the sources or esbuild are missing
  */
-export async function testMutants(request: MutantsFlags): Promise<ExitStatus> {
+export async function bundleAndTestMutants(flags: MutantsFlags): Promise<ExitStatus> {
   const entry = join(INSTALL_ROOT, 'test/mutants/command.ts');
   if (!existsSync(entry))
     throw badInput(`${INSTALL_ROOT}: has no source code; mutants only work in a checkout of the repository`);
@@ -54,5 +54,5 @@ export async function testMutants(request: MutantsFlags): Promise<ExitStatus> {
   const module = { exports: {} };
   compileFunction(text, ['module', 'require'], { filename: entry })(module, createRequire(entry));
   // The bundle has its own copy of the class `UserError`.
-  return convertUserErrors(() => (module.exports as MutationTesting).testMutants(request));
+  return convertUserErrors(() => (module.exports as MutationTesting).testMutants(flags));
 }

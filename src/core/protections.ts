@@ -12,7 +12,7 @@ export interface Protections {
   readonly countOldOwners: boolean;
   /** A node that lost ownership discards its data. */
   readonly discardWhenOut: boolean;
-  /** A tombstone is purged only once all owners are known to have it, rather than by age alone. */
+  /** A tombstone is purged only once a comparison shows that all owners have it, not by age alone. */
   readonly purgeCompares: boolean;
   /** A node remembers the highest purged version in each slice of the keys, and rejects older records. */
   readonly purgeFloor: boolean;
@@ -33,9 +33,9 @@ export interface Protections {
   readonly excuseByOwnLag: boolean;
   /** A write is addressed to one incarnation (boot) of each replica, and other incarnations ignore it. */
   readonly fenceRestarts: boolean;
-  /** Versions include the writer's incarnation, because a restarted node may reuse a counter. */
+  /** A version names its writer's incarnation ("life"), because a restarted node may reuse a counter. */
   readonly versionNamesLife: boolean;
-  /** A replica whose disk lost entries answers no requests until it has recovered them from its peers. */
+  /** A replica answers only from a complete ("whole") disk: it first recovers lost entries from its peers. */
   readonly vouchForWhole: boolean;
 
   // Deliberate bugs. Unlike the protections above, these are safe when false.

@@ -63,7 +63,7 @@ async function openTestcase(file: string, seed?: number) {
   <PageHeader @run="selectTestcase" @lessons="showLessons = !showLessons" />
   <main class="run-page" :aria-busy="player.isBusy.value">
     <p v-if="linkProblem" role="alert" class="alert panel">{{ linkProblem }}</p>
-    <p v-else-if="player.errorMessage.value" role="alert" class="alert panel" data-mistake>
+    <p v-else-if="player.errorMessage.value" role="alert" class="alert panel" data-error>
       {{ player.errorMessage.value }}
     </p>
     <p v-if="player.progress.value > 0" class="progress" role="status" data-progress>

@@ -3,14 +3,13 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 
-/** Simulates a scenario and returns its checker verdicts, without keeping the full trace. */
+/**
+ * Simulates a scenario and returns its checker verdicts. The checkers read only the "rare" events (faults,
+ * requests, replies and notes), so the far more numerous packets and timers are never allocated.
+ */
 export function judgeRun(scenario: Scenario): JudgedRun {
   const judge = new Judge(scenario);
-  const recorder = new Recorder({
-    onRareEvent: (event) => {
-      judge.add(event);
-    },
-  });
+  const recorder = new Recorder({ onRareEvent: (event) => judge.add(event) });
   simulate(scenario, recorder);
   return judge.end();
 }

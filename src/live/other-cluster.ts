@@ -3,18 +3,18 @@ import type { RecoveredLog } from '../core/log-entry.ts';
 import type { Epoch } from '../core/ownership/epoch.ts';
 import type { RingIdentity } from './grpc/frame.ts';
 
-/** Returns the cluster ID (`ring`) and the epoch that a node sends in its handshake. */
+/** Returns what a node sends in its handshake. On the wire, the cluster ID is called `ring`. */
 export function getRingIdentity(epoch: Epoch | undefined): RingIdentity {
   return epoch === undefined ? {} : { ring: epoch.cluster, epoch: epoch.number };
 }
 
 /** Whether two nodes belong to separately founded clusters. False if either has no cluster. */
-export function isOtherCluster({ ring: ownId }: RingIdentity, { ring: peerId }: RingIdentity): boolean {
-  // `Boolean` covers both a missing and an empty ID.
-  return Boolean(ownId) && Boolean(peerId) && ownId !== peerId;
+export function isOtherCluster(own: RingIdentity, peer: RingIdentity): boolean {
+  // `Boolean` covers both a missing and an empty cluster ID.
+  return Boolean(own.ring) && Boolean(peer.ring) && own.ring !== peer.ring;
 }
 
-/** Returns the log without the first epoch (ring version), if it is of a cluster that this node founded. */
+/** Drops the first epoch of a cluster that this node founded and abandoned, so it does not boot into it. */
 export function withoutFoundingEpoch<Log extends RecoveredLog>(log: Log, nodeId: number): Log {
   // The founder is the only owner in a cluster's first epoch.
   const isFoundingEpoch = ({ number, owners: [owner] }: Epoch) => number === 1 && owner?.id === nodeId;

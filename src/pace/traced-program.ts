@@ -15,13 +15,13 @@ export interface ProgramStep {
 
 /**
  * A program that communicates over standard input and output and runs in virtual time, under the ptrace-based
- * tracer in `tracer/`. The program runs only after `begin` and during `run`. Methods do not throw if it
+ * tracer in `tracer/`. The program runs only after `startStep` and during `run`. Methods do not throw if it
  * crashes or fails to start; `run` reports how it ended instead.
  */
 export class TracedProgram {
   readonly #plan: ProgramPlan;
   #tracer: TracerPipes | undefined;
-  #hasStarted = false;
+  #hasReadStartupReply = false;
   /** Whether a step is in flight: it was requested from the tracer, and the reply has not been read. */
   #isRunning = false;
   #input: string[] = [];
@@ -45,7 +45,7 @@ export class TracedProgram {
   }
 
   /** Starts a step without waiting for it, so programs can run in parallel. Call `run` with `now` next. */
-  begin(now: number): void {
+  startStep(now: number): void {
     if (!this.#isRunning) this.#sendRequest(now);
   }
 
@@ -59,19 +59,20 @@ export class TracedProgram {
     if (!this.#isRunning) this.#sendRequest(now);
     const reply = this.#readReply(this.#tracer);
     this.#isRunning = false;
-    // Any kind but `wait` says how the program ended. With `wait`, `detail` is the wake time, or -1.
+    // Any kind but `wait` says how the program ended.
     if (reply.kind !== 'wait') return this.#finish(reply);
     const lines = this.#takeLines(reply.output);
-    if (this.#input.length === 0) return { lines, wakeAt: reply.detail < 0 ? undefined : reply.detail };
-    // Input was queued after `begin`, so run another step to deliver it.
+    const waitsOnlyForInput = reply.detail < 0;
+    if (this.#input.length === 0) return { lines, wakeAt: waitsOnlyForInput ? undefined : reply.detail };
+    // Input was queued after `startStep`, so run another step to deliver it.
     const next = this.run(now);
     return { ...next, lines: [...lines, ...next.lines] };
   }
 
   /** Reads the reply to the latest request. The first call also consumes the tracer's startup reply. */
   #readReply(tracer: TracerPipes): TracerReply {
-    if (this.#hasStarted) return tracer.read();
-    this.#hasStarted = true;
+    if (this.#hasReadStartupReply) return tracer.read();
+    this.#hasReadStartupReply = true;
     const startupReply = tracer.read();
     // If the program failed to start, no further reply follows.
     return startupReply.kind === 'wait' ? tracer.read() : startupReply;

@@ -71,7 +71,7 @@ export class WatchedProgram implements SteppedProgram {
   #stepCount = 0;
   /** If set, the remaining output is not read, since it may not fit into memory. */
   #wasKilledForLimit = false;
-  /** Whether `begin` has already written input of the coming step. */
+  /** Whether `startStep` has already written input of the coming step. */
   #hasWrittenInBegin = false;
 
   constructor(plan: ProgramPlan) {
@@ -91,7 +91,7 @@ export class WatchedProgram implements SteppedProgram {
   }
 
   /** Sends the queued input without waiting, so that programs can work in parallel. */
-  begin(): void {
+  startStep(): void {
     this.#hasWrittenInBegin = this.#writeInput();
   }
 

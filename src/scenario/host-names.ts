@@ -3,13 +3,12 @@ import type { Scenario } from './scenario.ts';
 import { nameServiceHosts } from './services.ts';
 
 /**
- * Returns the display names of a scenario's hosts, in order: n1, n2, … by default, shop1, shop2, … for a
- * service named `shop`, and Maelstrom's names (such as n0 and lin-kv) for Maelstrom programs.
+ * Returns the display names of a scenario's hosts, in order. `nameServiceHosts` gives n1, n2, … to ordinary
+ * hosts and shop1, shop2, … to those of a user's service `shop`. Maelstrom has its own: n0, n1, …, lin-kv.
  */
 export function listHostNames({ hosts, protocol }: Pick<Scenario, 'hosts' | 'protocol'>): readonly string[] {
-  const isMaelstromProgram = protocol?.speaks !== undefined;
-  if (!isMaelstromProgram) return nameServiceHosts(hosts);
-  // Here `service` is one of Maelstrom's built-in services, which have their own names.
+  if (protocol?.speaks !== 'maelstrom') return nameServiceHosts(hosts);
+  // A host's `service` is not a user's service, but one that is built into Maelstrom, such as lin-kv.
   const nodeCount = hosts.filter(({ service }) => service === undefined).length;
   return hosts.map(({ number, service }) => service ?? getNodeName(number, nodeCount));
 }

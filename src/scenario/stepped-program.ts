@@ -14,7 +14,7 @@ export interface SteppedProgram {
    * An optional optimization: starts the next `run` early, so that several programs can run in parallel.
    * `run` must follow with the same `now`.
    */
-  begin?(now: number): void;
+  startStep?(now: number): void;
   /** Kills the program and all its child processes. Idempotent, and safe after the program has exited. */
   kill(): void;
 }

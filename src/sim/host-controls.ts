@@ -12,9 +12,11 @@ import type { Host } from './host.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { World } from './world.ts';
 
+/** The clock or disk "fault" that ends all others. */
+const HEALTHY = { kind: 'sound' } as const;
 /**
  * Applies faults to simulated hosts and links, and records them in the trace. `ActRunner` decides which fault
- * hits which host. In clock and disk faults, the kind `sound` means healthy.
+ * hits which host. An event's `fault` is the kind of a clock or disk fault, but the ID of a link fault.
  */
 export class SimulatedHostControls<Node extends HostedNode> implements HostControls<Host<Node>, void> {
   readonly #world: World<Node>;
@@ -78,23 +80,15 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
 
   setClock(host: Host<Node>, fault: ClockFault): void {
     host.clock.applyFault(fault, this.#now);
-    this.#recorder.recordRare({
-      kind: 'clock-changed',
-      tick: this.#now,
-      node: host.nodeId,
-      fault: fault.kind,
-    });
+    const { kind } = fault;
+    this.#recorder.recordRare({ kind: 'clock-changed', tick: this.#now, node: host.nodeId, fault: kind });
     // The pending timers were queued for ticks that the old clock predicted.
     for (const [timer, due] of host.timers.inOrder()) this.#world.effects.scheduleTimer(host, timer, due);
   }
 
   setDisk(host: Host<Node>, fault: DiskFault): void {
-    this.#recorder.recordRare({
-      kind: 'disk-changed',
-      tick: this.#now,
-      node: host.nodeId,
-      fault: fault.kind,
-    });
+    const { kind } = fault;
+    this.#recorder.recordRare({ kind: 'disk-changed', tick: this.#now, node: host.nodeId, fault: kind });
     this.#world.effects.scheduleDiskEvents(host, host.disk.applyFault(fault, this.#now));
   }
 
@@ -114,8 +108,8 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
     this.#recorder.recordRare({ kind: 'healed', tick: this.#now });
     this.#world.network.clearFaults(this.#now, this.#world.effects);
     for (const host of this.#world.hosts) {
-      this.setClock(host, { kind: 'sound' });
-      this.setDisk(host, { kind: 'sound' });
+      this.setClock(host, HEALTHY);
+      this.setDisk(host, HEALTHY);
       host.slowByTicks = 0; // The `healed` event implies this, so no `host-slowed` is recorded.
       this.resume(host);
       // A host that runs from a copy of another's disk must not go on. A crash brings back its own disk.

@@ -1,6 +1,6 @@
 import type { NodeId, Tick, Ticks, Timer } from '../lib/numbers.ts';
 import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/custom-protocol.ts';
-import type { SurveyedRecord } from '../trace/event.ts';
+import type { PlacedRecord } from '../trace/event.ts';
 
 /**
  * The interface through which the simulator drives the software on a host: a node of the store or of a custom
@@ -49,7 +49,7 @@ export interface NodeView {
   /** The members that the node has not removed, including itself, in ascending order. */
   readonly members: readonly number[];
   /** The node's durable records, ordered by key. */
-  readonly records: readonly SurveyedRecord[];
+  readonly records: readonly PlacedRecord[];
   /** True if the node has permanently left the cluster. */
   readonly hasLeft?: boolean;
 }

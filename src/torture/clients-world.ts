@@ -9,7 +9,7 @@ import { sendAttempt } from './send-attempt.ts';
 const SCRIPTED_CLIENT = 0;
 
 /** The sender of a request, and the callbacks for its outcome. */
-interface PendingRequest {
+interface RequestSender {
   /** The workload client's number; undefined for a request that the scenario scripts directly. */
   readonly client: number | undefined;
   readonly onReply: (outcome: OperationResult) => void;
@@ -88,7 +88,7 @@ export class LiveClientsWorld implements ClientsWorld {
   }
 
   // The remaining methods for watches are never called, because none is ever opened.
-  isOpen(): boolean {
+  isWatchOpen(): boolean {
     return false;
   }
   addCredit(): void {}
@@ -105,16 +105,16 @@ export class LiveClientsWorld implements ClientsWorld {
     host: Host,
     requestNumber: number,
     scenarioOperation: Operation,
-    { onReply, onTimeout, client }: PendingRequest,
+    { onReply, onTimeout, client }: RequestSender,
   ): Promise<void> {
     const cluster = this.#cluster;
     const operation = encodeValues(scenarioOperation);
     const request = requestId(requestNumber);
     const node = host.node;
-    // In a trace, `expected` is the value that the request writes, not the condition of a compare-and-set.
-    const expected = writtenValue(operation);
-    const event = { kind: 'requested', tick: cluster.now, node, request, operation, expected } as const;
-    cluster.record(client === undefined ? event : { ...event, client });
+    // The trace records the written value as `expected`, which is unrelated to `operation.expected` of a cas.
+    const event = { kind: 'requested', tick: cluster.now, node, request, operation } as const;
+    const eventWithValue = { ...event, expected: writtenValue(operation) };
+    cluster.record(client === undefined ? eventWithValue : { ...eventWithValue, client });
     const { outcome, etag } = await sendAttempt(cluster.connections, {
       operation,
       address: host.address,

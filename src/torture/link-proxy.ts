@@ -29,8 +29,8 @@ export class LinkProxy {
       if (this.#isRefusing) return void client.destroy();
       const target = connect({ host: HOST, port: to.port, noDelay: true });
       this.#closeTogether(client, target);
-      forward(client, target, { from, to: to.number, networkFaults });
-      forward(target, client, { from: to.number, to: from, networkFaults });
+      forward(client, target, { from, to: to.number }, networkFaults);
+      forward(target, client, { from: to.number, to: from }, networkFaults);
       client.resume();
     });
   }
@@ -88,14 +88,12 @@ interface DelayedData {
 function forward(
   source: Socket,
   sink: Socket,
-  {
-    from,
-    to,
-    networkFaults,
-  }: { readonly from: number; readonly to: number; readonly networkFaults: NetworkFaults },
+  { from, to }: { readonly from: number; readonly to: number },
+  networkFaults: NetworkFaults,
 ): void {
   const queue: DelayedData[] = [];
   let queuedBytes = 0;
+  // Numbers the chunks, because a chunk's random delay is drawn from the seed, the link and that number.
   let chunkCount = 0;
   // When the link will have finished transferring everything that is queued.
   let linkFreeAt = 0;
@@ -104,10 +102,11 @@ function forward(
     timer = undefined;
     const now = performance.now();
     const isCut = networkFaults.isCut(from, to);
-    for (let [next] = queue; next !== undefined && next.deliverAt <= now && !isCut; [next] = queue) {
+    while (!isCut && queue[0] !== undefined && queue[0].deliverAt <= now) {
+      const { bytes } = queue[0];
       queue.shift();
-      queuedBytes -= next.bytes.length;
-      sink.write(next.bytes);
+      queuedBytes -= bytes.length;
+      sink.write(bytes);
     }
     if (queuedBytes < MAX_QUEUED_BYTES && source.isPaused()) source.resume();
     const [next] = queue;

@@ -1,7 +1,7 @@
 import type { NodeId, RequestId } from '../core/ids.ts';
 import type { Note } from '../core/note.ts';
 import type { Operation } from '../core/operation.ts';
-import type { SurveyedRecord } from '../trace/event.ts';
+import type { PlacedRecord } from '../trace/event.ts';
 
 /**
  * The result of replaying a flight record, the recorded inputs of one run (incarnation) of a real node. The
@@ -33,6 +33,6 @@ export interface ReplayedIncarnation {
   readonly inputCountAtMismatch: number | undefined;
   /** The node's final member list and stored records; undefined if it had left the ring. */
   readonly finalState:
-    | { readonly members: readonly number[]; readonly records: readonly SurveyedRecord[] }
+    | { readonly members: readonly number[]; readonly records: readonly PlacedRecord[] }
     | undefined;
 }

@@ -64,7 +64,7 @@ type HostEvent =
       readonly kind: 'surveyed';
       /** The members that the node has not removed, including itself, in ascending order. */
       readonly members: readonly number[];
-      readonly records: readonly SurveyedRecord[];
+      readonly records: readonly PlacedRecord[];
     }
   /** A node reports something that it did or decided. Notes exist only for the trace. */
   | { readonly kind: 'noted'; readonly note: AnyNote };
@@ -115,7 +115,7 @@ type ClientEvent =
   | { readonly kind: 'returned'; readonly client: number; readonly call: number; readonly text?: string };
 
 /** A record in a node's final state, with the replicas that should store it according to that node's ring. */
-export interface SurveyedRecord extends StoredRecord {
+export interface PlacedRecord extends StoredRecord {
   readonly replicas: readonly NodeId[];
 }
 

@@ -1,5 +1,5 @@
 import type { Ratio } from '../lib/ratio.ts';
-import type { RareEvent, SurveyedRecord } from './event.ts';
+import type { PlacedRecord, RareEvent } from './event.ts';
 import { text, trueIfPresent, uint } from './fields/basic.ts';
 import { list, optional } from './fields/compound.ts';
 import { node, request } from './fields/ids.ts';
@@ -18,7 +18,7 @@ const ratio = object<Ratio>(
   { numerator: uint, denominator: uint },
   { toJson: ({ numerator, denominator }) => [numerator, denominator] },
 );
-const surveyedRecord = object<SurveyedRecord>({ ...RECORD_FIELDS, replicas: list(node) });
+const surveyedRecord = object<PlacedRecord>({ ...RECORD_FIELDS, replicas: list(node) });
 
 /**
  * The code, fields and text of every `RareEvent`: all events but the far more frequent packets, timers and

@@ -3,7 +3,7 @@ import type { History } from '../../src/check/history/history.ts';
 import { checkLinearizable, searchLinearizable } from '../../src/check/linearizable/check.ts';
 import { defaultBudget } from '../../src/check/linearizable/round-robin.ts';
 import { createRegister } from '../../src/check/specification/register.ts';
-import { createStoreKey } from '../../src/check/specification/store-key.ts';
+import { createKeySpecification } from '../../src/check/specification/store-key.ts';
 import { HistoryReader } from '../check/history/history-reader.ts';
 import { searchWholeStore } from '../check/specification/whole-store.ts';
 import { drawEvents, historyOfLoad } from './check-load.ts';
@@ -36,10 +36,11 @@ export function benchCheck(): readonly CheckFigure[] {
   const small = { operations: 337, clients: 10, keys: 10, kind: 'store' } as const;
   const one = { operations: 30_000, clients: 10, keys: 1, kind: 'register' } as const;
   const many = { operations: 1_000_000, clients: 50, keys: 1_000, kind: 'register' } as const;
-  const search = (history: History) => searchLinearizable(history, createStoreKey, defaultBudget).kind;
+  const search = (history: History) =>
+    searchLinearizable(history, createKeySpecification, defaultBudget).kind;
   const searchRegister = (history: History) =>
     searchLinearizable(history, createRegister(null), defaultBudget).kind;
-  const whole = (history: History) => searchWholeStore(history, createStoreKey).kind;
+  const whole = (history: History) => searchWholeStore(history, createKeySpecification).kind;
   const zones = (history: History) => checkLinearizable(history).kind;
   const manyKeys = historyOfLoad(many, 4);
   return [

@@ -15,7 +15,7 @@ inBrowser('a fault of a cluster with flight records is replayed in the player', 
     await page.locator('[data-action="put"]').click();
     await page.locator('[data-holders]', { hasText: '3 of 3 nodes have it' }).waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Kill n3' }).click();
-    await page.locator('[data-agree]').click();
+    await page.locator('[data-confirm-button]').click();
     await page.locator('[data-fault="3"] td:last-child', { hasText: /^\d+$/ }).waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Replay this fault of n3 in the simulator' }).click();
     await page.locator('[data-headline]', { hasText: 'the group went through 1 crash' }).waitFor(PATIENCE);

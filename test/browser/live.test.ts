@@ -89,8 +89,8 @@ inBrowser(
     t.regex((await cards(page, '[data-card="3"]').textContent()) ?? '', /started 2 times/);
     const gone = cards(page, '[data-card="2"][data-node-state="gone"]').waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Kill n2' }).click();
-    await page.locator('[data-confirm]', { hasText: 'What is on its disk stays' }).waitFor();
-    await page.locator('[data-agree]').click();
+    await page.locator('[data-confirm-dialog]', { hasText: 'What is on its disk stays' }).waitFor();
+    await page.locator('[data-confirm-button]').click();
     await gone;
     await green(page, SIZE);
     t.deepEqual(complaints, []);
@@ -199,7 +199,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await fresh.close();
   await page.getByRole('button', { name: `Continue n${first}` }).click();
   await page.getByRole('button', { name: `Kill n${second}` }).click();
-  await page.locator('[data-agree]').click();
+  await page.locator('[data-confirm-button]').click();
   await green(page, SIZE);
   await safety.getByText(/^(All \d+ keys are|greeting is) safe$/).waitFor(PATIENCE);
   await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
@@ -268,7 +268,7 @@ inBrowser('a node is added and another removed, and the ring follows', async (t)
   await page.locator(`svg [data-node="${SIZE + 1}"]`).waitFor(PATIENCE);
   await page.locator(`[data-card="${SIZE + 1}"]`, { hasText: /\d % of ring/ }).waitFor(PATIENCE);
   await page.getByRole('button', { name: 'Remove n4' }).click();
-  await page.locator('[data-agree]').click();
+  await page.locator('[data-confirm-button]').click();
   await cards(page, '[data-card="4"]').waitFor({ ...PATIENCE, state: 'detached' });
   await green(page, SIZE);
   t.is(await page.locator('svg [data-node="4"]').count(), 0);
@@ -380,7 +380,7 @@ inBrowser('a node that is lost for good is reported while it owns keys, and can 
       hasText: /n3 is lost and still owns \d+\.\d % of the ring/,
     });
     await lost.getByRole('button', { name: 'Remove n3' }).click(PATIENCE);
-    await page.locator('[data-agree]').click();
+    await page.locator('[data-confirm-button]').click();
     await lost.waitFor({ ...PATIENCE, state: 'detached' });
     await green(page, 3);
     t.deepEqual(complaints, []);

@@ -90,7 +90,7 @@ inBrowser('the server of the page runs services and their forks, and a link reop
   t.is((await linked.page.locator('[data-digest-check]').textContent())?.trim(), '= digest matches the link');
   await linked.page.close();
   const other = await openAt(link.replace(/seed=\d+/, 'seed=99'));
-  await other.page.locator('[data-mistake]', { hasText: 'start orrery play with --seed 99' }).waitFor();
+  await other.page.locator('[data-error]', { hasText: 'start orrery play with --seed 99' }).waitFor();
   await other.page.close();
   t.deepEqual(complaints, []);
   const run = new URL('run', line);

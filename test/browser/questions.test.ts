@@ -177,7 +177,7 @@ inBrowser('a history that is dropped in shows the operations that break it', asy
   await drop(page, 'transactions.ndjson', transactions.join('\n'));
   await page.locator('[data-cycle]').getByText('T2 read "x" without 1, which T1 appended').waitFor();
   await drop(page, 'prose.txt', 'no history\nat all');
-  t.regex((await page.locator('[data-mistake]').textContent()) ?? '', /^prose.txt: /);
+  t.regex((await page.locator('[data-error]').textContent()) ?? '', /^prose.txt: /);
   t.deepEqual(complaints, []);
   await page.close();
 });
@@ -188,7 +188,7 @@ inBrowser(
     const { page, complaints } = await open();
     await headline(page).getByText('failed at tick 225').waitFor();
     await drop(page, 'mine.ts', 'export const protocol = {};\n');
-    t.regex((await page.locator('[data-mistake]').textContent()) ?? '', /^mine.ts is a program.*orrery play/);
+    t.regex((await page.locator('[data-error]').textContent()) ?? '', /^mine.ts is a program.*orrery play/);
     await drop(page, 'pasted', readFileSync(join(testcases, 'singlefailure.conf'), 'utf8'));
     await page.waitForURL(/file=pasted.conf/);
     await drop(page, 'pasted', JSON.stringify({ title: 'Mine', cluster: { nodes: 3 }, end: 200 }, null, 2));
@@ -205,7 +205,7 @@ inBrowser('an edited testcase runs in the page, and a mistake in it is reported 
   while (!(await file.inputValue()).includes('faults:')) await page.waitForTimeout(50);
   await file.fill('title: Mine\ncluster: { nodes: 3 }\nfaults:\n  - { at: 300, crash: n9 }\nend: 500\n');
   await page.locator('[data-run]').click();
-  t.regex((await page.locator('[data-mistake]').textContent()) ?? '', /scenario\.yaml:4.*n9/);
+  t.regex((await page.locator('[data-error]').textContent()) ?? '', /scenario\.yaml:4.*n9/);
   await file.fill('title: Mine\ncluster: { nodes: 3 }\nfaults:\n  - { at: 300, crash: n3 }\nend: 500\n');
   await page.locator('[data-run]').click();
   await headline(page).getByText('Nothing failed: the group went through 1 crash').waitFor();

@@ -10,7 +10,7 @@ import {
 } from '../../src/dashboard/branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../../src/dashboard/branches/packet-changes.ts';
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
-import type { Change } from '../../src/explore/recorded/change.ts';
+import type { ScenarioChange } from '../../src/explore/recorded/change.ts';
 import { getKindCode } from '../../src/explore/recorded/event-log.ts';
 import { must } from '../../src/lib/assert.ts';
 import { formatScenario } from '../../src/scenario/format/format.ts';
@@ -56,7 +56,7 @@ for (const [name, deed] of Object.entries(deeds)) {
 }
 
 test('a fork is named by its changes alone', (t) => {
-  const name = (changes: readonly Change[]) =>
+  const name = (changes: readonly ScenarioChange[]) =>
     describeChanges(changes, base.playback, playTestcase('multifailure.conf', 1, changes).playback);
   const message = `a message n${log.node[sent]} → n${log.peer[sent]} of tick 59`;
   t.is(name(deeds['restart with a lost disk']), 'n3 starts with an empty disk at 60');
@@ -108,7 +108,7 @@ test('a message that is delivered first arrives before all others in transit to 
 });
 
 test('impossible changes are refused with a message', (t) => {
-  const hostile: readonly Change[] = [
+  const hostile: readonly ScenarioChange[] = [
     { at: 1, crash: 'n99' },
     { at: 1, crash: { toString: 'x' } },
     { at: -5, crash: 'n1' },

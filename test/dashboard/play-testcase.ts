@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
-import type { Change } from '../../src/explore/recorded/change.ts';
+import type { ScenarioChange } from '../../src/explore/recorded/change.ts';
 import { type PlayedRun, playScenario } from '../../src/explore/recorded/played-run.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
@@ -9,7 +9,7 @@ import { repositoryRoot } from '../tidy/repository.ts';
 export function playTestcase(
   file: string,
   seed: number | undefined = 1,
-  changes: readonly Change[] = [],
+  changes: readonly ScenarioChange[] = [],
   text = readFileSync(join(repositoryRoot, 'testcases', file), 'utf8'),
 ): PlayedRun {
   return playScenario(buildScenario({ file, text, seed, changes }));

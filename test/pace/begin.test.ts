@@ -9,7 +9,7 @@ traced(
   (t) => {
     const start = () => ['one', 'two', 'three'].map((word) => startTraced(['sh', '-c', `echo ${word}; cat`]));
     const [early, late] = [start(), start()];
-    for (const program of early) program.begin(0);
+    for (const program of early) program.startStep(0);
     const play = (programs: typeof early) =>
       programs.toReversed().map((program, nth) => {
         // The first answers of one that has begun may be there already, all at once.
@@ -37,7 +37,7 @@ traced(
   'cat --version',
   (t) => {
     const program = startTraced(['cat']);
-    program.begin(0);
+    program.startStep(0);
     program.kill();
     t.is(program.run(MS).ended, 'killed');
   },

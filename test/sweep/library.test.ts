@@ -77,7 +77,7 @@ test('an abort signal ends a sweep, which rejects with the reason', async (t) =>
 test('an abort signal ends shrinking', async (t) => {
   const failing = { ...hermits, protocol: undefined, expect: { register: 'broken' } };
   const source = { file: 'failing.json', text: JSON.stringify(failing) };
-  const plan = { seed: 1, checker: 'register', path: 'small.json', runs: 1_000, timeMs: 60_000 };
+  const plan = { seed: 1, checker: 'register', outputPath: 'min.json', maxRuns: 1_000, timeBudgetMs: 60_000 };
   const stopper = new AbortController();
   const shrinking = shrinkInWorker({ ...plan, kind: 'shrink', testcase: source, name: 'failing' }, 60_000, {
     signal: stopper.signal,

@@ -87,28 +87,25 @@ function parseDuration(fields: CanonicalFields): Duration | undefined {
  * Computes the end of an operation from its start and duration.
  * @param rawStart the start time as written in the file
  */
-function addDuration(
-  rawStart: Json | undefined,
-  start: Instant,
-  { amount, unitNanos }: Duration,
-  line: number,
-): Instant {
-  // `readTime` converts dates to microseconds.
-  const isDate = typeof rawStart === 'string' && rawStart.includes('-');
-  const timestampUnitNanos = isDate
-    ? NANOS_PER_UNIT.microseconds
-    : EPOCH_UNITS.find(({ minTime }) => start.time >= minTime)?.unitNanos;
-  // Either both units are known, or the duration has no unit and the start is a plain number.
-  if ((unitNanos === undefined && isDate) || (unitNanos !== undefined && timestampUnitNanos === undefined))
+function addDuration(rawStart: Json | undefined, start: Instant, duration: Duration, line: number): Instant {
+  const elapsed = toTimestampUnit(duration, rawStart, start);
+  if (elapsed === undefined)
     throw new HistoryError(
       line,
       `cannot add the duration to the start ${formatShortValue(rawStart)}: a unit is unknown; give the end time, or a unit for both`,
     );
-  const duration =
-    unitNanos === undefined || timestampUnitNanos === undefined
-      ? amount
-      : (amount * unitNanos) / timestampUnitNanos;
-  const time = start.time + duration;
+  const time = start.time + elapsed;
   // `time - start.time` is the part of the duration that survived rounding; the rest goes into the remainder.
-  return { time, remainder: start.remainder + (duration - (time - start.time)) };
+  return { time, remainder: start.remainder + (elapsed - (time - start.time)) };
+}
+
+/** Converts a duration to the unit of `start`. Returns undefined if a unit that this needs is unknown. */
+function toTimestampUnit(duration: Duration, rawStart: Json | undefined, start: Instant): number | undefined {
+  const { amount, unitNanos } = duration;
+  const isDate = typeof rawStart === 'string' && rawStart.includes('-');
+  if (unitNanos === undefined) return isDate ? undefined : amount;
+  // `readTime` converts dates to microseconds.
+  if (isDate) return (amount * unitNanos) / NANOS_PER_UNIT.microseconds;
+  const startUnit = EPOCH_UNITS.find(({ minTime }) => start.time >= minTime);
+  return startUnit === undefined ? undefined : (amount * unitNanos) / startUnit.unitNanos;
 }

@@ -10,7 +10,7 @@ import { idsOfKey, partitionByKey, partitionHistory, rowsOfKey } from '../histor
 import { isReadOnly, verbCode } from '../history/verb.ts';
 import { createRegister } from '../specification/register.ts';
 import type { CreateSpecification, Specification } from '../specification/specification.ts';
-import { createStoreKey } from '../specification/store-key.ts';
+import { createKeySpecification } from '../specification/store-key.ts';
 import { broken, createHistoryWitness, type HistoryWitness, type Verdict } from '../verdict.ts';
 import { type Budget, defaultBudget, searchRoundRobin } from './round-robin.ts';
 import { findLongestOrder, shrink } from './shrink.ts';
@@ -47,7 +47,7 @@ export function checkLinearizable(
 }
 
 function chooseSpecification({ family }: History, initial: Json): CreateSpecification {
-  return family === 'store' ? createStoreKey : createRegister(initial);
+  return family === 'store' ? createKeySpecification : createRegister(initial);
 }
 
 /** Checks each key against an arbitrary specification, using only the search. */

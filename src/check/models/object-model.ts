@@ -57,8 +57,10 @@ export interface ObjectModel {
   readonly supportsAbsentOption?: true;
   readonly supportsIsolationOption?: true;
   /**
-   * When to pick this model if the user names none and it has all verbs of the history: always, or if the
-   * function agrees. Omitted if the model is available by name only.
+   * Whether to pick this model if the user names none and `verbs` covers the history:
+   * - `'by-verbs'`: always
+   * - a predicate: if it accepts the operations
+   * - omitted: never, the model must be named
    */
   readonly autoDetect?: 'by-verbs' | ((operations: readonly ClientOperation[]) => boolean);
   /** Checks one history per object. Throws a `HistoryError` if a value has the wrong type. */

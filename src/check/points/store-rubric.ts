@@ -24,7 +24,7 @@ export interface GradedStep extends StoreClaim {
   /** For `Grader`. */
   readonly expect: (nodeCount: number) => ExpectedResults;
   /** For `CourseGrader`: how many lines, the coordinator's included, must report which result. */
-  readonly courseLines: { readonly result: 'success' | 'fail'; readonly counts: readonly number[] };
+  readonly courseLines: { readonly result: 'success' | 'fail'; readonly allowedCounts: readonly number[] };
 }
 
 /** Number of replicas of each key. */
@@ -90,7 +90,7 @@ export function listGradedSteps(verb: 'read' | 'update'): readonly GradedStep[] 
       tick: 150,
       endTick: ONE_REPLICA.tick,
       expect: (nodeCount) => expectFromAllReplicas('success', nodeCount),
-      courseLines: { result: 'success', counts: quorumOrAll },
+      courseLines: { result: 'success', allowedCounts: quorumOrAll },
     },
     {
       // TERTIARY is the assignment's name for the third replica of a key.
@@ -101,7 +101,7 @@ export function listGradedSteps(verb: 'read' | 'update'): readonly GradedStep[] 
       tick: ONE_REPLICA.tick,
       endTick: TWO_REPLICAS.tick,
       expect: () => expectAll([2], 'success'),
-      courseLines: { result: 'success', counts: [3] },
+      courseLines: { result: 'success', allowedCounts: [3] },
     },
     {
       claim: `with two of three replicas failed ${operationName} fails, and says so once`,
@@ -111,7 +111,7 @@ export function listGradedSteps(verb: 'read' | 'update'): readonly GradedStep[] 
       tick: TWO_REPLICAS.tick,
       endTick: RESTORED_TICK,
       expect: () => ({ replicaResult: 'success', replicaCounts: [1], coordinatorResult: 'fail' }),
-      courseLines: { result: 'fail', counts: [1] },
+      courseLines: { result: 'fail', allowedCounts: [1] },
     },
     {
       claim: `once the copies are restored ${operationName} succeeds again`,
@@ -122,7 +122,7 @@ export function listGradedSteps(verb: 'read' | 'update'): readonly GradedStep[] 
       endTick: NON_REPLICA.tick,
       // Three nodes have failed by now.
       expect: (nodeCount) => expectFromAllReplicas('success', nodeCount - 3),
-      courseLines: { result: 'success', counts: quorumOrAll },
+      courseLines: { result: 'success', allowedCounts: quorumOrAll },
     },
     {
       claim: `with a node failed that is no replica ${operationName} succeeds at every replica`,
@@ -132,7 +132,7 @@ export function listGradedSteps(verb: 'read' | 'update'): readonly GradedStep[] 
       tick: NON_REPLICA.tick,
       endTick: Number.POSITIVE_INFINITY,
       expect: () => expectAll([REPLICAS], 'success'),
-      courseLines: { result: 'success', counts: quorumOrAll },
+      courseLines: { result: 'success', allowedCounts: quorumOrAll },
     },
     {
       claim: `${operationName} of a key that was never created fails`,
@@ -143,7 +143,7 @@ export function listGradedSteps(verb: 'read' | 'update'): readonly GradedStep[] 
       tick: NON_REPLICA.tick,
       endTick: Number.POSITIVE_INFINITY,
       expect: expectInvalid,
-      courseLines: { result: 'fail', counts: quorumOrAll },
+      courseLines: { result: 'fail', allowedCounts: quorumOrAll },
     },
   ];
 }

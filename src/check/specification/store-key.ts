@@ -20,7 +20,7 @@ import { TextStates } from './text-states.ts';
  * | refused cas (`MISMATCH`) | not the expected value | unchanged |
  * | delete | any value | absent |
  */
-export function createStoreKey(history: History): Specification {
+export function createKeySpecification(history: History): Specification {
   const { verb, observed, written } = history;
   const textStates = new TextStates(history);
   return {

@@ -5,10 +5,10 @@ import { comparesValue } from '../history/verb.ts';
 import { IMPOSSIBLE } from './specification.ts';
 
 /**
- * Gives `createStoreKey` an integer state for each string that appends produce: appending "b" in the state of
- * "a" leads to the state of "ab". A string that is not a prefix of any string observed on its key can never
- * be observed, whatever is appended later. All such strings collapse into `unreadableState`, which saves the
- * search from trying append orders that no operation can tell apart.
+ * Gives `createKeySpecification` an integer state for each string that appends produce: appending "b" in the
+ * state of "a" leads to the state of "ab". A string that is not a prefix of any string observed on its key
+ * can never be observed, whatever is appended later. All such strings collapse into `unreadableState`, which
+ * saves the search from trying append orders that no operation can tell apart.
  */
 export class TextStates {
   readonly #history: History;

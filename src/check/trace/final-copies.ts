@@ -1,7 +1,7 @@
 /** Gives checkers the records that the live nodes held at the end of a run. */
 import type { Key, NodeId } from '../../core/ids.ts';
 import { compareText } from '../../lib/order.ts';
-import type { SurveyedRecord } from '../../trace/event.ts';
+import type { PlacedRecord } from '../../trace/event.ts';
 import { addToList, findMax } from '../collections.ts';
 import type { FinalState, TraceIndex } from './trace-index.ts';
 import { compareVersions } from './writes.ts';
@@ -9,7 +9,7 @@ import { compareVersions } from './writes.ts';
 /** One live node's record for a key at the end of the run. */
 export interface FinalCopy {
   readonly node: NodeId;
-  readonly record: SurveyedRecord;
+  readonly record: PlacedRecord;
   /** True if the node considers itself a replica of the key. */
   readonly isReplica: boolean;
   readonly finalState: FinalState;

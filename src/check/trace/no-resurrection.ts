@@ -1,7 +1,7 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { formatCount } from '../../lib/words.ts';
-import type { RareEvent, SurveyedRecord } from '../../trace/event.ts';
+import type { PlacedRecord, RareEvent } from '../../trace/event.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
@@ -91,7 +91,7 @@ function dropKeysWithNewerCopy(deletions: Map<Key, Deletion>, trace: TraceIndex)
 /** Returns true if every write of the record's value finished before the delete was requested. */
 function isOldValue(
   { requests }: TraceIndex,
-  { key, value }: SurveyedRecord,
+  { key, value }: PlacedRecord,
   { requestedPosition }: Deletion,
 ): boolean {
   if (value === null || requestedPosition === undefined) return false;

@@ -53,7 +53,7 @@ export function collectRegisters(
       register.versions.set(toMapKey(value), newVersion(key, value, transactionId));
     }
   for (const [transactionId, transaction] of transactions.entries())
-    orderVersions(registers, transaction, transactionId);
+    recordAccesses(registers, transaction, transactionId);
   return registers;
 }
 
@@ -79,22 +79,20 @@ export function findVersion(registers: Registers, key: Json, value: Json): Versi
 }
 
 /** Fills in `readers`, `successors` and `isFinal` from the steps of one transaction. */
-function orderVersions(registers: Registers, transaction: Transaction, transactionId: number): void {
+function recordAccesses(registers: Registers, transaction: Transaction, transactionId: number): void {
+  // For each register, the version that this transaction read or wrote last.
   const latestVersions = new Map<string | number, Version>();
   for (const step of transaction.steps) {
+    if (isRead(step) && !hasKnownReads(transaction)) continue;
     const [, key, value] = step;
-    const previousVersion = latestVersions.get(toMapKey(key));
-    const isReading = isRead(step);
-    if (isReading && !hasKnownReads(transaction)) continue;
     const version = findVersion(registers, key, value);
     // A value that nobody wrote. `findRegisterAnomalies` reports it.
     if (version === undefined) continue;
+    const previousVersion = latestVersions.get(toMapKey(key));
     latestVersions.set(toMapKey(key), version);
-    if (isReading) {
-      if (previousVersion === undefined) version.readers.push(transactionId);
-      continue;
-    }
-    if (previousVersion === undefined) continue;
+    const isFirstAccess = previousVersion === undefined;
+    if (isRead(step) && isFirstAccess) version.readers.push(transactionId);
+    if (isRead(step) || isFirstAccess) continue;
     previousVersion.successors.push(version);
     if (previousVersion.writer === transactionId) previousVersion.isFinal = false;
   }

@@ -3,10 +3,12 @@ import type { ModelVerdict } from '../models/object-model.ts';
 import { createBrokenVerdict } from '../models/verdicts.ts';
 import { holds } from '../verdict.ts';
 import type { Anomaly } from './anomaly.ts';
-import { type IsolationLevel, isWeaker, levelBelow } from './isolation.ts';
+import { ISOLATION_LEVELS, type IsolationLevel, isWeaker, levelBelow } from './isolation.ts';
 
 const STRONGEST_LEVEL: IsolationLevel = 'strict-serializable';
 
+/** An anomaly is the more severe, the weaker the level that already forbids it. */
+const getSeverity = ({ forbiddenBy }: Anomaly): number => -ISOLATION_LEVELS.indexOf(forbiddenBy);
 /**
  * Turns a history's anomalies into a verdict. The history passes if the `promised` isolation level allows all
  * of them. Where it differs from the promised level, the verdict also names the strongest level that the
@@ -16,8 +18,7 @@ export function createIsolationVerdict(
   anomalies: readonly Anomaly[],
   promised: IsolationLevel = STRONGEST_LEVEL,
 ): ModelVerdict {
-  // The worst anomaly is the one that the weakest level already forbids.
-  const worst = findMax(anomalies, (a, b) => (isWeaker(a.forbiddenBy, b.forbiddenBy) ? 1 : 0));
+  const worst = findMax(anomalies, (a, b) => getSeverity(a) - getSeverity(b));
   const satisfiedLevel = worst === undefined ? STRONGEST_LEVEL : levelBelow(worst.forbiddenBy);
   const levelText =
     satisfiedLevel === undefined

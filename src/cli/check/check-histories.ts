@@ -2,7 +2,7 @@
 import type { EventTable } from '../../check/history/event-table.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
-import type { CheckedHistory, UnreadableFile } from '../../report/terminal/check.ts';
+import type { CheckedFiles, CheckedHistory, UnreadableFile } from '../../report/terminal/check.ts';
 import { UserError } from '../user-error.ts';
 import { HistoryReader } from './history-reader.ts';
 import type { InputFile } from './input-files.ts';
@@ -20,26 +20,23 @@ export function checkHistory(
   try {
     for (const path of paths) reader.read(path);
     const sortByTime = paths.length > 1 || options.sortByTime;
-    const judged = judgeEvents(reader.table, { ...options, sortByTime });
-    return { name: paths.join(', '), judged, placeOf: (line) => reader.formatLocation(line) };
+    const result = judgeEvents(reader.table, { ...options, sortByTime });
+    return { name: paths.join(', '), result, formatLocation: (line) => reader.formatLocation(line) };
   } catch (error) {
     throw reader.toUserError(error);
   }
 }
 
-export interface CheckedFiles {
-  readonly histories: readonly CheckedHistory[];
-  readonly unreadableFiles: readonly UnreadableFile[];
-  readonly nonHistoryFiles: readonly string[];
+interface SeparateChecks extends CheckedFiles {
   /** Whether the files appear to hold different clients of the same run, and should be merged. */
   readonly isOneRun: boolean;
 }
 
 /** Checks each file as a separate history. An unreadable file does not stop the others from being checked. */
-export function checkSeparately(inputs: readonly InputFile[], options: CheckOptions): CheckedFiles {
+export function checkSeparately(inputs: readonly InputFile[], options: CheckOptions): SeparateChecks {
   const histories: CheckedHistory[] = [];
   const unreadableFiles: UnreadableFile[] = [];
-  const nonHistoryFiles: string[] = [];
+  const emptyFiles: string[] = [];
   const activities: ClientActivity[] = [];
   for (const { path, isFromFolder } of inputs) {
     const reader = new HistoryReader();
@@ -48,13 +45,13 @@ export function checkSeparately(inputs: readonly InputFile[], options: CheckOpti
       activities.push(measureActivity(reader.table));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      if (isFromFolder && !reader.hasHistory) nonHistoryFiles.push(path);
+      if (isFromFolder && !reader.hasHistory) emptyFiles.push(path);
       // The summary prints the path in its own column, so drop it from the message.
       else unreadableFiles.push({ file: path, problem: error.message.replace(`${path}:`, '').trim() });
     }
   }
   const isOneRun = unreadableFiles.length === 0 && areOneRun(activities);
-  return { histories, unreadableFiles, nonHistoryFiles, isOneRun };
+  return { histories, unreadableFiles, emptyFiles, isOneRun };
 }
 
 /** The clients that appear in a history, and the times of its first and last events. */

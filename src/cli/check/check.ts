@@ -37,7 +37,8 @@ export async function check(options: CheckCommandOptions): Promise<ExitStatus> {
   const inputs = findInputs(options.paths);
   const paths = inputs.map(({ path }) => path);
   if (inputs.length === 1 || options.merge === true) return checkAsOneHistory(paths, options);
-  const { histories, unreadableFiles, nonHistoryFiles, isOneRun } = checkSeparately(inputs, options);
+  const checkedFiles = checkSeparately(inputs, options);
+  const { histories, unreadableFiles, emptyFiles, isOneRun } = checkedFiles;
   // Whether the files belong to one run is only known after reading each of them.
   if (isOneRun && options.merge === undefined) return checkAsOneHistory(paths, options);
   if (options.reportPath !== undefined)
@@ -45,11 +46,10 @@ export async function check(options: CheckCommandOptions): Promise<ExitStatus> {
       `--report with ${inputs.length} files; allowed: one file, or --merge if they are one history`,
     );
   if (histories.length + unreadableFiles.length === 0)
-    throw badInput(`${options.paths.join(', ')}: none of ${nonHistoryFiles.length} files is a history`);
-  const summary = { checked: histories, unreadableFiles, emptyFiles: nonHistoryFiles };
+    throw badInput(`${options.paths.join(', ')}: none of ${emptyFiles.length} files is a history`);
   if (options.json) out.json([...histories.map(toHistoryJson), ...unreadableFiles]);
-  else out.lines(formatCheckedFiles(summary, await choosePaint(options.color)));
-  const status = getWorstStatus(histories.map(({ judged }) => judged.verdict.kind));
+  else out.lines(formatCheckedFiles(checkedFiles, await choosePaint(options.color)));
+  const status = getWorstStatus(histories.map(({ result }) => result.verdict.kind));
   // Only a violation takes precedence over an unreadable file.
   return unreadableFiles.length > 0 && status !== EXIT.failed ? EXIT.badInput : status;
 }
@@ -64,18 +64,18 @@ async function checkAsOneHistory(
   if (options.json) out.json(toHistoryJson(history));
   else out.lines(formatCheck(history, await choosePaint(options.color)));
   if (options.reportPath !== undefined) writeHistoryPage(options.reportPath, history, reader.table);
-  return EXIT_BY_VERDICT[history.judged.verdict.kind];
+  return EXIT_BY_VERDICT[history.result.verdict.kind];
 }
 
-function addMergeNote({ judged, ...history }: CheckedHistory): CheckedHistory {
+function addMergeNote({ result, ...history }: CheckedHistory): CheckedHistory {
   const note =
     'the files are merged by time, since no client appears in two (--no-merge: checked one by one)';
-  return { ...history, judged: { ...judged, notes: [...judged.notes, note] } };
+  return { ...history, result: { ...result, notes: [...result.notes, note] } };
 }
 
 /** Converts a checked history to its `--json` output. */
-function toHistoryJson({ name, judged }: CheckedHistory): { readonly [name: string]: Json } {
-  const { model, operations, keys, verdict, notes } = judged;
+function toHistoryJson({ name, result }: CheckedHistory): { readonly [name: string]: Json } {
+  const { model, operations, keys, verdict, notes } = result;
   const commonFields = {
     file: name,
     model,

@@ -38,12 +38,15 @@ export const gradeCommand = defineCommand({
       const { gradeSubmissions } = await import('../grade/grade-submissions.ts');
       return gradeSubmissions({ path: log, testcase: as, nodes, strict, format, color });
     }
-    const [logOnlyFlag] = Object.entries({ as, nodes, csv, strict }).find(([, value]) => value) ?? [];
-    if (logOnlyFlag !== undefined) throw badUsage(`--${logOnlyFlag} goes with --log`);
+    rejectLogOnlyFlags({ as, nodes, csv, strict });
     const { grade } = await import('../grade/grade.ts');
     return grade({ paths: testcases, ...seedOptions, outFolder: out, json, color });
   },
 });
+
+function rejectLogOnlyFlags(flags: Record<string, string | boolean | undefined>): void {
+  for (const [name, value] of Object.entries(flags)) if (value) throw badUsage(`--${name} goes with --log`);
+}
 
 function parseSeedFlags(seeds: string, from: string | undefined): { firstSeed: number; seedCount: number } {
   const range = parseSeedRange(seeds);

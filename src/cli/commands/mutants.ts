@@ -32,7 +32,7 @@ export const mutantsCommand = defineCommand({
       ),
   run: async ({ names = [], seeds, sound, shrink, json, markdown, color }) => {
     const seedCount = parseInteger(seeds, '--seeds', 1, MAX_SEEDS);
-    const { testMutants } = await import('../mutants.ts');
-    return testMutants({ names, unmodifiedOnly: sound, seedCount, shrink, json, markdown, color });
+    const { bundleAndTestMutants } = await import('../mutants.ts');
+    return bundleAndTestMutants({ names, unmodifiedOnly: sound, seedCount, shrink, json, markdown, color });
   },
 });

@@ -1,4 +1,4 @@
-import { type Change, isChange } from '../../explore/recorded/change.ts';
+import { isScenarioChange, type ScenarioChange } from '../../explore/recorded/change.ts';
 import { tryParseJson } from '../../lib/json.ts';
 import { badUsage } from '../user-error.ts';
 
@@ -7,10 +7,10 @@ import { badUsage } from '../user-error.ts';
  * a tick, `at`, and no `number`, which is assigned later. The scenario reader validates the other fields.
  * @throws UserError
  */
-export function parseChanges(text: string): readonly Change[] {
+export function parseChanges(text: string): readonly ScenarioChange[] {
   const parsed = tryParseJson(text);
   const changes: readonly unknown[] = Array.isArray(parsed) ? parsed : [parsed];
-  if (changes.every(isChange)) return changes;
+  if (changes.every(isScenarioChange)) return changes;
   throw badUsage(
     `--change is '${text}'; allowed: faults as JSON, each with "at" and without "number", such as '{"at":40,"crash":"n3"}'`,
   );

@@ -1,7 +1,7 @@
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { serveFile } from '../../live/static-folder.ts';
 import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
@@ -20,7 +20,7 @@ export interface PlayOptions {
   readonly target: string | undefined;
   readonly seed: number | undefined;
   /** Faults to add to the run, as entries of the scenario's `faults`. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly ScenarioChange[];
   /** 0 picks any free port. */
   readonly port: number;
 }
@@ -58,7 +58,7 @@ export async function playInBrowser({ target, seed, changes, port }: PlayOptions
 /** Serves the routes that simulate the run, its custom protocol, and the player's static files. */
 function createRequestHandler(
   run: OpenedRun | undefined,
-  changes: readonly Change[],
+  changes: readonly ScenarioChange[],
   siteFolder: string,
 ): RequestListener {
   const routes = run !== undefined && needsNodeJs(run) ? new RunRoutes(run, changes) : undefined;
@@ -79,7 +79,7 @@ function createRequestHandler(
   };
 }
 
-function choosePagePath(run: OpenedRun | undefined, changes: readonly Change[]): string {
+function choosePagePath(run: OpenedRun | undefined, changes: readonly ScenarioChange[]): string {
   if (run === undefined) return '';
   return needsNodeJs(run) ? 'recorded.html' : formatRunFragment(run, changes);
 }

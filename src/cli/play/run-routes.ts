@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text as readText } from 'node:stream/consumers';
 import { recordRun } from '../../explore/explain/recording.ts';
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { changeScenario } from '../../explore/recorded/change-scenario.ts';
 import { describeRecording } from '../../explore/recorded/describe-recording.ts';
 import { withoutExpectedViolations } from '../../explore/recorded/played-run.ts';
@@ -20,9 +20,9 @@ import { parseChanges } from './parse-changes.ts';
 export class RunRoutes {
   readonly #run: OpenedRun;
   /** The faults that the user has added on the command line. The page starts with them. */
-  readonly #changes: readonly Change[];
+  readonly #changes: readonly ScenarioChange[];
 
-  constructor(run: OpenedRun, changes: readonly Change[]) {
+  constructor(run: OpenedRun, changes: readonly ScenarioChange[]) {
     this.#run = run;
     this.#changes = changes;
   }

@@ -1,4 +1,7 @@
-/** Loads a bundled custom protocol into a deterministic sandbox: a `node:vm` context, or "realm". */
+/**
+ * Turns the bundle of a custom protocol (a user's code for nodes, as one script) into a program that hosts
+ * can run, by evaluating it in a realm: a `node:vm` context with its own, deterministic globals.
+ */
 import { SourceMap } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -40,6 +43,7 @@ const PREPARE_REALM_SOURCE = `(hostSymbol, hostClasses) => {
   // Node adds these symbols only to its own realm if the language lacks them.
   for (const name of ['dispose', 'asyncDispose'])
     if (Symbol[name] === undefined) Object.defineProperty(Symbol, name, { value: hostSymbol[name] });
+  // Lets instanceof accept the outer realm's objects too, but not for subclasses, which inherit the patch.
   const isInstance = Function.prototype[Symbol.hasInstance];
   for (const hostClass of hostClasses) {
     const ownClass = globalThis[hostClass.name];
@@ -80,7 +84,7 @@ export function openBundle(
     // Code from `eval` or `new Function` could bypass the simulated globals, which the bundle only shadows.
     { codeGeneration: { strings: false, wasm: false } },
   );
-  const prepareRealm = runInContext(PREPARE_REALM_SOURCE, context, { filename: 'seal' }) as PrepareRealm;
+  const prepareRealm = runInContext(PREPARE_REALM_SOURCE, context, 'prepare-realm') as PrepareRealm;
   const realm = prepareRealm(Symbol, INSTANCEOF_CLASSES);
   const [, encodedMap = ''] = bundleSource.split(SOURCE_MAP_PREFIX);
   const map = JSON.parse(Buffer.from(encodedMap, 'base64').toString()) as SourceMap['payload'];

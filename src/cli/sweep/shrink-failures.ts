@@ -30,19 +30,19 @@ export async function shrinkFailures(
 ): Promise<readonly string[]> {
   printMissedPoints(report);
   const jobs = planShrinking(report, testcases, folder, runTimeoutMs);
-  const pendingJobs = jobs.filter(({ path }) => !existsSync(path));
+  const pendingJobs = jobs.filter(({ outputPath }) => !existsSync(outputPath));
   const drainPendingJobs = async (): Promise<void> => {
     for (let job = pendingJobs.shift(); job !== undefined; job = pendingJobs.shift()) {
       // The worker stops by itself at the time limit, unless a single run hangs. Then it is killed.
       const shrunk = await shrinkInWorker(job, runTimeoutMs);
       if (shrunk === undefined) continue;
-      makeFolder(dirname(job.path));
-      writeFileSync(job.path, shrunk.text);
+      makeFolder(dirname(job.outputPath));
+      writeFileSync(job.outputPath, shrunk.text);
     }
   };
   // Each of these loops runs one worker process at a time, and they share the list of jobs.
   await Promise.all(Array.from({ length: workers }, drainPendingJobs));
-  return jobs.map(({ path }) => path).filter((path) => existsSync(path));
+  return jobs.map(({ outputPath }) => outputPath).filter((outputPath) => existsSync(outputPath));
 }
 
 /** Classic testcases fail by missing points, which cannot be shrunk. Points to `explain` instead. */
@@ -67,16 +67,16 @@ function planShrinking(
       if (kind === 'classic') return [];
       return groups.filter(canShrink).map(({ failure: fingerprint, seeds: [seed = 0] }): ShrinkRequest => {
         const { checker } = parseFingerprint(fingerprint);
-        const path = join(folder, 'shrunk', `${name.replaceAll('/', '-')}-${seed}-${checker}.yaml`);
+        const outputPath = join(folder, 'shrunk', `${name.replaceAll('/', '-')}-${seed}-${checker}.yaml`);
         return {
           kind: 'shrink',
           testcase: source,
           name,
           seed,
           checker,
-          path,
-          runs: MAX_RUNS,
-          timeMs: timeLimitMs,
+          outputPath,
+          maxRuns: MAX_RUNS,
+          timeBudgetMs: timeLimitMs,
         };
       });
     })

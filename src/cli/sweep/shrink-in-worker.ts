@@ -12,11 +12,10 @@ export interface ShrinkPlan {
   /** The checker that must keep failing, or `protocol` for an error thrown by a custom protocol. */
   readonly checker: string;
   /** Where the caller will save the result. Paths inside the testcase are made relative to it. */
-  readonly path: string;
-  /** Maximum number of candidate runs. */
-  readonly runs: number;
-  /** Time limit, after which the smallest scenario so far is used. */
-  readonly timeMs: number;
+  readonly outputPath: string;
+  readonly maxRuns: number;
+  /** After this time, the smallest scenario so far is used. */
+  readonly timeBudgetMs: number;
 }
 
 /** The IPC message that asks a worker to shrink a run. */
@@ -59,14 +58,14 @@ export function handleShrinkRequest({ testcase, name, ...plan }: ShrinkRequest):
 
 /** Shrinks a run in this thread. Returns `undefined` if the run does not fail the checker. */
 export function shrinkSeed(testcase: Testcase, plan: ShrinkPlan): ShrinkResult | undefined {
-  const { seed, checker, path, runs, timeMs } = plan;
+  const { seed, checker, outputPath, maxRuns, timeBudgetMs } = plan;
   const scenario = testcase.build(seed);
   const failure = findFailures(scenario).find(
     ({ fingerprint }) => parseFingerprint(fingerprint).checker === checker,
   );
   if (failure === undefined) return undefined;
-  const deadline = performance.now() + timeMs;
+  const deadline = performance.now() + timeBudgetMs;
   const shouldStop = (): boolean => performance.now() > deadline;
-  const shrunk = shrinkFailure({ ...testcase, scenario }, failure, path, { runs, shouldStop });
+  const shrunk = shrinkFailure({ ...testcase, scenario }, failure, outputPath, { runs: maxRuns, shouldStop });
   return { text: shrunk.text, runs: shrunk.runs, isMinimal: shrunk.isMinimal };
 }

@@ -31,16 +31,17 @@ export class HintSender {
     const { record, replicas, request } = pending;
     // A `hintLifeTicks` of 0 turns hints off.
     if (missedReplicas.length === 0 || record === undefined || this.#settings.hintLifeTicks === 0) return;
-    const unhintedReplicas = missedReplicas.filter((owner) => !pending.hintedReplicas.includes(owner));
+    const unhintedReplicas = missedReplicas.filter((replica) => !pending.hintedReplicas.includes(replica));
     if (unhintedReplicas.length === 0) return;
     const keepers = this.#findKeepers(record.key, replicas);
-    for (const owner of unhintedReplicas) {
+    for (const replica of unhintedReplicas) {
       // Each earlier hint has used up one keeper.
       const keeper = keepers[pending.hintedReplicas.length];
       if (keeper === undefined) return;
-      pending.hintedReplicas = [...pending.hintedReplicas, owner];
+      pending.hintedReplicas = [...pending.hintedReplicas, replica];
+      // A hint with a request ID asks the keeper to confirm it, which only a sloppy write waits for.
       const requestToConfirm = this.isSloppy(pending) ? request : undefined;
-      effects.send(keeper, { kind: 'hint', request: requestToConfirm, owner, record });
+      effects.send(keeper, { kind: 'hint', request: requestToConfirm, owner: replica, record });
     }
   }
 

@@ -1,4 +1,4 @@
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import type { EventLog } from '../../explore/recorded/event-log.ts';
 import type { Playback } from '../../explore/recorded/playback.ts';
 import { PacketIndex } from '../diagram/packet-index.ts';
@@ -15,7 +15,7 @@ export interface Branch {
   readonly runId: number;
   /** The display name: `as written`, or a summary of the changes. */
   readonly name: string;
-  readonly changes: readonly Change[];
+  readonly changes: readonly ScenarioChange[];
   readonly playback: Playback;
   /** How long the simulation took. */
   readonly tookMs: number;

@@ -1,4 +1,4 @@
-import { type Change, isRemoval } from '../../explore/recorded/change.ts';
+import { isRemoval, type ScenarioChange } from '../../explore/recorded/change.ts';
 import type { Playback } from '../../explore/recorded/playback.ts';
 import { formatCount } from '../../lib/words.ts';
 import { renameHosts } from '../../scenario/format/rename-hosts.ts';
@@ -13,7 +13,11 @@ const MAX_DESCRIBED = 2;
  * instead of being stored in links, so a link cannot misrepresent its changes.
  * @param changes the validated changes that turned `origin` into `fork`
  */
-export function describeChanges(changes: readonly Change[], origin: Playback, fork: Playback): string {
+export function describeChanges(
+  changes: readonly ScenarioChange[],
+  origin: Playback,
+  fork: Playback,
+): string {
   const texts = [
     ...describeRemovals(changes, origin, fork),
     ...changes.flatMap((change) =>
@@ -26,7 +30,11 @@ export function describeChanges(changes: readonly Change[], origin: Playback, fo
 }
 
 /** Names the faults that the fork lacks, or counts the removed entries if none is on the timeline. */
-function describeRemovals(changes: readonly Change[], origin: Playback, fork: Playback): readonly string[] {
+function describeRemovals(
+  changes: readonly ScenarioChange[],
+  origin: Playback,
+  fork: Playback,
+): readonly string[] {
   const removedEntryCount = changes.filter(isRemoval).flatMap(({ without }) => without).length;
   if (removedEntryCount === 0) return [];
   const texts = findRemovedFaults(origin, fork).map(({ text, from: tick }) => `without “${text}” at ${tick}`);
@@ -34,7 +42,7 @@ function describeRemovals(changes: readonly Change[], origin: Playback, fork: Pl
 }
 
 /** Faults that the menus offer have a wording of their own; others use the syntax of a scenario file. */
-function describeAddedFault(change: Change): string {
+function describeAddedFault(change: ScenarioChange): string {
   const { at, until, ...fields } = change;
   const timeText = until === undefined ? `at ${at}` : `at ${at} until ${until}`;
   const text = describeHostButton(change) ?? describeSlowdown(fields) ?? describePartition(fields);
@@ -45,7 +53,7 @@ function describeAddedFault(change: Change): string {
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Recognizes a button of a node's menu by checking whether it would create this very change. */
-function describeHostButton(change: Change): string | undefined {
+function describeHostButton(change: ScenarioChange): string | undefined {
   // Such a change has the form `{ at: 40, crash: 'n2' }`, so its first string is the host.
   const host = Object.values(change).find((value) => typeof value === 'string') ?? '';
   const json = JSON.stringify(change);

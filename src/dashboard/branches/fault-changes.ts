@@ -1,4 +1,4 @@
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { getHostFault, HOST_FAULTS } from '../../scenario/faults/host-faults.ts';
 
 /** A host fault in a node's context menu. Selecting it reruns the testcase with the fault added. */
@@ -9,7 +9,7 @@ interface HostButton {
   /** The verb for the fork's name, such as `crashes`. */
   readonly effect: string;
   /** Creates the scenario entry that applies the fault to `host` at tick `at`. */
-  readonly createChange: (at: number, host: string) => Change;
+  readonly createChange: (at: number, host: string) => ScenarioChange;
 }
 
 /** The menu entries of all host faults, collected from the fault definitions. */
@@ -24,22 +24,22 @@ export const HOST_BUTTONS: readonly HostButton[] = Object.values(HOST_FAULTS).fl
 });
 
 /** Returns a change that sets a host's clock ahead by `ticks`, or behind if negative. */
-export function skewClock(at: number, host: number, ticks: number): Change {
+export function skewClock(at: number, host: number, ticks: number): ScenarioChange {
   return { at, clock: { host: `n${host}`, offset: ticks } };
 }
 
 /** Returns a change that delays every input of a host. */
-export function slowDown(at: number, host: number, delayTicks: number): Change {
+export function slowDown(at: number, host: number, delayTicks: number): ScenarioChange {
   return { at, slow: `n${host}`, by: delayTicks };
 }
 
 /** Returns a change that isolates a host from all others for the rest of the run. */
-export function cutOff(at: number, host: number, hostCount: number): Change {
+export function cutOff(at: number, host: number, hostCount: number): ScenarioChange {
   const hosts = Array.from({ length: hostCount }, (_, index) => `n${index + 1}`);
   return { at, partition: [[`n${host}`], hosts.filter((name) => name !== `n${host}`)] };
 }
 
 /** Returns a change that drops all packets from one host to another, but not in the opposite direction. */
-export function cutOneWay(at: number, from: number, to: number): Change {
+export function cutOneWay(at: number, from: number, to: number): ScenarioChange {
   return { at, partition: [[`n${from}`], [`n${to}`]], oneWay: true };
 }

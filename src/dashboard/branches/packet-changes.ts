@@ -1,5 +1,5 @@
-import type { Change } from '../../explore/recorded/change.ts';
-import { type EventLog, getKindCode, NONE } from '../../explore/recorded/event-log.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
+import { type EventLog, getKindCode, NO_EVENT } from '../../explore/recorded/event-log.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 
 const SENT = getKindCode('sent');
@@ -11,7 +11,7 @@ const MAX_OVERTAKEN = 60;
  * the index of the packet's send event in `log`. Packets sent in tick 0 yield no changes, since a fault must
  * be installed a tick earlier.
  */
-export function dropPacket(log: EventLog, hostCount: number, sendEvent: number): readonly Change[] {
+export function dropPacket(log: EventLog, hostCount: number, sendEvent: number): readonly ScenarioChange[] {
   return changePacket(log, hostCount, sendEvent, { lost: true });
 }
 
@@ -21,7 +21,7 @@ export function delayPacket(
   hostCount: number,
   sendEvent: number,
   delayTicks: number,
-): readonly Change[] {
+): readonly ScenarioChange[] {
   return changePacket(log, hostCount, sendEvent, { late: delayTicks });
 }
 
@@ -29,17 +29,17 @@ export function delayPacket(
  * Returns the changes that make a packet arrive first: packets that reach the same node while it is in flight
  * are delayed until one tick after it. Returns no changes if there are no such packets, or too many.
  */
-export function deliverFirst(log: EventLog, hostCount: number, sendEvent: number): readonly Change[] {
+export function deliverFirst(log: EventLog, hostCount: number, sendEvent: number): readonly ScenarioChange[] {
   const arrivalEvent = log.partner[sendEvent] as number;
-  if (arrivalEvent === NONE) return [];
+  if (arrivalEvent === NO_EVENT) return [];
   const arrivalTick = log.tick[arrivalEvent] as number;
-  const changes: Change[] = [];
+  const changes: ScenarioChange[] = [];
   // Walk back over the events between the packet's arrival and its send.
   for (let eventIndex = arrivalEvent - 1; eventIndex >= sendEvent; eventIndex -= 1) {
     // `partner` links the send and the arrival (or drop) of a packet to each other.
     const otherSend = log.partner[eventIndex] as number;
     const endsPacket =
-      otherSend !== NONE && log.kind[otherSend] === SENT && log.partner[otherSend] === eventIndex;
+      otherSend !== NO_EVENT && log.kind[otherSend] === SENT && log.partner[otherSend] === eventIndex;
     if (!endsPacket || log.node[eventIndex] !== log.peer[sendEvent]) continue;
     const delayTicks = arrivalTick - (log.tick[eventIndex] as number) + 1;
     changes.push(...delayPacket(log, hostCount, otherSend, delayTicks));
@@ -52,7 +52,7 @@ function changePacket(
   hostCount: number,
   sendEvent: number,
   fate: { readonly lost: true } | { readonly late: number },
-): readonly Change[] {
+): readonly ScenarioChange[] {
   const tick = log.tick[sendEvent] as number;
   if (tick < 1) return [];
   const [from, to] = [log.node[sendEvent] as number, log.peer[sendEvent] as number];

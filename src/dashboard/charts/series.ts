@@ -1,4 +1,4 @@
-import { getKindCode, NONE, OUTCOMES } from '../../explore/recorded/event-log.ts';
+import { getKindCode, NO_EVENT, OUTCOMES } from '../../explore/recorded/event-log.ts';
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
@@ -43,7 +43,7 @@ export function buildOperationCharts(branch: Branch): readonly Chart[] {
   for (let eventIndex = 0; eventIndex < log.length; eventIndex += 1) {
     // The `partner` of a request is its reply, whose `peer` column holds the index of its outcome.
     const replyEvent = log.partner[eventIndex] as number;
-    if (log.kind[eventIndex] !== REQUESTED || replyEvent === NONE) continue;
+    if (log.kind[eventIndex] !== REQUESTED || replyEvent === NO_EVENT) continue;
     const bucket = Math.floor((log.tick[replyEvent] as number) / bucketTicks);
     const countsOfOutcome = replyCounts[log.peer[replyEvent] as number];
     if (countsOfOutcome !== undefined) countsOfOutcome[bucket] = (countsOfOutcome[bucket] ?? 0) + 1;

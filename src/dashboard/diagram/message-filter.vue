@@ -8,6 +8,7 @@ import { FAMILIES, type Family } from './families.ts';
 import { filter } from './filter.ts';
 
 const player = usePlayer();
+// `lost` is only a color: a lost packet is shown or hidden with the family of its message.
 const TOGGLED_FAMILIES = FAMILIES.filter((family) => family !== 'lost');
 const FAMILY_LABELS: Readonly<Record<Family, string>> = {
   members: 'gossip',

@@ -1,4 +1,4 @@
-import { type EventLog, getKindCode, NONE } from '../../explore/recorded/event-log.ts';
+import { type EventLog, getKindCode, NO_EVENT } from '../../explore/recorded/event-log.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
 
 const BLOCK_PACKETS = 512;
@@ -40,9 +40,9 @@ export class PacketIndex {
     for (let packet = 0; packet < count; packet += 1) {
       const eventIndex = this.sendEvents[packet] as number;
       const endEvent = log.partner[eventIndex] as number;
-      const endTick = log.tick[endEvent === NONE ? eventIndex : endEvent] as number;
+      const endTick = log.tick[endEvent === NO_EVENT ? eventIndex : endEvent] as number;
       this.endTicks[packet] = endTick;
-      const isLost = endEvent !== NONE && log.kind[endEvent] === DROPPED;
+      const isLost = endEvent !== NO_EVENT && log.kind[endEvent] === DROPPED;
       this.#lostBefore[packet + 1] = (this.#lostBefore[packet] as number) + (isLost ? 1 : 0);
       const block = Math.floor(packet / BLOCK_PACKETS);
       if (endTick > (this.#latestEndByBlock[block] as number)) this.#latestEndByBlock[block] = endTick;

@@ -1,4 +1,4 @@
-import { type EventLog, getKindCode, NONE } from '../../explore/recorded/event-log.ts';
+import { type EventLog, getKindCode, NO_EVENT } from '../../explore/recorded/event-log.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
@@ -324,7 +324,7 @@ export function lineOf(sendEvent: number, content: DiagramContent): Line {
   // The `partner` of a send is the packet's delivery or drop. It has none if the run ended first.
   const endEvent = log.partner[sendEvent] as number;
   const startTime = times.timeAfter(sendEvent);
-  const endTime = endEvent === NONE ? startTime + 1 : times.timeAfter(endEvent);
+  const endTime = endEvent === NO_EVENT ? startTime + 1 : times.timeAfter(endEvent);
   return [
     xOf(startTime, content),
     yOf(timeline.rows.rowOf(log.node[sendEvent] as number), content),
@@ -336,7 +336,9 @@ export function lineOf(sendEvent: number, content: DiagramContent): Line {
 /** Returns the index of the family that a packet is drawn as: `lost` if it was dropped, otherwise that of its message. */
 function drawnFamilyOf({ kind, partner, message }: EventLog, sendEvent: number): number {
   const endEvent = partner[sendEvent] as number;
-  return endEvent !== NONE && kind[endEvent] === DROPPED ? LOST : familyIndexOf(message[sendEvent] as number);
+  return endEvent !== NO_EVENT && kind[endEvent] === DROPPED
+    ? LOST
+    : familyIndexOf(message[sendEvent] as number);
 }
 
 /** Draws a cross at the end of a lost packet's line. */

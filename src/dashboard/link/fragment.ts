@@ -1,4 +1,4 @@
-import { type Change, isChange } from '../../explore/recorded/change.ts';
+import { isScenarioChange, type ScenarioChange } from '../../explore/recorded/change.ts';
 import { tryParseJson } from '../../lib/json.ts';
 import { compressText, decompressText } from './compress.ts';
 
@@ -80,9 +80,10 @@ const MAX_CHANGES = 1000;
  * Parses the `changes` field of a link. Checks only the shape; the scenario builder validates the content.
  * @throws InvalidLink
  */
-export function parseChanges(text: string): readonly Change[] {
+export function parseChanges(text: string): readonly ScenarioChange[] {
   if (text === '') return [];
   const changes = tryParseJson(text);
-  if (Array.isArray(changes) && changes.length <= MAX_CHANGES && changes.every(isChange)) return changes;
+  if (Array.isArray(changes) && changes.length <= MAX_CHANGES && changes.every(isScenarioChange))
+    return changes;
   throw new InvalidLink('the changes of this link are damaged');
 }

@@ -1,5 +1,5 @@
 import { computed, type InjectionKey, inject, type Ref, ref, type ShallowRef, shallowRef } from 'vue';
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
@@ -159,7 +159,7 @@ export class Player {
    * difference.
    * @param label the text of the button that requested the fork
    */
-  async fork(addedChanges: readonly Change[], label: string): Promise<void> {
+  async fork(addedChanges: readonly ScenarioChange[], label: string): Promise<void> {
     if (!this.runSource.canFork) {
       this.unavailableFork.value = { name: label, command: this.runSource.formatForkCommand?.(addedChanges) };
       return;
@@ -206,7 +206,7 @@ export class Player {
   async #runFork(
     request: RunRequest,
     parent: Branch,
-    addedChanges: readonly Change[],
+    addedChanges: readonly ScenarioChange[],
     expectedDigest?: string,
   ): Promise<Branch | undefined> {
     if (addedChanges.length === 0) return undefined;

@@ -11,10 +11,10 @@ export function useClock(player: Player): void {
   const step = (nowMs: number): void => {
     const elapsedMs = Math.min(MAX_STEP_MS, nowMs - previousMs);
     previousMs = nowMs;
-    player.advance((player.speed.value * elapsedMs) / 1000);
+    const ticksPerSecond = player.speed.value;
+    player.advance((ticksPerSecond * elapsedMs) / 1000);
     if (player.isPlaying.value) frameId = requestAnimationFrame(step);
   };
-  // Start or stop the frame loop.
   watch(player.isPlaying, (isPlaying) => {
     cancelAnimationFrame(frameId);
     if (!isPlaying) return;

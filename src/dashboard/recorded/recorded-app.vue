@@ -50,7 +50,7 @@ watch(player.currentBranch, async (branch) => {
   hasScenario.value =
     branch !== undefined && (await player.runSource.call('exportScenario', branch.runId)) !== '';
 });
-/** The optional tabs for which this run has data. `orrery explain` puts `#odds` into the static HTML. */
+/** The panels by tab. The "charts" tab shows the `#odds` section that `orrery explain` puts into the HTML. */
 const panels = computed(() => ({
   nodes: NodeCards,
   ...(player.currentBranch.value?.playback.keys.length ? { key: KeyHolders } : {}),
@@ -70,7 +70,7 @@ const panels = computed(() => ({
     <ThemeButton />
   </header>
   <main class="run-page" :aria-busy="player.isBusy.value">
-    <p v-if="linkProblem || player.errorMessage.value" role="alert" class="error" data-mistake>
+    <p v-if="linkProblem || player.errorMessage.value" role="alert" class="error" data-error>
       {{ linkProblem || player.errorMessage.value }}
     </p>
     <p v-if="player.isBusy.value && !player.currentBranch.value" class="muted" role="status">

@@ -1,19 +1,19 @@
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 
 /** Metadata about a recorded run, embedded in a report page or served as `about.json`. */
 export interface RunMetadata {
   /** The testcase name. */
   readonly name: string;
-  /** The shell command that opens the run in the player; '' or absent if the run cannot be reproduced. */
+  /** The `orrery play` command that opens the run in the player. Only reports have it. */
   readonly play?: string;
   /** A run that was recorded on a live cluster has no seed and no verdicts. */
   readonly isFromLiveCluster?: boolean;
   /** Changes (added or removed faults) to apply when the page opens. */
-  readonly changes?: readonly Change[];
+  readonly changes?: readonly ScenarioChange[];
 }
 
 /** Appends a `--change` flag to the play command. */
-export function appendChangeFlag(playCommand: string, changes: readonly Change[]): string {
+export function appendChangeFlag(playCommand: string, changes: readonly ScenarioChange[]): string {
   const json = JSON.stringify(changes.length === 1 ? changes[0] : changes);
   return `${playCommand} --change '${escapeQuotes(json)}'`;
 }

@@ -1,4 +1,4 @@
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
@@ -71,7 +71,7 @@ export function listPacketActions(
   // Cut the link one tick before the send, so that it affects this packet.
   const cutTick = Math.max(1, (log.tick[sendEventIndex] as number) - 1);
   const cut = cutOneWay(cutTick, hostNumber(senderId, hostCount), hostNumber(receiverId, hostCount));
-  const forks: readonly (readonly [string, readonly Change[]])[] = [
+  const forks: readonly (readonly [string, readonly ScenarioChange[]])[] = [
     ['Drop it', dropPacket(log, hostCount, sendEventIndex)],
     [`${DELAY_TICKS} ticks late`, delayPacket(log, hostCount, sendEventIndex, DELAY_TICKS)],
     ['Deliver it first', deliverFirst(log, hostCount, sendEventIndex)],
@@ -93,6 +93,6 @@ export async function createPacketMenu(player: Player, branch: Branch, sendEvent
   return { title, actions: listPacketActions(player, branch, sendEventIndex) };
 }
 
-function createForkAction(player: Player, label: string, changes: readonly Change[]): MenuAction {
+function createForkAction(player: Player, label: string, changes: readonly ScenarioChange[]): MenuAction {
   return { label, isDestructive: true, onSelect: () => void player.fork(changes, label) };
 }

@@ -1,4 +1,4 @@
-import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
+import { getKindCode, NO_EVENT } from '../../explore/recorded/event-log.ts';
 import type { Branch } from '../branches/branch.ts';
 import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from '../diagram/families.ts';
 import type { Palette } from '../style/palette.ts';
@@ -38,15 +38,15 @@ export function findPacketsInFlight(
     // The `partner` of a send is the packet's delivery or drop.
     const endEvent = log.partner[sendEvent] as number;
     // Skip packets that have not been sent yet or have already arrived.
-    if (sendEvent >= eventCount || (endEvent !== NONE && endEvent < eventCount)) return;
+    if (sendEvent >= eventCount || (endEvent !== NO_EVENT && endEvent < eventCount)) return;
     const from = placedNodes.get(log.node[sendEvent] as number);
     const to = placedNodes.get(log.peer[sendEvent] as number);
     if (from === undefined || to === undefined || from === to) return;
     const sentAt = times.timeAfter(sendEvent);
     // A packet that was still in flight when the run ended is given one tick.
-    const endedAt = endEvent === NONE ? sentAt + 1 : times.timeAfter(endEvent);
+    const endedAt = endEvent === NO_EVENT ? sentAt + 1 : times.timeAfter(endEvent);
     const progress = endedAt <= sentAt ? 1 : Math.min(1, (time - sentAt) / (endedAt - sentAt));
-    const isLost = endEvent !== NONE && log.kind[endEvent] === DROPPED_KIND_CODE;
+    const isLost = endEvent !== NO_EVENT && log.kind[endEvent] === DROPPED_KIND_CODE;
     const family = familyIndexOf(log.message[sendEvent] as number);
     packets.push({ sendEvent, from, to, progress: Math.max(0, progress), isLost, family });
   });

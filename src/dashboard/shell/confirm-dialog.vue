@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A modal confirmation dialog for destructive actions. The parent shows it by calling the exposed `open`
-// method.
+// method. The `data-` attributes are for browser tests.
 
 import { ref } from 'vue';
 
@@ -27,12 +27,12 @@ defineExpose({ open });
 </script>
 
 <template>
-  <dialog ref="dialog" aria-labelledby="question" data-confirm @click.self="dialog?.close()">
+  <dialog ref="dialog" aria-labelledby="question" data-confirm-dialog @click.self="dialog?.close()">
     <h2 id="question">{{ content.title }}</h2>
     <p>{{ content.text }}</p>
     <div>
       <button type="button" autofocus @click="dialog?.close()">Cancel</button>
-      <button type="button" class="harm" data-agree @click="confirm">{{ content.action }}</button>
+      <button type="button" class="destructive" data-confirm-button @click="confirm">{{ content.action }}</button>
     </div>
   </dialog>
 </template>
@@ -41,5 +41,5 @@ defineExpose({ open });
 dialog { width: min(30rem, 92vw); }
 p { margin: 0.5rem 0 1.1rem; color: var(--soft); }
 div { display: flex; justify-content: flex-end; gap: 0.6rem; }
-.harm { border-color: var(--bad); color: var(--bad); font-weight: 600; }
+.destructive { border-color: var(--bad); color: var(--bad); font-weight: 600; }
 </style>

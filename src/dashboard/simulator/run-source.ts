@@ -1,4 +1,4 @@
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
@@ -12,7 +12,7 @@ export type ArgsOf<M extends RunMethod> =
 export interface ForkSupport {
   readonly canFork: boolean;
   /** For a source that cannot: returns the shell command that runs the fork, if there is one. */
-  readonly formatForkCommand?: ((changes: readonly Change[]) => string | undefined) | undefined;
+  readonly formatForkCommand?: ((changes: readonly ScenarioChange[]) => string | undefined) | undefined;
 }
 
 /**

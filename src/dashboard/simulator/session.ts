@@ -144,8 +144,8 @@ export class Session implements Simulator {
     // Strip a byte order mark.
     reader.push(text.replace(/^\uFEFF/, ''));
     reader.finish();
-    const placeOf = (line: number): string => `line ${line}`;
-    return createHistoryReport({ name, judged: judgeEvents(reader.table), placeOf }, reader.table);
+    const formatLocation = (line: number): string => `line ${line}`;
+    return createHistoryReport({ name, result: judgeEvents(reader.table), formatLocation }, reader.table);
   }
 
   exportScenario(runId: number): string {

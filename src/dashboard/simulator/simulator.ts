@@ -1,6 +1,6 @@
 import type { Story } from '../../explore/explain/story.ts';
 import type { HostState } from '../../explore/host-state.ts';
-import type { Change } from '../../explore/recorded/change.ts';
+import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import type { RunFindings } from '../../explore/recorded/finding.ts';
 import type { Playback } from '../../explore/recorded/playback.ts';
 import type { Holding, RecordCounts } from '../../explore/recorded/stored-records.ts';
@@ -14,7 +14,7 @@ export interface RunRequest {
   /** Overrides the testcase's seed, if set. */
   readonly seed: number | undefined;
   /** Faults to add or remove. An added fault uses the syntax of `faults` in a scenario file. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly ScenarioChange[];
 }
 
 /**

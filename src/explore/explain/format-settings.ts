@@ -6,10 +6,7 @@ import type { Settings } from '../../core/settings.ts';
 import { describeLatency } from '../../scenario/faults/links/latency.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 
-/**
- * What it means that a scenario turns off a safety mechanism (see `Protections`) to demonstrate a bug. Only
- * those for records, versions and acknowledgments are listed, not those for membership, restarts and hints.
- */
+/** The consequence of disabling each protection of records, versions and acknowledgments. */
 const DISABLED_PROTECTION_NOTES: readonly (readonly [
   setting: keyof Protections,
   disabledValue: boolean | number,

@@ -5,7 +5,7 @@ import { renameHosts } from '../../scenario/format/rename-hosts.ts';
 import { toFileFields } from '../../scenario/format/scenario.ts';
 import { listHostNames } from '../../scenario/host-names.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { type Change, isRemoval, type Removal } from './change.ts';
+import { isRemoval, type Removal, type ScenarioChange } from './change.ts';
 
 /**
  * Each act (scheduled step of a scenario) has a `number`, which identifies it and keys its random choices.
@@ -21,7 +21,7 @@ const ACT_NUMBER_STRIDE = 1000;
  * reused.
  * @throws ScenarioError if a change is invalid
  */
-export function changeScenario(scenario: Scenario, changes: readonly Change[]): Scenario {
+export function changeScenario(scenario: Scenario, changes: readonly ScenarioChange[]): Scenario {
   if (changes.length === 0) return scenario;
   const reducedScenario = withoutActs(scenario, changes.filter(isRemoval));
   // The fields of the scenario's file. In the style `exact`, each act has its own entry in `faults`.

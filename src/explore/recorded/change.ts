@@ -1,18 +1,26 @@
-/** A user's edit of a scenario, as JSON in a link: a new entry for `faults` at tick `at`, or a `Removal`. */
-export type Change = { readonly at: number } & Readonly<Record<string, unknown>>;
+/**
+ * A user's edit of a scenario: a `Removal`, or a new entry for its `faults`, such as
+ * `{ at: 120, crash: 'n2' }`. Links and `--change` carry it as JSON, so the names of its fields are fixed.
+ */
+export interface ScenarioChange {
+  /** The tick from which the edited run differs from the original. */
+  readonly at: number;
+  /** The fields of the fault, which the scenario parser validates when `changeScenario` applies the edit. */
+  readonly [field: string]: unknown;
+}
 
-/** Validates untrusted JSON. It may not have a field named `number`, which `changeScenario` assigns. */
-export function isChange(value: unknown): value is Change {
+/** Validates untrusted JSON. `number` is reserved for the ID that `changeScenario` gives to a new fault. */
+export function isScenarioChange(value: unknown): value is ScenarioChange {
   if (typeof value !== 'object' || value === null || !('at' in value)) return false;
   return Number.isSafeInteger(value.at) && !('number' in value);
 }
 
 /** A change that removes acts (scheduled faults or requests). `at` is the tick of the earliest one. */
-export interface Removal extends Change {
-  /** The numbers of the acts to remove. */
+export interface Removal extends ScenarioChange {
+  /** The IDs (`Act.number`) of the acts to remove. */
   readonly without: readonly number[];
 }
 
-export function isRemoval(change: Change): change is Removal {
+export function isRemoval(change: ScenarioChange): change is Removal {
   return Array.isArray(change['without']) && change['without'].every(Number.isSafeInteger);
 }

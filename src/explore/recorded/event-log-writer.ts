@@ -1,6 +1,6 @@
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { type EventLog, getKindCode, NO_MESSAGE, NONE, OUTCOMES } from './event-log.ts';
+import { type EventLog, getKindCode, NO_EVENT, NO_MESSAGE, OUTCOMES } from './event-log.ts';
 
 /** The number of rows that the columns start with. It doubles whenever they are full. */
 const INITIAL_CAPACITY = 1 << 14;
@@ -21,11 +21,11 @@ const DROPPED = getKindCode('dropped');
  */
 export class EventLogWriter {
   #rowCount = 0;
-  // The columns, which `EventLog` describes. `peers` also holds the outcome of a request.
+  // The columns, which `EventLog` describes.
   #kinds = new Uint8Array(INITIAL_CAPACITY);
   #ticks = new Int32Array(INITIAL_CAPACITY);
   #nodes = new Int32Array(INITIAL_CAPACITY);
-  #peers = new Int32Array(INITIAL_CAPACITY);
+  #peersOrOutcomes = new Int32Array(INITIAL_CAPACITY);
   #messageKinds = new Uint8Array(INITIAL_CAPACITY);
   #partnerRows = new Int32Array(INITIAL_CAPACITY);
   /**
@@ -69,7 +69,7 @@ export class EventLogWriter {
       kind: this.#kinds.slice(0, length),
       tick: this.#ticks.slice(0, length),
       node: this.#nodes.slice(0, length),
-      peer: this.#peers.slice(0, length),
+      peer: this.#peersOrOutcomes.slice(0, length),
       message: this.#messageKinds.slice(0, length),
       partner: this.#partnerRows.slice(0, length),
     };
@@ -90,7 +90,7 @@ export class EventLogWriter {
     const receiver = isDelivery ? node : event.to;
     const sendRow = this.#sendRowsByMessage
       .get(message)
-      ?.findLast((row) => this.#nodes[row] === sender && this.#peers[row] === receiver);
+      ?.findLast((row) => this.#nodes[row] === sender && this.#peersOrOutcomes[row] === receiver);
     const peer = isDelivery ? sender : receiver;
     this.#addRow(isDelivery ? RECEIVED : DROPPED, tick, node, peer, getKindCode(message.kind));
     if (sendRow !== undefined) this.#pairLastRowWith(sendRow);
@@ -113,9 +113,9 @@ export class EventLogWriter {
     this.#kinds[row] = kindCode;
     this.#ticks[row] = tick;
     this.#nodes[row] = node;
-    this.#peers[row] = peer;
+    this.#peersOrOutcomes[row] = peer;
     this.#messageKinds[row] = messageCode;
-    this.#partnerRows[row] = NONE;
+    this.#partnerRows[row] = NO_EVENT;
     this.#rowCount += 1;
   }
 
@@ -124,7 +124,7 @@ export class EventLogWriter {
     const endRow = this.#rowCount - 1;
     this.#partnerRows[endRow] = startRow;
     // A duplicated packet, or a request that is answered after its timeout, ends twice. The first end counts.
-    if (this.#partnerRows[startRow] === NONE) this.#partnerRows[startRow] = endRow;
+    if (this.#partnerRows[startRow] === NO_EVENT) this.#partnerRows[startRow] = endRow;
   }
 
   #grow(): void {
@@ -132,7 +132,7 @@ export class EventLogWriter {
     this.#kinds = copyInto(this.#kinds, new Uint8Array(capacity));
     this.#ticks = copyInto(this.#ticks, new Int32Array(capacity));
     this.#nodes = copyInto(this.#nodes, new Int32Array(capacity));
-    this.#peers = copyInto(this.#peers, new Int32Array(capacity));
+    this.#peersOrOutcomes = copyInto(this.#peersOrOutcomes, new Int32Array(capacity));
     this.#messageKinds = copyInto(this.#messageKinds, new Uint8Array(capacity));
     this.#partnerRows = copyInto(this.#partnerRows, new Int32Array(capacity));
   }

@@ -5,7 +5,7 @@ import { EVENT_KINDS } from '../event-kinds.ts';
 export const OUTCOMES = ['ok', 'failed', 'unknown'] as const;
 
 /** Sentinel for the row of an event that does not exist. */
-export const NONE = -1;
+export const NO_EVENT = -1;
 
 /**
  * A trace in columnar form, for the player in the browser. Row n of each column describes event n. Typed
@@ -25,7 +25,7 @@ export interface EventLog {
   readonly peer: Int32Array<ArrayBuffer>;
   /** For a packet, the kind of its message, encoded by `getKindCode`. Otherwise `NO_MESSAGE`. */
   readonly message: Uint8Array<ArrayBuffer>;
-  /** The row of the partner, or `NONE`: a send pairs with its delivery or drop, a request with its reply. */
+  /** The partner's row, or `NO_EVENT`: a send pairs with its delivery or drop, a request with its reply. */
   readonly partner: Int32Array<ArrayBuffer>;
 }
 

@@ -1,7 +1,7 @@
 import { addToList } from '../../check/collections.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
-import { NONE } from './event-log.ts';
+import { NO_EVENT } from './event-log.ts';
 import type { OperationBar } from './playback.ts';
 
 /** Matches the note that a service logs when it sends a request: `asks shop1: GET /`. */
@@ -79,7 +79,7 @@ function createPendingBar({
 }: Pick<OperationBar, 'request' | 'requestEvent' | 'from' | 'text'>): OperationBar {
   return {
     requestEvent,
-    endEvent: NONE,
+    endEvent: NO_EVENT,
     from,
     to: Number.POSITIVE_INFINITY,
     request,

@@ -3,7 +3,7 @@ import type { OperationResult } from '../../core/operation.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { formatProgramBody } from '../../trace/format/name.ts';
 import { formatOperation, formatOutcome } from '../../trace/format/operation.ts';
-import { NONE } from './event-log.ts';
+import { NO_EVENT } from './event-log.ts';
 import type { OperationBar } from './playback.ts';
 
 /** Returns a timeline bar for each store operation and each Maelstrom call, in request order. */
@@ -31,7 +31,7 @@ function toOperationBar(
   const outcome = gaveUp.length > 0 ? undefined : reply?.outcome;
   return {
     requestEvent: getEventIndex(request),
-    endEvent: endEvent === undefined ? NONE : getEventIndex(endEvent),
+    endEvent: endEvent === undefined ? NO_EVENT : getEventIndex(endEvent),
     from: request.tick,
     to: endEvent?.tick ?? Number.POSITIVE_INFINITY,
     request: id,
@@ -61,7 +61,7 @@ function toCallBar(
   const status = replyText === undefined ? 'failed' : 'ok';
   return {
     requestEvent: getEventIndex(called.event),
-    endEvent: endEvent === undefined ? NONE : getEventIndex(endEvent),
+    endEvent: endEvent === undefined ? NO_EVENT : getEventIndex(endEvent),
     from: called.event.tick,
     to: endEvent?.tick ?? Number.POSITIVE_INFINITY,
     request: called.event.call,

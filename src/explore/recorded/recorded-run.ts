@@ -1,6 +1,6 @@
 import { must } from '../../lib/assert.ts';
 import type { Story } from '../explain/story.ts';
-import { type EventLog, NONE } from './event-log.ts';
+import { type EventLog, NO_EVENT } from './event-log.ts';
 import type { RunFindings } from './finding.ts';
 import type { OperationBar, Playback } from './playback.ts';
 import type { Holding, StoredRecords } from './stored-records.ts';
@@ -59,7 +59,7 @@ export function formatRecordedRun({ playback, textOf, stored, ...rest }: Recorde
       node: [...log.node],
       peer: [...log.peer],
       message: [...log.message],
-      partner: Array.from(log.partner, (partner, row) => (partner === NONE ? 0 : partner - row)),
+      partner: Array.from(log.partner, (partner, row) => (partner === NO_EVENT ? 0 : partner - row)),
       text: encodeTextIndexes(textOf),
     },
   };
@@ -99,7 +99,7 @@ export function parseRecordedRun(json: string): RecordedRun {
         node: Int32Array.from(columns.node),
         peer: Int32Array.from(columns.peer),
         message: Uint8Array.from(columns.message),
-        partner: Int32Array.from(columns.partner, (offset, row) => (offset === 0 ? NONE : row + offset)),
+        partner: Int32Array.from(columns.partner, (offset, row) => (offset === 0 ? NO_EVENT : row + offset)),
       },
     },
     textOf: decodeTextIndexes(columns.text),

@@ -26,8 +26,8 @@ export function simplifyLatency(search: ShrinkSearch): void {
   )
     return;
   if (latency.kind !== 'uniform' && !tryLatency({ kind: 'uniform', min: 1, max: maxLatency })) return;
-  // A maximum of 1 was tried first, so the search starts at 2.
-  minimizeNumber(maxLatency, 2, (max) => tryLatency({ kind: 'uniform', min: 1, max }));
+  // A maximum of 1 was tried first.
+  minimizeNumber(maxLatency, /* min */ 2, (max) => tryLatency({ kind: 'uniform', min: 1, max }));
 }
 
 /** A result with more single-packet faults than this is harder to read than the random fault. */
@@ -55,7 +55,7 @@ export function weakenFaults(search: ShrinkSearch): void {
     const severity = getSeverity(act);
     if (severity === undefined) continue;
     let currentAct = act;
-    minimizeNumber(severity.current, 1, (lowerSeverity) => {
+    minimizeNumber(severity.current, /* min */ 1, (lowerSeverity) => {
       const weakerAct = severity.reduceTo(lowerSeverity);
       if (!search.keepIfFails(changeActs(search.best, (other) => (other === currentAct ? weakerAct : other))))
         return false;
@@ -76,6 +76,7 @@ function getSeverity(act: Act): Severity<Act> | undefined {
       }
     );
   }
+  // `isolate` names hosts but is not a host fault. It cuts their links completely, so it has no severity.
   if (!('hosts' in act) || act.kind === 'isolate') return undefined;
   const severity = getHostFault(act).severity?.(act);
   return severity && { current: severity.current, reduceTo: (to) => ({ ...act, ...severity.reduceTo(to) }) };

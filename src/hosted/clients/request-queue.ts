@@ -108,7 +108,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     this.#sendToNode(host, { kind: 'watched', watch, ...request });
   }
 
-  isOpen(watchId: number): boolean {
+  isWatchOpen(watchId: number): boolean {
     const { host, bootCountAtOpen } = this.#watchLocations.get(watchId) ?? {};
     return host !== undefined && host.state !== 'crashed' && host.bootCount === bootCountAtOpen;
   }
@@ -123,7 +123,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   closeWatch(watchId: number): void {
     const location = must(this.#watchLocations.get(watchId), 'watch', watchId);
     const watch = requestId(watchId);
-    if (this.isOpen(watchId)) this.#sendToNode(location.host, { kind: 'unwatched', watch });
+    if (this.isWatchOpen(watchId)) this.#sendToNode(location.host, { kind: 'unwatched', watch });
     this.#watchLocations.delete(watchId);
     this.#recorder.recordRare({ kind: 'watch-closed', tick: this.now, node: location.host.nodeId, watch });
   }

@@ -8,7 +8,7 @@ export interface WatchersWorld {
   /** Returns the hosts that have started and have not crashed. */
   listRunningHosts(): readonly number[];
   /** Whether the watch's host has neither crashed nor restarted since the watch was opened. */
-  isOpen(watchId: number): boolean;
+  isWatchOpen(watchId: number): boolean;
   openWatch(host: number, watchId: number, request: WatchRequest): void;
   /** Allows the node to send this many more events (flow control). */
   addCredit(watchId: number, eventCount: number): void;
@@ -84,13 +84,13 @@ export class Watchers {
   /** Called periodically. Opens a new watch if there is none, or if its node has crashed. */
   checkCoordinator(watcherIndex: number): void {
     const watcher = this.#getWatcher(watcherIndex);
-    if (watcher.watchId === undefined || !this.#world.isOpen(watcher.watchId)) this.#open(watcher);
+    if (watcher.watchId === undefined || !this.#world.isWatchOpen(watcher.watchId)) this.#open(watcher);
     this.#world.scheduleWatcher('check', watcherIndex, CHECK_INTERVAL_TICKS);
   }
 
   /** Called when the watcher has finished handling an event. Returns one credit to the node. */
   handleConsumed(watcherIndex: number, watchId: number): void {
-    if (this.#getWatcher(watcherIndex).watchId === watchId && this.#world.isOpen(watchId))
+    if (this.#getWatcher(watcherIndex).watchId === watchId && this.#world.isWatchOpen(watchId))
       this.#world.addCredit(watchId, 1);
   }
 

@@ -86,7 +86,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     }
     // Programs that start at tick 0 can already run, at virtual time 0.
     for (const { number, startTick } of this.#hosts)
-      if (startTick === 0) this.#preparedPrograms.get(number)?.begin?.(0);
+      if (startTick === 0) this.#preparedPrograms.get(number)?.startStep?.(0);
   }
 
   /** Creates the node of a starting host: a built-in service, or a freshly spawned program. */
@@ -113,7 +113,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       requestQueue: this.#requestQueue,
       effects: this.#world.effects,
       scheduleRun: () => this.#scheduleRun(node, host),
-      fail: (problem, now) => this.#handleFailure(host, problem, now),
+      onFailure: (problem, now) => this.#handleFailure(host, problem, now),
     });
     this.#nodes.set(number, node);
     return node;

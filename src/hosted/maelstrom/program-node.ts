@@ -23,11 +23,11 @@ interface ProgramNodeOptions {
   /** Schedules `runScheduled` after all messages of this tick have arrived. */
   readonly scheduleRun: () => void;
   /** Called if the program exits or violates the protocol. */
-  readonly fail: (problem: string, now: Tick) => void;
+  readonly onFailure: (problem: string, now: Tick) => void;
 }
 
 const TIMERS = { wake: 0, loopbackMessages: 1, init: 2 } as const;
-/** The names of `TIMERS`, by timer. They are part of the trace, as are the problems that `fail` gets. */
+/** The names of `TIMERS`, by timer. They are part of the trace, as are the problems passed to `onFailure`. */
 const TIMER_LABELS = ['wakes', 'hears itself', 'init is due'];
 /** How long a program has to reply to `init`. See `rpc!` in maelstrom/db.clj. */
 const INIT_TIMEOUT_TICKS = 10_000 as Ticks;
@@ -67,7 +67,7 @@ export class ProgramNode implements MaelstromNode {
     const { effects, name, names } = this.#options;
     if (input.kind === 'started') {
       effects.setTimer(TIMERS.init as Timer, INIT_TIMEOUT_TICKS);
-      // `init` must come from some client. That of Orrery's own workloads has reserved a message ID for it.
+      // `init` needs a sender, so it comes from `STORE_CLIENT`, whose requests never use this message ID.
       const init = { type: 'init', msg_id: INIT_MESSAGE_ID, node_id: name, node_ids: names.nodes };
       this.#program.write(this.#formatLine(STORE_CLIENT, init));
       this.#runUntilBlocked(input.now);
@@ -80,6 +80,7 @@ export class ProgramNode implements MaelstromNode {
     this.#deliverLine(message.text, now);
   }
 
+  /** Handles a request from one of Maelstrom's clients, which is already a Maelstrom message. */
   call(client: string, body: MessageBody, now: Tick): void {
     const line = this.#formatLine(client, body);
     if (this.#preInitMessages === undefined) this.#deliverLine(line, now);
@@ -110,7 +111,7 @@ export class ProgramNode implements MaelstromNode {
     const { host } = this.#options;
     if (this.#hasEnded || host.state !== 'up') return;
     this.#programTimeNs = Math.max(this.#programTimeNs, host.clock.read(tick) * NANOSECONDS_PER_TICK);
-    this.#program.begin?.(this.#programTimeNs);
+    this.#program.startStep?.(this.#programTimeNs);
   }
 
   /** Runs the program. Called after all messages of this tick have arrived. */
@@ -137,8 +138,8 @@ export class ProgramNode implements MaelstromNode {
       if (this.#preInitMessages === undefined || this.#hasEnded) return;
       const problem =
         'it did not reply to init within 10 seconds; a reply must be written out at once (flush), with in_reply_to';
-      // Unlike `#fail`, this leaves the program to be killed when its host restarts or the run ends.
-      return this.#options.fail(problem, now);
+      // The program is left to be killed when its host restarts or the run ends.
+      return this.#options.onFailure(problem, now);
     }
     if (timer === TIMERS.loopbackMessages)
       for (const line of this.#loopbackMessages.splice(0)) this.#program.write(line);
@@ -167,9 +168,9 @@ export class ProgramNode implements MaelstromNode {
       const { lines, wakeAt, ended } = this.#program.run(this.#programTimeNs);
       for (const line of lines) {
         const problem = this.#routeOutputLine(line, now);
-        if (problem !== undefined) return this.#fail(problem, now);
+        if (problem !== undefined) return this.#killAndReport(problem, now);
       }
-      if (ended !== undefined) return this.#fail(`it ended: ${ended}`, now);
+      if (ended !== undefined) return this.#killAndReport(`it ended: ${ended}`, now);
       // Without a time to wake at, the program is blocked on input.
       if (wakeAt === undefined) return;
       if (wakeAt >= tickEndNs) {
@@ -178,13 +179,13 @@ export class ProgramNode implements MaelstromNode {
       }
       this.#programTimeNs = Math.max(this.#programTimeNs, wakeAt);
     }
-    this.#fail(`it went on ${MAX_STEPS_PER_TICK} times within one millisecond`, now);
+    this.#killAndReport(`it went on ${MAX_STEPS_PER_TICK} times within one millisecond`, now);
   }
 
-  #fail(problem: string, now: Tick): void {
+  #killAndReport(problem: string, now: Tick): void {
     this.#hasEnded = true;
     this.#program.kill();
-    this.#options.fail(problem, now);
+    this.#options.onFailure(problem, now);
   }
 
   /** Routes a line of output to a client or node. Returns an error description if the line is invalid. */

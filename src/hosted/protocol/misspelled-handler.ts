@@ -20,7 +20,7 @@ export function findMisspelledHandler(handlers: object, missing: keyof Handlers)
 /** Returns the names of all own and inherited methods. */
 function listMethods(handlers: object): readonly string[] {
   const prototype: unknown = Object.getPrototypeOf(handlers);
-  // Stop at `Object.prototype`, whose methods are not handlers.
+  // Skip the object that ends the prototype chain: `Object.prototype`, whose methods are not handlers.
   if (typeof prototype !== 'object' || prototype === null) return [];
   const ownProperties = Object.entries(Object.getOwnPropertyDescriptors(handlers));
   return [

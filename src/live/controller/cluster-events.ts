@@ -2,26 +2,26 @@ import { fetchStatuses, getFromAnyNode } from './node-requests.ts';
 import type { WorkerState } from './worker.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
 
-/** How `GET /status` names the state of a worker. */
-const WORKER_STATUSES: Readonly<Record<WorkerState, string>> = {
+/** The `status` that `GET /status` reports for each state of a worker. */
+const STATUS_BY_STATE: Readonly<Record<WorkerState, string>> = {
   up: 'online',
   paused: 'paused',
   starting: 'offline',
   down: 'offline',
 };
 
-/** Builds the body of the controller's `GET /status`: the state of each worker (node process). */
+/** Builds the body of the controller's `GET /status`, in which each worker (a node's process) is a "node". */
 export function describeWorkers(
   { workers, upWorkers }: WorkerPool,
   { replicas }: Pick<ControllerOptions, 'replicas'>,
-): object {
+) {
   return {
     status: getClusterStatus(upWorkers.length, workers.length),
     replica_count: replicas,
     nodes: workers.map((worker) => ({
       node_id: worker.nodeId ?? null,
       address: worker.address,
-      status: WORKER_STATUSES[worker.state],
+      status: STATUS_BY_STATE[worker.state],
       starts: worker.startCount,
       pid: worker.pid ?? null,
     })),

@@ -7,7 +7,7 @@ import type { RingChangeRequest } from '../../core/ownership/ring-change-request
 import type { Settings } from '../../core/settings.ts';
 import type { Tick } from '../../core/time.ts';
 import { list } from '../../trace/fields/compound.ts';
-import { node, tick } from '../../trace/fields/ids.ts';
+import { node as nodeField, tick as tickField } from '../../trace/fields/ids.ts';
 import { logEntryField } from '../../trace/log-entry.ts';
 import { messageField } from '../../trace/message.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';
@@ -30,7 +30,8 @@ const DIGEST_FRAME = 4;
 
 const entriesField = list(logEntryField);
 
-interface HeaderFields {
+/** The fields that have the same name in `FlightHeader` and in `StoredHeader`. */
+interface SharedHeaderFields {
   readonly id: NodeId;
   readonly incarnation: number;
   /** The peers to ask for the member list. */
@@ -45,15 +46,15 @@ interface HeaderFields {
 }
 
 /** The boot parameters of a recorded node. With the recovered log and the inputs, they determine its run. */
-export interface FlightHeader extends HeaderFields {
+export interface FlightHeader extends SharedHeaderFields {
   /** A random number that identifies the process. Records from older versions do not have it. */
   readonly nonce?: number;
   /** The node's clock at boot. */
   readonly bootTick: Tick;
 }
 
-/** The header as JSON in the file, which has other names for the nonce and the clock at boot. */
-interface StoredHeader extends HeaderFields {
+/** The header as JSON in the file, where `nonce` is called `name` and `bootTick` is called `begun`. */
+interface StoredHeader extends SharedHeaderFields {
   readonly format: number;
   readonly magic: string;
   readonly name: number | undefined;
@@ -62,8 +63,8 @@ interface StoredHeader extends HeaderFields {
 
 /** A frame that follows the header and the recovered log. */
 export type FlightFrame =
-  /** One input to the node. `at` is the wall-clock time, in Unix microseconds. */
-  | { readonly kind: 'input'; readonly at: number; readonly input: Input }
+  /** One input to the node. `atMicros` is the wall-clock time, in Unix microseconds. */
+  | { readonly kind: 'input'; readonly atMicros: number; readonly input: Input }
   /** A hash of the node's activity so far, which a replay compares with its own. */
   | { readonly kind: 'digest'; readonly digest: string };
 
@@ -79,18 +80,14 @@ export class FlightWriter {
   #bytesWritten = 0;
 
   /** Creates or overwrites the file, and writes the header and the recovered log. */
-  constructor(
-    path: string,
-    { nonce, bootTick: bootedAt, ...fields }: FlightHeader,
-    recovered: readonly LogEntry[],
-  ) {
+  constructor(path: string, { nonce, bootTick, ...fields }: FlightHeader, recovered: readonly LogEntry[]) {
     this.#fd = openSync(path, 'w');
     const storedHeader: StoredHeader = {
       format: FORMAT_VERSION,
       magic: MAGIC,
       ...fields,
       name: nonce,
-      begun: bootedAt,
+      begun: bootTick,
     };
     this.#writeText(HEADER_FRAME, JSON.stringify(storedHeader));
     this.#writer.byte(ENTRIES_FRAME);
@@ -112,8 +109,8 @@ export class FlightWriter {
       writer.text(JSON.stringify(input));
       return this.#writeFrame();
     }
-    tick.write(writer, input.now);
-    node.write(writer, input.from);
+    tickField.write(writer, input.now);
+    nodeField.write(writer, input.from);
     messageField.write(writer, input.message);
     this.#writeFrame();
   }
@@ -170,10 +167,10 @@ function* parseFrames(frames: Iterable<Buffer>): Iterable<FlightFrame> {
     const reader = openFrame(frame);
     switch (frame[0]) {
       case MESSAGE_FRAME:
-        yield { kind: 'input', at: reader.uint(), input: readMessageInput(reader) };
+        yield { kind: 'input', atMicros: reader.uint(), input: readMessageInput(reader) };
         break;
       case JSON_INPUT_FRAME:
-        yield { kind: 'input', at: reader.uint(), input: parseInput(reader.text()) };
+        yield { kind: 'input', atMicros: reader.uint(), input: parseInput(reader.text()) };
         break;
       case DIGEST_FRAME:
         yield { kind: 'digest', digest: reader.text() };
@@ -194,8 +191,8 @@ function parseInput(text: string): Input {
 }
 
 function readMessageInput(reader: Reader): Input {
-  const now = tick.read(reader);
-  const from = node.read(reader);
+  const now = tickField.read(reader);
+  const from = nodeField.read(reader);
   return { kind: 'received', now, from, message: messageField.read(reader) };
 }
 

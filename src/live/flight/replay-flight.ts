@@ -71,7 +71,7 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
     }
     replayedCount += 1;
     lastTick = frame.input.now;
-    listeners.onInput?.(frame.input, frame.at, header);
+    listeners.onInput?.(frame.input, frame.atMicros, header);
     observer.onInput(frame.input);
     gatedNode.step(frame.input, effects);
   }

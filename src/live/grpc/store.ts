@@ -15,7 +15,7 @@ import type { KvRoutes } from '../rest/kv.ts';
 import { parseKey } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { ResponseWriter } from '../rest/reply.ts';
-import { admitWatch, encodePositionToken, parseWatchStart } from '../rest/watch-position.ts';
+import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
 import type { ServerSpan, SpanResult, Tracing } from '../tracing/tracing.ts';
 
@@ -157,7 +157,7 @@ function createWriteReply({ httpStatus, etag, body }: HttpResult): object | unde
 function streamChanges(watchers: WatchRegistry, call: WatchCall): void {
   const { key, prefix = '', after } = call.request;
   const selection: Selection = key === undefined ? { prefix } : { prefix: parseKey(key), isSingleKey: true };
-  const ring = admitWatch(watchers);
+  const ring = requireRingForWatch(watchers);
   const watchRequest = { selection, ...parseWatchStart(after === '' ? undefined : after, ring, Date.now()) };
   const watcher = watchers.open(watchRequest, {
     // `map` writes all events, even after one of them has signaled backpressure.

@@ -41,7 +41,7 @@ export function encodePositionToken(position: WatchPosition, clusterId: string, 
 const hashClusterId = (clusterId: string): number => hashText(clusterId, 0) >>> 0;
 
 /** Returns the ring for a new watch. Throws a 503 `Problem` if the node has none yet, or too many watches. */
-export function admitWatch({ ring, count }: WatchRegistry): WatchedRing {
+export function requireRingForWatch({ ring, count }: WatchRegistry): WatchedRing {
   if (ring === undefined)
     throw new Problem(503, 'Not ready', 'this node has not joined its ring yet: try another node');
   if (count >= LIMITS.watchers)

@@ -6,7 +6,7 @@ import { computeEtag } from './etag.ts';
 import { startEventStream } from './event-stream.ts';
 import { QueryParameters } from './parameters.ts';
 import { badRequest } from './problem.ts';
-import { admitWatch, encodePositionToken, parseWatchStart } from './watch-position.ts';
+import { encodePositionToken, parseWatchStart, requireRingForWatch } from './watch-position.ts';
 
 /**
  * Handles `GET /watch?key=k` and `GET /watch?prefix=p`: streams changes as server-sent events.
@@ -30,7 +30,7 @@ export function handleWatch(
   const start =
     typeof lastEventId === 'string' && lastEventId !== '' ? lastEventId : parameters.watchPosition;
   const selection = parseSelection(parameters);
-  const ring = admitWatch(watchers);
+  const ring = requireRingForWatch(watchers);
   const watchRequest = { selection, ...parseWatchStart(start, ring, Date.now()) };
   if (!startEventStream(response)) return;
   const watcher = watchers.open(watchRequest, {

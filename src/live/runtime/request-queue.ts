@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Listing } from '../../core/listing/listing.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import { ChurnMap } from '../../lib/churn-map.ts';
+import type { Tracing } from '../tracing/tracing.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
 import { PauseDetector } from './pause-detector.ts';
 import type { DecisionNote, ListingHandler, ReplyHandler, Runtime } from './runtime.ts';
@@ -12,6 +13,8 @@ const RETRY_DELAY_MS = 20;
 const DRAIN_POLL_MS = 20;
 /** The default request timeout allows for this many attempts. Large values get extra time. */
 const ATTEMPTS_PER_TIMEOUT = 2;
+/** A reply is slow after 1/n of the attempt timeout, so that concurrency is cut before attempts time out. */
+const SLOW_REPLY_DIVISOR = 3;
 /** How often `PauseDetector` is run, so that it can tell an idle process from a paused one. */
 const PAUSE_CHECK_MS = 100;
 /** After a process pause, writes are held this long, so that closed connections are noticed first. */
@@ -52,7 +55,7 @@ export class RequestQueue {
   readonly #getRuntime: () => Runtime | undefined;
   readonly defaultTimeoutMs: number;
   readonly #concurrencyLimit: ConcurrencyLimit;
-  readonly #bindToTrace: (tryStart: () => boolean) => () => boolean;
+  readonly #bindToTrace: Tracing['bind'];
   /** Unanswered requests by ticket, a sequence number that is local to this queue. */
   readonly #pending = new ChurnMap<number, QueuedRequest>();
   readonly #timers = new Timers<number>((ticket) => this.#onDeadline(ticket));
@@ -69,23 +72,19 @@ export class RequestQueue {
   /**
    * @param getRuntime returns undefined while the node is not serving
    * @param attemptTimeoutMs the timeout of a single attempt
-   * @param bindToTrace binds a callback to the current tracing context
+   * @param bindToTrace keeps an attempt that starts later in the tracing span of its request
    */
   constructor(
     getRuntime: () => Runtime | undefined,
     attemptTimeoutMs: number,
-    bindToTrace: (tryStart: () => boolean) => () => boolean = (tryStart) => tryStart,
+    bindToTrace: Tracing['bind'] = (callback) => callback,
   ) {
     this.#bindToTrace = bindToTrace;
     this.#getRuntime = getRuntime;
     this.defaultTimeoutMs = ATTEMPTS_PER_TIMEOUT * attemptTimeoutMs;
-    // A reply is slow after a third of the attempt timeout. Queued operations start in a microtask, because
-    // the core must finish its current step first.
-    this.#concurrencyLimit = new ConcurrencyLimit(
-      attemptTimeoutMs / 3,
-      () => performance.now(),
-      queueMicrotask,
-    );
+    const slowMs = attemptTimeoutMs / SLOW_REPLY_DIVISOR;
+    // Queued operations start in a microtask, because the core must finish its current step first.
+    this.#concurrencyLimit = new ConcurrencyLimit(slowMs, () => performance.now(), queueMicrotask);
   }
 
   /**

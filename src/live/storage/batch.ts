@@ -53,25 +53,25 @@ export async function* readBatches(
   let lastBatchEnd = 0;
   let nextIndex = firstIndex;
   let isTorn = false;
-  for (let position = 0; position < size; ) {
-    const header = window.peek(position, PEEK_BYTES) ?? (await window.load(position, PEEK_BYTES));
-    const length = header.length > HEADER_BYTES ? header.readUInt32LE(LENGTH_OFFSET) : 0;
-    const batchEnd = position + HEADER_BYTES + length;
+  for (let offset = 0; offset < size; ) {
+    const header = window.peek(offset, PEEK_BYTES) ?? (await window.load(offset, PEEK_BYTES));
+    const payloadBytes = header.length > HEADER_BYTES ? header.readUInt32LE(LENGTH_OFFSET) : 0;
+    const batchEnd = offset + HEADER_BYTES + payloadBytes;
     // Right after a valid batch, the next is expected. Elsewhere, a cheap check precedes the checksum.
     const isCandidate =
-      length > 0 &&
+      payloadBytes > 0 &&
       batchEnd <= size &&
-      (position === lastBatchEnd || hasPlausibleIndex(header, nextIndex, position - lastBatchEnd));
+      (offset === lastBatchEnd || hasPlausibleIndex(header, nextIndex, offset - lastBatchEnd));
     // Read now, because loading the batch may overwrite the buffer behind `header`.
     const isNonZero = header[0] !== 0;
-    const batch = isCandidate ? await loadBatch(window, position, batchEnd - position) : undefined;
+    const batch = isCandidate ? await loadBatch(window, offset, batchEnd - offset) : undefined;
     if (batch === undefined) {
       isTorn ||= isNonZero;
-      position += 1;
+      offset += 1;
       continue;
     }
     yield batch;
-    position = batchEnd;
+    offset = batchEnd;
     lastBatchEnd = batchEnd;
     nextIndex = batch.firstIndex + batch.entries.length;
     isTorn = false;
@@ -94,17 +94,17 @@ function hasPlausibleIndex(header: Buffer, nextIndex: number, skippedBytes: numb
   }
 }
 
-async function loadBatch(window: FileWindow, position: number, length: number): Promise<Batch | undefined> {
+async function loadBatch(window: FileWindow, offset: number, batchBytes: number): Promise<Batch | undefined> {
   // A corrupt length could be gigabytes, so verify the checksum in chunks before loading the whole batch.
-  if (length > window.capacity && !(await hasValidChecksum(window, position, length))) return undefined;
-  return parseBatch(window.peek(position, length) ?? (await window.load(position, length)));
+  if (batchBytes > window.capacity && !(await hasValidChecksum(window, offset, batchBytes))) return undefined;
+  return parseBatch(window.peek(offset, batchBytes) ?? (await window.load(offset, batchBytes)));
 }
 
-async function hasValidChecksum(window: FileWindow, position: number, length: number): Promise<boolean> {
-  const expectedChecksum = (await window.load(position, LENGTH_OFFSET)).readUInt32LE(0);
-  const end = position + length;
+async function hasValidChecksum(window: FileWindow, offset: number, batchBytes: number): Promise<boolean> {
+  const expectedChecksum = (await window.load(offset, LENGTH_OFFSET)).readUInt32LE(0);
+  const end = offset + batchBytes;
   let checksum = 0;
-  for (let chunkStart = position + LENGTH_OFFSET; chunkStart < end; chunkStart += window.capacity)
+  for (let chunkStart = offset + LENGTH_OFFSET; chunkStart < end; chunkStart += window.capacity)
     checksum = crc32(await window.load(chunkStart, Math.min(window.capacity, end - chunkStart)), checksum);
   return checksum === expectedChecksum;
 }

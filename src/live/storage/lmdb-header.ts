@@ -15,7 +15,7 @@ const MAX_UNWRITTEN_PAGES = 32;
  * would crash the process. If only unwritten trailing pages are missing, the file is extended.
  * @returns a description of the problem, or undefined if the file is fine or does not exist yet
  */
-export function checkLmdbFile(path: string): string | undefined {
+export function checkAndPadLmdbFile(path: string): string | undefined {
   if (!existsSync(path)) return undefined;
   const fd = openSync(path, 'r+');
   try {

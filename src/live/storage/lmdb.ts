@@ -9,7 +9,7 @@ import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import { getErrorMessage } from '../error-details.ts';
 import type { Engine, Recovery } from './engine.ts';
-import { checkLmdbFile } from './lmdb-header.ts';
+import { checkAndPadLmdbFile } from './lmdb-header.ts';
 import { RecoveredEntries } from './recovered-entries.ts';
 import { createCorruptError, StorageError } from './storage-error.ts';
 
@@ -60,7 +60,7 @@ export class LmdbEngine implements Engine {
   constructor(folder: string) {
     this.#folder = folder;
     const path = join(folder, 'log.mdb');
-    const problem = checkLmdbFile(path);
+    const problem = checkAndPadLmdbFile(path);
     if (problem !== undefined) throw createCorruptError(path, `cannot be opened (${problem})`);
     try {
       // With `overlappingSync` off, a write resolves only once it is on disk. With `eventTurnBatching` off,

@@ -53,16 +53,16 @@ export interface RequestReference {
 
 const REPLY_KINDS: ReadonlySet<Message['kind']> = new Set([
   'replicated',
-  'unheard',
+  'unheard', // The replica asks for the write again, addressed to its current incarnation.
   'fetched',
   'stored',
   'promised',
   'accepted',
-  'hinted',
+  'hinted', // A stand-in for a replica has stored the write.
   'scanned',
 ]);
 
-/** Returns the requests that a message or bundle refers to. `openTelemetry` finds their spans by them. */
+/** Lists the client requests that a message or bundle belongs to, so that it can join their spans. */
 export function listRequestReferences(message: Message): readonly RequestReference[] {
   if (message.kind === 'bundle') return message.messages.flatMap(listRequestReferences);
   if (!('request' in message) || message.request === undefined || message.request === null) return [];

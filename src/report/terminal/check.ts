@@ -7,12 +7,14 @@ import { formatClientOperation } from './client-operation.ts';
 import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';
 import { type Cell, formatTable } from './table.ts';
 
+/** Formats a line number as a location, such as `line 7`, with the file name if there are several files. */
+type LocationFormatter = (line: number) => string;
+
 /** An operation history and the checker's verdict on it. */
 export interface CheckedHistory {
   readonly name: string;
-  readonly judged: HistoryCheckResult;
-  /** Formats a line number as a location, such as `line 7`, with the file name if there are several files. */
-  readonly placeOf: (line: number) => string;
+  readonly result: HistoryCheckResult;
+  readonly formatLocation: LocationFormatter;
 }
 
 /** The number of operations to print from the end of the longest linearization. */
@@ -22,12 +24,13 @@ const MAX_ORDER_OPERATIONS = 12;
  * Formats the output of `orrery check` for one history: the verdict and, for a violation, the conflicting
  * operations and the longest valid order found.
  */
-export function formatCheck({ name, judged, placeOf }: CheckedHistory, paint: Paint): readonly string[] {
-  const { model, operations: operationCount, keys: keyCount, verdict, notes } = judged;
+export function formatCheck(history: CheckedHistory, paint: Paint): readonly string[] {
+  const { name, result, formatLocation } = history;
+  const { model, verdict, notes } = result;
   return [
-    `${paint.strong(name)}  ${formatCount(operationCount, 'operation')} on ${formatCount(keyCount, 'key')}, model ${model}`,
-    `  ${formatVerdict(judged, paint)}`,
-    ...(verdict.kind === 'broken' ? formatWitness(judged.model, verdict, placeOf, paint) : []),
+    `${paint.strong(name)}  ${formatCount(result.operations, 'operation')} on ${formatCount(result.keys, 'key')}, model ${model}`,
+    `  ${formatVerdict(result, paint)}`,
+    ...(verdict.kind === 'broken' ? formatWitness(model, verdict, formatLocation, paint) : []),
     ...notes.map((note) => `  note: ${note}`),
   ];
 }
@@ -54,24 +57,25 @@ const TRANSACTION_MODELS: readonly HistoryCheckResult['model'][] = ['list-append
 function formatWitness(
   model: HistoryCheckResult['model'],
   { operations, longest: longestOrder }: BrokenVerdict,
-  placeOf: CheckedHistory['placeOf'],
+  formatLocation: LocationFormatter,
   paint: Paint,
 ): readonly string[] {
   const transactionNames = TRANSACTION_MODELS.includes(model)
     ? operations.map((_, index) => `T${index + 1}`)
     : undefined;
-  const table = formatOperations(operations, placeOf, paint, transactionNames);
+  const table = formatOperations(operations, formatLocation, paint, transactionNames);
   if (longestOrder === undefined) return table;
   const omittedCount = longestOrder.length - MAX_ORDER_OPERATIONS;
   const suffix = omittedCount > 0 ? `, of which the last ${MAX_ORDER_OPERATIONS} are` : '';
   const title = `  the longest order found has ${formatCount(longestOrder.length, 'operation')}${suffix}:`;
-  return [...table, title, ...formatOperations(longestOrder.slice(-MAX_ORDER_OPERATIONS), placeOf, paint)];
+  const lastOperations = longestOrder.slice(-MAX_ORDER_OPERATIONS);
+  return [...table, title, ...formatOperations(lastOperations, formatLocation, paint)];
 }
 
 /** Formats operations as a table. Call and return times are 0-based event indexes. */
 function formatOperations(
   operations: readonly ClientOperation[],
-  placeOf: CheckedHistory['placeOf'],
+  formatLocation: LocationFormatter,
   paint: Paint,
   transactionNames?: readonly string[],
 ): readonly string[] {
@@ -79,7 +83,7 @@ function formatOperations(
     operations.map((operation, index): readonly Cell[] => [
       { text: '  ' }, // Indents the table below the verdict.
       ...(transactionNames === undefined ? [] : [{ text: transactionNames[index] ?? '' }]),
-      { text: placeOf(operation.line) },
+      { text: formatLocation(operation.line) },
       { text: `process ${operation.process}`, paint: paint.faint },
       { text: formatClientOperation(operation) },
       { text: operation.outcome },
@@ -96,45 +100,41 @@ export interface UnreadableFile {
 
 /** The results of checking several files. */
 export interface CheckedFiles {
-  readonly checked: readonly CheckedHistory[];
+  readonly histories: readonly CheckedHistory[];
   readonly unreadableFiles: readonly UnreadableFile[];
-  /** Files that contain no events. */
+  /** Files in a given folder that contain no events. */
   readonly emptyFiles: readonly string[];
 }
 
 /** Formats the output of `orrery check` for several files: one line per history, then the totals. */
 export function formatCheckedFiles(
-  { checked, unreadableFiles, emptyFiles }: CheckedFiles,
+  { histories, unreadableFiles, emptyFiles }: CheckedFiles,
   paint: Paint,
 ): readonly string[] {
   const verdictTotals = (['holds', 'broken', 'undecided'] as const).map(
-    (kind) => `${checked.filter(({ judged }) => judged.verdict.kind === kind).length} ${kind}`,
+    (kind) => `${histories.filter(({ result }) => result.verdict.kind === kind).length} ${kind}`,
   );
   const skippedTotals = [
     ...(unreadableFiles.length === 0 ? [] : [`${formatCount(unreadableFiles.length, 'file')} not read`]),
     ...(emptyFiles.length === 0 ? [] : [`${formatCount(emptyFiles.length, 'other file')} without any event`]),
   ];
+  const rows = histories.map(({ name, result, formatLocation }): readonly Cell[] => [
+    { text: result.verdict.kind, paint: getVerdictPaint(result.verdict.kind, paint) },
+    { text: name },
+    { text: formatCount(result.operations, 'operation'), right: true },
+    { text: result.model, paint: paint.faint },
+    { text: formatReason(result.verdict, formatLocation) },
+  ]);
   return [
-    ...formatTable(
-      checked.map(
-        ({ name, judged: { model, operations: operationCount, verdict }, placeOf }): readonly Cell[] => [
-          { text: verdict.kind, paint: getVerdictPaint(verdict.kind, paint) },
-          { text: name },
-          { text: formatCount(operationCount, 'operation'), right: true },
-          { text: model, paint: paint.faint },
-          {
-            text: verdict.kind === 'holds' ? '' : `${sanitize(verdict.why)}${formatPlace(verdict, placeOf)}`,
-          },
-        ],
-      ),
-    ),
+    ...formatTable(rows),
     ...unreadableFiles.map(({ file, problem }) => `${paint.strong('not read')}  ${file}: ${problem}`),
-    `${formatCount(checked.length, 'history', 'histories')}: ${[...verdictTotals, ...skippedTotals].join(', ')}`,
+    `${formatCount(histories.length, 'history', 'histories')}: ${[...verdictTotals, ...skippedTotals].join(', ')}`,
   ];
 }
 
-/** Formats the location of the first conflicting operation as a suffix; '' if there is none. */
-function formatPlace(verdict: HistoryCheckVerdict, placeOf: CheckedHistory['placeOf']): string {
+/** Formats why a history did not pass, with the location of the first conflicting operation, if any. */
+function formatReason(verdict: HistoryCheckVerdict, formatLocation: LocationFormatter): string {
+  if (verdict.kind === 'holds') return '';
   const [first] = verdict.kind === 'broken' ? verdict.operations : [];
-  return first === undefined ? '' : ` (${placeOf(first.line)})`;
+  return `${sanitize(verdict.why)}${first === undefined ? '' : ` (${formatLocation(first.line)})`}`;
 }

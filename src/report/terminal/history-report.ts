@@ -41,10 +41,10 @@ const MAX_BARS = 500;
 
 /** Builds the report for a checked history from the table of its events. */
 export function createHistoryReport(
-  { name, judged, placeOf }: CheckedHistory,
+  { name, result, formatLocation }: CheckedHistory,
   table: EventTable,
 ): HistoryReport {
-  const { verdict, model, operations, keys, notes } = judged;
+  const { verdict, model, operations, keys, notes } = result;
   const proofOperations = verdict.kind === 'broken' ? verdict.operations : [];
   const drawnOperations = operationsNear(table, proofOperations, MAX_BARS);
   // Replace event times by their ranks, so that omitted operations leave no gaps.
@@ -69,7 +69,7 @@ export function createHistoryReport(
         ...(to === undefined ? {} : { to }),
         text: formatClientOperation(operation),
         outcome: operation.outcome,
-        place: placeOf(operation.line),
+        place: formatLocation(operation.line),
         ...(proofIndex < 0 ? {} : { proof: proofIndex }),
       };
     }),

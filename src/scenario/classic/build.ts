@@ -79,7 +79,7 @@ function drawVictims({ nodeCount, singleFailure }: ClassicTestcase, seed: number
 function createStoreActs(crudTest: CrudTest, seed: number): readonly UnnumberedAct[] {
   const pairs = drawPairs(seed);
   const creates = pairs.map(({ key, value }) =>
-    request(TIMELINE.create, { kind: 'create', key, value }, value),
+    createRequest(TIMELINE.create, { kind: 'create', key, value }, value),
   );
   switch (crudTest) {
     case 'create':
@@ -104,8 +104,8 @@ function createDeleteActs(pairs: readonly Pair[]): readonly UnnumberedAct[] {
   return [
     ...pairs
       .slice(FIRST_DELETED_INDEX, FIRST_DELETED_INDEX + DELETED_COUNT)
-      .map(({ key, value }) => request(TIMELINE.operate, { kind: 'delete', key }, value)),
-    request(TIMELINE.operate, { kind: 'delete', key: INVALID_KEY }, null),
+      .map(({ key, value }) => createRequest(TIMELINE.operate, { kind: 'delete', key }, value)),
+    createRequest(TIMELINE.operate, { kind: 'delete', key: INVALID_KEY }, null),
   ];
 }
 
@@ -129,20 +129,23 @@ function createReplicaFailureActs(
       ? { kind: 'update', key: INVALID_KEY, value: INVALID_VALUE }
       : { kind: 'read', key: INVALID_KEY };
   return [
-    request(operate, operation, expected),
+    createRequest(operate, operation, expected),
     crashReplicas(tertiaryFails, [TERTIARY]),
-    request(tertiaryFails, operation, expected),
+    createRequest(tertiaryFails, operation, expected),
     crashReplicas(twoReplicasFail, [TERTIARY, SECONDARY]),
-    request(twoReplicasFail, operation, expected),
-    request(recovered, operation, expected),
+    createRequest(twoReplicasFail, operation, expected),
+    createRequest(recovered, operation, expected),
     { kind: 'crash', at: bystanderFails, hosts: { kind: 'bystander', key } },
-    request(bystanderFails, operation, expected),
-    request(bystanderFails, invalidOperation, operation.kind === 'update' ? INVALID_VALUE : null),
+    createRequest(bystanderFails, operation, expected),
+    createRequest(bystanderFails, invalidOperation, operation.kind === 'update' ? INVALID_VALUE : null),
   ];
 }
 
-/** Creates a client request. `numberRequests` gives it its ID later. */
-function request(at: number, operation: Operation, expected: string | null): UnnumberedAct {
+/**
+ * Creates a client request. `numberRequests` fills in its ID (`request`) later.
+ * @param expected the value that `dbg.log` prints for the request: the one to read, write or delete
+ */
+function createRequest(at: number, operation: Operation, expected: string | null): UnnumberedAct {
   return { kind: 'request', at, request: 0, operation, expected };
 }
 

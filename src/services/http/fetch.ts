@@ -36,7 +36,7 @@ const BOUNDARY_COUNT = 1 << 20;
 
 /** Creates `fetch` for a simulated process: Node's own, with a dispatcher that uses the simulated network. */
 export function createFetch(
-  process: ServiceProcess,
+  serviceProcess: ServiceProcess,
   httpRequest: RequestFunction,
   httpsRequest: RequestFunction,
 ): typeof fetch {
@@ -44,7 +44,7 @@ export function createFetch(
     const url = new URL(options.path, options.origin);
     const { headers, convertChunk } = withSeededBoundary(
       options.headers,
-      process.randomBelow(BOUNDARY_COUNT),
+      serviceProcess.randomBelow(BOUNDARY_COUNT),
     );
     const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, {
       method: options.method,
@@ -73,13 +73,13 @@ export function createFetch(
   return (input, init) => fetch(input, { ...init, dispatcher: { dispatch } } as object);
 }
 
-/** Returns a request's headers and a converter for its body, in which any form boundary ends in `number`. */
-function withSeededBoundary(headers: DispatchOptions['headers'], number: number) {
+/** Returns a request's headers and a converter for its body, with `boundaryNumber` in any form boundary. */
+function withSeededBoundary(headers: DispatchOptions['headers'], boundaryNumber: number) {
   const contentType = headers['content-type'];
   if (!contentType?.match(FORM_BOUNDARY))
     return { headers: { ...headers }, convertChunk: (chunk: Uint8Array) => Buffer.from(chunk) };
   // The digits begin with 0, as undici's do.
-  const replace = (text: string): string => text.replace(FORM_BOUNDARY, `----formdata-undici-0${number}`);
+  const replace = (text: string) => text.replace(FORM_BOUNDARY, `----formdata-undici-0${boundaryNumber}`);
   // The new boundary changes the length of the body.
   const { 'content-length': _, ...headersWithoutLength } = headers;
   return {
@@ -102,14 +102,13 @@ async function writeBody(
 /** Passes a response to undici's handler. A compressed body is buffered, and passed on decompressed. */
 function forwardResponse(response: IncomingMessage, handler: DispatchHandler, onEnd: () => void): void {
   const decompress = DECOMPRESSORS[response.headers['content-encoding'] ?? ''];
+  const { statusCode = 0, statusMessage = '', rawHeaders } = response;
   // `rawHeaders` alternates names and values. Drop the headers that describe the compressed body.
-  const rawHeaders = response.rawHeaders.flatMap((name, index, all) =>
-    index % 2 === 1 || (decompress !== undefined && /^content-(encoding|length)$/i.test(name))
-      ? []
-      : [Buffer.from(name), Buffer.from(all[index + 1] ?? '', 'latin1')],
-  );
-  const { statusCode = 0, statusMessage = '' } = response;
-  handler.onHeaders(statusCode, rawHeaders, () => response.resume(), statusMessage);
+  const headers = rawHeaders
+    .flatMap((name, index) => (index % 2 === 0 ? [{ name, value: rawHeaders[index + 1] ?? '' }] : []))
+    .filter(({ name }) => decompress === undefined || !/^content-(encoding|length)$/i.test(name))
+    .flatMap(({ name, value }) => [Buffer.from(name), Buffer.from(value, 'latin1')]);
+  handler.onHeaders(statusCode, headers, () => response.resume(), statusMessage);
   const chunks: Buffer[] = [];
   response.on('data', (chunk: Buffer) => {
     if (decompress !== undefined) chunks.push(chunk);

@@ -60,6 +60,7 @@ export class QueueInbox implements BatchSource {
       const batch = this.#unassigned.shift();
       return batch === undefined ? undefined : { batch, isolated: false };
     }
+    // Hand out only the first seed of the suspect range, and put the rest back.
     const { testcase, from, to } = suspect;
     if (from < to) this.#suspects.unshift({ testcase, from: from + 1, to });
     return { batch: { testcase, from, to: from }, isolated: true };

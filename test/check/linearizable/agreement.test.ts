@@ -6,7 +6,7 @@ import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts
 import { ZoneChecker } from '../../../src/check/linearizable/zones.ts';
 import { createKAtomicRegister } from '../../../src/check/specification/k-atomic.ts';
 import { createRegister, findInitialNumber } from '../../../src/check/specification/register.ts';
-import { createStoreKey } from '../../../src/check/specification/store-key.ts';
+import { createKeySpecification } from '../../../src/check/specification/store-key.ts';
 import { bruteForce } from '../brute-force.ts';
 import { createRandom, createRandomHistory, type Kind } from '../small-history.ts';
 import { searchWholeStore } from '../specification/whole-store.ts';
@@ -35,7 +35,7 @@ for (const kind of kinds) {
       const history = createRandomHistory(createRandom(seed), kind);
       const expected = bruteForce(history, kind === 'store' ? undefined : 0);
       const verdict = checkLinearizable(history, { initial: 0 });
-      const whole = searchWholeStore(history, kind === 'store' ? createStoreKey : createRegister(0));
+      const whole = searchWholeStore(history, kind === 'store' ? createKeySpecification : createRegister(0));
       if (expected !== (verdict.kind === 'holds') || verdict.kind !== whole.kind) {
         return t.fail(`seed ${seed}: ${expected}, ${verdict.kind}, ${whole.kind}`);
       }

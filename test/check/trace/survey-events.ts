@@ -1,9 +1,9 @@
 import { nodeId } from '../../../src/core/ids.ts';
-import type { RareEvent, SurveyedRecord } from '../../../src/trace/event.ts';
+import type { PlacedRecord, RareEvent } from '../../../src/trace/event.ts';
 import { KEY, parseVersion, TICK_0 } from './trace-events.ts';
 
 /** A record of `KEY`: `a 7@n2` is a value with its version, `- 7@n2` a tombstone. */
-export function copy(text: string, replicas: readonly number[] = [1, 2, 3]): SurveyedRecord {
+export function copy(text: string, replicas: readonly number[] = [1, 2, 3]): PlacedRecord {
   const [value = '', version = ''] = text.split(' ');
   return {
     key: KEY,
@@ -13,7 +13,7 @@ export function copy(text: string, replicas: readonly number[] = [1, 2, 3]): Sur
   };
 }
 
-export function surveyed(node: number, records: readonly SurveyedRecord[], members = [1, 2, 3]): RareEvent {
+export function surveyed(node: number, records: readonly PlacedRecord[], members = [1, 2, 3]): RareEvent {
   return { ...TICK_0, kind: 'surveyed', node: nodeId(node), members, records };
 }
 

@@ -29,7 +29,7 @@ test('requests to change the ring are read from flight records of version 0.1.0'
   file.close();
   t.deepEqual(
     [...openFlight(path).frames],
-    [{ kind: 'input', at: 0, input: { kind: 'ring-change-requested', now: tick(5), change } }],
+    [{ kind: 'input', atMicros: 0, input: { kind: 'ring-change-requested', now: tick(5), change } }],
   );
 });
 

@@ -19,7 +19,7 @@ export function gradeCreateLines(lines: StoreLines, nodeCount: number): readonly
   const keyCount = lines.operations('create').length;
   return [
     gradeClaim(CREATE_CLAIM, nodeCount, () =>
-      judgeBatch(lines, 'create', keyCount, getLinesPerOperation(nodeCount)),
+      judgeEveryKey(lines, 'create', keyCount, getLinesPerOperation(nodeCount)),
     ),
   ];
 }
@@ -36,7 +36,7 @@ export function gradeDeleteLines(lines: StoreLines, nodeCount: number): readonly
     substrings: [INVALID_KEY],
   } as const;
   return [
-    gradeClaim(DELETE_CLAIM, nodeCount, () => judgeBatch(lines, 'delete', keyCount, linesPerKey)),
+    gradeClaim(DELETE_CLAIM, nodeCount, () => judgeEveryKey(lines, 'delete', keyCount, linesPerKey)),
     gradeClaim(INVALID_DELETE_CLAIM, nodeCount, () => judgeCount(lines, invalidKeyQuery, [linesPerKey])),
   ];
 }
@@ -47,25 +47,24 @@ function getLinesPerOperation(nodeCount: number): number {
 }
 
 /** Checks that every key has exactly `linesPerKey` success lines, and that there are no others. */
-function judgeBatch(
+function judgeEveryKey(
   lines: StoreLines,
   verb: OperationKind,
   keyCount: number,
   linesPerKey: number,
 ): ClaimResult {
   if (keyCount < 1) return { violation: `no ${verb} in the log` };
-  const counts = lines.successes(verb);
+  const successCountByKey = lines.successes(verb);
   const wrongKeys = lines
     .operations(verb)
-    .filter(({ key }) => key !== INVALID_KEY && counts.get(key) !== linesPerKey);
+    .filter(({ key }) => key !== INVALID_KEY && successCountByKey.get(key) !== linesPerKey);
   const [example] = wrongKeys;
   if (example !== undefined) {
     const moreKeys = wrongKeys.length > 1 ? ` (and ${wrongKeys.length - 1} more keys)` : '';
-    return {
-      violation: `key ${example.key}: ${counts.get(example.key) ?? 0} lines say success instead of ${linesPerKey}${moreKeys}`,
-    };
+    const finding = `${successCountByKey.get(example.key) ?? 0} lines say success`;
+    return { violation: `key ${example.key}: ${finding} instead of ${linesPerKey}${moreKeys}` };
   }
-  const successLineCount = [...counts.values()].reduce((sum, count) => sum + count, 0);
+  const successLineCount = [...successCountByKey.values()].reduce((sum, count) => sum + count, 0);
   if (successLineCount !== keyCount * linesPerKey)
     return { violation: `${successLineCount} lines say success instead of ${keyCount * linesPerKey}` };
   return { seen: `${linesPerKey} success lines for each of ${keyCount} keys` };
@@ -74,7 +73,10 @@ function judgeBatch(
 /** The last two steps start at the same tick and both run to the end of the log. */
 const OPEN_ENDED_STEP_COUNT = 2;
 
-/** Grades READ or UPDATE. The i-th logged operation is step i, with the result lines up to the next one. */
+/**
+ * Grades READ or UPDATE in six steps: all nodes up, one replica down, two down, restored, a non-replica down,
+ * an invalid key. The i-th logged operation is step i, with the result lines up to the next one.
+ */
 export function gradeStepLines(
   verb: 'read' | 'update',
   lines: StoreLines,
@@ -84,7 +86,7 @@ export function gradeStepLines(
   const steps = listGradedSteps(verb);
   return steps.map((step, index) =>
     gradeClaim(step, nodeCount, () => {
-      const { result, counts } = step.courseLines;
+      const { result, allowedCounts } = step.courseLines;
       const [firstOperation] = operations;
       const from = operations[index]?.tick;
       const before = index < steps.length - OPEN_ENDED_STEP_COUNT ? operations[index + 1]?.tick : NO_END;
@@ -93,13 +95,14 @@ export function gradeStepLines(
       // All steps but the last use the first operation's key and value. Only success lines show the value.
       const valueSubstrings = result === 'success' ? [firstOperation.value ?? ''] : [];
       const substrings = step.key === 'invalid' ? [INVALID_KEY] : [firstOperation.key, ...valueSubstrings];
-      return judgeCount(lines, { verb, result, from, before, substrings }, counts);
+      return judgeCount(lines, { verb, result, from, before, substrings }, allowedCounts);
     }),
   );
 }
 
-function judgeCount(lines: StoreLines, query: ResultQuery, counts: readonly number[]): ClaimResult {
+function judgeCount(lines: StoreLines, query: ResultQuery, allowedCounts: readonly number[]): ClaimResult {
   const lineCount = lines.count(query);
-  const seen = lineCount === 1 ? `1 line says ${query.result}` : `${lineCount} lines say ${query.result}`;
-  return counts.includes(lineCount) ? { seen } : { violation: `${seen} instead of ${counts.join(' or ')}` };
+  const finding = lineCount === 1 ? `1 line says ${query.result}` : `${lineCount} lines say ${query.result}`;
+  if (allowedCounts.includes(lineCount)) return { seen: finding };
+  return { violation: `${finding} instead of ${allowedCounts.join(' or ')}` };
 }
