@@ -75,7 +75,7 @@ defineExpose({ open });
 
 <template>
   <div
-    ref="popover" popover class="menu" :style="{ left: `${position.x}px`, top: `${position.y}px` }"
+    ref="popover" popover="auto" class="menu" :style="{ left: `${position.x}px`, top: `${position.y}px` }"
     @keydown="handleKey"
   >
     <p class="small muted"><LegibleText :text="title" /></p>
