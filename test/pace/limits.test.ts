@@ -34,6 +34,22 @@ for (const [name, limits, code, ended] of EXCESSES)
     program.kill();
   });
 
+/** Each writes 2 MiB to standard error. The tracer intercepts only the first of these calls. */
+const ERROR_WRITERS = {
+  writev: 'for _ in range(32): os.writev(2, [bytes(2 ** 16)])',
+  'pwrite and sleeps': 'os.pwrite(2, bytes(2 ** 21), 0)\ntime.sleep(9)',
+  'redirected output and computes': 'os.dup2(2, 1)\nos.write(1, bytes(2 ** 21))\nwhile True: pass',
+};
+
+for (const [name, code] of Object.entries(ERROR_WRITERS))
+  traced(`a program that passes its limit of errors by ${name} is ended`, PYTHON, (t) => {
+    const errorFile = join(temporaryFolder(t), 'errors');
+    const limits = { outputBytes: 2 ** 20, stepMs: 5000 };
+    const program = startTraced(['python3', '-c', `import os, time\n${code}`], { limits, errorFile });
+    t.is(runUntil(program, 0).ended, 'more than 1 MiB of output');
+    program.kill();
+  });
+
 traced('a program that does not start says what to do', PYTHON, (t) => {
   const file = join(temporaryFolder(t), 'node.py');
   writeFileSync(file, 'print()');

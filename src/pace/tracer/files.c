@@ -88,8 +88,7 @@ enum action before_write(struct thread *thread) {
   const uint64_t buffer = thread->call.arg2, size = thread->call.arg3;
   struct stat status;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
-  // Standard error is a file, which would otherwise grow without bound.
-  if (is_stderr(status.st_ino) && (uint64_t)status.st_size > limits.output) end_program("output-limit", limits.output);
+  if (is_stderr(status.st_ino)) check_stderr_limit();
   if (!is_stdout(status.st_ino)) return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
   add_output(thread->tid, buffer, size);
   return finish_call(thread, size);
@@ -101,6 +100,7 @@ enum action before_writev(struct thread *thread) {
   struct iovec parts[IOV_MAX];
   uint64_t count = thread->call.arg3, total = 0;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
+  if (is_stderr(status.st_ino)) check_stderr_limit();
   if (!is_stdout(status.st_ino) || count > IOV_MAX)
     return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
   if (!read_memory(thread->tid, thread->call.arg2, parts, count * sizeof *parts)) return finish_call(thread, -EFAULT);

@@ -3,6 +3,7 @@
 
 #include <signal.h>
 #include <stdio.h>
+#include <sys/stat.h>
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
@@ -71,11 +72,22 @@ static nanoseconds cpu_time_of(pid_t pid) {
   return cpu_time.tv_sec * SECOND + cpu_time.tv_nsec;
 }
 
+/**
+ * Standard error is a file, which would otherwise grow without bound. Not every write to it is intercepted
+ * (pwrite, sendfile, `>&2`), so this is also called during and after each step.
+ */
+void check_stderr_limit(void) {
+  struct stat status;
+  if (fstat(STDERR_FILENO, &status) == 0 && (uint64_t)status.st_size > limits.output)
+    end_program("output-limit", limits.output);
+}
+
 /** Called on each SIGALRM during a step. Kills the program if it exceeds a limit or the simulator is gone. */
 void check_limits(void) {
   if (is_simulator_gone()) _exit(0);
   // A thread that is blocked on a full pipe would otherwise run into the time limit.
   unblock_stdout_writer();
+  check_stderr_limit();
   uint64_t memory = 0, shared = 0;
   nanoseconds cpu_time = 0;
   // Measure each process once, at its main thread.

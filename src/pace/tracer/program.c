@@ -173,6 +173,7 @@ _Noreturn void trace_program(char *request, size_t size) {
       transfer_io();
       deadline = run_until_idle();
     } while (transfer_io());
+    check_stderr_limit();
     send_reply("wait", deadline == NEVER ? -1 : deadline);
   }
   // The kernel kills all tracees (PTRACE_O_EXITKILL).

@@ -263,6 +263,7 @@ struct limits {
 extern struct limits limits;
 void begin_step(void);
 void stop_limit_checks(void);
+void check_stderr_limit(void);
 void check_limits(void);
 
 /* streams.c */
