@@ -22,10 +22,30 @@ static bool probes_real_process(const struct thread *thread) {
   return has_network() && signal == 0 && (kill((pid_t)thread->call.arg1, 0) == 0 || errno == EPERM);
 }
 
-/** kill, tkill and tgkill: a program may signal only traced processes. A target of 0 is its own group. */
+/** Whether the sender's call is a kill(2) of a process group: its own (0), or the one with the negated id. */
+static bool targets_group(const struct thread *sender) {
+  return sender->call.number == SYS_kill && (int)sender->call.arg1 <= 0;
+}
+
+/** Whether `thread` is the main thread of a process in the group that the sender's call targets. */
+static bool is_in_target_group(const struct thread *thread, const struct thread *sender) {
+  const int target = (int)sender->call.arg1;
+  return thread->tid == thread->pid && getpgid(thread->pid) == (target == 0 ? getpgid(sender->pid) : to_real_id(-target));
+}
+
+/** A group outlives its leader. It lies within a session of the program, so all of its members are traced. */
+static struct thread *find_group_member(const struct thread *sender) {
+  for_each_thread(thread)
+    if (is_in_target_group(thread, sender)) return thread;
+  return NULL;
+}
+
+/** kill, tkill and tgkill: a program may signal only traced processes. */
 enum action before_kill(struct thread *thread) {
   int target = (int)thread->call.arg1;
-  struct thread *found = target == 0 ? thread : find_thread(to_real_id(target < 0 ? -target : target));
+  // For kill, 0 is the sender's own group. For the others, the kernel refuses it.
+  if (target == 0) return translate_ids(thread);
+  struct thread *found = targets_group(thread) ? find_group_member(thread) : find_thread(to_real_id(target));
   if (found == NULL) return finish_call(thread, probes_real_process(thread) ? 0 : -ESRCH);
   bool targets_process = thread->call.number == SYS_kill && target > 0;
   bool went_to_signalfd = targets_process && queue_to_signalfd(found->pid, (int)thread->call.arg2);
@@ -77,19 +97,26 @@ void wake_process_for_signal(pid_t pid, int signal) {
     if (thread->pid == pid && interrupt_wait(thread, signal)) return;
 }
 
-/** After kill, tkill or tgkill: wakes the receiver. */
+/** Wakes a receiver in the process of `target`, unless the sender is the target and handles the signal itself. */
+static void wake_receiver(struct thread *sender, struct thread *target, int signal) {
+  if (target != sender || !will_handle_signal(sender, signal)) wake_process_for_signal(target->pid, signal);
+}
+
+/** After kill, tkill or tgkill: wakes the receivers. */
 enum action after_kill(struct thread *thread, int64_t result) {
   struct registers *call = &thread->call;
   // Unlike kill(id, signal) and tkill(id, signal), tgkill takes the process first.
   const bool is_tgkill = call->number == SYS_tgkill;
   const int target_id = (int)(is_tgkill ? call->arg2 : call->arg1), signal = (int)(is_tgkill ? call->arg3 : call->arg2);
   const int max_signal = 64;
-  if (result == 0 && signal > 0 && signal <= max_signal) {
-    struct thread *target = find_thread(to_real_id(target_id));
-    if (target != NULL && target != thread) {
-      if (call->number == SYS_kill) wake_process_for_signal(target->pid, signal);
-      else interrupt_wait(target, signal);
-    }
+  if (result != 0 || signal <= 0 || signal > max_signal) return finish_call(thread, result);
+  struct thread *target = find_thread(to_real_id(target_id));
+  if (targets_group(thread)) {
+    for_each_thread(member)
+      if (is_in_target_group(member, thread)) wake_receiver(thread, member, signal);
+  } else if (target != NULL) {
+    if (call->number == SYS_kill) wake_receiver(thread, target, signal);
+    else if (target != thread) interrupt_wait(target, signal);
   }
   return finish_call(thread, result);
 }

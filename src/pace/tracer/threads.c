@@ -25,15 +25,19 @@ void recheck_parked_threads(void) {
   progress_count++;
 }
 
-/** Returns NULL for an unknown thread. */
-struct thread *find_thread(pid_t tid) {
+static struct thread *find_slot(pid_t tid) {
   for (int i = 0; i < thread_slot_count; i++)
     if (threads[i].tid == tid) return &threads[i];
   return NULL;
 }
 
+/** Returns NULL for an unknown thread. */
+struct thread *find_thread(pid_t tid) {
+  return tid == FREE_SLOT_TID ? NULL : find_slot(tid);
+}
+
 struct thread *add_thread(pid_t tid) {
-  struct thread *thread = find_thread(FREE_SLOT_TID);
+  struct thread *thread = find_slot(FREE_SLOT_TID);
   if (thread == NULL && thread_slot_count == MAX_THREADS) end_program("thread-limit", MAX_THREADS);
   if (thread == NULL) thread = &threads[thread_slot_count++];
   *thread = (struct thread){ .tid = tid, .pid = tid, .state = RUNNING };
