@@ -31,6 +31,8 @@ export function describeEnd({ kind, detail }: TracerReply, { command, limits }: 
       return `it could not be given a simulated network (error ${detail}): allow pidfd_getfd for this user or container, which needs Linux 5.6`;
     case 'ptrace-failed':
       return `it could not be traced (error ${detail}): allow ptrace for this user or container`;
+    case 'memory-file-failed':
+      return `its tracer could not create files in memory (error ${detail}): allow memfd_create for this user or container, and check ulimit -f and -n`;
     case 'open-failed':
       return `its folder or the file of its standard error cannot be opened (error ${detail})`;
     case 'start-failed':

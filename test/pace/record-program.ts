@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findTracer } from '../../src/pace/find-tracer.ts';
-import type { ProgramLimits } from '../../src/pace/program-plan.ts';
+import type { NetworkedPlan, ProgramLimits, ProgramPlan } from '../../src/pace/program-plan.ts';
 import { type ProgramStep, TracedProgram } from '../../src/pace/traced-program.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
@@ -12,7 +12,7 @@ const LIMITS: ProgramLimits = { memoryBytes: 2 ** 30, outputBytes: 2 ** 24, step
 export const tracer = findTracer();
 const SECOND = 1e9;
 
-export function startTraced(
+function planProgram(
   words: readonly string[],
   {
     seed = 1,
@@ -21,9 +21,9 @@ export function startTraced(
     errorFile = '/dev/null',
     mark = '',
   } = {},
-): TracedProgram {
+): ProgramPlan {
   const [command = '', ...args] = words;
-  return new TracedProgram(tracer ?? '', {
+  return {
     command,
     args,
     folder,
@@ -31,7 +31,15 @@ export function startTraced(
     errorFile,
     seed,
     limits: { ...LIMITS, ...limits },
-  });
+  };
+}
+
+export function planServer(words: readonly string[]): NetworkedPlan {
+  return { ...planProgram(words), address: '10.0.0.1', hostsFile: '' };
+}
+
+export function startTraced(...plan: Parameters<typeof planProgram>): TracedProgram {
+  return new TracedProgram(tracer ?? '', planProgram(...plan));
 }
 
 /** Lets a program go on until it waits for input, ends, or `end` has come. */

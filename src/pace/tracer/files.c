@@ -8,6 +8,7 @@
 #include <limits.h>
 #include <poll.h>
 #include <stdio.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
@@ -38,6 +39,19 @@ enum action open_for_program(struct thread *thread, int fd, int flags) {
   call.arg2 = flags;
   write_memory(thread->tid, call.arg1, path, sizeof path);
   return run_modified_call(thread, &call);
+}
+
+/** Creates a file in memory that holds `offset` zeros, followed by `bytes`. Ends the program on failure. */
+int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size) {
+  int fd = memfd_create(name, MFD_CLOEXEC);
+  if (fd < 0) end_program("memory-file-failed", errno);
+  // A short write sets no errno, but the next one does.
+  for (size_t done = 0; done < size;) {
+    ssize_t written_size = pwrite(fd, bytes + done, size - done, offset + done);
+    if (written_size < 0) end_program("memory-file-failed", errno);
+    done += written_size;
+  }
+  return fd;
 }
 
 static bool is_blocking_type(mode_t mode) {

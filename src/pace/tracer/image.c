@@ -27,10 +27,9 @@ static int clock_fd;
 /** Creates the virtual clock, in memory that every process of the program will map. */
 void create_clock(nanoseconds epoch) {
   size_t size = vdso_end - vdso_start;
-  clock_fd = memfd_create("clock", MFD_CLOEXEC);
-  if (ftruncate(clock_fd, CLOCK_SIZE) == 0 && pwrite(clock_fd, vdso_start, size, CLOCK_SIZE) == (ssize_t)size)
-    virtual_clock = mmap(NULL, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED, clock_fd, 0);
-  if (virtual_clock == NULL || virtual_clock == MAP_FAILED) end_program("memory-limit", 0);
+  clock_fd = create_memory_file("clock", CLOCK_SIZE, vdso_start, size);
+  virtual_clock = mmap(NULL, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED, clock_fd, 0);
+  if (virtual_clock == MAP_FAILED) end_program("memory-file-failed", errno);
   virtual_clock->epoch = epoch;
 }
 

@@ -26,7 +26,8 @@ char *extend_buffer(struct buffer *buffer, size_t size) {
   if (buffer->size + size > buffer->capacity) {
     buffer->capacity = 2 * (buffer->size + size);
     buffer->bytes = realloc(buffer->bytes, buffer->capacity);
-    if (buffer->bytes == NULL) end_program("output-limit", limits.output);
+    // A reply would need memory too. Without one, the simulator reports that the tracer has ended.
+    if (buffer->bytes == NULL) _exit(1);
   }
   buffer->size += size;
   return buffer->bytes + buffer->size - size;

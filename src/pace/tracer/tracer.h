@@ -184,6 +184,7 @@ void wake_changed_futexes(pid_t pid);
 int duplicate_descriptor(struct thread *thread, int descriptor);
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status);
 enum action open_for_program(struct thread *thread, int fd, int flags);
+int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size);
 before_handler before_read, before_write, before_writev, before_receive, before_send, before_blocking_call;
 
 /* proc_files.c */

@@ -45,10 +45,7 @@ static int add_virtual_path(const char *path, int fd) {
 /** Creates the virtual /etc/hosts, with the content `hosts`, and the virtual /etc/passwd. */
 void create_virtual_files(const char *hosts) {
   const char *files[][2] = { { "/etc/hosts", hosts }, { "/etc/passwd", PASSWD_FILE } };
-  for (int i = 0; i < 2; i++) {
-    int fd = memfd_create("names", MFD_CLOEXEC);
-    if (write(fd, files[i][1], strlen(files[i][1])) < 0 || add_virtual_path(files[i][0], fd) < 0) end_program("memory-limit", 0);
-  }
+  for (int i = 0; i < 2; i++) add_virtual_path(files[i][0], create_memory_file("names", 0, files[i][1], strlen(files[i][1])));
 }
 
 /** Whether a file must be kept in memory: shared memory, or the lock file next to PostgreSQL's socket. */
