@@ -99,12 +99,28 @@ int allocate_port(void) {
   return next_port++;
 }
 
+static bool is_pending_for(const struct socket *socket, const struct socket *server) {
+  return socket->stage == PENDING && socket->local.sin_port == server->local.sin_port;
+}
+
+/** Writes a byte to a listening socket, so that it polls as readable. Returns false if it is full. */
+static bool announce_connection(const struct socket *server) {
+  const char byte = 0;
+  return write(server->tracer_end, &byte, 1) == 1;
+}
+
+/** Tells a socket that begins to listen of the connections that an earlier one on its port has not accepted. */
+void announce_pending_connections(const struct socket *server) {
+  for (int i = 0; i < socket_slot_count; i++)
+    if (is_pending_for(&sockets[i], server)) announce_connection(server);
+}
+
 /** Returns the oldest connection that `server` has not accepted yet, or NULL. */
 struct socket *find_pending_connection(const struct socket *server) {
   struct socket *oldest = NULL;
   for (int i = 0; i < socket_slot_count; i++) {
     struct socket *candidate = &sockets[i];
-    if (candidate->stage != PENDING || candidate->local.sin_port != server->local.sin_port) continue;
+    if (!is_pending_for(candidate, server)) continue;
     if (oldest == NULL || candidate->id < oldest->id) oldest = candidate;
   }
   return oldest;
@@ -127,14 +143,14 @@ void request_connection(struct socket *socket, struct sockaddr_in peer) {
 }
 
 /**
- * Queues an incoming connection, and writes a byte to the listening socket so that it polls as readable.
+ * Queues an incoming connection for the socket that listens on its port.
  * @param address the remote address and port, as in "10.0.0.2 32768\n"
  */
 static void accept_peer(int id, int port, char *address) {
-  char byte = 0, *peer_port = strchr(address, ' ');
+  char *peer_port = strchr(address, ' ');
   *peer_port++ = 0;
   struct socket *server = find_listener(port);
-  if (server == NULL || write(server->tracer_end, &byte, 1) != 1) {
+  if (server == NULL || !announce_connection(server)) {
     add_record("reset", id, 0, 0);
     return;
   }
@@ -167,7 +183,8 @@ static void reset_connection(struct socket *socket, int error) {
     if (fstat(fd, &status) == 0 && status.st_ino == socket->inode) send(fd, &byte, 1, MSG_DONTWAIT | MSG_NOSIGNAL);
     close(fd);
   }
-  close(socket->tracer_end);
+  // A connection that was not accepted has no socket pair yet.
+  if (socket->tracer_end != NO_FD) close(socket->tracer_end);
   socket->tracer_end = NO_FD;
   socket->error = error;
   socket->stage = socket->stage == PENDING ? UNUSED : FAILED;

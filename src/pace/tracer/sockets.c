@@ -121,8 +121,21 @@ enum action before_listen(struct thread *thread) {
   if (socket->stage != NEW) return finish_call(thread, -EINVAL);
   if (socket->local.sin_port == 0) socket->local.sin_port = htons(allocate_port());
   socket->stage = LISTENING;
+  announce_pending_connections(socket);
   add_record("listen", socket->id, ntohs(socket->local.sin_port), 0);
   return finish_call(thread, 0);
+}
+
+/**
+ * Consumes one of the bytes that make a listening socket readable; see `announce_connection`. There may be none,
+ * if another socket on the same port got it.
+ */
+static void consume_announcement(struct thread *thread) {
+  char byte;
+  int tracer_fd = duplicate_descriptor(thread, (int)thread->call.arg1);
+  if (tracer_fd == NO_FD) return;
+  recv(tracer_fd, &byte, 1, MSG_DONTWAIT);
+  close(tracer_fd);
 }
 
 /** accept(socket, address, length) and accept4(socket, address, length, flags) */
@@ -132,6 +145,8 @@ enum action before_accept(struct thread *thread) {
   if (server->stage != LISTENING) return finish_call(thread, -EINVAL);
   int flags = thread->call.number == SYS_accept4 ? (int)thread->call.arg4 : 0;
   if (find_pending_connection(server) != NULL) return replace_with_socketpair(thread, flags);
+  // A connection that was reset, or accepted through another socket, has left its byte behind.
+  consume_announcement(thread);
   return is_nonblocking(thread) ? finish_call(thread, -EAGAIN) : park_and_retry(thread);
 }
 
@@ -139,12 +154,7 @@ enum action after_accept(struct thread *thread, int64_t result) {
   struct socket *server = find_socket_argument(thread);
   struct socket *pending = server == NULL ? NULL : find_pending_connection(server);
   if (result < 0 || pending == NULL) return finish_call(thread, result);
-  // Consume the byte that made the listening socket readable; see `accept_peer`.
-  char byte;
-  int tracer_fd = duplicate_descriptor(thread, (int)thread->call.arg1);
-  if (tracer_fd != NO_FD) {
-    if (recv(tracer_fd, &byte, 1, MSG_DONTWAIT) < 0 || close(tracer_fd) != 0) end_program("tracer-failed", errno);
-  }
+  consume_announcement(thread);
   int descriptor = take_tracer_end(thread, pending);
   pending->stage = OPEN;
   return write_address(thread, pending->remote, descriptor);

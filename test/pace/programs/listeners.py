@@ -1,0 +1,42 @@
+"""Usage: listeners.py CASE. Listens on port 80, and prints the port of each peer that it accepts after a second."""
+import os, select, socket, sys, time
+
+
+def bind():
+    server = socket.socket()
+    server.bind(('', 80))
+    return server
+
+
+def serve(server):
+    server.setblocking(False)
+    # A socket that stays readable with nobody to accept uses up these turns.
+    for _ in range(10):
+        select.select([server], [], [])
+        try:
+            os.write(1, b'%d\n' % server.accept()[1][1])
+        except BlockingIOError:
+            pass
+    sys.exit('always readable')
+
+
+case = sys.argv[1]
+server = bind()
+if case == 'same-port':
+    first, server = server, bind()
+    first.listen()
+server.listen()
+if case == 'forked':
+    os.fork()
+    os.fork()
+time.sleep(0.5)
+if case == 'reopened':
+    server.close()
+time.sleep(0.5)
+if case == 'reopened':
+    server = bind()
+    server.listen()
+if case == 'same-port':
+    os.write(1, b'%d\n' % server.accept()[1][1])
+    server = first
+serve(server)
