@@ -8,6 +8,7 @@
 #include <limits.h>
 #include <poll.h>
 #include <stdio.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
@@ -38,6 +39,19 @@ enum action open_for_program(struct thread *thread, int fd, int flags) {
   call.arg2 = flags;
   write_memory(thread->tid, call.arg1, path, sizeof path);
   return run_modified_call(thread, &call);
+}
+
+/** Creates a file in memory that holds `offset` zeros, followed by `bytes`. Ends the program on failure. */
+int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size) {
+  int fd = memfd_create(name, MFD_CLOEXEC);
+  if (fd < 0) end_program("memory-file-failed", errno);
+  // A short write sets no errno, but the next one does.
+  for (size_t done = 0; done < size;) {
+    ssize_t written_size = pwrite(fd, bytes + done, size - done, offset + done);
+    if (written_size < 0) end_program("memory-file-failed", errno);
+    done += written_size;
+  }
+  return fd;
 }
 
 static bool is_blocking_type(mode_t mode) {
@@ -88,8 +102,7 @@ enum action before_write(struct thread *thread) {
   const uint64_t buffer = thread->call.arg2, size = thread->call.arg3;
   struct stat status;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
-  // Standard error is a file, which would otherwise grow without bound.
-  if (is_stderr(status.st_ino) && (uint64_t)status.st_size > limits.output) end_program("output-limit", limits.output);
+  if (is_stderr(status.st_ino)) check_stderr_limit();
   if (!is_stdout(status.st_ino)) return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
   add_output(thread->tid, buffer, size);
   return finish_call(thread, size);
@@ -101,6 +114,7 @@ enum action before_writev(struct thread *thread) {
   struct iovec parts[IOV_MAX];
   uint64_t count = thread->call.arg3, total = 0;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
+  if (is_stderr(status.st_ino)) check_stderr_limit();
   if (!is_stdout(status.st_ino) || count > IOV_MAX)
     return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
   if (!read_memory(thread->tid, thread->call.arg2, parts, count * sizeof *parts)) return finish_call(thread, -EFAULT);

@@ -184,6 +184,7 @@ void wake_changed_futexes(pid_t pid);
 int duplicate_descriptor(struct thread *thread, int descriptor);
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status);
 enum action open_for_program(struct thread *thread, int fd, int flags);
+int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size);
 before_handler before_read, before_write, before_writev, before_receive, before_send, before_blocking_call;
 
 /* proc_files.c */
@@ -263,6 +264,7 @@ struct limits {
 extern struct limits limits;
 void begin_step(void);
 void stop_limit_checks(void);
+void check_stderr_limit(void);
 void check_limits(void);
 
 /* streams.c */
@@ -344,6 +346,7 @@ bool has_network(void);
 struct socket *add_socket(void);
 struct socket *find_socket_by_inode(uint64_t inode);
 struct socket *find_listener(int port);
+void announce_pending_connections(const struct socket *server);
 struct socket *find_pending_connection(const struct socket *server);
 int allocate_port(void);
 int take_error(struct socket *socket);
