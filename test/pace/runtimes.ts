@@ -21,7 +21,7 @@ export const RUNTIMES: readonly Runtime[] = [
   {
     // Earlier ones seed their scheduler with the counter of the processor, which not every machine lets us answer.
     name: 'Go 1.22 or later',
-    needs: 'sh -c "go version | grep -E go1\\.(2[2-9]|[3-9][0-9])"',
+    needs: 'go version | grep -E "go1\\.(2[2-9]|[3-9][0-9])"',
     prepare: () => [join(compile('sh', '-c', 'go build -o "$OUT/threads" threads.go'), 'threads')],
   },
 ];
