@@ -24,7 +24,9 @@ static nanoseconds real_time(void) {
 }
 
 /** Does nothing. The signal only has to interrupt the tracer's blocking call. */
-static void on_alarm(int) {}
+static void on_alarm(int signal) {
+  (void)signal;
+}
 
 static void set_limit_checks(bool is_enabled) {
   const struct timeval period = { 0, is_enabled ? CHECK_INTERVAL_MICROSECONDS : 0 };
