@@ -68,9 +68,6 @@ export interface RecoveredLog {
   readonly nextIndex: number;
 }
 
-/** The log of a node at its first start. */
-export const EMPTY_LOG: RecoveredLog = { entries: [], nextIndex: 0 };
-
 /** Returns the `lost` placeholder for an unreadable snapshot entry, preserving its key if it has one. */
 export function lostEntry(entry: LogEntry): LogEntry {
   if ('record' in entry) return { kind: 'lost', key: entry.record.key };

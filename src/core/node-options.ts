@@ -29,6 +29,6 @@ export interface NodeOptions {
   readonly rings?: RingCache;
   /** Opens the deterministic random stream `node/<id>/<name>`. */
   readonly openStream: (name: string) => RandomStream;
-  /** The write-ahead log read from disk, or `EMPTY_LOG` at the first start. */
+  /** The write-ahead log read from disk. It has no entries at the first start. */
   readonly recovered: RecoveredLog;
 }

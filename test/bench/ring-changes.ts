@@ -1,13 +1,13 @@
 import { key } from '../../src/core/ids.ts';
 import { DRILL } from '../../src/core/profiles.ts';
 import { Ring } from '../../src/core/ring/ring.ts';
-import { plainMembers } from '../../src/core/ring/ring-members.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import type { Action } from '../../src/scenario/act.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { AnyMessage } from '../../src/trace/custom-protocol.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
+import { plainMembers } from '../core/plain-members.ts';
 import { bytesOf } from '../core/repair/wire-size.ts';
 import { plainScenario } from '../sim/plain-scenario.ts';
 import type { Figure } from './measure.ts';

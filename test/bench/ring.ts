@@ -1,6 +1,6 @@
 import { key, nodeId } from '../../src/core/ids.ts';
 import { Ring } from '../../src/core/ring/ring.ts';
-import { plainMembers } from '../../src/core/ring/ring-members.ts';
+import { plainMembers } from '../core/plain-members.ts';
 import { arcsOf, fullest, loads } from '../core/ring/shares.ts';
 import { type Figure, millisOf } from './measure.ts';
 

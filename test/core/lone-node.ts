@@ -1,7 +1,7 @@
 import { type Key, key, type NodeId, nodeId, type RequestId, requestId } from '../../src/core/ids.ts';
 import type { Input } from '../../src/core/input.ts';
 import type { Listing } from '../../src/core/listing/listing.ts';
-import { EMPTY_LOG, type RecoveredLog } from '../../src/core/log-entry.ts';
+import type { RecoveredLog } from '../../src/core/log-entry.ts';
 import type { Message } from '../../src/core/message.ts';
 import { Node } from '../../src/core/node.ts';
 import type { Operation } from '../../src/core/operation.ts';
@@ -12,6 +12,7 @@ import type { Timer } from '../../src/core/timer.ts';
 import type { WatchOptions } from '../../src/core/watch/watch.ts';
 import { assert } from '../../src/lib/assert.ts';
 import { openStream } from '../../src/lib/random.ts';
+import { EMPTY_LOG } from './empty-log.ts';
 import { freezeDeep, hashArrays } from './freeze.ts';
 import { type Effect, RecordedEffects } from './recorded-effects.ts';
 

@@ -20,7 +20,7 @@ export const mutantsCommand = defineCommand({
         'seeds',
         textFlagWithDefault('number of seeds to try before a mutant counts as escaped', '1000'),
       )
-      .option('sound', switchFlag('test the unchanged core only, under that many seeds'))
+      .option('sound', switchFlag('test the unchanged core only'))
       .option('shrink', switchFlag('shrink each failure, and print how long it took'))
       .option('json', switchFlag('print JSON'))
       .option('markdown', switchFlag('print the page test/mutants/reported.md'))

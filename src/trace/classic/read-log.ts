@@ -113,15 +113,6 @@ export class LogReader {
   }
 }
 
-/** Parses a whole log, and returns its records and the number of unrecognized lines. */
-export function readLog(text: string): { readonly records: LogRecord[]; readonly unknown: number } {
-  const records: LogRecord[] = [];
-  const reader = new LogReader((record) => records.push(record));
-  reader.feed(text);
-  reader.end();
-  return { records, unknown: reader.unknownLineCount };
-}
-
 function isBlank(code: number): boolean {
   return code === SPACE || code === CARRIAGE_RETURN || code === TAB;
 }

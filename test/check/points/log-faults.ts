@@ -2,7 +2,7 @@ import type { ExecutionContext } from 'ava';
 import { Grader } from '../../../src/check/points/grader.ts';
 import type { PointsTable } from '../../../src/check/points/points-table.ts';
 import type { ClassicTestcaseKind } from '../../../src/check/points/subject.ts';
-import { readLog } from '../../../src/trace/classic/read-log.ts';
+import { readLog } from '../../trace/read-whole-log.ts';
 import type { ExampleLog } from './example-logs.ts';
 
 /** Changes a correct log in one place. */

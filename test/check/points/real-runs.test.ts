@@ -10,8 +10,8 @@ import { SWIM_SETTINGS } from '../../../src/scenario/classic/settings.ts';
 import { parseClassic } from '../../../src/scenario/classic/testcase.ts';
 import type { ClassicGrading, Scenario } from '../../../src/scenario/scenario.ts';
 import { DbgLog } from '../../../src/trace/classic/dbg-log.ts';
-import { readLog } from '../../../src/trace/classic/read-log.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
+import { readLog } from '../../trace/read-whole-log.ts';
 import { countLines } from './course/count-lines.ts';
 
 const TESTCASES: Readonly<Record<string, string>> = {

@@ -2,9 +2,9 @@ import test from 'ava';
 import { CapacityLimit } from '../../../src/core/cache/capacity-limit.ts';
 import { WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
 import { key, nodeId } from '../../../src/core/ids.ts';
-import { EMPTY_LOG } from '../../../src/core/log-entry.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { RecordStore } from '../../../src/core/replication/record-store.ts';
+import { EMPTY_LOG } from '../empty-log.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 class FullReplica {

@@ -1,10 +1,11 @@
 import { type Acknowledgement, WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
 import { nodeId, requestId } from '../../../src/core/ids.ts';
-import { EMPTY_LOG, type LogEntry, lostEntry, type RecoveredLog } from '../../../src/core/log-entry.ts';
+import { type LogEntry, lostEntry, type RecoveredLog } from '../../../src/core/log-entry.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';
 import { type DueWrite, HostDisk } from '../../../src/sim/disk/host-disk.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
+import { EMPTY_LOG } from '../empty-log.ts';
 import { RecordedEffects, sends } from '../recorded-effects.ts';
 
 const SETTINGS = { ...DRILL, snapshotAfterEntries: 3 };

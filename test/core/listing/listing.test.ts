@@ -6,9 +6,9 @@ import { PendingListing } from '../../../src/core/listing/pending-listing.ts';
 import { type OrderedRecords, scanKeys } from '../../../src/core/listing/scan-keys.ts';
 import type { StoredRecord } from '../../../src/core/record.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { plainMembers } from '../../../src/core/ring/ring-members.ts';
 import { tick } from '../../../src/core/time.ts';
 import { compareText } from '../../../src/lib/order.ts';
+import { plainMembers } from '../plain-members.ts';
 import { recordAt } from '../replication/records.ts';
 
 const SETTINGS = { replicas: 3, quorum: 2 };

@@ -8,8 +8,8 @@ import { isInPendingChange } from '../../../src/core/ownership/ring-change-reque
 import { RingLeader } from '../../../src/core/ownership/ring-leader.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { plainMembers } from '../../../src/core/ring/ring-members.ts';
 import { tick, ticks } from '../../../src/core/time.ts';
+import { plainMembers } from '../plain-members.ts';
 import { epochOf } from './epochs.ts';
 
 const SETTINGS = {

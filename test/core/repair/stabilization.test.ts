@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { key } from '../../../src/core/ids.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { plainMembers } from '../../../src/core/ring/ring-members.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import { getStore } from '../../../src/hosted/store/store-node.ts';
 import { compareText } from '../../../src/lib/order.ts';
@@ -11,6 +10,7 @@ import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
 import { type Draft, plainScenario } from '../../sim/plain-scenario.ts';
+import { plainMembers } from '../plain-members.ts';
 
 const KEYS = Array.from({ length: 30 }, (_, n) => key(`key${n}`));
 const CREATED = 20;

@@ -2,13 +2,13 @@ import type { Key, NodeId } from '../../../src/core/ids.ts';
 import type { Level, Operation } from '../../../src/core/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { plainMembers } from '../../../src/core/ring/ring-members.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import { must } from '../../../src/lib/assert.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
 import { createScenario } from '../../explore/drills.ts';
+import { plainMembers } from '../plain-members.ts';
 
 /** The cost of one operation on a network without faults or other operations. */
 export interface Cost {

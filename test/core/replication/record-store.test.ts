@@ -1,9 +1,9 @@
 import test from 'ava';
 import { WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
 import { key, nodeId } from '../../../src/core/ids.ts';
-import { EMPTY_LOG } from '../../../src/core/log-entry.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { RecordStore } from '../../../src/core/replication/record-store.ts';
+import { EMPTY_LOG } from '../empty-log.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 test('keys are listed in order, also while there get to be more than are sorted at once', (t) => {

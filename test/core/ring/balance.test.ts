@@ -2,8 +2,8 @@ import test from 'ava';
 import { key, nodeId } from '../../../src/core/ids.ts';
 import { keyPosition } from '../../../src/core/ring/position.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { plainMembers } from '../../../src/core/ring/ring-members.ts';
 import { compareText } from '../../../src/lib/order.ts';
+import { plainMembers } from '../plain-members.ts';
 import { type Arc, arcsOf, fullest, loads } from './shares.ts';
 
 const TOKENS = 256;

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { type Key, key, type NodeId } from '../../../src/core/ids.ts';
 import { keyPosition, tokenPosition } from '../../../src/core/ring/position.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { plainMembers } from '../../../src/core/ring/ring-members.ts';
 import { InvariantError } from '../../../src/lib/assert.ts';
 import { anyText } from '../../lib/any-text.ts';
+import { plainMembers } from '../plain-members.ts';
 
 const members = fc.uniqueArray(fc.integer({ min: 1, max: 2 ** 31 - 1 }), { minLength: 1, maxLength: 30 });
 const keys = anyText.map(key);

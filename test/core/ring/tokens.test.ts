@@ -2,8 +2,8 @@ import test from 'ava';
 import { nodeId } from '../../../src/core/ids.ts';
 import { tokenPosition } from '../../../src/core/ring/position.ts';
 import { RingCache } from '../../../src/core/ring/ring-cache.ts';
-import { plainMembers } from '../../../src/core/ring/ring-members.ts';
 import { placeTokens } from '../../../src/core/ring/tokens.ts';
+import { plainMembers } from '../plain-members.ts';
 
 for (const [nodes, perNode] of [
   [0, 1],

@@ -3,8 +3,9 @@ import fc from 'fast-check';
 import { key } from '../../../src/core/ids.ts';
 import { getWeight, getZone, packSeat } from '../../../src/core/membership/seat.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { plainMembers, type RingMembers } from '../../../src/core/ring/ring-members.ts';
+import type { RingMembers } from '../../../src/core/ring/ring-members.ts';
 import { anyText } from '../../lib/any-text.ts';
+import { plainMembers } from '../plain-members.ts';
 
 interface Seated {
   readonly id: number;

@@ -4,8 +4,8 @@ import type { Note } from '../../../src/core/note.ts';
 import type { Operation, OperationKind } from '../../../src/core/operation.ts';
 import { tick } from '../../../src/core/time.ts';
 import { DbgLog } from '../../../src/trace/classic/dbg-log.ts';
-import { readLog } from '../../../src/trace/classic/read-log.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
+import { readLog } from '../read-whole-log.ts';
 
 const k = 'k' as Key;
 

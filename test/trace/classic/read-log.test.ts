@@ -1,7 +1,8 @@
 import test from 'ava';
 import fc from 'fast-check';
 import type { LogRecord } from '../../../src/trace/classic/log-record.ts';
-import { LogReader, readLog } from '../../../src/trace/classic/read-log.ts';
+import { LogReader } from '../../../src/trace/classic/read-log.ts';
+import { readLog } from '../read-whole-log.ts';
 
 const at = { node: 3, tick: 150 };
 const LINES: readonly (readonly [string, LogRecord])[] = [
