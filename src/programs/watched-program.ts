@@ -72,7 +72,7 @@ export class WatchedProgram implements SteppedProgram {
   /** If set, the remaining output is not read, since it may not fit into memory. */
   #wasKilledForLimit = false;
   /** Whether `startStep` has already written input of the coming step. */
-  #hasWrittenInBegin = false;
+  #hasWrittenInStartStep = false;
 
   constructor(plan: ProgramPlan) {
     this.#plan = plan;
@@ -92,7 +92,7 @@ export class WatchedProgram implements SteppedProgram {
 
   /** Sends the queued input without waiting, so that programs can work in parallel. */
   startStep(): void {
-    this.#hasWrittenInBegin = this.#writeInput();
+    this.#hasWrittenInStartStep = this.#writeInput();
   }
 
   /** Sends the queued input, waits until the program blocks, and returns its output. */
@@ -140,8 +140,8 @@ export class WatchedProgram implements SteppedProgram {
     if (pid === undefined) return 'it did not start in time';
     this.#watch ??= new ProcessWatch(pid);
     for (;;) {
-      const hasWritten = this.#hasWrittenInBegin || this.#writeInput();
-      this.#hasWrittenInBegin = false;
+      const hasWritten = this.#hasWrittenInStartStep || this.#writeInput();
+      this.#hasWrittenInStartStep = false;
       const endReason = this.#waitForEndOfStep(this.#watch, pid, deadline);
       if (endReason !== undefined) return endReason;
       // Input that did not fit into the pipe needs another round, unless the program has stopped reading.

@@ -191,7 +191,7 @@ const VALUES: readonly Row[] = [
     (drift): Row => [
       `a drift of ${drift}, which a clock cannot follow exactly`,
       fault(`{ at: 1, clock: { host: n1, drift: ${drift} } }`),
-      'with at most six digits in a number',
+      'fractions of numbers up to a million, decimals below 100 with up to four places',
     ],
   ),
   [

@@ -18,8 +18,8 @@ export function beginChange(
 ): Epoch | undefined {
   const staying = owners.filter(({ id }) => !leave.includes(id));
   const joining = join.filter(({ id }) => !owners.some((owner) => owner.id === id));
-  const isScenarioChange = staying.length < owners.length || joining.length > 0;
-  if (!isScenarioChange || staying.length + joining.length === 0) return undefined;
+  const isChange = staying.length < owners.length || joining.length > 0;
+  if (!isChange || staying.length + joining.length === 0) return undefined;
   const nextNumber = number + 1;
   const target = sortOwners([
     ...staying,

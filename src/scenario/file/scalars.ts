@@ -51,7 +51,8 @@ export const share = scalar(parseShare, {
 
 /** The speed of a clock relative to true time, such as `11/10`. */
 export const clockRate = scalar(parseRate, {
-  allowed: 'a speed above 0, such as 11/10 or 1.1, with at most six digits in a number',
+  allowed:
+    'a speed above 0, such as 11/10 or 1.1: fractions of numbers up to a million, decimals below 100 with up to four places',
   json: {
     anyOf: [
       { type: 'number', exclusiveMinimum: 0 },
