@@ -50,6 +50,30 @@ for (const [name, code] of Object.entries(ERROR_WRITERS))
     program.kill();
   });
 
+const ENDINGS = { exits: 'exit 0', 'is killed': 'kill $$', waits: 'read line' };
+
+for (const [name, ending] of Object.entries(ENDINGS))
+  traced(`a step that passes the limit of errors has no output if the program ${name}`, 'sh -c true', (t) => {
+    const errorFile = join(temporaryFolder(t), 'errors');
+    const script = `echo before; printf %2000s . >&2; echo after; ${ending}`;
+    const program = startTraced(['sh', '-c', script], { limits: { outputBytes: 1000 }, errorFile });
+    const { lines, ended } = runUntil(program, 0);
+    program.kill();
+    t.regex(ended ?? '', /MiB of output/);
+    t.deepEqual(lines, []);
+  });
+
+traced('a program restarted with too many errors runs until it adds to them', 'sh -c true', (t) => {
+  const errorFile = join(temporaryFolder(t), 'errors');
+  writeFileSync(errorFile, Buffer.alloc(2 ** 21));
+  const script = 'echo ready; read line; echo more >&2; read line';
+  const program = startTraced(['sh', '-c', script], { limits: { outputBytes: 2 ** 20 }, errorFile });
+  t.teardown(() => program.kill());
+  t.like(runUntil(program, 0), { lines: ['ready'], ended: undefined });
+  program.write('');
+  t.is(runUntil(program, 1e9).ended, 'more than 1 MiB of output');
+});
+
 traced('a program that does not start says what to do', PYTHON, (t) => {
   const file = join(temporaryFolder(t), 'node.py');
   writeFileSync(file, 'print()');

@@ -13,6 +13,8 @@ static nanoseconds step_start_time;
 /** The CPU time of all processes at the first check of this step; -1 until then. */
 static nanoseconds initial_cpu_time;
 static bool is_timer_armed;
+/** In bytes. Unlimited until standard error is the program's file. */
+static uint64_t max_stderr_size = UINT64_MAX;
 /** A step may overrun its time by this factor if the program got little CPU time, as on a busy machine. */
 enum { BUSY_FACTOR = 3 };
 enum { CHECK_INTERVAL_MICROSECONDS = 50000 };
@@ -74,14 +76,27 @@ static nanoseconds cpu_time_of(pid_t pid) {
   return cpu_time.tv_sec * SECOND + cpu_time.tv_nsec;
 }
 
+static uint64_t stderr_size(void) {
+  struct stat status;
+  return fstat(STDERR_FILENO, &status) == 0 ? status.st_size : 0;
+}
+
+/** The file is kept across restarts. If it is too large already, the program may run until it adds to it. */
+void set_stderr_limit(void) {
+  const uint64_t size = stderr_size();
+  max_stderr_size = size > limits.output ? size : limits.output;
+}
+
+bool exceeds_stderr_limit(void) {
+  return stderr_size() > max_stderr_size;
+}
+
 /**
  * Standard error is a file, which would otherwise grow without bound. Not every write to it is intercepted
  * (pwrite, sendfile, `>&2`), so this is also called during and after each step.
  */
 void check_stderr_limit(void) {
-  struct stat status;
-  if (fstat(STDERR_FILENO, &status) == 0 && (uint64_t)status.st_size > limits.output)
-    end_program("output-limit", limits.output);
+  if (exceeds_stderr_limit()) end_program("output-limit", limits.output);
 }
 
 /** Called on each SIGALRM during a step. Kills the program if it exceeds a limit or the simulator is gone. */

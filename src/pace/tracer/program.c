@@ -31,6 +31,12 @@ _Noreturn void end_program(const char *reason, int64_t detail) {
     reason = "start-failed";
     detail = error;
   }
+  // An alarm may notice this at any point of the step, so neither the reason nor the output may depend on where.
+  if (exceeds_stderr_limit()) {
+    reason = "output-limit";
+    detail = limits.output;
+    discard_output();
+  }
   send_reply(reason, detail);
   // The kernel kills all tracees (PTRACE_O_EXITKILL).
   _exit(0);
@@ -138,6 +144,7 @@ static char **apply_start_request(char *request, size_t size) {
   int stderr_fd = open(fields[STDERR_PATH], O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
   if (stderr_fd < 0 || dup2(stderr_fd, STDERR_FILENO) < 0 || chdir(fields[WORKING_DIRECTORY]) != 0)
     end_program("open-failed", errno);
+  set_stderr_limit();
   return command;
 }
 

@@ -168,6 +168,12 @@ void add_output(pid_t tid, uint64_t address, uint64_t size) {
   read_memory(tid, address, extend_output(size), size);
 }
 
+/** Drops the output since the last reply. */
+void discard_output(void) {
+  drain_stdout_pipe();
+  pending_output.size = 0;
+}
+
 /** Replies with the line `KIND DETAIL SIZE`, followed by the output since the last reply; see protocol.c. */
 void send_reply(const char *kind, int64_t detail) {
   char header[64];

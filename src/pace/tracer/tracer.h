@@ -264,6 +264,8 @@ struct limits {
 extern struct limits limits;
 void begin_step(void);
 void stop_limit_checks(void);
+void set_stderr_limit(void);
+bool exceeds_stderr_limit(void);
 void check_stderr_limit(void);
 void check_limits(void);
 
@@ -287,6 +289,7 @@ bool is_stderr(uint64_t inode);
 void unblock_stdout_writer(void);
 bool collect_stdout(void);
 void add_output(pid_t tid, uint64_t address, uint64_t size);
+void discard_output(void);
 void send_reply(const char *kind, int64_t detail);
 
 /* sockets.c */
