@@ -21,7 +21,8 @@ void resume_thread(struct thread *thread, int request, int signal) {
 }
 
 /** For calls that need only an `after` handler. */
-enum action stop_after_call(struct thread *) {
+enum action stop_after_call(struct thread *thread) {
+  (void)thread;
   return STOP_AFTER_CALL;
 }
 
