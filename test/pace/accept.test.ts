@@ -19,6 +19,8 @@ const CASES: readonly (readonly [string, string, readonly ToProgramRecord[]])[] 
   ['processes that share a listening socket accept each peer once', 'forked', [accept(3), accept(5)]],
   ['two sockets that listen on one port accept each peer once', 'same-port', [accept(3), accept(5)]],
   ['a server that listens anew accepts the peers that still wait', 'reopened', [accept(3), accept(5)]],
+  ['a second listener takes over the peers when the first closes', 'first-closed', [accept(3), accept(5)]],
+  ['a listener keeps its port and its peers when a second closes', 'second-closed', [accept(3), accept(5)]],
   [
     'a server skips a peer that has reset its connection',
     'plain',
@@ -36,7 +38,9 @@ for (const [title, name, early] of CASES)
       for (let now = steps[0]?.wakeAt; now !== undefined && now < endMs * MS; now = steps.at(-1)?.wakeAt)
         steps.push(server.run(now, []));
       t.is(steps.at(-1)?.ended, undefined);
-      const output = steps.flatMap((step) => step.records).filter(({ kind }) => kind === 'output');
+      const replies = steps.flatMap((step) => step.records);
+      t.not(replies.findLast(({ kind }) => kind.endsWith('listen'))?.kind, 'unlisten');
+      const output = replies.filter(({ kind }) => kind === 'output');
       return `${Buffer.concat(output.map(({ bytes }) => bytes))}`.split('\n').slice(0, -1).toSorted();
     };
     run(0, 100, []);

@@ -85,10 +85,11 @@ struct socket *find_socket_by_inode(uint64_t inode) {
   return NULL;
 }
 
-/** Returns the socket that listens on a port, or NULL. */
+/** Returns the first socket that listens on a port and was not shut down, or NULL. */
 struct socket *find_listener(int port) {
   for (int i = 0; i < socket_slot_count; i++)
-    if (sockets[i].stage == LISTENING && ntohs(sockets[i].local.sin_port) == port) return &sockets[i];
+    if (sockets[i].stage == LISTENING && !sockets[i].has_output_ended && ntohs(sockets[i].local.sin_port) == port)
+      return &sockets[i];
   return NULL;
 }
 
@@ -109,7 +110,7 @@ static bool announce_connection(const struct socket *server) {
   return write(server->tracer_end, &byte, 1) == 1;
 }
 
-/** Tells a socket that begins to listen of the connections that an earlier one on its port has not accepted. */
+/** Tells a listening socket of the connections that another one on its port has not accepted. */
 void announce_pending_connections(const struct socket *server) {
   for (int i = 0; i < socket_slot_count; i++)
     if (is_pending_for(&sockets[i], server)) announce_connection(server);
@@ -247,17 +248,30 @@ static bool is_closed(struct socket *socket) {
   return poll(&request, 1, 0) > 0 && request.revents & (POLLHUP | POLLERR);
 }
 
-/** Tells the simulator that the program has stopped writing to a socket, or has closed it. */
-static void end_output(struct socket *socket, bool was_reset) {
+/**
+ * Tells the simulator that the program has stopped writing to a socket, or has closed it. Returns true if
+ * another listener takes over its port instead, which may unblock a thread.
+ */
+static bool end_output(struct socket *socket, bool was_reset) {
   bool closed = was_reset || is_closed(socket);
-  if (socket->stage == LISTENING) add_record("unlisten", socket->id, ntohs(socket->local.sin_port), 0);
-  else if (was_reset) add_record("reset", socket->id, 0, 0);
-  else if (socket->stage != NEW && (closed || !socket->has_output_ended)) add_record("end", socket->id, closed, 0);
+  const bool had_ended = socket->has_output_ended;
   socket->has_output_ended = true;
+  const int port = ntohs(socket->local.sin_port);
+  const struct socket *successor = socket->stage == LISTENING ? find_listener(port) : NULL;
+  if (successor != NULL) announce_pending_connections(successor);
+  else if (socket->stage == LISTENING) add_record("unlisten", socket->id, port, 0);
+  else if (was_reset) add_record("reset", socket->id, 0, 0);
+  else if (socket->stage != NEW && (closed || !had_ended)) add_record("end", socket->id, closed, 0);
   if (closed) release_socket(socket);
+  return successor != NULL;
 }
 
-/** Adds what the program wrote to the reply, up to the send window. Returns whether there was any data. */
+/** close(2) is not intercepted, so a closed listener would otherwise hold its port until all threads wait. */
+void release_closed_listeners(int port) {
+  for (struct socket *server; (server = find_listener(port)) != NULL && is_closed(server);) end_output(server, false);
+}
+
+/** Adds what the program wrote to the reply, up to the send window. Returns whether that may unblock a thread. */
 static bool collect_output(struct socket *socket) {
   char bytes[65536];
   bool has_read = false;
@@ -270,10 +284,7 @@ static bool collect_output(struct socket *socket) {
     size_t max_size = socket->send_window < (int64_t)sizeof bytes ? (size_t)socket->send_window : sizeof bytes;
     ssize_t size = read(socket->tracer_end, bytes, max_size);
     if (size < 0 && errno == EAGAIN) break;
-    if (size <= 0) {
-      end_output(socket, size < 0);
-      break;
-    }
+    if (size <= 0) return end_output(socket, size < 0) || has_read;
     memcpy(add_record("data", socket->id, 0, size), bytes, size);
     socket->send_window -= size;
     has_read = true;

@@ -107,6 +107,7 @@ enum action before_bind(struct thread *thread) {
   uint32_t ip = ntohl(address.sin_addr.s_addr);
   bool is_local = ip == INADDR_ANY || ip >> 24 == IN_LOOPBACKNET || address.sin_addr.s_addr == own_address;
   if (!is_local) return finish_call(thread, -EADDRNOTAVAIL);
+  release_closed_listeners(ntohs(address.sin_port));
   if (find_listener(ntohs(address.sin_port)) != NULL) return finish_call(thread, -EADDRINUSE);
   if (address.sin_port == 0) address.sin_port = htons(allocate_port());
   socket->local = address;
@@ -128,13 +129,13 @@ enum action before_listen(struct thread *thread) {
 
 /**
  * Consumes one of the bytes that make a listening socket readable; see `announce_connection`. There may be none,
- * if another socket on the same port got it.
+ * if another socket on the same port got it, or too many, so all are consumed once no connection waits.
  */
-static void consume_announcement(struct thread *thread) {
+static void consume_announcement(struct thread *thread, const struct socket *server) {
   char byte;
   int tracer_fd = duplicate_descriptor(thread, (int)thread->call.arg1);
   if (tracer_fd == NO_FD) return;
-  recv(tracer_fd, &byte, 1, MSG_DONTWAIT);
+  while (recv(tracer_fd, &byte, 1, MSG_DONTWAIT) > 0 && find_pending_connection(server) == NULL) continue;
   close(tracer_fd);
 }
 
@@ -146,7 +147,7 @@ enum action before_accept(struct thread *thread) {
   int flags = thread->call.number == SYS_accept4 ? (int)thread->call.arg4 : 0;
   if (find_pending_connection(server) != NULL) return replace_with_socketpair(thread, flags);
   // A connection that was reset, or accepted through another socket, has left its byte behind.
-  consume_announcement(thread);
+  consume_announcement(thread, server);
   return is_nonblocking(thread) ? finish_call(thread, -EAGAIN) : park_and_retry(thread);
 }
 
@@ -154,9 +155,9 @@ enum action after_accept(struct thread *thread, int64_t result) {
   struct socket *server = find_socket_argument(thread);
   struct socket *pending = server == NULL ? NULL : find_pending_connection(server);
   if (result < 0 || pending == NULL) return finish_call(thread, result);
-  consume_announcement(thread);
   int descriptor = take_tracer_end(thread, pending);
   pending->stage = OPEN;
+  consume_announcement(thread, server);
   return write_address(thread, pending->remote, descriptor);
 }
 

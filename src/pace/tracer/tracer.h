@@ -349,6 +349,7 @@ bool has_network(void);
 struct socket *add_socket(void);
 struct socket *find_socket_by_inode(uint64_t inode);
 struct socket *find_listener(int port);
+void release_closed_listeners(int port);
 void announce_pending_connections(const struct socket *server);
 struct socket *find_pending_connection(const struct socket *server);
 int allocate_port(void);

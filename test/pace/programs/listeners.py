@@ -22,20 +22,28 @@ def serve(server):
 
 case = sys.argv[1]
 server = bind()
-if case == 'same-port':
+if case in ('same-port', 'first-closed', 'second-closed'):
     first, server = server, bind()
     first.listen()
 server.listen()
 if case == 'forked':
     os.fork()
     os.fork()
-time.sleep(0.5)
+time.sleep(1)
 if case == 'reopened':
     server.close()
-time.sleep(0.5)
-if case == 'reopened':
     server = bind()
     server.listen()
+if case == 'first-closed':
+    first.close()
+if case == 'second-closed':
+    server.close()
+    server = first
+    time.sleep(0.1)
+    # This fails if the socket is readable while no peer waits.
+    server.setblocking(False)
+    while len(select.select([server], [], [], 0)[0]) > 0:
+        os.write(1, b'%d\n' % server.accept()[1][1])
 if case == 'same-port':
     os.write(1, b'%d\n' % server.accept()[1][1])
     server = first
