@@ -19,3 +19,23 @@ for (const [name, expected] of Object.entries(CASES))
     t.deepEqual(lines.toSorted(), expected);
     t.is(ended, 'exit status 0');
   });
+
+/** What the main thread of `programs/thread-signals.py` does with the signal, and the result, as on Linux. */
+const ACTIONS = {
+  handle: { lines: ['handled by MainThread', 'woke at 1'], ended: 'exit status 0' },
+  block: { lines: ['handled by sender', 'woke at 5'], ended: 'exit status 0' },
+  default: { lines: [], ended: 'signal 10' },
+};
+
+for (const target of ['group', 'process'])
+  for (const [action, expected] of Object.entries(ACTIONS))
+    traced(
+      `a thread's signal to its ${target} wakes only its handler: ${action}`,
+      'python3 --version',
+      (t) => {
+        const program = startTraced(['python3', 'thread-signals.py', target, action]);
+        const { lines, ended } = runUntil(program, 0, 10 * SECOND);
+        program.kill();
+        t.deepEqual({ lines, ended }, expected);
+      },
+    );

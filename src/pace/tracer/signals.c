@@ -97,9 +97,15 @@ void wake_process_for_signal(pid_t pid, int signal) {
     if (thread->pid == pid && interrupt_wait(thread, signal)) return;
 }
 
-/** Wakes a receiver in the process of `target`, unless the sender is the target and handles the signal itself. */
-static void wake_receiver(struct thread *sender, struct thread *target, int signal) {
-  if (target != sender || !will_handle_signal(sender, signal)) wake_process_for_signal(target->pid, signal);
+/**
+ * Wakes a receiver in the process of `target`. Returns true if `target` must run before the sender, which would
+ * otherwise take the signal: Linux prefers the target, but here it goes to the first thread that resumes.
+ */
+static bool wake_receiver(struct thread *sender, struct thread *target, int signal) {
+  if (target->pid == sender->pid && will_handle_signal(sender, signal))
+    return target != sender && interrupt_wait(target, signal) && target->state == READY;
+  wake_process_for_signal(target->pid, signal);
+  return false;
 }
 
 /** After kill, tkill or tgkill: wakes the receivers. */
@@ -110,13 +116,18 @@ enum action after_kill(struct thread *thread, int64_t result) {
   const int target_id = (int)(is_tgkill ? call->arg2 : call->arg1), signal = (int)(is_tgkill ? call->arg3 : call->arg2);
   const int max_signal = 64;
   if (result != 0 || signal <= 0 || signal > max_signal) return finish_call(thread, result);
-  struct thread *target = find_thread(to_real_id(target_id));
+  struct thread *target = find_thread(to_real_id(target_id)), *next = NULL;
   if (targets_group(thread)) {
     for_each_thread(member)
-      if (is_in_target_group(member, thread)) wake_receiver(thread, member, signal);
+      if (is_in_target_group(member, thread) && wake_receiver(thread, member, signal)) next = member;
   } else if (target != NULL) {
-    if (call->number == SYS_kill) wake_receiver(thread, target, signal);
+    if (call->number == SYS_kill) next = wake_receiver(thread, target, signal) ? target : NULL;
     else if (target != thread) interrupt_wait(target, signal);
+  }
+  if (next != NULL) {
+    // The sender, no longer the current thread, then waits for the scheduler.
+    current_thread = next;
+    resume_thread(next, PTRACE_CONT, 0);
   }
   return finish_call(thread, result);
 }
