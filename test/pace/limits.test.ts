@@ -74,6 +74,11 @@ traced('a program restarted with too many errors runs until it adds to them', 's
   t.is(runUntil(program, 1e9).ended, 'more than 1 MiB of output');
 });
 
+traced('a program that passes its own limit of file size gets SIGXFSZ', 'sh -c true', (t) => {
+  const program = startTraced(['sh', '-c', 'ulimit -f 0; echo word >file'], { folder: temporaryFolder(t) });
+  t.is(runUntil(program, 0).ended, 'signal 25');
+});
+
 traced('a program that does not start says what to do', PYTHON, (t) => {
   const file = join(temporaryFolder(t), 'node.py');
   writeFileSync(file, 'print()');

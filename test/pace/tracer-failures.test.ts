@@ -28,8 +28,6 @@ const FAILURES = [
 for (const { lack, ulimit, hostsBytes, inputBytes, ended } of FAILURES)
   traced(`a program is not blamed when its tracer has no room for ${lack}`, 'sh -c true', (t) => {
     const limited = join(temporaryFolder(t), 'tracer');
-    writeFileSync(limited, `#!/bin/sh\ntrap '' XFSZ\nulimit ${ulimit}\nexec '${tracer}' "$@"\n`, {
-      mode: 0o755,
-    });
+    writeFileSync(limited, `#!/bin/sh\nulimit ${ulimit}\nexec '${tracer}' "$@"\n`, { mode: 0o755 });
     t.is(`${execFileSync(process.execPath, [script, limited, `${hostsBytes}`, `${inputBytes}`])}`, ended);
   });

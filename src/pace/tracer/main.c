@@ -58,6 +58,8 @@ int main(int argc, char **argv) {
   simulator_pid = atoi(argv[1]);
   die_with_parent(simulator_pid);
   signal(SIGPIPE, SIG_IGN);
+  // Under `ulimit -f`, a write then fails with an error that the tracer can report.
+  signal(SIGXFSZ, SIG_IGN);
   // Have the kernel reap the tracers.
   signal(SIGCHLD, SIG_IGN);
   int requests[2], replies[2];

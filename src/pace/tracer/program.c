@@ -62,8 +62,9 @@ static _Noreturn void exec_program(char **command, int gate) {
   setrlimit(RLIMIT_STACK, &stack);
   // Disable address randomization, since behavior may depend on the order of pointers.
   personality(ADDR_NO_RANDOMIZE);
-  // main.c ignores SIGPIPE, which the program would inherit.
+  // main.c ignores these signals, which the program would inherit.
   signal(SIGPIPE, SIG_DFL);
+  signal(SIGXFSZ, SIG_DFL);
   raise_oom_score();
   install_filter();
   execvp(command[0], command);
