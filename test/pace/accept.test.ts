@@ -19,6 +19,7 @@ const CASES: readonly (readonly [string, string, readonly ToProgramRecord[]])[] 
   ['processes that share a listening socket accept each peer once', 'forked', [accept(3), accept(5)]],
   ['two sockets that listen on one port accept each peer once', 'same-port', [accept(3), accept(5)]],
   ['a server that listens anew accepts the peers that still wait', 'reopened', [accept(3), accept(5)]],
+  ['a server can bind the port that it has just closed', 'rebound', [accept(3), accept(5)]],
   ['a second listener takes over the peers when the first closes', 'first-closed', [accept(3), accept(5)]],
   ['a listener keeps its port and its peers when a second closes', 'second-closed', [accept(3), accept(5)]],
   [

@@ -30,8 +30,10 @@ if case == 'forked':
     os.fork()
     os.fork()
 time.sleep(1)
-if case == 'reopened':
+if case in ('reopened', 'rebound'):
     server.close()
+    if case == 'reopened':
+        time.sleep(0.5)
     server = bind()
     server.listen()
 if case == 'first-closed':
