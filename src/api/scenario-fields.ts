@@ -939,7 +939,7 @@ export interface Settings {
   readonly joinRetryTicks?: number;
   /** Replication factor N. From 1 to 100. */
   readonly replicas?: number;
-  /** Quorum: replicas that a write (W) and a read (R) need. From 1 to 100. */
+  /** Replicas that a write (W) and a read (R) need at level quorum; no effect unless agreedRing is off, because an agreed ring always uses a majority. From 1 to 100. */
   readonly quorum?: number;
   /** Timeout of an operation at its coordinator. From 1 to 1000000. */
   readonly operationTimeoutTicks?: number;

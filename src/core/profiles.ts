@@ -221,10 +221,14 @@ export type Profile = 'classic' | 'lan' | 'drill';
 
 const PROFILES: Readonly<Record<Profile, Settings>> = { classic: CLASSIC, lan: LAN, drill: DRILL };
 
-/** Returns the settings of a profile with the given overrides applied. */
+/**
+ * Returns the settings of a profile with the given overrides applied. With an agreed ring the nodes use a
+ * majority whatever `quorum` says, so the result has that, for the checkers and explanations that read it.
+ */
 export function resolveSettings(options: {
   readonly profile: Profile;
   readonly settings: Partial<Settings>;
 }): Settings {
-  return { ...PROFILES[options.profile], ...options.settings };
+  const settings = { ...PROFILES[options.profile], ...options.settings };
+  return settings.agreedRing ? { ...settings, quorum: Math.floor(settings.replicas / 2) + 1 } : settings;
 }

@@ -101,7 +101,10 @@ export interface Settings extends CacheSettings, Protections {
 
   /** The replication factor N. */
   readonly replicas: number;
-  /** The quorum size for writes (W) and reads (R). */
+  /**
+   * The quorum size for writes (W) and reads (R) at level `quorum`, if `agreedRing` is off. With an agreed
+   * ring it is a majority of a key's replicas. Atomic and consensus registers never use less than a majority.
+   */
   readonly quorum: number;
   /** How long a coordinator waits for an operation to complete. */
   readonly operationTimeoutTicks: Ticks;

@@ -31,6 +31,7 @@ import { type Key, type RequestId, requestId } from '../core/ids.ts';
 import { DEFAULT_SEAT } from '../core/membership/seat.ts';
 import type { Operation } from '../core/operation.ts';
 import { resolveSettings } from '../core/profiles.ts';
+import { chooseProtocol } from '../core/replication/level.ts';
 import { Ring } from '../core/ring/ring.ts';
 import type { Settings } from '../core/settings.ts';
 import { assignSeats } from '../hosted/store/assign-seats.ts';
@@ -121,7 +122,9 @@ function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
 
 /** Returns how many replicas must reply before an operation may succeed at its consistency level. */
 function getRequiredReplies(settings: Settings, operation: Operation | undefined): number {
-  return usesSingleReplica(settings, operation) ? 1 : settings.quorum;
+  if (usesSingleReplica(settings, operation)) return 1;
+  const needsMajority = operation !== undefined && chooseProtocol(operation, settings) !== 'quorum';
+  return Math.max(settings.quorum, needsMajority ? Math.floor(settings.replicas / 2) + 1 : 1);
 }
 
 function usesSingleReplica({ level }: Settings, operation: Operation | undefined): boolean {

@@ -7,6 +7,7 @@ import { planServices } from './file/service-fields.ts';
 import { MAELSTROM_SERVICES } from './maelstrom/services.ts';
 import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
 import { SERVICES_PLACEHOLDER } from './services.ts';
+import { listSettingRemarks } from './setting-remarks.ts';
 import { randomizeSwarm } from './swarm.ts';
 
 /** The value in `cluster.zones` for a host that has no zone. */
@@ -20,7 +21,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
   const file = randomizeSwarm(parsedFile, seed);
   const context: ExpansionContext = { seed, hostCount: file.cluster.nodes };
   const { heal, endTick } = planSchedule(file, context);
-  return {
+  const scenario: Scenario = {
     title: file.title,
     why: file.why,
     source: file.source,
@@ -38,6 +39,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
     expectations: file.expect,
     remarks: file.remarks,
   };
+  return { ...scenario, remarks: [...file.remarks, ...listSettingRemarks(scenario)] };
 }
 
 /** Returns the `protocol` field, which is absent when the hosts run the built-in store. */

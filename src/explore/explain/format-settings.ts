@@ -1,10 +1,13 @@
 import { type Coherence, canServe } from '../../core/cache/cache-settings.ts';
 import type { Level } from '../../core/operation.ts';
+import { majorityOfReplicas } from '../../core/ownership/owner-count.ts';
 import { resolveSettings } from '../../core/profiles.ts';
 import type { Protections } from '../../core/protections.ts';
 import type { Settings } from '../../core/settings.ts';
+import { formatCount } from '../../lib/words.ts';
 import { describeLatency } from '../../scenario/faults/links/latency.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { listSettingRemarks } from '../../scenario/setting-remarks.ts';
 
 /** The consequence of disabling each protection of records, versions and acknowledgments. */
 const DISABLED_PROTECTION_NOTES: readonly (readonly [
@@ -59,8 +62,11 @@ export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): 
   const settings = resolveSettings(scenario);
   const usesLevelOne = levels.has('one');
   // Quorum sizes are irrelevant if every operation was decided by a single replica.
-  const quorums = usesLevelOne && levels.size === 1 ? '' : `, ${formatQuorums(settings)}`;
-  const lines = [`N = ${settings.replicas} replicas${quorums}; ${latencyText}`];
+  const sizes = getQuorumSizes(settings, scenario.hosts.length);
+  const quorums = usesLevelOne && levels.size === 1 ? '' : `, ${formatQuorums({ ...settings, ...sizes })}`;
+  const lines = [`N = ${formatCount(sizes.replicas, 'replica')}${quorums}; ${latencyText}`];
+  if (2 * sizes.quorum <= sizes.replicas)
+    lines.push('compare-and-set and the levels linearizable and cas still need a majority of the replicas');
   if (usesLevelOne) lines.push('level one: a single replica decides, so a read may miss a completed write');
   const { cacheCoherence } = settings;
   const describeCache = CACHE_DESCRIPTIONS[cacheCoherence];
@@ -72,13 +78,20 @@ export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): 
   // Not worth a remark in the `classic` profile, where anti-entropy is off by default.
   if (scenario.profile === 'drill' && settings.antiEntropyIntervalTicks === 0)
     lines.push('antiEntropyIntervalTicks = 0: replicas never compare their records');
-  return lines;
+  return [...lines, ...listSettingRemarks(scenario)];
 }
 
 /** Formats a setting's value in scenario file syntax. */
 function formatValue(value: boolean | number): string {
   if (typeof value === 'number') return `${value}`;
   return value ? 'on' : 'off';
+}
+
+/** An agreed ring with fewer hosts than `replicas` has a replica on each, and uses a majority of those. */
+function getQuorumSizes(settings: Settings, hostCount: number): Pick<Settings, 'replicas' | 'quorum'> {
+  const { replicas, quorum, agreedRing } = settings;
+  if (!agreedRing) return { replicas, quorum };
+  return { replicas: Math.min(replicas, hostCount), quorum: majorityOfReplicas(replicas, hostCount) };
 }
 
 function formatQuorums({ replicas, quorum, cacheCoherence }: Settings): string {

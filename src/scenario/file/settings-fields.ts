@@ -51,7 +51,11 @@ const FIELDS = {
 
   // Replication. Stabilization copies records to their new replicas after the ring has changed.
   replicas: count(1, 100, 'replication factor N'),
-  quorum: count(1, 100, 'quorum: replicas that a write (W) and a read (R) need'),
+  quorum: count(
+    1,
+    100,
+    'replicas that a write (W) and a read (R) need at level quorum; no effect unless agreedRing is off, because an agreed ring always uses a majority',
+  ),
   operationTimeoutTicks: ticks(1, 'timeout of an operation at its coordinator'),
   tokensPerNode: count(1, 4096, 'virtual nodes (tokens) of each node on the ring'),
   stabilizeDelayTicks: ticks(

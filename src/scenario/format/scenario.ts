@@ -11,6 +11,7 @@ import { formatRatio } from '../file/exact-ratio.ts';
 import { listHostNames } from '../host-names.ts';
 import type { Scenario } from '../scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
+import { listSettingRemarks } from '../setting-remarks.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 import { type Fields, toEntries, toEntry } from './acts.ts';
 import { renameHosts } from './rename-hosts.ts';
@@ -23,7 +24,10 @@ export type FileStyle = 'readable' | 'exact';
 
 /** Converts a scenario back to the top-level fields of a scenario file: the inverse of `buildScenario`. */
 export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
-  const { title, why, source, grading, seed, profile, settings, workload, expectations, remarks } = scenario;
+  const { title, why, source, grading, seed, profile, settings, workload, expectations } = scenario;
+  // These are added whenever the file is read, and would be wrong once its settings are edited.
+  const settingRemarks = listSettingRemarks(scenario);
+  const remarks = scenario.remarks.filter((remark) => !settingRemarks.includes(remark));
   const { file: protocolFile, onError } = scenario.protocol ?? {};
   const hasServices = protocolFile === SERVICES_PLACEHOLDER;
   const isReadable = style === 'readable';
@@ -55,7 +59,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     ...toHealFields(scenario, healAct),
     end: scenario.endTick,
     expect: expectations.length === 0 ? undefined : wantedByChecker,
-    remarks: remarks.length === 0 ? undefined : [...remarks],
+    remarks: remarks.length === 0 ? undefined : remarks,
   });
 }
 
