@@ -13,7 +13,9 @@ const headline = (page: Page) => page.locator('[data-headline] h1');
 inBrowser('why did the read at tick 225 fail? the page says it in its first sentence', async (t) => {
   const { page, complaints } = await open(linkTo('read.conf'), { width: 1024, height: 700 });
   await headline(page)
-    .getByText('A read of 0FsU9 failed at tick 225: two of its three replicas, n2 and n3, had just crashed')
+    .getByText(
+      'A read of 0FsU9, sent at tick 225, failed at tick 245: two of its three replicas, n2 and n3, had just crashed',
+    )
     .waitFor();
   t.is(await page.locator('[data-time]').getAttribute('aria-valuetext'), 'tick 225 of 699');
   t.regex(
@@ -55,7 +57,7 @@ inBrowser('which museum run shows a stale read, and who caused it?', async (t) =
 
 inBrowser('a moment that is shared opens elsewhere: run, changes, time, stretch, node and tab', async (t) => {
   const { page } = await open(linkTo('read.conf'));
-  await headline(page).getByText('failed at tick 225').waitFor();
+  await headline(page).getByText('failed at tick 245').waitFor();
   await page.locator('[data-node="9"]').click();
   await page.getByRole('menuitem', { name: 'Pause' }).click();
   await page.locator('[data-divergence]').waitFor();
@@ -82,7 +84,7 @@ inBrowser('a moment that is shared opens elsewhere: run, changes, time, stretch,
 
 inBrowser('the charts follow the stretch of time', async (t) => {
   const { page } = await open(linkTo('read.conf'));
-  await headline(page).getByText('failed at tick 225').waitFor();
+  await headline(page).getByText('failed at tick 245').waitFor();
   await page.locator('[data-tab="charts"]').click();
   const chart = page.locator('.u-over').first();
   await chart.waitFor();
@@ -97,7 +99,7 @@ inBrowser('the charts follow the stretch of time', async (t) => {
 
 inBrowser('the back button goes to what was shown before', async (t) => {
   const { page } = await open(linkTo('read.conf'));
-  await headline(page).getByText('failed at tick 225').waitFor();
+  await headline(page).getByText('failed at tick 245').waitFor();
   await page.waitForURL(/at=225/);
   await page.locator('[data-tab="nodes"]').click();
   await page.waitForURL(/tab=nodes/);
@@ -106,7 +108,7 @@ inBrowser('the back button goes to what was shown before', async (t) => {
   await page.keyboard.press('Enter');
   await page.waitForURL(/file=singlefailure/);
   await page.goBack();
-  await headline(page).getByText('failed at tick 225').waitFor();
+  await headline(page).getByText('failed at tick 245').waitFor();
   t.is(await page.locator('[data-tab="nodes"]').getAttribute('aria-selected'), 'true');
   await page.goBack();
   await page.locator('[data-tab="story"][aria-selected="true"]').waitFor();
@@ -129,7 +131,7 @@ const event = (process: number, type: string, f: string, value: unknown) =>
 
 inBrowser('a search works if it is typed before the list of testcases has loaded', async (t) => {
   const { page } = await open(linkTo('read.conf'));
-  await headline(page).getByText('failed at tick 225').waitFor();
+  await headline(page).getByText('failed at tick 245').waitFor();
   let letListCome = (): void => undefined;
   const isTyped = new Promise<void>((resolve) => {
     letListCome = resolve;
@@ -186,7 +188,7 @@ inBrowser(
   'testcases run without an extension, classic or as JSON, and a dropped program is told how to run',
   async (t) => {
     const { page, complaints } = await open();
-    await headline(page).getByText('failed at tick 225').waitFor();
+    await headline(page).getByText('failed at tick 245').waitFor();
     await drop(page, 'mine.ts', 'export const protocol = {};\n');
     t.regex((await page.locator('[data-error]').textContent()) ?? '', /^mine.ts is a program.*orrery play/);
     await drop(page, 'pasted', readFileSync(join(testcases, 'singlefailure.conf'), 'utf8'));

@@ -24,7 +24,7 @@ inBrowser(
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url()));
     const headline = page.locator('[data-headline]');
-    await headline.getByText('A read of 0FsU9 failed at tick 225').waitFor();
+    await headline.getByText('A read of 0FsU9, sent at tick 225, failed at tick 245').waitFor();
     t.regex((await headline.textContent()) ?? '', /two of its three replicas, n2 and n3, had just crashed/);
     await page.locator('[data-story]').getByText('n6 asks the replicas n5, n2 and n3').waitFor();
     await page.locator('[data-tab="events"]').click();
@@ -65,7 +65,7 @@ inBrowser('the report of a ticket that is sold twice names the requests that sol
 
 inBrowser('for a fork, a report prints the command', async (t) => {
   const { page, complaints } = await openAt(await report(t, READ));
-  await page.locator('[data-headline]').getByText('failed at tick 225').waitFor();
+  await page.locator('[data-headline]').getByText('failed at tick 245').waitFor();
   await page.locator('[data-node="9"]').click();
   await page
     .getByRole('menuitem', { name: /^Crash/ })
@@ -97,7 +97,7 @@ inBrowser('axe finds no accessibility problem in a report, dark and light, wide 
   const session = await page.context().newCDPSession(page);
   await session.send('Page.setBypassCSP', { enabled: true });
   await page.reload();
-  await page.locator('[data-headline]').getByText('failed at tick 225').waitFor();
+  await page.locator('[data-headline]').getByText('failed at tick 245').waitFor();
   await page.addScriptTag({ path: axe });
   for (const [theme, width] of [
     ['Dark colours', 1360],

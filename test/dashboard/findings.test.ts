@@ -17,10 +17,24 @@ function opened(file: string, changes: Parameters<Session['open']>[0]['changes']
 
 test('a failed read is explained by the replicas that had crashed', (t) => {
   const [finding, ...others] = opened('read.conf').findings;
-  t.is(finding?.what, 'A read of 0FsU9 failed at tick 225');
+  t.is(finding?.what, 'A read of 0FsU9, sent at tick 225, failed at tick 245');
   t.is(finding?.why, 'two of its three replicas, n2 and n3, had just crashed');
   t.deepEqual(finding?.nodes, [2, 3]);
   t.deepEqual(others, []);
+});
+
+test('a replica that was cut off before it crashed is blamed on the partition', (t) => {
+  const text = `title: a
+cluster: { nodes: 3 }
+faults:
+  - { at: 300, partition: [[n1], [n2, n3]] }
+  - { at: 310, operation: { put: k, value: v, by: n1 } }
+  - { at: 400, crash: n2 }
+end: 600`;
+  const { run } = session.open({ file: 'a.yaml', text, seed: 1, changes: [] });
+  const [finding] = session.getFindings(run).findings;
+  t.regex(finding?.what ?? '', /^A put of k, sent at tick 310, .* at tick 510$/);
+  t.regex(finding?.why ?? '', /^two of its three replicas, n. and n., could not be reached from n1$/);
 });
 
 test('a read fails no more where its replicas do not crash', (t) => {

@@ -83,7 +83,7 @@ test('a claim that is not met is printed with its evidence, and one that is brok
     "  acknowledged-writes: 'v' for k1 was acknowledged, and is gone",
     '    tick 40    client 1 asks node 3: put k1 = v (request 5)',
     '    tick 44    node 3: decides request 5, put k1 = v as 7@n2.1: success, replicas 3, 1 and 2',
-    '    tick 44    node 3 answers request 5: ok',
+    '    tick 44    node 3 answers request 5: ok, no value',
     '    tick 900   node 1 at the end: holds k1 = deleted (7@n2.1), sees nodes 1–3',
     '',
     '  register was expected to be broken, but it holds',

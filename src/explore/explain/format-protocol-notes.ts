@@ -32,7 +32,7 @@ export function draftNoteLines(
     const draft = draftMergeableLine(
       { tick, eventIndex, node },
       `said ${tick} ${text}`,
-      (nodes) => `${nodes}: ${text}`,
+      (nodes, isPlural) => `${isPlural ? 'each of ' : ''}${nodes}: ${text}`,
     );
     // Decisions and failed assertions are what the failure is about. What a wait is for shows at other nodes.
     if (note.kind !== 'said') return [{ ...draft, weight: 'strong' }];

@@ -56,7 +56,9 @@ function formatAskedReplicas(trace: OperationTrace): string {
     (replica) => replica === coordinator || replicaRequests.some(({ sent }) => sent.event.to === replica),
   );
   if (replicas.length === 0) return '';
-  return `; ${nodeName(coordinator)} asks ${replicas.length > 1 ? 'the replicas ' : ''}${formatNodes(replicas, coordinator)}`;
+  const asked =
+    replicas.length > 1 ? `the replicas ${formatNodes(replicas)}` : formatNodes(replicas, coordinator);
+  return `; ${nodeName(coordinator)} asks ${asked}`;
 }
 
 /** Returns the answers that the coordinator had received when it decided the result. */

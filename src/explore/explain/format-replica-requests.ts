@@ -12,7 +12,7 @@ export function formatFirstPhase(trace: OperationTrace): string {
   const [firstPhase] = listPhases(trace);
   const { coordinator } = trace;
   if (firstPhase === undefined) return '';
-  const replicasText = `the replicas ${formatNodes(findReplicas(trace), coordinator)}`;
+  const replicasText = `the replicas ${formatNodes(findReplicas(trace))}`;
   const { request } = firstPhase;
   // A plain write goes out at once. Otherwise the first phase is a read, or belongs to Paxos.
   if (request.kind === 'store' && !request.isPaxosAccept)

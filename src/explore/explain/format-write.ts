@@ -48,7 +48,7 @@ export function draftLostReplyLines({ replicaReplies }: OperationTrace): readonl
 export function draftLossLine({ sent, fate }: Delivery, subject: string): readonly LineDraft[] {
   if (fate.kind !== 'dropped') return [];
   const { node, to } = sent.event;
-  const text = `${subject} never reaches ${nodeName(to)}: ${formatDrop(fate.reason)}, on the link ${nodeName(node)} → ${nodeName(to)}`;
+  const text = `${subject} never reaches ${nodeName(to)}: ${formatDrop(fate.reason)} (${nodeName(node)} → ${nodeName(to)})`;
   return [draftLine(fate, text, 'strong')];
 }
 

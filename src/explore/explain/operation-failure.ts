@@ -15,7 +15,7 @@ export interface OperationFailure {
   readonly key: Key;
   /** The tick of the request. */
   readonly tick: number;
-  /** For example `A read of k failed at tick 225`. */
+  /** For example `A read of k, sent at tick 225, failed at tick 245`. */
   readonly symptom: string;
   /** For example `two of its three replicas, n2 and n3, had just crashed`. Empty if no fault explains it. */
   readonly cause: string;
@@ -44,8 +44,8 @@ function explainFailure(
   hostCount: number,
 ): OperationFailure | undefined {
   const [request] = requestEvents.requested;
-  const failureKind = describeFailureKind(requestEvents);
-  if (request === undefined || failureKind === undefined) return undefined;
+  const ending = describeEnding(requestEvents);
+  if (request === undefined || ending === undefined) return undefined;
   const { id, replied, gaveUp, decided } = requestEvents;
   const { tick, node: coordinator, operation } = request.event;
   const endEvent = (replied[0] ?? gaveUp[0])?.event;
@@ -63,7 +63,7 @@ function explainFailure(
     request: id,
     key: operation.key,
     tick,
-    symptom: `${article} ${operation.kind} of ${formatKey(operation.key)} ${failureKind} at tick ${tick}`,
+    symptom: `${article} ${operation.kind} of ${formatKey(operation.key)}, sent at tick ${tick}, ${ending}`,
     // An unavailable coordinator explains the failure by itself, whatever the state of the replicas.
     cause:
       coordinatorReason === undefined
@@ -76,15 +76,15 @@ function explainFailure(
 }
 
 /** Returns undefined if the operation succeeded or was rejected, as a compare-and-set may be. */
-function describeFailureKind({ replied, gaveUp }: RequestEvents): string | undefined {
+function describeEnding({ replied, gaveUp }: RequestEvents): string | undefined {
   const [reply] = replied;
   const [gaveUpEvent] = gaveUp;
   // A reply after the client's timeout does not count.
   if (reply === undefined || (gaveUpEvent !== undefined && gaveUpEvent.position < reply.position))
     return 'got no reply';
-  const { outcome } = reply.event;
-  if (outcome.kind === 'unknown') return 'ended without a known result';
-  return outcome.kind === 'failed' && outcome.reason === 'unavailable' ? 'failed' : undefined;
+  const { outcome, tick } = reply.event;
+  if (outcome.kind === 'unknown') return `ended without a known result at tick ${tick}`;
+  return outcome.kind === 'failed' && outcome.reason === 'unavailable' ? `failed at tick ${tick}` : undefined;
 }
 
 /** Why a node could not take part in an operation. */
@@ -112,7 +112,11 @@ function findUnavailable(
   hostCount: number,
 ): ReadonlyMap<NodeId, Unavailability> {
   const unavailabilityByNode = new Map<NodeId, Unavailability>();
-  const linkFaults = timeline.findLinkFaults(startTick, endTick);
+  // Earliest first. A fault that ends in the tick of the request is gone before the request is sent.
+  const linkFaults = timeline
+    .findLinkFaults(startTick, endTick)
+    .filter(({ to }) => to > startTick)
+    .sort((a, b) => a.from - b.from);
   const coordinatorHost = hostNumber(coordinator, hostCount);
   for (const node of nodes) {
     const fault = timeline.findFault(node, startTick, endTick, ['down', 'paused']);
@@ -120,7 +124,9 @@ function findUnavailable(
     const partition = linkFaults.find(({ groups = [] }) =>
       cutsLink({ groups, oneWay: false }, coordinatorHost, hostNumber(node, hostCount)),
     );
-    if (fault !== undefined)
+    // The fault that hit the attempt first is the cause, and a crash or pause if both did at once.
+    const cutTick = partition === undefined ? Infinity : Math.max(partition.from, startTick);
+    if (fault !== undefined && fault.from <= cutTick)
       unavailabilityByNode.set(node, { reason: describeNodeFault(fault, startTick), hostFault: fault.cause });
     else if (partition !== undefined)
       unavailabilityByNode.set(node, {

@@ -5,7 +5,7 @@ import type { RareEvent } from '../../trace/event.ts';
  * store it as JSON, so the names of its fields are fixed.
  */
 export interface Finding {
-  /** The symptom, such as `A read of k failed at tick 225`. */
+  /** The symptom, such as `A read of k, sent at tick 225, failed at tick 245`. */
   readonly what: string;
   /** The cause, such as `two of its three replicas, n2 and n3, had just crashed`. Empty if unknown. */
   readonly why: string;

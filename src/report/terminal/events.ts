@@ -102,7 +102,7 @@ function formatOperation(operation: Operation): string {
 }
 
 function formatOutcome(outcome: Outcome): string {
-  if (outcome.kind === 'ok') return outcome.value === null ? 'ok' : `ok, ${outcome.value}`;
+  if (outcome.kind === 'ok') return `ok, ${outcome.value ?? 'no value'}`;
   return `${outcome.kind}, ${outcome.reason}`;
 }
 
