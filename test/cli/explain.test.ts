@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { runApplication, temporaryFolder, testcases } from './application.ts';
+import { filesIn, runApplication, temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 
 const STALE = join(testcases, 'museum/a-later-read-goes-back.yaml');
@@ -149,3 +149,22 @@ for (const [args, complaint] of [
     t.regex(stderr, complaint);
   });
 }
+
+test('the folder of a real run is opened as a simulation of its faults, and keeps its files', async (t) => {
+  const folder = temporaryFolder(t);
+  const real = join(folder, 'real');
+  mkdirSync(real);
+  const result = { testcase: 'a', file: '../a.yaml', seed: 1, digest: '0', version: '0.1.0' };
+  writeFileSync(join(folder, 'a.yaml'), 'title: planned\ncluster: { nodes: 2 }\nend: 20\n');
+  writeFileSync(join(real, 'played.yaml'), 'title: injected\ncluster: { nodes: 2 }\nend: 20\n');
+  writeFileSync(join(real, 'result.json'), JSON.stringify(result));
+  writeFileSync(join(real, 'report.html'), 'the real report');
+  const before = filesIn(real);
+  for (const command of ['explain', 'replay']) {
+    const { stdout, stderr } = await follow([command, 'real'], folder);
+    t.regex(stdout, /injected/);
+    t.regex(stderr, /^real is a run on real processes.* real\/report\.html\n.* real\/played\.yaml.*\n$/);
+  }
+  t.like(filesIn(real), before);
+  t.true(existsSync(join(real, 'simulated/1/report.html')));
+});

@@ -73,7 +73,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
       checker === undefined ? 'no checker found anything broken' : `${checker} found nothing broken`;
     out.line(`  nothing to explain: ${reason}`);
   }
-  const folder = options.reportFolder ?? opened.saved?.folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
+  const folder = options.reportFolder ?? opened.folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
   const reportPath = writeReport(folder, {
     testcase: opened,
     command,

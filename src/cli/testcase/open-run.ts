@@ -1,5 +1,6 @@
 /** Opens the run that a command such as `explain` is given, and formats the commands that reproduce it. */
 import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { applicationCommand, version } from '../home.ts';
 import { err } from '../output.ts';
@@ -7,7 +8,7 @@ import { quotePath } from '../quote.ts';
 import { badInput } from '../user-error.ts';
 import { locateTestcase, toExampleName } from './examples.ts';
 import { suggestFile } from './find.ts';
-import { findTestcaseOfRun, readSavedRun } from './saved-run.ts';
+import { findTestcaseOfRun, INJECTED_FAULTS_FILE, readSavedRun } from './saved-run.ts';
 import { loadTestcase } from './testcase.ts';
 
 /** A reproducible run: a testcase built for one seed. */
@@ -17,7 +18,9 @@ export interface OpenedRun {
   readonly name: string;
   readonly scenario: Scenario;
   /** Set if the run was opened from an output folder, and its seed was not overridden. */
-  readonly saved: { readonly folder: string; readonly digest: string; readonly version: string } | undefined;
+  readonly saved?: { readonly digest: string; readonly version: string };
+  /** Where the run's report belongs, if not in the default output folder. */
+  readonly folder?: string;
 }
 
 const ALLOWED_TARGETS = 'a testcase file, or the folder of a run with its result.json';
@@ -31,22 +34,33 @@ export function openRun(target: string, seed: number | undefined): OpenedRun {
   const path = locateTestcase(target);
   if (!existsSync(path))
     throw badInput(`${path}: no such file or folder${suggestFile(path)}; allowed: ${ALLOWED_TARGETS}`);
-  if (!statSync(path).isDirectory()) return buildRun(path, seed, undefined);
+  if (!statSync(path).isDirectory()) return buildRun(path, seed);
   const saved = readSavedRun(path);
   if (saved === undefined)
     throw badInput(`${path}: no result.json in this folder; allowed: ${ALLOWED_TARGETS}`);
+  if (existsSync(join(path, INJECTED_FAULTS_FILE))) return openRealRun(path, seed ?? saved.seed);
   const file = findTestcaseOfRun(path, saved);
   if (file === undefined)
     throw badInput(
       `${path}: its testcase, ${saved.file ?? saved.testcase}, no longer exists; pass its new path with --seed ${saved.seed}`,
     );
   const isOtherSeed = seed !== undefined && seed !== saved.seed;
-  return buildRun(file, seed ?? saved.seed, isOtherSeed ? undefined : { ...saved, folder: path });
+  return isOtherSeed ? buildRun(file, seed) : { ...buildRun(file, saved.seed), saved, folder: path };
 }
 
-function buildRun(file: string, seed: number | undefined, saved: OpenedRun['saved']): OpenedRun {
+/** A run on real processes cannot be reproduced, so this says so, and opens a simulation of its faults. */
+function openRealRun(folder: string, seed: number): OpenedRun {
+  const file = join(folder, INJECTED_FAULTS_FILE);
+  err.lines([
+    `${folder} is a run on real processes, which cannot be reproduced; its report is ${join(folder, 'report.html')}`,
+    `simulating the same faults instead, from ${file}; the outcome may differ`,
+  ]);
+  return { ...buildRun(file, seed), folder: join(folder, 'simulated', `${seed}`) };
+}
+
+function buildRun(file: string, seed: number | undefined): OpenedRun {
   const testcase = loadTestcase(file);
-  return { file, name: testcase.name, scenario: testcase.build(seed ?? testcase.seed), saved };
+  return { file, name: testcase.name, scenario: testcase.build(seed ?? testcase.seed) };
 }
 
 /** Prints a warning if `digest`, from rerunning, differs from the digest of the saved run. */

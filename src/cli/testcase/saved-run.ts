@@ -20,6 +20,8 @@ export interface SavedRun {
   readonly version: string;
 }
 
+/** The faults of a run on real processes, as a scenario. Only the folder of such a run has this file. */
+export const INJECTED_FAULTS_FILE = 'played.yaml';
 const EXPECTED_INPUT = 'the unchanged folder of a run';
 /** `explain` writes only report.html, where `formatPage` records the run in this element. */
 const RUN_META_TAG = /<meta name="orrery-run" content="([^"]*)">/;

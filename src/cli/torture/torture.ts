@@ -26,6 +26,7 @@ import { writeReport } from '../report/write-report.ts';
 import { runTestcase } from '../run/run-testcase.ts';
 import { type RunListeners, type SimulatedRun, simulateRun } from '../run/simulate-run.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
+import { INJECTED_FAULTS_FILE } from '../testcase/saved-run.ts';
 import { loadTestcase, loadTestcases, type Testcase } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';
 import { TortureProgress } from './progress.ts';
@@ -49,7 +50,6 @@ export interface TortureFlags {
 /** Torture output goes in its own subfolder, so that it does not overwrite simulated runs. */
 const TORTURE_FOLDER = 'torture';
 const NODES_FOLDER = 'nodes';
-const INJECTED_FAULTS_FILE = 'played.yaml';
 /** For each verdict of a run, whether it met its expectations. */
 const MET_BY_VERDICT = { holds: 'yes', broken: 'no', undecided: 'undecided' } as const;
 
