@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { temporaryFolder } from './application.ts';
+import { filesIn, temporaryFolder } from './application.ts';
 import { follow } from './follow.ts';
 
 /** Nodes store values, but do not replicate them: a read at another node finds nothing. */
@@ -154,6 +154,17 @@ test('a run that ends with an error of its protocol writes the events until then
   t.regex(trace, /count is 4[^\n]*\n$/);
   t.true(history.split('\n').length > 6);
   t.false(existsSync(join(folder, 'out/own/1/result.json')));
+});
+
+test('a run that ends with an error of its protocol keeps the files of the earlier run', async (t) => {
+  const folder = files(temporaryFolder(t));
+  await follow(['own.yaml', '--report'], folder);
+  const before = filesIn(join(folder, 'out/own/1'));
+  t.deepEqual(Object.keys(before), ['history.ndjson', 'report.html', 'result.json']);
+  t.not(before['history.ndjson'], '');
+  files(folder, { 'nodes/hermit.ts': LATE });
+  t.is((await follow(['own.yaml'], folder)).status, 3);
+  t.deepEqual(filesIn(join(folder, 'out/own/1')), before);
 });
 
 /** Each mistake with the files that contain it and the expected message. */

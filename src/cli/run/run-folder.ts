@@ -14,22 +14,23 @@ const WRITE_ERROR_ADVICE = 'choose another folder with --out DIR';
 export class RunFolder {
   readonly path: string;
   readonly #fds: number[] = [];
+  /** The chunks of each file, if they are held back until `finish`. */
+  readonly #deferredFiles: Map<string, string[]> | undefined;
 
-  constructor(path: string) {
+  /** @param isDeferred whether to change no file until `finish`, so that a run that throws replaces nothing */
+  constructor(path: string, { isDeferred }: { readonly isDeferred: boolean }) {
     this.path = path;
-    explainFailedWrite(path, WRITE_ERROR_ADVICE, () => {
-      makeFolder(path);
-      for (const name of [RESULT_FILE, 'history.ndjson', 'trace.ndjson', 'report.html'])
-        removeIfExists(join(path, name));
-    });
+    this.#deferredFiles = isDeferred ? new Map() : undefined;
+    explainFailedWrite(path, WRITE_ERROR_ADVICE, () => makeFolder(path));
+    if (!isDeferred) this.#removeEarlierRun();
   }
 
   /** Creates or truncates a file in the folder, and returns a function that appends to it. */
   open(name: string): WriteChunk {
-    const path = join(this.path, name);
-    const fd = explainFailedWrite(path, WRITE_ERROR_ADVICE, () => openSync(path, 'w'));
-    this.#fds.push(fd);
-    return (chunk) => explainFailedWrite(path, WRITE_ERROR_ADVICE, () => writeFileSync(fd, chunk));
+    if (this.#deferredFiles === undefined) return this.#openFile(name);
+    const chunks: string[] = [];
+    this.#deferredFiles.set(name, chunks);
+    return (chunk) => chunks.push(chunk);
   }
 
   close(): void {
@@ -38,8 +39,27 @@ export class RunFolder {
 
   /** Writes `result.json`. Call it after all other files are written. */
   finish(result: string): void {
-    const path = join(this.path, RESULT_FILE);
-    explainFailedWrite(path, WRITE_ERROR_ADVICE, () => writeFileSync(path, result));
+    try {
+      if (this.#deferredFiles !== undefined) this.#removeEarlierRun();
+      for (const [name, chunks] of this.#deferredFiles ?? []) chunks.forEach(this.#openFile(name));
+      this.#openFile(RESULT_FILE)(result);
+    } finally {
+      this.close();
+    }
+  }
+
+  #openFile(name: string): WriteChunk {
+    const path = join(this.path, name);
+    const fd = explainFailedWrite(path, WRITE_ERROR_ADVICE, () => openSync(path, 'w'));
+    this.#fds.push(fd);
+    return (chunk) => explainFailedWrite(path, WRITE_ERROR_ADVICE, () => writeFileSync(fd, chunk));
+  }
+
+  #removeEarlierRun(): void {
+    explainFailedWrite(this.path, WRITE_ERROR_ADVICE, () => {
+      for (const name of [RESULT_FILE, 'history.ndjson', 'trace.ndjson', 'report.html'])
+        removeIfExists(join(this.path, name));
+    });
   }
 }
 

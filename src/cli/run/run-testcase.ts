@@ -35,7 +35,9 @@ export interface RunPlan {
 export function runTestcase(plan: RunPlan): ScenarioResult {
   const { testcase, scenario } = plan;
   const judge = testcase.kind === 'classic' ? undefined : new Judge(scenario);
-  const folder = plan.folder === undefined ? undefined : new RunFolder(plan.folder);
+  // The user's code may throw, which must not cost them an earlier result, unless they asked for the trace.
+  const isDeferred = scenario.protocol !== undefined && !plan.isTraced;
+  const folder = plan.folder === undefined ? undefined : new RunFolder(plan.folder, { isDeferred });
   const grader = scenario.grading === undefined ? undefined : new LogGrader(scenario.grading);
   const { simulatedRun, requestCounts, skippedActs } = executeAndRecord(plan, folder, judge, grader);
   const judgement = judge?.end();
