@@ -83,7 +83,8 @@ const COMMANDS: readonly (readonly [string, readonly string[], number, RegExp])[
   ['no seeds to grade', ['grade', 'good.conf', '--seeds', '0'], 64, /--seeds is '0'/],
   ['seeds beyond the largest', ['grade', 'good.conf', '--from', '9007199254740991'], 64, /--from/],
   ['two first seeds', ['grade', 'good.conf', '--seeds', '1..3', '--from', '2'], 64, /leave --from out/],
-  ['a log without subject', ['grade', '--log', 'dbg.log'], 64, /as/],
+  ['a log without subject', ['grade', '--log', 'good.conf'], 64, /--as/],
+  ['a missing log without subject', ['grade', '--log', 'nope'], 3, /^nope: no such file/],
   ['a log of an unknown subject', ['grade', '--log', 'good.conf', '--as', 'none'], 64, /--as.*singlefailure/],
   ['a group for no log', ['grade', 'good.conf', '--nodes', '5'], 64, /--nodes goes with --log/],
   [
@@ -208,4 +209,21 @@ test('an output folder that cannot be created ends the command at once', async (
   t.is(status, 3);
   t.true(stderr.startsWith(`${taken}/create/1: cannot be written, `), stderr);
   t.regex(stderr, /--out DIR/);
+});
+
+test('a log or history that is given as a testcase gets the command that reads it', async (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'dbg.log'), '131\n 1.0.0.0:0 [0] APP\n');
+  writeFileSync(join(folder, 'h.csv'), 'client,op,key,value,start,end\n');
+  t.regex((await follow(['grade', 'dbg.log'], folder)).stderr, /^dbg\.log: .* grade --log dbg\.log\n$/);
+  t.regex((await follow(['h.csv'], folder)).stderr, /^h\.csv: .* check h\.csv\n$/);
+});
+
+test('a mistyped service file gets the name of a similar one', async (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'shop.js'), '');
+  writeFileSync(join(folder, 'a.yaml'), 'title: a\nservices: { shop: { file: shopp.js } }\nend: 10\n');
+  const { status, stderr } = await follow(['a.yaml'], folder);
+  t.is(status, 3);
+  t.regex(stderr, /^shopp\.js: no such file \(did you mean shop\.js\?\)/);
 });

@@ -140,7 +140,7 @@ test('a log that was cut off gets a remark', async (t) => {
   t.deepEqual(await remarks('wrong.log'), []);
   t.deepEqual(await remarks('cut.log'), [
     'the last line has no line end: the log may have been cut off',
-    'the log ends at tick 102; the last step of the testcase begins at 285',
+    "nothing is logged after tick 102, so the outcome of the testcase's last step (tick 285) is missing; check that the program runs to the end",
   ]);
 });
 

@@ -27,6 +27,7 @@ test.serial('the shell prints at the end how long insertions, retrievals and del
   const { stdout } = await shell;
   t.regex(stdout, /\nnode 1 of \S+: ready, storage memory\n/);
   t.regex(stdout, /times +mean +median +slowest\ninsertion +1 .*\nretrieval +2 .*\ndeletion +1 /);
+  t.regex(stdout, /\nretrieval +2 +(\S+) ms +\1 ms/, 'the median of two times is their mean');
 });
 
 test.serial('a watch ends when its reader has exited', async (t) => {

@@ -106,7 +106,8 @@ class RequestLatencies {
     const rows = [...this.#durations].map(([kind, durations]) => {
       const sorted = durations.toSorted((a, b) => a - b);
       const mean = durations.reduce((sum, duration) => sum + duration, 0) / durations.length;
-      const median = sorted[Math.floor(sorted.length / 2)] ?? 0;
+      const middle = (sorted.length - 1) / 2;
+      const median = ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
       const slowest = sorted.at(-1) ?? 0;
       const cells = [mean, median, slowest].map((durationMs) => `${durationMs.toFixed(1)} ms`);
       return formatRow(kind, String(durations.length), ...cells);

@@ -8,7 +8,7 @@
 import { basename, relative, resolve } from 'node:path';
 import { TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
 import { compareText } from '../../lib/order.ts';
-import { joinWithAnd } from '../../lib/words.ts';
+import { joinWithAnd, joinWithOr } from '../../lib/words.ts';
 import { badUsage } from '../user-error.ts';
 import type { GradedCourse, TestcaseResult } from './course-table.ts';
 import { createMissingResult, createResult, createUnreadableResult } from './course-table.ts';
@@ -103,7 +103,8 @@ function summarizeLogs(
 /** Says which testcases a student's first unnamed log appears to be for, to help explain a missing log. */
 function describeUnnamedLog(studentFiles: readonly SubmittedFile[]): string | undefined {
   const runs = studentFiles.find(({ unnamedRuns }) => unnamedRuns.length > 0)?.unnamedRuns ?? [];
-  return runs[0] && `${runs[0].relativePath} is a log of ${joinWithAnd(listCandidateTestcases(runs))}`;
+  const guesses = new Set(runs.map(({ candidates }) => joinWithOr(candidates)));
+  return runs[0] && `${runs[0].relativePath} is a log of ${[...guesses].join(' and of ')}`;
 }
 
 /** Lists the students: everyone with a log, plus every subfolder without one. */

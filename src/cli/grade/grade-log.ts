@@ -79,7 +79,9 @@ export function gradeLog(log: SubmittedLog, rules: GradingRules, lines = ALL_LIN
   if (verdict === 'broken' && isTruncated)
     remarks.push('the last line has no line end: the log may have been cut off');
   if (verdict === 'broken' && lastTick <= lastStepTick)
-    remarks.push(`the log ends at tick ${lastTick}; the last step of the testcase begins at ${lastStepTick}`);
+    remarks.push(
+      `nothing is logged after tick ${lastTick}, so the outcome of the testcase's last step (tick ${lastStepTick}) is missing; check that the program runs to the end`,
+    );
   return { ...log, verdict, points, recordCount, unparsedLineCount, remarks };
 }
 

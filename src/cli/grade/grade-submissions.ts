@@ -1,4 +1,5 @@
 /** Implements `grade --log`: grades the log of a student's program (`dbg.log`), or a folder of such logs. */
+import { existsSync } from 'node:fs';
 import { parse } from 'node:path';
 import { findTestcaseKind, TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
 import { formatCount } from '../../lib/words.ts';
@@ -9,6 +10,7 @@ import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../exit-status.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { parseInteger } from '../parse-number.ts';
+import { missingFileError } from '../testcase/find.ts';
 import { badUsage } from '../user-error.ts';
 import { createResult, type GradedCourse, worstVerdict } from './course-table.ts';
 import { openLogFolder } from './find-logs.ts';
@@ -55,6 +57,8 @@ export async function gradeSubmissions(options: SubmissionOptions): Promise<Exit
 
 async function gradeSingleLog(options: SubmissionOptions, rules: GradingRules): Promise<ExitStatus> {
   const { path, testcase = findTestcaseInPath(path), format } = options;
+  if (testcase === undefined && path !== '-' && !existsSync(path))
+    throw missingFileError(path, 'a dbg.log, or a folder of logs');
   if (testcase === undefined)
     throw badUsage(`${path}: no testcase in its name; choose one with --as: ${TESTCASE_NAMES}`);
   const log = gradeLog({ path, testcase }, rules);

@@ -3,14 +3,14 @@
  * evaluate its own copy.
  */
 import { existsSync } from 'node:fs';
-import { dirname, relative, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
 import { createGlobals } from '../../hosted/globals/create-globals.ts';
 import { EventLoop } from '../../hosted/globals/event-loop.ts';
 import { createScope, parseProtocolName } from '../../hosted/protocol/create-program.ts';
 import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from '../esbuild.ts';
-import { suggestFile } from '../testcase/find.ts';
+import { missingFileError } from '../testcase/find.ts';
 import { badInput } from '../user-error.ts';
 import { ALLOWED_BUILTINS, suggestAlternative } from './builtin-modules.ts';
 import { createEntrySettings, type ProtocolEntry } from './entry.ts';
@@ -48,12 +48,7 @@ function listSimulatedNames(): { readonly globals: readonly string[]; readonly m
 export function bundleProtocol(scenarioFile: string, protocol: string): string {
   const { file, name } = parseProtocolName(protocol);
   const path = resolve(dirname(scenarioFile), file);
-  if (!existsSync(path)) {
-    const relativePath = relative('', path);
-    throw badInput(
-      `${relativePath}: no such file${suggestFile(relativePath)}; allowed: a file that exports the protocol`,
-    );
-  }
+  if (!existsSync(path)) throw missingFileError(path, 'a file that exports the protocol');
   const options = createBuildOptions(createEntrySettings(path, name));
   const { buildSync } = loadEsbuild('a custom protocol');
   try {

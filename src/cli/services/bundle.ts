@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
 import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from '../esbuild.ts';
+import { missingFileError } from '../testcase/find.ts';
 import { badInput } from '../user-error.ts';
 import { wrapInAsyncFunction } from './async-script.ts';
 import { refuseDecoratorMetadata } from './decorator-metadata.ts';
@@ -84,6 +85,9 @@ function buildWithFallbacks(
     const errors = listBuildErrors(error);
     const [firstError] = errors;
     if (firstError === undefined) throw error;
+    // Checked only now, since esbuild also finds a file whose extension is left out.
+    if (firstError.location === null && !existsSync(path))
+      throw missingFileError(path, 'the file that starts the service');
     const unresolvedPackages = errors.flatMap(({ text }) => findMissingPackage(text) ?? []);
     if (missingPackages.length === 0 && unresolvedPackages.length === errors.length)
       return buildWithFallbacks(path, { format, missingPackages: unresolvedPackages });

@@ -104,7 +104,7 @@ function chooseFailure(run: OpenedRun, checker: string | undefined): Failure {
       ? row?.met === false || parseFingerprint(fingerprint).checker === 'protocol'
       : row?.checker === checker,
   );
-  if (failure === undefined) throw badInput(explainNoFailure(run, checker));
+  if (failure === undefined) throw badInput(`nothing to shrink: ${explainNoFailure(run, checker)}`);
   return failure;
 }
 

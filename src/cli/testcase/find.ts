@@ -1,10 +1,10 @@
 /** Expands command-line arguments to testcase files. */
 import { readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { compareText } from '../../lib/order.ts';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import { explainSystemError, isSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
+import { badInput, type UserError } from '../user-error.ts';
 import { locateTestcase } from './examples.ts';
 
 /**
@@ -54,6 +54,12 @@ function listFilesBelow(folder: string, extensions: readonly string[]): string[]
 
 function formatWildcards(extensions: readonly string[]): string {
   return extensions.map((extension) => `*${extension}`).join(', ');
+}
+
+/** @param allowed describes the expected file */
+export function missingFileError(path: string, allowed: string): UserError {
+  const relativePath = relative('', path);
+  return badInput(`${relativePath}: no such file${suggestFile(relativePath)}; allowed: ${allowed}`);
 }
 
 /** Returns ` (did you mean …?)` if a similar name is next to the missing `path`, and '' otherwise. */

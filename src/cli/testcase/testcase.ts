@@ -1,5 +1,6 @@
 /** Loads testcase files, together with the code of their custom protocols, services and programs. */
-import { dirname, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, extname, resolve } from 'node:path';
 import { must } from '../../lib/assert.ts';
 import { ProgramError } from '../../programs/program-error.ts';
 import { CommandRunner } from '../../programs/program-runner.ts';
@@ -9,9 +10,11 @@ import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } fr
 import type { Scenario } from '../../scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
+import { applicationCommand } from '../home.ts';
 import { isUserError } from '../internal-error.ts';
 import { bundleProtocol } from '../protocol/bundle.ts';
 import { loadProgram } from '../protocol/load.ts';
+import { quotePath } from '../quote.ts';
 import { bundleServices, loadServices } from '../services/load.ts';
 import { badInput, badUsage } from '../user-error.ts';
 import { findTestcases } from './find.ts';
@@ -70,9 +73,24 @@ function loadOrCollectError(file: string, errors: string[]): Testcase | undefine
   }
 }
 
+/** Files that other commands read, and that may be mistaken for testcases. */
+const OTHER_INPUTS = [
+  { extensions: ['.log'], kind: 'log', command: 'grade --log' },
+  { extensions: ['.csv', '.edn', '.jsonl', '.ndjson'], kind: 'history', command: 'check' },
+  { extensions: ['.rec'], kind: 'flight record', command: 'replay' },
+];
+
 /** Reads and parses one testcase file, or throws a `UserError` or `ScenarioError`. */
 export function loadTestcase(file: string): Testcase {
-  return prepareTestcase({ file, text: readTestcaseText(file) });
+  try {
+    return prepareTestcase({ file, text: readTestcaseText(file) });
+  } catch (error) {
+    // A classic testcase may have any extension, so the extension only counts once parsing has failed.
+    const input = OTHER_INPUTS.find(({ extensions }) => extensions.includes(extname(file).toLowerCase()));
+    if (input === undefined || !isUserError(error) || !existsSync(file)) throw error;
+    const command = `${applicationCommand()} ${input.command} ${quotePath(file)}`;
+    throw badInput(`${file}: not a testcase; if it is a ${input.kind}, use: ${command}`);
+  }
 }
 
 /**

@@ -1,3 +1,4 @@
+import { ClientHistory, chooseHistoryModel } from '../../explore/client-history.ts';
 import { ActFormatter } from '../../report/terminal/act-formatter.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -18,11 +19,14 @@ export class TortureProgress {
   readonly #isTerminal = err.isTerminal;
   readonly #startedAt = performance.now();
   readonly #timer: NodeJS.Timeout;
-  readonly #counts = { requested: 0, ok: 0, failed: 0, unknown: 0 };
+  /** Requests are counted as in the run's result, where a read that finds no value is ok, for example. */
+  readonly #history: ClientHistory;
+  readonly #counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
   #currentTick = 0;
 
   constructor(scenario: Scenario, paint: Paint) {
     this.#endTick = scenario.endTick;
+    this.#history = new ClientHistory(chooseHistoryModel(scenario));
     this.#actFormatter = new ActFormatter(createActDetails(scenario), paint);
     this.#timer = setInterval(
       () => this.#printProgress(),
@@ -32,9 +36,8 @@ export class TortureProgress {
 
   record(event: RareEvent): void {
     this.#currentTick = event.tick;
-    if (event.kind === 'requested') this.#counts.requested += 1;
-    else if (event.kind === 'replied') this.#counts[event.outcome.kind] += 1;
-    else if (event.kind === 'gave-up') this.#counts.unknown += 1;
+    const clientEvent = this.#history.add(event);
+    if (clientEvent !== undefined) this.#counts[clientEvent.sloppy ? 'ok' : clientEvent.type] += 1;
     this.#printLines(this.#actFormatter.add(event));
   }
 
@@ -44,19 +47,23 @@ export class TortureProgress {
     this.#printLines(this.#actFormatter.end());
   }
 
+  formatCounts(): string {
+    const { invoke, ok, fail, info } = this.#counts;
+    return `${invoke} asked so far, ${ok} ok, ${fail} failed, ${info} unknown`;
+  }
+
   #printLines(lines: readonly string[]): void {
     if (lines.length > 0 && this.#isTerminal) err.write(ERASE_LINE);
     out.lines(lines);
   }
 
   #printProgress(): void {
-    const { requested, ok, failed, unknown } = this.#counts;
     // On real processes, a tick is one millisecond.
     const timeText =
       this.#currentTick === 0
         ? `starting, ${formatSeconds(performance.now() - this.#startedAt)}`
         : `${formatSeconds(this.#currentTick)} of ${formatSeconds(this.#endTick)}`;
-    const text = `  ${timeText}: ${requested} asked, ${ok} ok, ${failed} failed, ${unknown} unknown`;
+    const text = `  ${timeText}: ${this.formatCounts()}`;
     if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);
     else err.line(text);
   }
