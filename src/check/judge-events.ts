@@ -1,3 +1,4 @@
+import { countKeys } from './count-keys.ts';
 import { dropVersions, ignoreEarlyReads, markRefusedAsFailed } from './history/adjust-results.ts';
 import { clientOperationAt } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
@@ -133,7 +134,7 @@ function judgeObjects(
   if (modelVerdict.kind === 'holds' && modelVerdict.note !== undefined) notes.push(modelVerdict.note);
   return {
     operations: operations.length,
-    keys: new Set(operations.map(({ key }) => key)).size,
+    keys: countKeys(model, operations),
     verdict: toJudgedVerdict(modelVerdict),
   };
 }

@@ -50,6 +50,21 @@ test('tuples of independent tests are keys, and errors in their place no values'
   t.deepEqual([keys, verdict.kind], [2, 'holds']);
 });
 
+test('the keys that transactions and operations on several registers name are counted', (t) => {
+  const txn = (verb: string, key: Json, object?: string) =>
+    done('txn', [[verb, key, 1]], undefined, 0, object);
+  const histories = [
+    [...txn('append', 'x'), ...txn('append', 'y')],
+    [...txn('w', 1), ...txn('w', 2), ...txn('r', 1)],
+    [...txn('w', 'x', 'a'), ...txn('w', 'x', 'b')],
+    [...done('write', { x: 1 }), ...done('read', null, { x: 1, y: null })],
+  ];
+  t.deepEqual(
+    histories.map((history) => judge(history)).map(({ model, keys }) => `${model} ${keys}`),
+    ['list-append 2', 'rw-register 2', 'rw-register 2', 'multi-register 2'],
+  );
+});
+
 test('pairs that may be keys or values are asked for, and the answer counts', (t) => {
   const history = [...done('write', [1, 5]), ...done('write', [2, 6]), ...done('read', undefined, [1, 5])];
   const error = t.throws(() => judge(history), { instanceOf: HistoryError });

@@ -73,7 +73,7 @@ test.serial('remove-node --dead on a live node prints only the refusal, which na
 test.serial('remove-node warns if fewer nodes are left than the replication factor', async (t) => {
   const controller = cluster.controller.replace('http://', '');
   const none = await run(controller, 'remove-node', '9');
-  t.deepEqual(none, [1, 'no worker runs node 9; GET /status lists all nodes\n']);
+  t.deepEqual(none, [1, 'no process runs node 9; orrery nodes lists all nodes\n']);
   const [status, output] = await run(controller, 'remove-node', '2');
   t.is(status, 0, output);
   t.regex(output, /^2 nodes will be left for 3 copies of each key: start another one with add-node\n/);

@@ -4,6 +4,7 @@
 
 import { computed } from 'vue';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
+import { formatCount } from '../../lib/words.ts';
 import { usePlayer } from '../player/player.ts';
 import { SPEEDS } from '../player/speeds.ts';
 import TimeBand from './time-band.vue';
@@ -54,7 +55,7 @@ function handleSliderInput(event: Event) {
         </button>
       </div>
       <select v-model.number="player.speed.value" aria-label="Speed" class="small quiet">
-        <option v-for="speed in SPEEDS" :key="speed" :value="speed">{{ speed }} ticks/s</option>
+        <option v-for="speed in SPEEDS" :key="speed" :value="speed">{{ formatCount(speed, 'tick') }}/s</option>
       </select>
     </div>
     <div class="bands">

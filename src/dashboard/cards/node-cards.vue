@@ -3,6 +3,7 @@
 
 import { computed } from 'vue';
 import { getNodeName } from '../../explore/recorded/playback.ts';
+import { formatCount } from '../../lib/words.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
@@ -82,7 +83,7 @@ function createCard(id: number, { playback, timeline }: Branch, world: WorldStat
           </span>
           <span
             class="bar" role="img"
-            :aria-label="card.recordCount === undefined ? 'number of records unknown' : `${card.recordCount} records`"
+            :aria-label="card.recordCount === undefined ? 'number of records unknown' : formatCount(card.recordCount, 'record')"
           >
             <i :style="{ width: `${((card.recordCount ?? 0) / fullBarCount) * 100}%`, background: card.color }"></i>
           </span>

@@ -3,6 +3,7 @@
 // whenever playback is paused.
 
 import { ref, shallowRef, watch } from 'vue';
+import { formatCount } from '../../lib/words.ts';
 import { formatKey, formatValue } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import type { HostDetail } from '../simulator/simulator.ts';
@@ -63,7 +64,7 @@ function formatTimers(timers: NonNullable<HostDetail['timers']>): string {
       </template>
     </dl>
     <p v-if="detail.records === undefined" class="small muted">Its records are not part of this recording.</p>
-    <h3 v-else>{{ detail.records.length }} records</h3>
+    <h3 v-else>{{ formatCount(detail.records.length, 'record') }}</h3>
     <div v-if="detail.records !== undefined" class="records">
       <table class="small">
         <thead><tr><th>key</th><th>value</th><th>version</th></tr></thead>

@@ -1,5 +1,6 @@
 import { getKindCode, NO_EVENT, OUTCOMES } from '../../explore/recorded/event-log.ts';
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
+import { formatCount } from '../../lib/words.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
 import { hostColorName } from '../style/palette.ts';
@@ -55,7 +56,12 @@ export function buildOperationCharts(branch: Branch): readonly Chart[] {
     values: replyCounts[outcomeIndex] ?? [],
   }));
   return [
-    { title: 'Replies', subtitle: `per ${bucketTicks} ticks`, times: startTicks, lines: replyLines },
+    {
+      title: 'Replies',
+      subtitle: `per ${formatCount(bucketTicks, 'tick')}`,
+      times: startTicks,
+      lines: replyLines,
+    },
     { title: 'Latency', subtitle: 'ticks', times: startTicks, lines: buildPercentileLines(latencies) },
   ];
 }

@@ -127,7 +127,8 @@ const summary = computed(() => {
   const lostCount = packetIndex?.countLost(firstPacket, endPacket) ?? 0;
   const lostSuffix = lostCount === 0 ? '' : `, ${lostCount.toLocaleString('en')} lost`;
   const range = `from tick ${Math.max(0, Math.floor(from))} to ${Math.floor(to)}`;
-  return `${(endPacket - firstPacket).toLocaleString('en')} messages ${range}${lostSuffix}`;
+  const count = endPacket - firstPacket;
+  return `${count.toLocaleString('en')} ${count === 1 ? 'message' : 'messages'} ${range}${lostSuffix}`;
 });
 </script>
 

@@ -75,8 +75,9 @@ function formatBarLabel(bar: HistoryBar): string {
 const summary = computed(() => {
   const { operations: operationCount, keys: keyCount, model, bars } = props.history;
   const keys = `${keyCount.toLocaleString('en')} ${keyCount === 1 ? 'key' : 'keys'}`;
+  const operations = `${operationCount.toLocaleString('en')} ${operationCount === 1 ? 'operation' : 'operations'}`;
   const drawnSuffix = bars.length < operationCount ? `; ${bars.length} of them are drawn` : '';
-  return `${operationCount.toLocaleString('en')} operations on ${keys}, model ${model}${drawnSuffix}`;
+  return `${operations} on ${keys}, model ${model}${drawnSuffix}`;
 });
 
 /** Scrolls to an operation and focuses it: by default the last of the proof, which contradicts the others. */

@@ -13,7 +13,7 @@ const emit = defineEmits<{ close: [] }>();
 
 const { node, beganAtMs } = props.incident;
 const metadata = {
-  name: `What happened around ${new Date(beganAtMs).toLocaleTimeString('en-GB')}, when n${node} failed`,
+  name: `What happened around ${new Date(beganAtMs).toLocaleTimeString('en-GB')}, at the fault of n${node}`,
   isFromLiveCluster: true,
 };
 

@@ -3,6 +3,7 @@
 // the page can refresh the key's records.
 
 import { ref, watch } from 'vue';
+import { formatCount } from '../../lib/words.ts';
 import LegibleText from '../style/legible-text.vue';
 import type { NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';
@@ -52,8 +53,8 @@ function describeWrite(response: ControllerResponse, method: 'PUT' | 'DELETE'): 
     readonly replicas: number;
     readonly note?: string;
   };
-  const verb = method === 'PUT' ? 'have' : 'have deleted';
-  return `${ackCount} replicas ${verb} it${note === undefined ? '' : ', the others will soon'}`;
+  const subject = formatCount(ackCount, 'replica has', 'replicas have');
+  return `${subject} ${method === 'PUT' ? 'it' : 'deleted it'}${note === undefined ? '' : ', the others will soon'}`;
 }
 
 function describeRead(response: ControllerResponse): string {

@@ -4,6 +4,7 @@
 // process that manages the nodes.
 
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { formatCount } from '../../lib/words.ts';
 import BrandMark from '../shell/brand-mark.vue';
 import ConfirmDialog from '../shell/confirm-dialog.vue';
 import ThemeButton from '../shell/theme-button.vue';
@@ -52,7 +53,7 @@ const replicaCount = computed(() => latestReport.value?.replica_count ?? DEFAULT
 const headerStatus = computed(() => {
   if (latestReport.value === undefined) return 'looking for the cluster …';
   const upCount = cards.value.filter(({ nodeState }) => nodeState === 'up').length;
-  return `Live cluster, ${upCount} of ${cards.value.length} nodes up, ${replicaCount.value} replicas of each key`;
+  return `Live cluster, ${upCount} of ${formatCount(cards.value.length, 'node')} up, ${formatCount(replicaCount.value, 'replica')} of each key`;
 });
 /** The keys of the whole cluster, retained while the list shows only one node's keys. */
 const allKeys = ref<readonly string[]>();
@@ -101,11 +102,10 @@ const sendSignal = (action: string, node: number) =>
   runOperation(`${action} n${node}`, 'POST', `/cluster/nodes/${node}/${action}`);
 
 function confirmRemove(node: number) {
-  const keyCount = cards.value.find((card) => card.node === node)?.reportedStatus?.keys;
   confirmDialog.value?.open(
     {
       title: `Remove n${node} for good?`,
-      text: `It first hands ${keyCount === undefined ? 'its' : `its ${keyCount.toLocaleString('en')}`} keys to the other nodes, so that nothing is lost. Then it leaves the ring, and its process ends.`,
+      text: 'It first hands its keys to the other nodes, so that nothing is lost. Then it leaves the ring, and its process ends.',
       action: `Remove n${node}`,
     },
     () => void removeNode(node),

@@ -24,7 +24,7 @@ const emit = defineEmits<{
   signal: [action: 'pause' | 'continue' | 'kill', node: number];
 }>();
 
-const maxKeys = computed(() =>
+const maxRecords = computed(() =>
   Math.max(1, ...props.cards.map(({ reportedStatus }) => reportedStatus?.keys ?? 0)),
 );
 /** The nodes that store a value, not a tombstone, for the selected key. */
@@ -44,9 +44,9 @@ const displayedCards = computed(() =>
       hasKey: node !== undefined && holders.value.has(node),
       role: replicaIndex < 0 ? '' : (REPLICA_ROLES[replicaIndex] ?? 'replica'),
       color: node === undefined ? 'var(--line)' : `var(--${hostColorName(node)})`,
-      barWidth: `${((reportedStatus?.keys ?? 0) / maxKeys.value) * 100}%`,
+      barWidth: `${((reportedStatus?.keys ?? 0) / maxRecords.value) * 100}%`,
       stats: [
-        [formatCount(reportedStatus?.keys), reportedStatus?.keys === 1 ? 'key' : 'keys'],
+        [formatCount(reportedStatus?.keys), reportedStatus?.keys === 1 ? 'record' : 'records'],
         [card.share === undefined ? '–' : `${(card.share * 100).toFixed(1)} %`, 'of ring'],
         [formatCount(reportedStatus?.copies), 'cached'],
         [formatCount(reportedStatus?.hints), reportedStatus?.hints === 1 ? 'hint' : 'hints'],

@@ -56,7 +56,7 @@ export interface NodeUpdate {
 /** The status of a node, with its view of the others. */
 export interface NodeStatus {
   readonly node_id: number;
-  /** The number of stored keys. */
+  /** The number of stored records, including the tombstones of deleted keys. */
   readonly keys: number;
   /** The number of cached records. */
   readonly copies: number;

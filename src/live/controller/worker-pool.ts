@@ -199,7 +199,7 @@ export class WorkerPool {
   getWorker(nodeId: number): Worker {
     const worker = this.#workers.find((candidate) => candidate.nodeId === nodeId);
     if (worker === undefined)
-      throw new Problem(404, 'No such node', `no worker runs node ${nodeId}; GET /status lists all nodes`);
+      throw new Problem(404, 'No such node', `no process runs node ${nodeId}; orrery nodes lists all nodes`);
     return worker;
   }
 
