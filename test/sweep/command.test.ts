@@ -36,6 +36,13 @@ interface Summary {
   }[];
 }
 
+test('a sweep says that a quorum has no effect, so that its seeds prove nothing about it', async (t) => {
+  const folder = createFolder(t, { 'weak.yaml': `${SOUND}settings: { quorum: 1 }\n` });
+  const { status, stderr } = await follow(['sweep', 'weak.yaml', '--seeds', '1..2'], folder);
+  t.is(status, 0);
+  t.regex(stderr, /^weak: quorum: 1 has no effect/m);
+});
+
 test('one and two workers give the same summary, digest and JUnit, and the exit status of the worst testcase', async (t) => {
   const folder = createFolder(t, { 'sound.yaml': SOUND, 'failing.yaml': FAILING, 'small.conf': CONF });
   const [one, two] = await Promise.all(

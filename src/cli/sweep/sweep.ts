@@ -4,6 +4,7 @@ import { formatJUnit } from '../../report/junit.ts';
 import { formatSweepJson } from '../../report/sweep-result.ts';
 import { formatSweep } from '../../report/terminal/sweep.ts';
 import { FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
+import { listSettingRemarks } from '../../scenario/setting-remarks.ts';
 import type { Executor } from '../../sweep/backlog.ts';
 import { Journal, type JournalHeader, type StoredJournal } from '../../sweep/journal.ts';
 import type { Broker } from '../../sweep/queue/broker.ts';
@@ -39,6 +40,8 @@ export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
   const paint = await choosePaint(flags.color);
   const prepared = await prepareSweep(flags);
   const { testcases, folder, broker } = prepared;
+  for (const { name, seed, build } of testcases)
+    for (const remark of listSettingRemarks(build(seed))) err.line(`${name}: ${remark}`);
   const progress = new ProgressPrinter(flags.timeLimitMs);
   const summary = await withIoErrorMessage(folder, () => runSweep(flags, prepared, progress)).finally(() => {
     progress.end();

@@ -61,7 +61,7 @@ export function formatRise(
     tick >= from && tick < to ? [`step ${index + 1} (${text})`] : [],
   );
   if (steps.length === 0)
-    return `${change}: no step above is the cause, but random delays and losses of packets.`;
+    return `${change}: no step of the story is the cause, but random delays and losses of packets.`;
   const moreSuffix = steps.length > MAX_STEPS ? ` and ${steps.length - MAX_STEPS} more` : '';
   return `${change}: ${steps.slice(0, MAX_STEPS).join(', ')}${moreSuffix}.`;
 }
