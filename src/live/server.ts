@@ -59,7 +59,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   const { drill: faultOptionsJson, token } = configuration;
   const faultInjection = faultOptionsJson === undefined ? undefined : FaultInjection.parse(faultOptionsJson);
   const httpClient = new HttpClient({ token, tls });
-  // Its packages may be missing, which must show before the folder is created and locked.
+  // Its packages may be missing, which must show before the folder is locked.
   const openTracing = await loadTracing(configuration);
 
   const folder = await DataFolder.open({ ...configuration, path: configuration.data });

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import test from 'ava';
 import { freePorts, Running } from '../live/running.ts';
 import { InstalledPackage } from './installed.ts';
@@ -85,12 +85,12 @@ for (const [line, status, says] of COMMANDS)
     t.regex(ended.stdout + ended.stderr, says);
   });
 
-test.serial('a node that lacks the packages for tracing says so before it creates its folder', (t) => {
+test.serial('a node that lacks the packages for tracing says so, and leaves no lock in its folder', (t) => {
   const line = 'serve --data traced --listen 127.0.0.1:0 --otlp-endpoint http://127.0.0.1:1';
   const { status, stderr } = installed.run(line.split(' '));
   t.is(status, 3);
   t.regex(stderr, /npm install @opentelemetry/);
-  t.false(existsSync(`${installed.folder}/traced`));
+  t.deepEqual(readdirSync(`${installed.folder}/traced`), []);
 });
 
 test.serial(

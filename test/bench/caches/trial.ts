@@ -56,7 +56,9 @@ export function trial(load: (typeof LOADS)[number], coherence: Coherence, prefet
     if (decided.some(({ note }) => note.cached === true)) hits += 1;
   }
   return {
-    ...{ reads, hits: hits / reads, stale: stale.length / reads },
+    reads,
+    hits: hits / reads,
+    stale: stale.length / reads,
     oldest: stale.reduce((most, { ageTicks }) => Math.max(most, ageTicks), 0),
     messagesPerWrite: tally.ofWrites / spans.put.length,
     messagesPerRead: tally.ofReads / reads,

@@ -54,7 +54,9 @@ function measure(detector: DetectorName, size: number, loss: number, runs: numbe
   const removed = trials.flatMap((one) => one.removed).sort((a, b) => a - b);
   const hours = sum(({ nodeHours }) => nodeHours);
   return {
-    ...{ detector, size, loss },
+    detector,
+    size,
+    loss,
     first: sum(({ suspected }) => Math.min(...suspected)) / runs,
     suspectedByAll: sum(({ suspected }) => Math.max(...suspected)) / runs,
     removed: removed.reduce((total, one) => total + one, 0) / removed.length,
