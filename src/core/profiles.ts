@@ -1,3 +1,4 @@
+import { majorityOf } from '../lib/numbers.ts';
 import { CLASSIC_CACHE, LAN_CACHE } from './cache/cache-settings.ts';
 import { PROTECTED } from './protections.ts';
 import type { Settings } from './settings.ts';
@@ -230,5 +231,5 @@ export function resolveSettings(options: {
   readonly settings: Partial<Settings>;
 }): Settings {
   const settings = { ...PROFILES[options.profile], ...options.settings };
-  return settings.agreedRing ? { ...settings, quorum: Math.floor(settings.replicas / 2) + 1 } : settings;
+  return settings.agreedRing ? { ...settings, quorum: majorityOf(settings.replicas) } : settings;
 }

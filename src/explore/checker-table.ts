@@ -2,6 +2,7 @@
  * Maps each checker name that a scenario can use to its implementation in `check/`. The checkers only see
  * traces, so this file derives their parameters from the scenario.
  */
+
 import { checkNoFabricatedValue } from '../check/consistency/no-fabricated-value.ts';
 import { checkAcknowledgedWrites } from '../check/trace/acknowledged-writes.ts';
 import { checkAgreedRing } from '../check/trace/agreed-ring.ts';
@@ -35,6 +36,7 @@ import { chooseProtocol } from '../core/replication/level.ts';
 import { Ring } from '../core/ring/ring.ts';
 import type { Settings } from '../core/settings.ts';
 import { assignSeats } from '../hosted/store/assign-seats.ts';
+import { majorityOf } from '../lib/numbers.ts';
 import { formatCount } from '../lib/words.ts';
 import type { CheckerName } from '../scenario/expectation.ts';
 import { parseShare } from '../scenario/file/exact-ratio.ts';
@@ -124,7 +126,7 @@ function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
 function getRequiredReplies(settings: Settings, operation: Operation | undefined): number {
   if (usesSingleReplica(settings, operation)) return 1;
   const needsMajority = operation !== undefined && chooseProtocol(operation, settings) !== 'quorum';
-  return Math.max(settings.quorum, needsMajority ? Math.floor(settings.replicas / 2) + 1 : 1);
+  return Math.max(settings.quorum, needsMajority ? majorityOf(settings.replicas) : 1);
 }
 
 function usesSingleReplica({ level }: Settings, operation: Operation | undefined): boolean {

@@ -16,3 +16,8 @@ export type Tick = Brand<number, 'Tick'>;
 export type Ticks = Brand<number, 'Ticks'>;
 /** A timer ID chosen by the node. Setting a timer that is already active reschedules it. */
 export type Timer = Brand<number, 'Timer'>;
+
+/** Returns the smallest number that is more than half of `count`. */
+export function majorityOf(count: number): number {
+  return Math.floor(count / 2) + 1;
+}

@@ -1,6 +1,7 @@
 import { LAN, resolveSettings } from '../core/profiles.ts';
 import type { Settings } from '../core/settings.ts';
 import { ticks } from '../core/time.ts';
+import { majorityOf } from '../lib/numbers.ts';
 import type { Configuration } from './configuration.ts';
 import { parseBytes } from './size-types.ts';
 
@@ -21,7 +22,7 @@ const MAX_LEASE_PERCENT_OF_TIMEOUT = 40;
 export function createCoreSettings(replicas: number, configuration: Configuration): Settings {
   const { operationTimeoutMs, cache, prefetch, cacheTtlMs, capacity, expectNodes } = configuration;
   const operationTimeoutTicks = ticks(operationTimeoutMs);
-  const quorum = Math.floor(replicas / 2) + 1;
+  const quorum = majorityOf(replicas);
   // On a LAN replicas answer quickly, so a read asks only a quorum at first, and the next replica after this.
   const nextReplicaTicks = ticks(Math.min(MAX_HEDGE_DELAY_MS, Math.floor(operationTimeoutMs / 2)));
   const maxLeaseMs = Math.floor((operationTimeoutMs * MAX_LEASE_PERCENT_OF_TIMEOUT) / 100);

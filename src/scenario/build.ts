@@ -1,3 +1,4 @@
+import { majorityOf } from '../lib/numbers.ts';
 import { expandActs } from './expand/acts.ts';
 import type { ExpansionContext } from './expand/expansion.ts';
 import { planSchedule } from './expand/schedule.ts';
@@ -60,7 +61,7 @@ function toCommandProtocol({ command, ...options }: Exclude<ScenarioFile['protoc
 function mergeSettings({ settings, cluster }: ScenarioFile): SettingsOverrides {
   const { replicas, tokens, consistency } = cluster;
   return {
-    ...(replicas === undefined ? {} : { replicas, quorum: Math.floor(replicas / 2) + 1 }),
+    ...(replicas === undefined ? {} : { replicas, quorum: majorityOf(replicas) }),
     ...(tokens === undefined ? {} : { tokensPerNode: tokens }),
     ...(consistency === undefined ? {} : { level: consistency }),
     ...settings,

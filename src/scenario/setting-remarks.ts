@@ -1,3 +1,4 @@
+import { majorityOf } from '../lib/numbers.ts';
 import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -9,7 +10,7 @@ export function listSettingRemarks(scenario: Pick<Scenario, 'profile' | 'setting
     agreedRing = scenario.profile !== 'classic',
   } = scenario.settings;
   if (scenario.protocol !== undefined || quorum === undefined) return [];
-  if (!agreedRing || quorum === Math.floor(replicas / 2) + 1) return [];
+  if (!agreedRing || quorum === majorityOf(replicas)) return [];
   return [
     `quorum: ${quorum} has no effect, because an agreed ring always uses a majority of the replicas; to use it, add agreedRing: off to settings`,
   ];

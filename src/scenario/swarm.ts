@@ -1,3 +1,4 @@
+import { majorityOf } from '../lib/numbers.ts';
 import type { Ratio } from '../lib/ratio.ts';
 import { listHosts } from './expand/choose-hosts.ts';
 import { NUMBERS_PER_ENTRY } from './expand/expansion.ts';
@@ -193,7 +194,7 @@ function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRan
     .sort((a, b) => a.sortKey - b.sortKey || a.host - b.host)
     .map(({ host }) => host);
   const replicas = Math.min(hostCount, file.settings.replicas ?? file.cluster.replicas ?? DEFAULT_REPLICAS);
-  const quorum = file.settings.quorum ?? Math.floor(replicas / 2) + 1;
+  const quorum = file.settings.quorum ?? majorityOf(replicas);
   const largestMinority = Math.floor((hostCount - 1) / 2);
   const maxVictims = Math.max(0, Math.min(largestMinority, replicas - quorum));
   const victimCount = ranges.majority ? maxVictims : hostCount;

@@ -1,4 +1,5 @@
 /** What follows from the number of ring owners: the quorum size, and whether writes wait for more owners. */
+import { majorityOf } from '../../lib/numbers.ts';
 import type { Epoch } from './epoch.ts';
 
 /**
@@ -6,12 +7,12 @@ import type { Epoch } from './epoch.ts';
  * @param ownerCount the number of ring owners, which caps the actual number of replicas
  */
 export function majorityOfReplicas(replicationFactor: number, ownerCount: number): number {
-  return Math.floor(Math.min(replicationFactor, ownerCount) / 2) + 1;
+  return majorityOf(Math.min(replicationFactor, ownerCount));
 }
 
 /** False while a change is pending, because operations then also need a quorum of its `target` owners. */
 export function hasTooFewOwnersForQuorum({ owners, target }: Epoch, replicationFactor: number): boolean {
-  const fullQuorum = Math.floor(replicationFactor / 2) + 1;
+  const fullQuorum = majorityOf(replicationFactor);
   return target === undefined && owners.length < fullQuorum;
 }
 

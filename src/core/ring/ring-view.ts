@@ -1,4 +1,5 @@
 import { finishHash, mixHash } from '../../lib/hash.ts';
+import { majorityOf } from '../../lib/numbers.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { MembershipView } from '../membership/detector.ts';
 import { type Epoch, type Owner, presentAndFutureOwners } from '../ownership/epoch.ts';
@@ -219,7 +220,7 @@ export class RingView {
     const replicas = this.currentRing.preferenceListOfArc(arc, replicationFactor);
     if (!this.#followsDetector) return this.#createReplicaSet(replicas, this.epoch?.owners ?? []);
     // Without an agreed ring, the quorum is configured, and does not shrink with the number of members.
-    return { replicas, quorum, majority: Math.max(quorum, Math.floor(replicationFactor / 2) + 1) };
+    return { replicas, quorum, majority: Math.max(quorum, majorityOf(replicationFactor)) };
   }
 
   #createReplicaSet(replicas: readonly NodeId[], owners: readonly Owner[]): ReplicaSet {

@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { majorityOf } from '../../lib/numbers.ts';
 import { HTTP_TIMEOUT_MS, HttpClient, type HttpResponse } from '../http-client.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
@@ -262,7 +263,7 @@ export class WorkerPool {
     const otherWorkers = this.#workers.filter(({ number }) => number !== workerNumber);
     if (!this.#clusterFile.hasFounded && workerNumber === 1) {
       // A new cluster accepts writes once it has a full quorum of nodes, or all of them if they are fewer.
-      const expectedCount = Math.min(Math.floor(replicas / 2) + 1, this.#workers.length);
+      const expectedCount = Math.min(majorityOf(replicas), this.#workers.length);
       flags.push('--replicas', String(replicas), '--expect-nodes', String(expectedCount));
     } else if (otherWorkers.length > 0)
       flags.push('--join', otherWorkers.map((other) => other.address).join(','));
