@@ -1,3 +1,5 @@
+import { NotTextError, TextFileDecoder } from '../base/os/decode-text.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import { EventReader } from '../check/formats/event-reader.ts';
 import { addRecord } from '../check/formats/record.ts';
 import { EventTable } from '../check/history/event-table.ts';
@@ -7,18 +9,16 @@ import { CHECK_OPTION_NAMES, type CheckOptions } from '../check/judged-events.ts
 import { type ModelName, modelNames } from '../check/models/judge.ts';
 import type { ClientOperation } from '../check/operation.ts';
 import { ISOLATION_LEVELS } from '../check/transactions/isolation.ts';
-import { NotTextError, TextFileDecoder } from '../cli/decode-text.ts';
-import { badUsage } from '../cli/user-error.ts';
 import { formatCheck } from '../report/terminal/check.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
 import { rejectUnknownOptions } from './options.ts';
 import { toPlainRecord } from './plain-record.ts';
 
+export type { Json } from '../base/lib/json.ts';
 export type { CheckOptions } from '../check/judged-events.ts';
 export type { ModelName } from '../check/models/judge.ts';
 export type { ClientOperation } from '../check/operation.ts';
 export type { IsolationLevel } from '../check/transactions/isolation.ts';
-export type { Json } from '../lib/json.ts';
 export { HistoryError };
 
 /** The result of `checkHistory`. */

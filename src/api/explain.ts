@@ -1,10 +1,11 @@
 /** Builds the text of `result.explain()`: why a run did not pass, short enough for an assertion message. */
+
+import { formatCount } from '../base/lib/words.ts';
 import type { StoryLine } from '../explore/explain/line.ts';
 import { chooseRowToExplain, type Recording } from '../explore/explain/recording.ts';
 import { explainFailure, type Story } from '../explore/explain/story.ts';
 import type { JudgedRow } from '../explore/judge.ts';
 import { createRenamer } from '../explore/program-names.ts';
-import { formatCount } from '../lib/words.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../report/terminal/story.ts';
 import type { TraceEvent } from '../trace/event.ts';

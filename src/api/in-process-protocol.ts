@@ -2,8 +2,9 @@
  * Support for custom protocols that are defined inside a test, and so run in its process. They are not
  * sandboxed, so their determinism has to be verified.
  */
+
+import { badInput } from '../base/os/user-error.ts';
 import { computeDigest } from '../cli/run/simulate-run.ts';
-import { badInput } from '../cli/user-error.ts';
 import { TIMER_DECODERS } from '../core/timer.ts';
 import { recordRun } from '../explore/explain/recording.ts';
 import { startProtocol } from '../hosted/protocol/start-protocol.ts';

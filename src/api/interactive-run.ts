@@ -1,9 +1,9 @@
-import { badInput, badUsage } from '../cli/user-error.ts';
+import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
+import { badInput, badUsage } from '../base/os/user-error.ts';
 import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../hosted/protocol/time-limit.ts';
 import { closeSimulation, endSimulation, openSimulation, simulate } from '../hosted/simulate.ts';
 import type { Act, Action } from '../scenario/act.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
 

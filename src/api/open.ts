@@ -5,11 +5,11 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { writeFile } from '../cli/make-folder.ts';
+import { writeFile } from '../base/os/make-folder.ts';
+import { badInput } from '../base/os/user-error.ts';
 import { suggestFile } from '../cli/testcase/find.ts';
 import { formatRunCommand } from '../cli/testcase/open-run.ts';
 import { loadTestcase, prepareTestcase, type Testcase } from '../cli/testcase/testcase.ts';
-import { badInput } from '../cli/user-error.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { stringify } from '../hosted/protocol/json-text.ts';
 import { moveCommand } from '../programs/command-words.ts';

@@ -1,9 +1,9 @@
 /** Validates the options of the library's functions, since JavaScript callers can pass anything. */
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { badUsage } from '../cli/user-error.ts';
-import { MAX_SEED } from '../lib/random.ts';
-import { findSimilarName } from '../lib/similar-name.ts';
+import { MAX_SEED } from '../base/lib/random.ts';
+import { findSimilarName } from '../base/lib/similar-name.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import type { SeedRange } from '../sweep/seed-range.ts';
 
 /** Throws a `UserError` for an unknown option, so that a typo is not silently ignored. */

@@ -1,7 +1,7 @@
+import { canonicalJson, type Json } from '../base/lib/json.ts';
+import { compareText } from '../base/lib/order.ts';
 import { findCanonicalName, type RawRecord } from '../check/formats/field-names.ts';
 import { formatShortValue, HistoryError } from '../check/history/history-error.ts';
-import { canonicalJson, type Json } from '../lib/json.ts';
-import { compareText } from '../lib/order.ts';
 
 /**
  * Converts an event object passed to `checkHistory` to plain JSON. Values that `JSON.stringify` would lose

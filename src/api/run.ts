@@ -1,5 +1,7 @@
 /** Implements the library's `run`: simulates one scenario under one seed. */
 import { join } from 'node:path';
+import { MAX_SEED } from '../base/lib/random.ts';
+import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import type { HistoryEvent } from '../check/history/event.ts';
 import { formatLeadUp } from '../cli/explain/lead-up.ts';
 import { InternalError } from '../cli/internal-error.ts';
@@ -8,11 +10,9 @@ import { ClientHistory, chooseHistoryModel } from '../explore/client-history.ts'
 import { type Recording, recordRun } from '../explore/explain/recording.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
-import { MAX_SEED } from '../lib/random.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
 import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../scenario/services.ts';
-import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { explainRun } from './explain.ts';

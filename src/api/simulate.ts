@@ -1,10 +1,11 @@
 /** Implements the library's `simulate`: runs a test function against a simulated cluster, once per seed. */
-import { badUsage } from '../cli/user-error.ts';
+
+import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import { judge } from '../explore/judge.ts';
 import { toFileFields } from '../scenario/format/scenario.ts';
 import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import { SwarmRandom } from '../scenario/swarm/swarm-random.ts';
-import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import { findTestGoals } from './assertions.ts';
 import { openScenario } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, resolveFolder } from './options.ts';

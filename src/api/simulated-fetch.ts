@@ -2,7 +2,7 @@
  * The `fetch` that a test function uses to call simulated services. Each request is recorded as an operation
  * of the scenario, so the run can be reproduced without the test.
  */
-import type { Operation, OperationResult } from '../core/operation.ts';
+import type { Operation, OperationResult } from '../base/model/operation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { nameServiceHosts } from '../scenario/services.ts';
 import { DEFAULT_PORT, encodeHttpRequest } from '../services/http/external-request.ts';

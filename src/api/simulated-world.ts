@@ -2,12 +2,13 @@
  * The API given to the test function of `simulate`: a client, a clock and fault injection. Each call is
  * recorded as an act (a scheduled request or fault) of the scenario.
  */
-import { badUsage } from '../cli/user-error.ts';
-import { type Operation, type OperationResult, writtenValue } from '../core/operation.ts';
+
+import { type Operation, type OperationResult, writtenValue } from '../base/model/operation.ts';
+import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import { SIGNAL_NAMES } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { nameServiceHosts } from '../scenario/services.ts';
-import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { type AssertionRecorder, withAssertions } from './assertions.ts';
 import { InteractiveRun } from './interactive-run.ts';

@@ -1,5 +1,5 @@
 /** The result types of the library's `sweep`, and the error that reports its failures to a test runner. */
-import { formatCount } from '../lib/words.ts';
+import { formatCount } from '../base/lib/words.ts';
 import { wrapText } from '../report/terminal/story.ts';
 import { withoutDefaults } from '../scenario/format/format.ts';
 import type { Scenario } from './scenario.ts';

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { formatLeadUp } from '../cli/explain/lead-up.ts';
 import { canShrink } from '../cli/sweep/shrink-failures.ts';
 import { type ShrinkResult, shrinkInWorker, shrinkSeed } from '../cli/sweep/shrink-in-worker.ts';
@@ -9,7 +10,6 @@ import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts
 import { simulate } from '../hosted/simulate.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
 import { readYaml } from '../scenario/file/yaml-text.ts';
-import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { FailureGroup, TestcaseSummary } from '../sweep/summary.ts';
 import { STUCK_WORKER } from '../sweep/worker-pool.ts';
 import { Recorder } from '../trace/recorder.ts';

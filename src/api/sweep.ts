@@ -1,11 +1,11 @@
 /** Implements the library's `sweep`: runs one scenario under many seeds. */
 import { availableParallelism } from 'node:os';
+import { must } from '../base/lib/assert.ts';
 import { MAX_DURATION_MS, MAX_WORKERS, parseDuration } from '../cli/parse-number.ts';
 import { computeDigest } from '../cli/run/simulate-run.ts';
 import { defaultSeeds } from '../cli/sweep/resume.ts';
 import { createLocalExecutor } from '../cli/sweep/spawn-worker.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
-import { must } from '../lib/assert.ts';
 import type { Executor } from '../sweep/backlog.ts';
 import { runSeed } from '../sweep/run-seed.ts';
 import { sweep } from '../sweep/sweep.ts';

@@ -1,4 +1,4 @@
-import { isList } from '../lib/json.ts';
+import { isList } from '../base/lib/json.ts';
 import { getOrAdd } from './collections.ts';
 import { isObject } from './json-shapes.ts';
 import type { ModelName } from './models/judge.ts';

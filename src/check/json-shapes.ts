@@ -1,5 +1,5 @@
 /** Type guards for the values in a history. */
-import type { Json } from '../lib/json.ts';
+import type { Json } from '../base/lib/json.ts';
 
 export type JsonObject = { readonly [name: string]: Json };
 

@@ -1,5 +1,5 @@
 /** Checks register and key-value histories for linearizability and names the anomaly, for `judgeEvents`. */
-import { canonicalJson, type Json } from '../lib/json.ts';
+import { canonicalJson, type Json } from '../base/lib/json.ts';
 import { guessAbsentValues, markAbsentValues } from './history/absent-values.ts';
 import { clientOperationAt } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../lib/json.ts';
+import type { Json } from '../base/lib/json.ts';
 
 /** One client operation: a call paired with its completion. The input to the checkers in `models/`. */
 export interface ClientOperation {

@@ -1,5 +1,5 @@
 /** Workarounds for the quirks of yargs, which `command-line.ts` applies before and after parsing. */
-import { badUsage } from './user-error.ts';
+import { badUsage } from '../base/os/user-error.ts';
 
 /** Prefix for operands after `--`, so that yargs does not parse them as flags. No real argument has a NUL. */
 const OPERAND_MARK = '\0';

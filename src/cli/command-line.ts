@@ -1,7 +1,10 @@
 import { existsSync } from 'node:fs';
 import type { Argv, CommandModule } from 'yargs';
 import yargs from 'yargs';
-import { findSimilarName } from '../lib/similar-name.ts';
+import { findSimilarName } from '../base/lib/similar-name.ts';
+import { EXIT, type ExitStatus } from '../base/os/exit-status.ts';
+import { applicationCommand, version } from '../base/os/home.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import type { FlagTable } from './arguments.ts';
 import {
   checkRepeatedFlags,
@@ -42,12 +45,9 @@ import { sweepCommand, sweepWorkerCommand } from './commands/sweep.ts';
 import { tortureCommand } from './commands/torture.ts';
 import { observeRunCommand, verifyCommand } from './commands/verify.ts';
 import { workerCommand } from './commands/worker.ts';
-import { EXIT, type ExitStatus } from './exit-status.ts';
-import { applicationCommand, version } from './home.ts';
 import { out } from './output.ts';
 import { locateTestcase } from './testcase/examples.ts';
 import { formatUsageError } from './usage-error.ts';
-import { badUsage } from './user-error.ts';
 
 /** All commands except `help` and `schema`, in the order that `--help` lists them. */
 const COMMANDS: readonly Command[] = [

@@ -3,9 +3,9 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type * as Esbuild from 'esbuild';
-import { must } from '../lib/assert.ts';
-import { INSTALL_ROOT } from './home.ts';
-import { badInput } from './user-error.ts';
+import { must } from '../base/lib/assert.ts';
+import { INSTALL_ROOT } from '../base/os/home.ts';
+import { badInput } from '../base/os/user-error.ts';
 
 /**
  * Lazily loads esbuild from this program's installation.

@@ -1,12 +1,13 @@
 /** Entry point of the CLI bundle: runs the command line, and turns its outcome into an exit status. */
+
+import { EXIT, type ExitStatus } from '../base/os/exit-status.ts';
+import { applicationCommand } from '../base/os/home.ts';
+import { quote } from '../base/os/quote.ts';
+import { isSystemError } from '../base/os/system-error.ts';
+import { UserError } from '../base/os/user-error.ts';
 import { maskCredentials } from './credentials.ts';
-import { EXIT, type ExitStatus } from './exit-status.ts';
-import { applicationCommand } from './home.ts';
 import { InternalError, isUserError } from './internal-error.ts';
 import { err } from './output.ts';
-import { quote } from './quote.ts';
-import { isSystemError } from './system-error.ts';
-import { UserError } from './user-error.ts';
 
 const args = process.argv.slice(2);
 // Imported dynamically so that load errors are reported: yargs reads the working directory, which may be

@@ -3,11 +3,11 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
-import { must } from '../lib/assert.ts';
+import { must } from '../base/lib/assert.ts';
+import type { ExitStatus } from '../base/os/exit-status.ts';
+import { INSTALL_ROOT } from '../base/os/home.ts';
+import { badInput, convertUserErrors } from '../base/os/user-error.ts';
 import { loadEsbuild } from './esbuild.ts';
-import type { ExitStatus } from './exit-status.ts';
-import { INSTALL_ROOT } from './home.ts';
-import { badInput, convertUserErrors } from './user-error.ts';
 
 /** The flags of the `mutants` command. */
 export interface MutantsFlags {

@@ -1,7 +1,7 @@
 import { fstatSync, statSync, writeSync } from 'node:fs';
 
-import { describeSystemError, isSystemError } from './system-error.ts';
-import { badInput } from './user-error.ts';
+import { describeSystemError, isSystemError } from '../base/os/system-error.ts';
+import { badInput } from '../base/os/user-error.ts';
 
 const STDOUT_FD = 1;
 const STDERR_FD = 2;

@@ -1,8 +1,8 @@
 /** Parsers for numeric flag values. They throw a `UserError` that names the flag. */
 import { availableParallelism } from 'node:os';
-import { MAX_SEED } from '../lib/random.ts';
+import { MAX_SEED } from '../base/lib/random.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import type { SeedRange } from '../sweep/seed-range.ts';
-import { badUsage } from './user-error.ts';
 
 const MAX_NODE_ID = 2 ** 31 - 1;
 export const MAX_WORKERS = 1024;

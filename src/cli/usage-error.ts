@@ -1,5 +1,5 @@
-import { findSimilarName } from '../lib/similar-name.ts';
-import { formatCount } from '../lib/words.ts';
+import { findSimilarName } from '../base/lib/similar-name.ts';
+import { formatCount } from '../base/lib/words.ts';
 import { hasCredentials } from './credentials.ts';
 
 /** Returns a friendlier message, or `undefined` to keep the original. */

@@ -1,6 +1,6 @@
+import { Lru } from '../base/lib/lru.ts';
+import type { Level } from '../base/model/operation.ts';
 import type { Coherence } from '../core/cache/cache-settings.ts';
-import type { Level } from '../core/operation.ts';
-import { Lru } from '../lib/lru.ts';
 import type { Answer } from './answer.ts';
 import type { Change } from './events.ts';
 

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Level } from '../core/operation.ts';
+import type { Level } from '../base/model/operation.ts';
 import type { Answer } from './answer.ts';
 import { Cache, type CacheOptions, type CacheStats } from './cache.ts';
 import { keepCacheCurrent } from './cache-updates.ts';

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { type ServerEvent, ServerEventParser } from '../lib/server-events.ts';
+import { type ServerEvent, ServerEventParser } from '../base/lib/server-events.ts';
 
 /**
  * One event of a watch: the latest value of a key. Intermediate versions may be skipped, and a version may be

@@ -1,4 +1,4 @@
-import type { Level } from '../core/operation.ts';
+import type { Level } from '../base/model/operation.ts';
 import type { CacheOptions } from './cache.ts';
 import { OptionsError } from './errors.ts';
 

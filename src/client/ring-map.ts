@@ -1,5 +1,5 @@
-import { hashText } from '../lib/hash.ts';
-import { lowerBound } from '../lib/lower-bound.ts';
+import { hashText } from '../base/lib/hash.ts';
+import { lowerBound } from '../base/lib/lower-bound.ts';
 import type { AttemptResult } from './connections.ts';
 
 /** The body of `GET /ring/arcs`, which describes the consistent-hashing ring. */

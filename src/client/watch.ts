@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { tryParseJson } from '../lib/json.ts';
+import { tryParseJson } from '../base/lib/json.ts';
 import type { StreamResult } from './connections.ts';
 import { createUnreachableError, mayBeTlsMismatch, UnreachableError } from './errors.ts';
 import { type Change, parseChange, parseEvents } from './events.ts';

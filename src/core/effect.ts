@@ -1,12 +1,12 @@
-import type { NodeId, RequestId } from './ids.ts';
-import type { GetVersion, KeyPage } from './listing/listing.ts';
+import type { NodeId, RequestId } from '../base/model/ids.ts';
+import type { GetVersion, KeyPage } from '../base/model/listing.ts';
+import type { OperationResult } from '../base/model/operation.ts';
+import type { Ticks } from '../base/model/time.ts';
+import type { WatchEvent } from '../base/model/watch-event.ts';
 import type { LogEntry } from './log-entry.ts';
 import type { Message } from './message.ts';
 import type { Note } from './note.ts';
-import type { OperationResult } from './operation.ts';
-import type { Ticks } from './time.ts';
 import type { Timer } from './timer.ts';
-import type { WatchEvent } from './watch/watch-event.ts';
 
 /**
  * The side effects that a `Node` can request. Its driver (the simulator or the live server) implements them.

@@ -1,9 +1,9 @@
-import type { NodeId, RequestId } from './ids.ts';
-import type { Listing } from './listing/listing.ts';
+import type { NodeId, RequestId } from '../base/model/ids.ts';
+import type { Listing } from '../base/model/listing.ts';
+import type { Operation } from '../base/model/operation.ts';
+import type { Tick } from '../base/model/time.ts';
 import type { Message } from './message.ts';
-import type { Operation } from './operation.ts';
 import type { RingChangeRequest } from './ownership/ring-change-request.ts';
-import type { Tick } from './time.ts';
 import type { Timer } from './timer.ts';
 import type { WatchOptions } from './watch/watch.ts';
 

@@ -1,12 +1,12 @@
-import type { Key, NodeId } from './ids.ts';
+import type { Key, NodeId } from '../base/model/ids.ts';
+import type { StoredRecord } from '../base/model/record.ts';
+import type { Version } from '../base/model/version.ts';
 import type { Seat } from './membership/seat.ts';
 import type { Epoch } from './ownership/epoch.ts';
 import type { EpochVote } from './ownership/epoch-proposal.ts';
 import type { RingChangeRequest } from './ownership/ring-change-request.ts';
-import type { StoredRecord } from './record.ts';
 import type { Hint } from './repair/hint-store.ts';
 import type { NodeIncarnation } from './replication/target-incarnations.ts';
-import type { Version } from './version.ts';
 
 /**
  * An entry of a node's write-ahead log. `DurableState.apply` defines the effect of each kind. `--storage

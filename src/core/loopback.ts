@@ -1,15 +1,15 @@
-import { missing } from '../lib/assert.ts';
+import { missing } from '../base/lib/assert.ts';
+import type { NodeId, RequestId } from '../base/model/ids.ts';
+import type { GetVersion, KeyPage } from '../base/model/listing.ts';
+import type { OperationResult } from '../base/model/operation.ts';
+import type { Ticks } from '../base/model/time.ts';
+import type { WatchEvent } from '../base/model/watch-event.ts';
 import type { Effects } from './effect.ts';
-import type { NodeId, RequestId } from './ids.ts';
-import type { GetVersion, KeyPage } from './listing/listing.ts';
 import type { LogEntry } from './log-entry.ts';
 import type { Message } from './message.ts';
 import type { Note } from './note.ts';
-import type { OperationResult } from './operation.ts';
 import { Outbox } from './outbox.ts';
-import type { Ticks } from './time.ts';
 import type { Timer } from './timer.ts';
-import type { WatchEvent } from './watch/watch-event.ts';
 
 /**
  * Wraps the driver's `Effects` for the components of a `Node`. It queues messages that the node sends to

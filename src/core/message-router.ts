@@ -1,5 +1,6 @@
+import type { Key, NodeId } from '../base/model/ids.ts';
+import type { Tick } from '../base/model/time.ts';
 import type { Effects } from './effect.ts';
-import type { Key, NodeId } from './ids.ts';
 import { scanKeys } from './listing/scan-keys.ts';
 import type { MembershipMessage } from './membership/membership-message.ts';
 import type { CacheMessage, Message, SingleMessage } from './message.ts';
@@ -7,7 +8,6 @@ import type { NodeParts } from './node-parts.ts';
 import type { OwnershipMessage } from './ownership/ownership-message.ts';
 import type { TargetIncarnations } from './replication/target-incarnations.ts';
 import { findTargetIncarnation, UNKNOWN_INCARNATION } from './replication/target-incarnations.ts';
-import type { Tick } from './time.ts';
 
 /** All messages about records, as opposed to membership and ring ownership. */
 type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage>;

@@ -1,12 +1,12 @@
-import type { Key, NodeId, RequestId } from './ids.ts';
-import type { ListedKey, Listing } from './listing/listing.ts';
+import type { Key, NodeId, RequestId } from '../base/model/ids.ts';
+import type { ListedKey, Listing } from '../base/model/listing.ts';
+import type { OperationKind } from '../base/model/operation.ts';
+import type { StoredRecord } from '../base/model/record.ts';
+import type { KeyVersion, Version } from '../base/model/version.ts';
+import type { Selection } from '../base/model/watch-event.ts';
 import type { MembershipMessage } from './membership/membership-message.ts';
-import type { OperationKind } from './operation.ts';
 import type { OwnershipMessage } from './ownership/ownership-message.ts';
-import type { StoredRecord } from './record.ts';
 import type { TargetIncarnations } from './replication/target-incarnations.ts';
-import type { KeyVersion, Version } from './version.ts';
-import type { Selection } from './watch/watch-event.ts';
 
 /**
  * A replica's verdict on a client write. Only `applied` counts as an acknowledgement.

@@ -1,5 +1,5 @@
-import type { RandomStream } from '../lib/random.ts';
-import type { NodeId } from './ids.ts';
+import type { RandomStream } from '../base/lib/random.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import type { RecoveredLog } from './log-entry.ts';
 import type { Seat } from './membership/seat.ts';
 import type { Owner } from './ownership/epoch.ts';

@@ -1,3 +1,4 @@
+import type { Tick } from '../base/model/time.ts';
 import { CacheRouter } from './cache/cache-router.ts';
 import { CapacityLimit } from './cache/capacity-limit.ts';
 import { Relearning } from './durability/relearning.ts';
@@ -23,7 +24,6 @@ import { NO_PURGE_GUARD } from './replication/version-check.ts';
 import { VersionClock } from './replication/version-clock.ts';
 import { RingCache } from './ring/ring-cache.ts';
 import { RingView } from './ring/ring-view.ts';
-import type { Tick } from './time.ts';
 import { Watches } from './watch/watches.ts';
 
 /** The components of a `Node`, in four layers. Each layer is constructed from the layers before it. */

@@ -1,7 +1,10 @@
-import { must, unreachable } from '../lib/assert.ts';
+import { must, unreachable } from '../base/lib/assert.ts';
+import type { Key, NodeId, RequestId } from '../base/model/ids.ts';
+import { type Operation, UNAVAILABLE } from '../base/model/operation.ts';
+import type { StoredRecord } from '../base/model/record.ts';
+import type { Tick, Ticks } from '../base/model/time.ts';
 import type { Effects } from './effect.ts';
 import type { Identity } from './identity/identity.ts';
-import type { Key, NodeId, RequestId } from './ids.ts';
 import type { Input } from './input.ts';
 import { Loopback } from './loopback.ts';
 import { isMembershipMessage } from './membership/membership-message.ts';
@@ -10,15 +13,12 @@ import { MessageRouter } from './message-router.ts';
 import type { NodeOptions } from './node-options.ts';
 import { createNodeParts, type NodeParts } from './node-parts.ts';
 import { MEMBER_NOTE_KINDS, type MemberChange } from './note.ts';
-import { type Operation, UNAVAILABLE } from './operation.ts';
 import type { Epoch } from './ownership/epoch.ts';
 import { stampEpoch } from './ownership/epoch-fence.ts';
 import type { Ownership } from './ownership/ownership.ts';
 import { isOwnershipMessage } from './ownership/ownership-message.ts';
-import type { StoredRecord } from './record.ts';
 import type { StorageSize } from './replication/record-store.ts';
 import type { Settings } from './settings.ts';
-import type { Tick, Ticks } from './time.ts';
 import { type Timer, timerInstance, timerPurpose } from './timer.ts';
 
 /**

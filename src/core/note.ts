@@ -1,7 +1,7 @@
-import type { Key, NodeId, RequestId } from './ids.ts';
-import type { OperationKind } from './operation.ts';
-import type { StoredRecord } from './record.ts';
-import type { Version } from './version.ts';
+import type { Key, NodeId, RequestId } from '../base/model/ids.ts';
+import type { OperationKind } from '../base/model/operation.ts';
+import type { StoredRecord } from '../base/model/record.ts';
+import type { Version } from '../base/model/version.ts';
 
 /** A change in a member's status according to the failure detector. `cleared` means no longer suspected. */
 export type MemberChange = 'joined' | 'suspected' | 'cleared' | 'removed';

@@ -1,4 +1,4 @@
-import type { NodeId } from './ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import type { Message, SingleMessage } from './message.ts';
 
 /** Returns the messages in a bundle, or a list of just `message` if it is not a bundle. */

@@ -1,8 +1,8 @@
-import { majorityOf } from '../lib/numbers.ts';
+import { majorityOf } from '../base/lib/numbers.ts';
+import { type Ticks, ticks } from '../base/model/time.ts';
 import { CLASSIC_CACHE, LAN_CACHE } from './cache/cache-settings.ts';
 import { PROTECTED } from './protections.ts';
 import type { Settings } from './settings.ts';
-import { type Ticks, ticks } from './time.ts';
 
 /**
  * The settings for the seven classic testcases, which come from a university course and are graded by its

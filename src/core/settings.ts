@@ -1,7 +1,7 @@
+import type { Level } from '../base/model/operation.ts';
+import type { Ticks } from '../base/model/time.ts';
 import type { CacheSettings } from './cache/cache-settings.ts';
-import type { Level } from './operation.ts';
 import type { Protections } from './protections.ts';
-import type { Ticks } from './time.ts';
 
 /** The available failure detectors. */
 export type DetectorName = 'heartbeat' | 'waves' | 'swim';

@@ -1,6 +1,6 @@
-import type { Timer } from '../lib/numbers.ts';
+import type { Timer } from '../base/lib/numbers.ts';
 
-export type { Timer } from '../lib/numbers.ts';
+export type { Timer } from '../base/lib/numbers.ts';
 
 /** Identifies the component of a node that a timer belongs to. Reordering this list changes run digests. */
 const PURPOSES = [

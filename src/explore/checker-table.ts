@@ -3,6 +3,10 @@
  * traces, so this file derives their parameters from the scenario.
  */
 
+import { majorityOf } from '../base/lib/numbers.ts';
+import { formatCount } from '../base/lib/words.ts';
+import { type Key, type RequestId, requestId } from '../base/model/ids.ts';
+import type { Operation } from '../base/model/operation.ts';
 import { checkNoFabricatedValue } from '../check/consistency/no-fabricated-value.ts';
 import { checkAcknowledgedWrites } from '../check/trace/acknowledged-writes.ts';
 import { checkAgreedRing } from '../check/trace/agreed-ring.ts';
@@ -28,16 +32,12 @@ import { checkUniqueVersions } from '../check/trace/unique-versions.ts';
 import { checkWatches } from '../check/trace/watches.ts';
 import type { Judgement } from '../check/trace/witness.ts';
 import { mergeVerdicts } from '../check/verdict.ts';
-import { type Key, type RequestId, requestId } from '../core/ids.ts';
 import { DEFAULT_SEAT } from '../core/membership/seat.ts';
-import type { Operation } from '../core/operation.ts';
 import { resolveSettings } from '../core/profiles.ts';
 import { chooseProtocol } from '../core/replication/level.ts';
 import { Ring } from '../core/ring/ring.ts';
 import type { Settings } from '../core/settings.ts';
 import { assignSeats } from '../hosted/store/assign-seats.ts';
-import { majorityOf } from '../lib/numbers.ts';
-import { formatCount } from '../lib/words.ts';
 import type { CheckerName } from '../scenario/expectation.ts';
 import { parseShare } from '../scenario/file/exact-ratio.ts';
 import type { Scenario } from '../scenario/scenario.ts';

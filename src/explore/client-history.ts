@@ -1,11 +1,12 @@
 /** Builds the Jepsen-style history of a run: the operations as clients saw them, for the checkers. */
+
+import { assert, must } from '../base/lib/assert.ts';
+import type { Operation, OperationResult } from '../base/model/operation.ts';
 import type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 import type { History, Operation as HistoryOperation } from '../check/history/history.ts';
 import { HistoryBuilder } from '../check/history/history-builder.ts';
 import type { Verb } from '../check/history/verb.ts';
 import { getReadValue } from '../check/trace/trace-index.ts';
-import type { Operation, OperationResult } from '../core/operation.ts';
-import { assert, must } from '../lib/assert.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../trace/event.ts';
 

@@ -1,6 +1,7 @@
 /** Fingerprints the failures of a run, so that the shrinker can tell whether two runs fail alike. */
+
+import { InvariantError } from '../base/lib/assert.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
-import { InvariantError } from '../lib/assert.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { formatFingerprint } from './fingerprint.ts';
 import { fingerprint, type JudgedRow } from './judge.ts';

@@ -1,5 +1,5 @@
-import type { StoredRecord } from '../core/record.ts';
-import type { Tick } from '../core/time.ts';
+import type { StoredRecord } from '../base/model/record.ts';
+import type { Tick } from '../base/model/time.ts';
 import { timerInstance, timerPurpose } from '../core/timer.ts';
 import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../scenario/scenario.ts';

@@ -1,12 +1,13 @@
 /** Adapts the checkers of Maelstrom workloads. A "call" is a client's request with its reply. */
+
+import type { Ratio } from '../base/lib/ratio.ts';
+import { formatCount } from '../base/lib/words.ts';
 import { type CallRecord, readCalls } from '../check/calls/call-history.ts';
 import { judgeWorkload } from '../check/calls/judge-workload.ts';
 import type { TraceIndex } from '../check/trace/trace-index.ts';
 import type { Judgement } from '../check/trace/witness.ts';
 import { ISOLATION_LEVELS } from '../check/transactions/isolation.ts';
 import { broken, holds, vacuous } from '../check/verdict.ts';
-import type { Ratio } from '../lib/ratio.ts';
-import { formatCount } from '../lib/words.ts';
 import { WORKLOAD_NAMES, type WorkloadName } from '../scenario/maelstrom/call-workload.ts';
 import { getNodeName } from '../scenario/maelstrom/node-names.ts';
 import type { Scenario } from '../scenario/scenario.ts';

@@ -1,4 +1,8 @@
 /** The `register` checker: tests the client history of each key against a consistency model. */
+
+import { formatCount } from '../base/lib/words.ts';
+import type { Key } from '../base/model/ids.ts';
+import type { Level, Operation } from '../base/model/operation.ts';
 import type { SingleModel } from '../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../check/consistency/check-model.ts';
 import { findConsistencyByKey } from '../check/consistency/consistency-by-key.ts';
@@ -7,9 +11,6 @@ import type { Budget } from '../check/linearizable/round-robin.ts';
 import type { Judgement, TraceWitness } from '../check/trace/witness.ts';
 import type { HistoryWitness, Verdict } from '../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../check/verdict.ts';
-import type { Key } from '../core/ids.ts';
-import type { Level, Operation } from '../core/operation.ts';
-import { formatCount } from '../lib/words.ts';
 import type { RareEvent } from '../trace/event.ts';
 import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';

@@ -1,4 +1,4 @@
-import type { OperationKind } from '../core/operation.ts';
+import type { OperationKind } from '../base/model/operation.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
 /** Statistics by which `torture` compares a simulated run with a real one. Arrays are ascending ticks. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import type { Log } from './log.ts';
 
 /** Consecutive failed checks before an owner is reported. A single failure may be just a brief outage. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import type { Configuration } from './configuration.ts';
 import { type Hello, NOT_ADMITTING } from './grpc/frame.ts';
 import type { Mesh } from './grpc/mesh.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { findSimilarName } from '../lib/similar-name.ts';
+import { findSimilarName } from '../base/lib/similar-name.ts';
 import { NODE_SETTINGS, type NodeSetting } from './node-settings.ts';
 import { ServeError } from './serve-error.ts';
 

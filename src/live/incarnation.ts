@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
+import type { Tick } from '../base/model/time.ts';
 import type { RecoveredLog } from '../core/log-entry.ts';
 import { DEFAULT_SEAT } from '../core/membership/seat.ts';
 import type { Note } from '../core/note.ts';
-import type { Tick } from '../core/time.ts';
 import { DEFAULT_REPLICAS } from './cluster-joiner.ts';
 import type { Configuration } from './configuration.ts';
 import type { FaultInjection } from './fault-injection/fault-injection.ts';

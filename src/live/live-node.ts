@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import type { RecoveredLog } from '../core/log-entry.ts';
 import type { Node } from '../core/node.ts';
 import type { Note } from '../core/note.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import type { Note } from '../core/note.ts';
 
 type Health = 'alive' | 'suspected';

@@ -1,9 +1,9 @@
 import { getHeapStatistics } from 'node:v8';
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
+import { type Operation, writtenValue } from '../base/model/operation.ts';
+import type { StoredRecord } from '../base/model/record.ts';
 import type { Message, SingleMessage } from '../core/message.ts';
-import { type Operation, writtenValue } from '../core/operation.ts';
 import { LAN } from '../core/profiles.ts';
-import type { StoredRecord } from '../core/record.ts';
 import type { LiveNode } from './live-node.ts';
 import type { Log } from './log.ts';
 import { Problem } from './rest/problem.ts';

@@ -1,5 +1,5 @@
 /** How a live node reacts to notes, the diagnostic events of the core, and how it logs them. */
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import type { Note } from '../core/note.ts';
 import type { Mesh } from './grpc/mesh.ts';
 import type { Log } from './log.ts';

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import { lacksExpectedOwners } from '../core/ownership/owner-count.ts';
 import type { Runtime } from './runtime/runtime.ts';
 

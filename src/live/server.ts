@@ -2,7 +2,7 @@ import type { Server as HttpServer } from 'node:http';
 import type { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
-import type { NodeId } from '../core/ids.ts';
+import type { NodeId } from '../base/model/ids.ts';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
 import { type Configuration, checkAccessSettings } from './configuration.ts';

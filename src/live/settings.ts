@@ -1,7 +1,7 @@
+import { majorityOf } from '../base/lib/numbers.ts';
+import { ticks } from '../base/model/time.ts';
 import { LAN, resolveSettings } from '../core/profiles.ts';
 import type { Settings } from '../core/settings.ts';
-import { ticks } from '../core/time.ts';
-import { majorityOf } from '../lib/numbers.ts';
 import type { Configuration } from './configuration.ts';
 import { parseBytes } from './size-types.ts';
 

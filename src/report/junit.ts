@@ -1,4 +1,4 @@
-import { formatCount } from '../lib/words.ts';
+import { formatCount } from '../base/lib/words.ts';
 import type { FailureGroup } from '../sweep/summary.ts';
 import type { SweepReport, SweptTestcaseReport } from './sweep-result.ts';
 

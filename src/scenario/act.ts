@@ -1,5 +1,5 @@
-import type { Operation } from '../core/operation.ts';
-import type { Ratio } from '../lib/ratio.ts';
+import type { Ratio } from '../base/lib/ratio.ts';
+import type { Operation } from '../base/model/operation.ts';
 import type { HostAction } from './faults/host-faults.ts';
 import type { LinkFault } from './faults/link-faults.ts';
 import type { HostSelector } from './host-selector.ts';

@@ -1,4 +1,4 @@
-import { majorityOf } from '../lib/numbers.ts';
+import { majorityOf } from '../base/lib/numbers.ts';
 import { expandActs } from './expand/acts.ts';
 import type { ExpansionContext } from './expand/expansion.ts';
 import { planSchedule } from './expand/schedule.ts';

@@ -1,4 +1,4 @@
-import type { Key } from '../core/ids.ts';
+import type { Key } from '../base/model/ids.ts';
 
 /** Selects the hosts that an act (a scheduled step of a scenario) applies to. Resolved when the act runs. */
 export type HostSelector =

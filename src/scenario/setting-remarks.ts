@@ -1,4 +1,4 @@
-import { majorityOf } from '../lib/numbers.ts';
+import { majorityOf } from '../base/lib/numbers.ts';
 import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import type { Scenario } from './scenario.ts';
 

@@ -1,5 +1,5 @@
-import { majorityOf } from '../lib/numbers.ts';
-import type { Ratio } from '../lib/ratio.ts';
+import { majorityOf } from '../base/lib/numbers.ts';
+import type { Ratio } from '../base/lib/ratio.ts';
 import { listHosts } from './expand/choose-hosts.ts';
 import { NUMBERS_PER_ENTRY } from './expand/expansion.ts';
 import { SWARM_HEAL_TICK } from './expand/schedule.ts';

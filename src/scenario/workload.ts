@@ -1,6 +1,6 @@
-import type { Level } from '../core/operation.ts';
-import type { Selection } from '../core/watch/watch-event.ts';
-import type { Ratio } from '../lib/ratio.ts';
+import type { Ratio } from '../base/lib/ratio.ts';
+import type { Level } from '../base/model/operation.ts';
+import type { Selection } from '../base/model/watch-event.ts';
 
 /** How simulated clients choose keys and operations. */
 type WorkloadKind =

@@ -1,6 +1,6 @@
 import type Http from 'node:http';
+import { must } from '../base/lib/assert.ts';
 import type { Globals } from '../hosted/globals/create-globals.ts';
-import { must } from '../lib/assert.ts';
 import type { Handlers, NodeContext } from '../scenario/protocol.ts';
 import type { NodeRuntime, ProtocolProgram } from '../scenario/protocol-program.ts';
 import { getProgramKey, nameServiceHosts, type ServiceHost } from '../scenario/services.ts';

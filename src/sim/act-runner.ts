@@ -1,5 +1,5 @@
-import { must } from '../lib/assert.ts';
-import { draw, type RandomStream, scale } from '../lib/random.ts';
+import { must } from '../base/lib/assert.ts';
+import { draw, type RandomStream, scale } from '../base/lib/random.ts';
 import type { Act, RingChangeCommand } from '../scenario/act.ts';
 import { formatSelector } from '../scenario/faults/format-fault.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';

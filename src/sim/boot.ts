@@ -1,5 +1,5 @@
-import { must } from '../lib/assert.ts';
-import type { NodeId } from '../lib/numbers.ts';
+import { must } from '../base/lib/assert.ts';
+import type { NodeId } from '../base/lib/numbers.ts';
 import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/custom-protocol.ts';
 import type { Recovery } from './disk/disk-content.ts';

@@ -1,5 +1,5 @@
-import { assert, unreachable } from '../lib/assert.ts';
-import type { Tick } from '../lib/numbers.ts';
+import { assert, unreachable } from '../base/lib/assert.ts';
+import type { Tick } from '../base/lib/numbers.ts';
 import { type ClockFault, MAX_DRIFT_TERM } from '../scenario/faults/hosts/host-controls.ts';
 
 /** A repaired clock that is ahead takes this many world ticks for one of its own, until it is right again. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '../lib/numbers.ts';
+import type { NodeId } from '../base/lib/numbers.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { assert } from '../lib/assert.ts';
+import { assert } from '../base/lib/assert.ts';
 import { EventHeap } from './event-heap.ts';
 import { ReferenceTable } from './reference-table.ts';
 

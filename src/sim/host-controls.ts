@@ -1,4 +1,4 @@
-import type { Tick } from '../lib/numbers.ts';
+import type { Tick } from '../base/lib/numbers.ts';
 import type {
   ClockFault,
   DiskAtRestart,

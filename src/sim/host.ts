@@ -1,4 +1,4 @@
-import type { NodeId } from '../lib/numbers.ts';
+import type { NodeId } from '../base/lib/numbers.ts';
 import type { HostPlan } from '../scenario/scenario.ts';
 import { HostClock } from './clock.ts';
 import { HostDisk } from './disk/host-disk.ts';

@@ -1,4 +1,4 @@
-import type { NodeId, Tick, Ticks, Timer } from '../lib/numbers.ts';
+import type { NodeId, Tick, Ticks, Timer } from '../base/lib/numbers.ts';
 import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/custom-protocol.ts';
 import type { PlacedRecord } from '../trace/event.ts';
 

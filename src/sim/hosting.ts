@@ -1,4 +1,4 @@
-import type { NodeId, Tick } from '../lib/numbers.ts';
+import type { NodeId, Tick } from '../base/lib/numbers.ts';
 import type { Act, ProgramCall, RingChangeCommand } from '../scenario/act.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/custom-protocol.ts';

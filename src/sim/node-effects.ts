@@ -1,5 +1,5 @@
-import { missing } from '../lib/assert.ts';
-import type { NodeId, Tick, Ticks, Timer } from '../lib/numbers.ts';
+import { missing } from '../base/lib/assert.ts';
+import type { NodeId, Tick, Ticks, Timer } from '../base/lib/numbers.ts';
 import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/custom-protocol.ts';
 import type { DropReason } from '../trace/event.ts';
 import type { Recorder } from '../trace/recorder.ts';

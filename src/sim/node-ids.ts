@@ -1,5 +1,5 @@
-import { assert } from '../lib/assert.ts';
-import type { NodeId } from '../lib/numbers.ts';
+import { assert } from '../base/lib/assert.ts';
+import type { NodeId } from '../base/lib/numbers.ts';
 
 // Maps between host numbers and node IDs. A host's first node has the host's number as its ID. Each time the
 // host loses its disk, the ID grows by the number of hosts, so an ID always identifies its host. For example,

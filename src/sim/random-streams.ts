@@ -1,4 +1,4 @@
-import { openStream as openSeededStream, type RandomStream } from '../lib/random.ts';
+import { openStream as openSeededStream, type RandomStream } from '../base/lib/random.ts';
 import type { Future } from '../scenario/scenario.ts';
 
 interface OpenStream {

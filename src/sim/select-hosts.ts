@@ -1,4 +1,4 @@
-import { unreachable } from '../lib/assert.ts';
+import { unreachable } from '../base/lib/assert.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
 
 /** The hosts that an act (a scheduled step of a scenario) targets, or the reason for skipping the act. */

@@ -1,4 +1,4 @@
-import type { Tick } from '../lib/numbers.ts';
+import type { Tick } from '../base/lib/numbers.ts';
 import type { HostPlan, Scenario } from '../scenario/scenario.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { ActRunner } from './act-runner.ts';

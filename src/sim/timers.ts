@@ -1,4 +1,4 @@
-import type { Timer } from '../lib/numbers.ts';
+import type { Timer } from '../base/lib/numbers.ts';
 
 interface TimerState {
   /** The reading of the host's clock at which the timer fires. */

@@ -1,5 +1,5 @@
-import { assert, missing, must } from '../lib/assert.ts';
-import type { NodeId, Tick, Timer } from '../lib/numbers.ts';
+import { assert, missing, must } from '../base/lib/assert.ts';
+import type { NodeId, Tick, Timer } from '../base/lib/numbers.ts';
 import type { Act } from '../scenario/act.ts';
 import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';

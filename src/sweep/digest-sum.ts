@@ -1,4 +1,4 @@
-import { finishHash, mixHash } from '../lib/hash.ts';
+import { finishHash, mixHash } from '../base/lib/hash.ts';
 
 const TWO_TO_THE_32 = 2 ** 32;
 

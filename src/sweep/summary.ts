@@ -1,5 +1,5 @@
 /** Aggregates a sweep's batch results per testcase, grouping the seeds that fail in the same way. */
-import { compareText } from '../lib/order.ts';
+import { compareText } from '../base/lib/order.ts';
 import { type BatchResult, FAILURE_KINDS, type FailureKind } from './batch.ts';
 import { DigestSum } from './digest-sum.ts';
 

@@ -1,6 +1,7 @@
 /** The main loop of a sweep's worker process, and the messages it exchanges with `WorkerPool`. */
+
+import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { type Batch, type BatchResult, BatchTally, type SeedOutcome } from './batch.ts';
-import { runInMacrotask } from './run-in-macrotask.ts';
 
 /** A testcase as sent to workers: a snapshot of its file from when the sweep began. */
 export interface TestcaseText {

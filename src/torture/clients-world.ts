@@ -1,7 +1,7 @@
-import { requestId } from '../core/ids.ts';
-import { type Operation, type OperationResult, writtenValue } from '../core/operation.ts';
+import { assert } from '../base/lib/assert.ts';
+import { requestId } from '../base/model/ids.ts';
+import { type Operation, type OperationResult, writtenValue } from '../base/model/operation.ts';
 import type { ClientOperation, Clients, ClientsWorld } from '../hosted/clients/clients.ts';
-import { assert } from '../lib/assert.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
 import { sendAttempt } from './send-attempt.ts';
 

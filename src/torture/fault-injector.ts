@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Key } from '../core/ids.ts';
-import { missing } from '../lib/assert.ts';
-import { draw, openStream, scale } from '../lib/random.ts';
+import { missing } from '../base/lib/assert.ts';
+import { draw, openStream, scale } from '../base/lib/random.ts';
+import type { Key } from '../base/model/ids.ts';
 import type { Act } from '../scenario/act.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
 import type { HostControls } from '../scenario/faults/hosts/host-controls.ts';

@@ -1,6 +1,6 @@
-import { type NodeId, type RequestId, requestId } from '../core/ids.ts';
+import { type NodeId, type RequestId, requestId } from '../base/model/ids.ts';
+import { tick } from '../base/model/time.ts';
 import type { Note } from '../core/note.ts';
-import { tick } from '../core/time.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { parseIdempotencyKey } from './clients-world.ts';
 import type { StartedIncarnation } from './real-cluster.ts';

@@ -1,5 +1,5 @@
-import { draw, type RandomStream, scale } from '../lib/random.ts';
-import { threshold } from '../lib/ratio.ts';
+import { draw, type RandomStream, scale } from '../base/lib/random.ts';
+import { threshold } from '../base/lib/ratio.ts';
 import { getLinkFault, getLinks, type LinkFault } from '../scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../scenario/faults/links/latency-shape.ts';
 import type { TcpEffect } from '../scenario/faults/links/link-fault.ts';

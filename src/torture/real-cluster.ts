@@ -1,11 +1,11 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { must } from '../base/lib/assert.ts';
+import { openStream } from '../base/lib/random.ts';
+import { type NodeId, nodeId } from '../base/model/ids.ts';
+import { type Tick, tick } from '../base/model/time.ts';
 import { Connections } from '../client/connections.ts';
-import { type NodeId, nodeId } from '../core/ids.ts';
-import { type Tick, tick } from '../core/time.ts';
-import { must } from '../lib/assert.ts';
-import { openStream } from '../lib/random.ts';
 import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../trace/event.ts';

@@ -1,6 +1,6 @@
-import type { NodeId, RequestId } from '../core/ids.ts';
+import type { NodeId, RequestId } from '../base/model/ids.ts';
+import type { Operation } from '../base/model/operation.ts';
 import type { Note } from '../core/note.ts';
-import type { Operation } from '../core/operation.ts';
 import type { PlacedRecord } from '../trace/event.ts';
 
 /**

@@ -1,5 +1,5 @@
+import type { Operation, OperationResult } from '../base/model/operation.ts';
 import type { Connections } from '../client/connections.ts';
-import type { Operation, OperationResult } from '../core/operation.ts';
 
 export interface AttemptResult {
   /** Undefined if the node may have received the request but did not respond. */

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { nodeId } from '../core/ids.ts';
-import { tick } from '../core/time.ts';
+import { nodeId } from '../base/model/ids.ts';
+import { tick } from '../base/model/time.ts';
 import { Clients, getLastOperationTick } from '../hosted/clients/clients.ts';
 import type { Act } from '../scenario/act.ts';
 import { RandomStreams } from '../sim/random-streams.ts';

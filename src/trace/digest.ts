@@ -1,4 +1,4 @@
-import { finishHash, mixHash } from '../lib/hash.ts';
+import { finishHash, mixHash } from '../base/lib/hash.ts';
 
 /** The number of events between checkpoints. Must be a power of two. */
 const CHECKPOINT_EVENTS = 4096;

@@ -1,11 +1,11 @@
-import type { NodeId, RequestId } from '../core/ids.ts';
-import type { KeyPage, Listing } from '../core/listing/listing.ts';
-import type { Operation, OperationResult } from '../core/operation.ts';
-import type { StoredRecord } from '../core/record.ts';
-import type { Tick } from '../core/time.ts';
+import type { Ratio } from '../base/lib/ratio.ts';
+import type { NodeId, RequestId } from '../base/model/ids.ts';
+import type { KeyPage, Listing } from '../base/model/listing.ts';
+import type { Operation, OperationResult } from '../base/model/operation.ts';
+import type { StoredRecord } from '../base/model/record.ts';
+import type { Tick } from '../base/model/time.ts';
+import type { Selection, WatchEvent, WatchPosition } from '../base/model/watch-event.ts';
 import type { Timer } from '../core/timer.ts';
-import type { Selection, WatchEvent, WatchPosition } from '../core/watch/watch-event.ts';
-import type { Ratio } from '../lib/ratio.ts';
 import type { AnyMessage, AnyNote } from './custom-protocol.ts';
 
 /** Why a packet was dropped: random loss, a receiver that is down, a partition, a bad checksum or a full link queue. */

@@ -5,17 +5,18 @@
  * An entry is a seed for hashing all fields, a seed followed by the fields to hash, or a function. All numbers
  * here are arbitrary seeds. Some repeat, which at worst lets two different runs share a digest.
  */
+
+import type { LegacyHashLayouts } from '../base/codec/table.ts';
+import { hashText, mixHash } from '../base/lib/hash.ts';
+import type { Operation, OperationResult } from '../base/model/operation.ts';
+import type { WatchEvent } from '../base/model/watch-event.ts';
 import type { SingleMessage } from '../core/message.ts';
 import type { Note } from '../core/note.ts';
-import type { Operation, OperationResult } from '../core/operation.ts';
-import type { WatchEvent } from '../core/watch/watch-event.ts';
-import { hashText, mixHash } from '../lib/hash.ts';
 import type { AnyNote } from './custom-protocol.ts';
 import type { RareEvent } from './event.ts';
 import { hashListing, selection, watchPosition } from './fields/listing.ts';
 import { heartbeatsField, wavesField } from './fields/members.ts';
 import { hashRecord, hashVersion, keyVersion } from './fields/record.ts';
-import type { LegacyHashLayouts } from './fields/table.ts';
 
 export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   // Failure detectors.

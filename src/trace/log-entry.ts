@@ -1,8 +1,8 @@
+import { flag, uint } from '../base/codec/basic.ts';
+import { list, maybe } from '../base/codec/compound.ts';
+import { unionByIndex } from '../base/codec/object.ts';
 import type { LogEntry } from '../core/log-entry.ts';
-import { flag, uint } from './fields/basic.ts';
-import { list, maybe } from './fields/compound.ts';
 import { key, node, seat, tick } from './fields/ids.ts';
-import { unionByIndex } from './fields/object.ts';
 import { storedRecord, version } from './fields/record.ts';
 import { epoch, ringChangeRequest, vote } from './fields/ring.ts';
 

@@ -1,10 +1,10 @@
+import { flag, uint } from '../base/codec/basic.ts';
+import { list, maybe } from '../base/codec/compound.ts';
+import type { Field } from '../base/codec/field.ts';
+import { createUnionHasher, formatByTable, unionFromTable, type VariantTable } from '../base/codec/table.ts';
+import { hashText, mixHash } from '../base/lib/hash.ts';
 import type { Message, SingleMessage } from '../core/message.ts';
-import { hashText, mixHash } from '../lib/hash.ts';
 import type { AnyMessage } from './custom-protocol.ts';
-import { flag, uint } from './fields/basic.ts';
-import { list, maybe } from './fields/compound.ts';
-import type { Field } from './fields/field.ts';
-import { createUnionHasher, formatByTable, unionFromTable, type VariantTable } from './fields/table.ts';
 import { formatShortList } from './format/record.ts';
 import { LEGACY_MESSAGE_HASHES } from './legacy-hashes.ts';
 import { MEMBERSHIP_MESSAGES } from './messages/membership.ts';

@@ -1,11 +1,11 @@
+import { flag, oneOf, text, trueIfPresent, uint } from '../base/codec/basic.ts';
+import { list, omittedFromJson, optional } from '../base/codec/compound.ts';
+import { createUnionHasher, unionFromTable, type VariantTable } from '../base/codec/table.ts';
 import type { Note } from '../core/note.ts';
 import type { AnyNote } from './custom-protocol.ts';
-import { flag, oneOf, text, trueIfPresent, uint } from './fields/basic.ts';
-import { list, omittedFromJson, optional } from './fields/compound.ts';
 import { key, node, request } from './fields/ids.ts';
 import { verb } from './fields/operation.ts';
 import { value, version } from './fields/record.ts';
-import { createUnionHasher, unionFromTable, type VariantTable } from './fields/table.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from './format/name.ts';
 import { LEGACY_NOTE_HASHES } from './legacy-hashes.ts';
 

@@ -1,13 +1,13 @@
-import type { Ratio } from '../lib/ratio.ts';
+import { text, trueIfPresent, uint } from '../base/codec/basic.ts';
+import { list, optional } from '../base/codec/compound.ts';
+import { object } from '../base/codec/object.ts';
+import { createUnionHasher, formatByTable, unionFromTable, type VariantTable } from '../base/codec/table.ts';
+import type { Ratio } from '../base/lib/ratio.ts';
 import type { PlacedRecord, RareEvent } from './event.ts';
-import { text, trueIfPresent, uint } from './fields/basic.ts';
-import { list, optional } from './fields/compound.ts';
 import { node, request } from './fields/ids.ts';
 import { listing, selection, watchPosition } from './fields/listing.ts';
-import { object } from './fields/object.ts';
 import { keyPage, operation, outcome, watchEvent } from './fields/operation.ts';
 import { RECORD_FIELDS, value } from './fields/record.ts';
-import { createUnionHasher, formatByTable, unionFromTable, type VariantTable } from './fields/table.ts';
 import { formatListing, formatSelection } from './format/listing.ts';
 import { formatProgramBody, nodeName } from './format/name.ts';
 import { formatOperation, formatOutcome, formatWatchEvent } from './format/operation.ts';

@@ -1,5 +1,5 @@
-import type { NodeId } from '../core/ids.ts';
-import type { Tick } from '../core/time.ts';
+import type { NodeId } from '../base/model/ids.ts';
+import type { Tick } from '../base/model/time.ts';
 import type { Timer } from '../core/timer.ts';
 import type { AnyMessage, AnyNote } from './custom-protocol.ts';
 import { Digest, type EventReader } from './digest.ts';

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { checkHistory } from '../../src/api/check.ts';
+import { must } from '../../src/base/lib/assert.ts';
 import { modelNames } from '../../src/check/models/judge.ts';
-import { must } from '../../src/lib/assert.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const PAGE = readFileSync(join(repositoryRoot, 'docs/histories.md'), 'utf8');

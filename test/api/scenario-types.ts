@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { must } from '../../src/lib/assert.ts';
-import { canonicalJson, type Json as Value } from '../../src/lib/json.ts';
+import { must } from '../../src/base/lib/assert.ts';
+import { canonicalJson, type Json as Value } from '../../src/base/lib/json.ts';
 import { CHECKER_MEANINGS } from '../../src/scenario/expectation.ts';
 import { MAX_HOST_COUNT } from '../../src/scenario/file/cluster-fields.ts';
 import { createEntrySchemas } from '../../src/scenario/file/fault-field.ts';

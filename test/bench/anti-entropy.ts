@@ -1,5 +1,5 @@
+import { assert } from '../../src/base/lib/assert.ts';
 import { KEYS_PER_PLANNING_STEP } from '../../src/core/repair/stabilizer.ts';
-import { assert } from '../../src/lib/assert.ts';
 import { manyKeys, Pair, putAll } from '../core/repair/pair.ts';
 import { bytesOf } from '../core/repair/wire-size.ts';
 import { type Figure, millisOf } from './measure.ts';

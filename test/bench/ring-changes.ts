@@ -1,4 +1,4 @@
-import { key } from '../../src/core/ids.ts';
+import { key } from '../../src/base/model/ids.ts';
 import { DRILL } from '../../src/core/profiles.ts';
 import { Ring } from '../../src/core/ring/ring.ts';
 import { simulate } from '../../src/hosted/simulate.ts';

@@ -1,4 +1,4 @@
-import { key, nodeId } from '../../src/core/ids.ts';
+import { key, nodeId } from '../../src/base/model/ids.ts';
 import { Ring } from '../../src/core/ring/ring.ts';
 import { plainMembers } from '../core/plain-members.ts';
 import { arcsOf, fullest, loads } from '../core/ring/shares.ts';

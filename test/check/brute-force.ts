@@ -1,5 +1,5 @@
+import type { Json } from '../../src/base/lib/json.ts';
 import { type History, type Operation, operationAt } from '../../src/check/history/history.ts';
-import type { Json } from '../../src/lib/json.ts';
 
 const IMPOSSIBLE = Symbol('impossible');
 type State = Json | undefined | typeof IMPOSSIBLE;

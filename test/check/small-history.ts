@@ -1,7 +1,7 @@
+import type { Json } from '../../src/base/lib/json.ts';
 import type { HistoryEvent } from '../../src/check/history/event.ts';
 import type { History } from '../../src/check/history/history.ts';
 import { HistoryBuilder } from '../../src/check/history/history-builder.ts';
-import type { Json } from '../../src/lib/json.ts';
 
 /** Returns a random number from 0 to n − 1. */
 export type RandomBelow = (n: number) => number;

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { compareText } from '../../src/lib/order.ts';
+import { compareText } from '../../src/base/lib/order.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 export const application = join(repositoryRoot, 'Application');

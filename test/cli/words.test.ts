@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import test from 'ava';
 import fc from 'fast-check';
-import { quote, quotePath } from '../../src/cli/quote.ts';
+import { quote, quotePath } from '../../src/base/os/quote.ts';
 import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
 
 test('a shell reads a quoted argument as it was', (t) => {

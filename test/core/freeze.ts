@@ -1,6 +1,6 @@
+import { hashText, mixHash } from '../../src/base/lib/hash.ts';
 import type { HeartbeatList } from '../../src/core/membership/heartbeat-list.ts';
 import type { Waves } from '../../src/core/membership/waves/waves.ts';
-import { hashText, mixHash } from '../../src/lib/hash.ts';
 
 /**
  * Freezes a value with everything in it. Typed arrays cannot be frozen, so `hashArrays` before and after shows

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { nodeId } from '../../src/core/ids.ts';
+import { nodeId } from '../../src/base/model/ids.ts';
 import { DEFAULT_SEAT } from '../../src/core/membership/seat.ts';
 import type { Message } from '../../src/core/message.ts';
 import { LAN } from '../../src/core/profiles.ts';

@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key, type NodeId, nodeId, requestId } from '../../src/core/ids.ts';
+import { key, type NodeId, nodeId, requestId } from '../../src/base/model/ids.ts';
 import type { Message, SingleMessage } from '../../src/core/message.ts';
 import { unbundle } from '../../src/core/outbox.ts';
 import { createIntroducer, type LoneNode } from './lone-node.ts';

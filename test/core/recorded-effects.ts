@@ -1,13 +1,13 @@
+import type { NodeId, RequestId } from '../../src/base/model/ids.ts';
+import type { KeyPage } from '../../src/base/model/listing.ts';
+import type { OperationResult } from '../../src/base/model/operation.ts';
+import type { Ticks } from '../../src/base/model/time.ts';
+import type { WatchEvent } from '../../src/base/model/watch-event.ts';
 import type { Effects } from '../../src/core/effect.ts';
-import type { NodeId, RequestId } from '../../src/core/ids.ts';
-import type { KeyPage } from '../../src/core/listing/listing.ts';
 import type { LogEntry } from '../../src/core/log-entry.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Note } from '../../src/core/note.ts';
-import type { OperationResult } from '../../src/core/operation.ts';
-import type { Ticks } from '../../src/core/time.ts';
 import type { Timer } from '../../src/core/timer.ts';
-import type { WatchEvent } from '../../src/core/watch/watch-event.ts';
 import { freezeDeep } from './freeze.ts';
 
 /** One call of a node to its driver, as data. */

@@ -1,4 +1,5 @@
 import test from 'ava';
+import { must } from '../../src/base/lib/assert.ts';
 import { findFirstDifference } from '../../src/dashboard/branches/branch.ts';
 import { describeChanges } from '../../src/dashboard/branches/describe-changes.ts';
 import {
@@ -12,7 +13,6 @@ import { delayPacket, deliverFirst, dropPacket } from '../../src/dashboard/branc
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
 import type { ScenarioChange } from '../../src/explore/recorded/change.ts';
 import { getKindCode } from '../../src/explore/recorded/event-log.ts';
-import { must } from '../../src/lib/assert.ts';
 import { formatScenario } from '../../src/scenario/format/format.ts';
 import { ScenarioError } from '../../src/scenario/scenario-error.ts';
 import { playTestcase } from './play-testcase.ts';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { must } from '../../src/base/lib/assert.ts';
+import { readTestcaseText } from '../../src/base/os/read-text.ts';
 import { simulateRun } from '../../src/cli/run/simulate-run.ts';
 import { findTestcases } from '../../src/cli/testcase/find.ts';
-import { readTestcaseText } from '../../src/cli/testcase/read-text.ts';
 import type { Testcase } from '../../src/cli/testcase/testcase.ts';
 import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
-import { must } from '../../src/lib/assert.ts';
 import { buildClassic } from '../../src/scenario/classic/build.ts';
 import { parseClassic } from '../../src/scenario/classic/testcase.ts';
 import { CLASSIC_EXTENSIONS } from '../../src/scenario/read.ts';

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { must } from '../../src/base/lib/assert.ts';
+import { readTestcaseText } from '../../src/base/os/read-text.ts';
 import { findTestcases } from '../../src/cli/testcase/find.ts';
-import { readTestcaseText } from '../../src/cli/testcase/read-text.ts';
 import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
 import { judgeRun } from '../../src/explore/judge-run.ts';
-import { must } from '../../src/lib/assert.ts';
 import { readScenarioFile } from '../../src/scenario/file/read.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { repositoryRoot } from '../tidy/repository.ts';

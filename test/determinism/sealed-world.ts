@@ -1,4 +1,4 @@
-import { InvariantError } from '../../src/lib/assert.ts';
+import { InvariantError } from '../../src/base/lib/assert.ts';
 
 /** Every ambient source of time and chance, and every way to run later. */
 const AMBIENT: readonly (readonly [owner: object, name: string])[] = [

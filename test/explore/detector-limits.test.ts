@@ -1,7 +1,7 @@
 import test from 'ava';
+import { key } from '../../src/base/model/ids.ts';
 import { FaultTimeline } from '../../src/check/trace/fault-timeline.ts';
 import { TraceIndex } from '../../src/check/trace/trace-index.ts';
-import { key } from '../../src/core/ids.ts';
 import { createFaultExcusePredicate } from '../../src/explore/detector-limits.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import type { LinkFault } from '../../src/scenario/faults/link-faults.ts';

@@ -1,4 +1,4 @@
-import { ticks } from '../../src/core/time.ts';
+import { ticks } from '../../src/base/model/time.ts';
 import type { Act, Action } from '../../src/scenario/act.ts';
 import { CHECKER_NAMES, type CheckerName, type Expectation } from '../../src/scenario/expectation.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { nodeId } from '../../src/core/ids.ts';
+import { nodeId } from '../../src/base/model/ids.ts';
 import { judge } from '../../src/explore/judge.ts';
 import { judgeRun } from '../../src/explore/judge-run.ts';
 import { simulate } from '../../src/hosted/simulate.ts';

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { key as keyNamed } from '../../src/core/ids.ts';
-import type { Level } from '../../src/core/operation.ts';
-import { ticks } from '../../src/core/time.ts';
+import { key as keyNamed } from '../../src/base/model/ids.ts';
+import type { Level } from '../../src/base/model/operation.ts';
+import { ticks } from '../../src/base/model/time.ts';
 import { fingerprint, Judge, type JudgedRun, judge } from '../../src/explore/judge.ts';
 import type { Expectation } from '../../src/scenario/expectation.ts';
 import type { RareEvent } from '../../src/trace/event.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { nodeId } from '../../src/core/ids.ts';
+import { nodeId } from '../../src/base/model/ids.ts';
 import { AbsentOwners } from '../../src/live/absent-owners.ts';
 
 test('each absence of an owner is reported once', (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { type NodeId, nodeId } from '../../src/core/ids.ts';
+import { type NodeId, nodeId } from '../../src/base/model/ids.ts';
 import { ClusterJoiner } from '../../src/live/cluster-joiner.ts';
 import { readConfiguration } from '../../src/live/configuration.ts';
 import { MESSAGE_FORMAT } from '../../src/live/grpc/frame.ts';

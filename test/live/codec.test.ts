@@ -1,12 +1,12 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key, nodeId, requestId } from '../../src/core/ids.ts';
+import { unionFromTable } from '../../src/base/codec/table.ts';
+import { key, nodeId, requestId } from '../../src/base/model/ids.ts';
+import { tick } from '../../src/base/model/time.ts';
 import { createMemberRows } from '../../src/core/membership/heartbeat-list.ts';
 import type { Message } from '../../src/core/message.ts';
-import { tick } from '../../src/core/time.ts';
 import { CorruptDataError, Reader } from '../../src/live/codec/reader.ts';
 import { Writer } from '../../src/live/codec/writer.ts';
-import { unionFromTable } from '../../src/trace/fields/table.ts';
 import { logEntryField } from '../../src/trace/log-entry.ts';
 import { MESSAGES as MESSAGE_TABLE, messageField } from '../../src/trace/message.ts';
 import { anyEntry } from '../core/durability/any-entry.ts';

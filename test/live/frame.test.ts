@@ -1,5 +1,5 @@
 import test from 'ava';
-import { nodeId } from '../../src/core/ids.ts';
+import { nodeId } from '../../src/base/model/ids.ts';
 import { type Hello, loadTalkMethod } from '../../src/live/grpc/frame.ts';
 
 const HELLO: Hello = {

@@ -1,5 +1,5 @@
 import { Client, credentials } from '@grpc/grpc-js';
-import { nodeId } from '../../src/core/ids.ts';
+import { nodeId } from '../../src/base/model/ids.ts';
 import { type Frame, loadTalkMethod, MESSAGE_FORMAT } from '../../src/live/grpc/frame.ts';
 
 const SELF = { node: nodeId(666), incarnation: 1, address: '127.0.0.1:1' };

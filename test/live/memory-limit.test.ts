@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import test from 'ava';
-import { key, nodeId, requestId } from '../../src/core/ids.ts';
+import { key, nodeId, requestId } from '../../src/base/model/ids.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { must } from '../../src/lib/assert.ts';
+import { must } from '../../src/base/lib/assert.ts';
 import { application } from '../cli/application.ts';
 import { send } from './clients.ts';
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { must } from '../../src/lib/assert.ts';
+import { must } from '../../src/base/lib/assert.ts';
 import { CoreBundler } from './core-bundler.ts';
 import { runInWorker } from './run-in-worker.ts';
 import { listHunts, MUTANTS } from './subjects.ts';

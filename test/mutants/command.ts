@@ -1,9 +1,9 @@
-import { EXIT, type ExitStatus } from '../../src/cli/exit-status.ts';
+import { EXIT, type ExitStatus } from '../../src/base/os/exit-status.ts';
+import { badUsage } from '../../src/base/os/user-error.ts';
 import type { MutantsFlags } from '../../src/cli/mutants.ts';
 import { out } from '../../src/cli/output.ts';
 import { choosePaint } from '../../src/cli/paint.ts';
 import { ProgressLine } from '../../src/cli/progress-line.ts';
-import { badUsage } from '../../src/cli/user-error.ts';
 import { CoreBundler } from './core-bundler.ts';
 import type { Catch } from './hunt.ts';
 import type { Mutant } from './mutant.ts';

@@ -21,7 +21,7 @@ test('a mutant still type-checks, so that it breaks what it says and does not me
 });
 
 test('a replacement that names a missing member, has a wrong type or is no program is noticed', (t) => {
-  const mutant = { file: 'src/core/version.ts', find: 'return a.writer - b.writer;', breaks: '' };
+  const mutant = { file: 'src/base/model/version.ts', find: 'return a.writer - b.writer;', breaks: '' };
   const errors = findTypeErrors([
     { ...mutant, name: 'sound', replace: 'return b.writer - a.writer;' },
     { ...mutant, name: 'member', replace: 'return a.author;' },

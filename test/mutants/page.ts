@@ -1,4 +1,4 @@
-import { formatCount } from '../../src/lib/words.ts';
+import { formatCount } from '../../src/base/lib/words.ts';
 import { getEscapeReason, listCheckers, type MutantResult, type MutantsReport } from './table.ts';
 
 /** Formats `reported.md`: which checker reports each mutant. */

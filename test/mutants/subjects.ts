@@ -1,4 +1,4 @@
-import { must } from '../../src/lib/assert.ts';
+import { must } from '../../src/base/lib/assert.ts';
 import { CACHE_MUTANTS } from './cache-mutants.ts';
 import { CONSISTENCY_MUTANTS } from './consistency-mutants.ts';
 import { DURABILITY_MUTANTS } from './durability-mutants.ts';

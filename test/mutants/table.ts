@@ -1,4 +1,4 @@
-import { formatCount } from '../../src/lib/words.ts';
+import { formatCount } from '../../src/base/lib/words.ts';
 import type { Paint } from '../../src/report/terminal/paint.ts';
 import { formatSize } from '../../src/report/terminal/shrink.ts';
 import { type Cell, formatTable } from '../../src/report/terminal/table.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { draw, openStream, scale } from '../../src/lib/random.ts';
+import { draw, openStream, scale } from '../../src/base/lib/random.ts';
 import { traced } from './traced.ts';
 
 const KILLS = 100;

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { MAX_SEED } from '../../src/lib/random.ts';
+import { MAX_SEED } from '../../src/base/lib/random.ts';
 import { formatProgress } from '../../src/report/terminal/sweep.ts';
 
 const PACE = { runs: 100, elapsedMs: 5_000 };

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { formatCount, formatRanges, joinWithAnd } from '../../src/lib/words.ts';
+import { formatCount, formatRanges, joinWithAnd } from '../../src/base/lib/words.ts';
 import { formatTable } from '../../src/report/terminal/table.ts';
 
 test('columns are as wide as their widest cell without colours, and no line ends in spaces', (t) => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import type { Key } from '../../src/core/ids.ts';
-import type { Level, Operation } from '../../src/core/operation.ts';
-import type { Ratio } from '../../src/lib/ratio.ts';
+import type { Ratio } from '../../src/base/lib/ratio.ts';
+import type { Key } from '../../src/base/model/ids.ts';
+import type { Level, Operation } from '../../src/base/model/operation.ts';
 import type { Act, Action } from '../../src/scenario/act.ts';
 import { CHECKER_NAMES } from '../../src/scenario/expectation.ts';
 import { getWrittenValue } from '../../src/scenario/faults/compound/operation.ts';

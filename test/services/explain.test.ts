@@ -1,10 +1,10 @@
 import test from 'ava';
 import { run } from '../../src/api/index.ts';
+import { must } from '../../src/base/lib/assert.ts';
+import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { chooseRowToExplain, recordRun } from '../../src/explore/explain/recording.ts';
 import { explainFailure } from '../../src/explore/explain/story.ts';
-import { must } from '../../src/lib/assert.ts';
 import { rewordForServices } from '../../src/scenario/services.ts';
-import { runInMacrotask } from '../../src/sweep/run-in-macrotask.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { loadPrograms } from './run-programs.ts';
 

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
+import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { nameServiceHosts } from '../../src/scenario/services.ts';
-import { runInMacrotask } from '../../src/sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../../src/trace/event.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
 

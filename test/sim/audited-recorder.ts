@@ -1,4 +1,4 @@
-import { assert } from '../../src/lib/assert.ts';
+import { assert } from '../../src/base/lib/assert.ts';
 import type { AnyMessage } from '../../src/trace/custom-protocol.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { Recorder } from '../../src/trace/recorder.ts';

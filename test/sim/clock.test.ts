@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { type Tick, tick } from '../../src/core/time.ts';
-import { InvariantError } from '../../src/lib/assert.ts';
+import { InvariantError } from '../../src/base/lib/assert.ts';
+import { type Tick, tick } from '../../src/base/model/time.ts';
 import type { ClockFault } from '../../src/scenario/faults/hosts/host-controls.ts';
 import { HostClock } from '../../src/sim/clock.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { InvariantError } from '../../src/lib/assert.ts';
+import { InvariantError } from '../../src/base/lib/assert.ts';
 import { EventQueue } from '../../src/sim/event-queue.ts';
 
 /**

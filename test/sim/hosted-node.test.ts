@@ -1,6 +1,6 @@
 import test from 'ava';
-import { key } from '../../src/core/ids.ts';
-import type { NodeId, Tick, Ticks, Timer } from '../../src/lib/numbers.ts';
+import type { NodeId, Tick, Ticks, Timer } from '../../src/base/lib/numbers.ts';
+import { key } from '../../src/base/model/ids.ts';
 import type { HostEffects, HostedNode, HostInput } from '../../src/sim/hosted-node.ts';
 import { Simulation } from '../../src/sim/simulation.ts';
 import type { AnyMessage } from '../../src/trace/custom-protocol.ts';

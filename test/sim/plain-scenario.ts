@@ -1,4 +1,4 @@
-import { NEVER } from '../../src/lib/ratio.ts';
+import { NEVER } from '../../src/base/lib/ratio.ts';
 import type { Act, Action } from '../../src/scenario/act.ts';
 import type { ClassicTestcase } from '../../src/scenario/classic/testcase.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { key } from '../../src/core/ids.ts';
+import { ratio } from '../../src/base/lib/ratio.ts';
+import { key } from '../../src/base/model/ids.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
-import { ratio } from '../../src/lib/ratio.ts';
 import { buildClassic } from '../../src/scenario/classic/build.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';

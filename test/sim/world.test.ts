@@ -1,8 +1,8 @@
 import test from 'ava';
-import { key } from '../../src/core/ids.ts';
+import { ratio } from '../../src/base/lib/ratio.ts';
+import { key } from '../../src/base/model/ids.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import { getStore } from '../../src/hosted/store/store-node.ts';
-import { ratio } from '../../src/lib/ratio.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { createAuditedRecorder } from './audited-recorder.ts';

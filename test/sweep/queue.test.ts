@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import test from 'ava';
-import { must } from '../../src/lib/assert.ts';
+import { must } from '../../src/base/lib/assert.ts';
 import { Broker } from '../../src/sweep/queue/broker.ts';
 import { deleteSweep, fetchStoredResults } from '../../src/sweep/queue/leftovers.ts';
 import { redisFor } from './redis-server.ts';

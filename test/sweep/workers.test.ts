@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { must } from '../../src/lib/assert.ts';
+import { must } from '../../src/base/lib/assert.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { seedsOf, sweepScripted, upTo } from './scripted-sweep.ts';
 import { spawnScriptedWorker } from './scripted-worker.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { compareText } from '../../src/lib/order.ts';
+import { compareText } from '../../src/base/lib/order.ts';
 
 /** The nearest folder above this module that holds the Makefile, wherever the module was compiled to. */
 export const repositoryRoot = findRoot(dirname(fileURLToPath(import.meta.url)));

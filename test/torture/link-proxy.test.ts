@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import test from 'ava';
-import { openStream } from '../../src/lib/random.ts';
+import { openStream } from '../../src/base/lib/random.ts';
 import { LinkProxy } from '../../src/torture/link-proxy.ts';
 import { NetworkFaults } from '../../src/torture/network-faults.ts';
 

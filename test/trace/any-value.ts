@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { ByteReader, Field } from '../../src/trace/fields/field.ts';
+import type { ByteReader, Field } from '../../src/base/codec/field.ts';
 
 /** An upper bound of the number of kinds in any union. */
 const MAX_KINDS = 60;

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { nodeId } from '../../src/core/ids.ts';
+import { nodeId } from '../../src/base/model/ids.ts';
+import { tick } from '../../src/base/model/time.ts';
 import type { Message } from '../../src/core/message.ts';
-import { tick } from '../../src/core/time.ts';
 import { TIMER_DECODERS } from '../../src/core/timer.ts';
 import { Reader } from '../../src/live/codec/reader.ts';
 import { Writer } from '../../src/live/codec/writer.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { tick } from '../../src/core/time.ts';
+import { tick } from '../../src/base/model/time.ts';
 import { hashMessage, messageField } from '../../src/trace/message.ts';
 
 test('the hash of gossip in a large group includes when its last member sent a heartbeat', (t) => {

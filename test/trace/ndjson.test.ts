@@ -1,8 +1,8 @@
 import test from 'ava';
-import { type Key, nodeId, requestId } from '../../src/core/ids.ts';
+import { type Key, nodeId, requestId } from '../../src/base/model/ids.ts';
+import { tick } from '../../src/base/model/time.ts';
 import { createMemberRows, NO_NEWS } from '../../src/core/membership/heartbeat-list.ts';
 import type { Message } from '../../src/core/message.ts';
-import { tick } from '../../src/core/time.ts';
 import { createTimerId, TIMER_DECODERS } from '../../src/core/timer.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { formatEventLine } from '../../src/trace/ndjson.ts';

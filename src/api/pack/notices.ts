@@ -4,8 +4,8 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { must } from '../../lib/assert.ts';
-import { compareText } from '../../lib/order.ts';
+import { must } from '../../base/lib/assert.ts';
+import { compareText } from '../../base/lib/order.ts';
 
 interface EsbuildMetafile {
   readonly inputs: Readonly<Record<string, unknown>>;

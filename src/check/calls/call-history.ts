@@ -2,7 +2,7 @@
  * Extracts calls from a trace for the workload checkers. A call is one client request to a program that
  * speaks the Maelstrom protocol, together with its reply.
  */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { CallEvents, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { TraceWitness } from '../trace/witness.ts';

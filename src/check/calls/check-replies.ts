@@ -1,5 +1,5 @@
 /** Checks the Maelstrom workloads that need only replies: their format, echoes, and unique IDs. */
-import { canonicalJson, type Json } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
 import { isObject } from '../json-shapes.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import { type CallRecord, createCallWitness, formatCallTick } from './call-history.ts';

@@ -1,5 +1,5 @@
-import { must } from '../../lib/assert.ts';
-import { canonicalJson, type Json } from '../../lib/json.ts';
+import { must } from '../../base/lib/assert.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import { type CallRecord, createCallWitness, formatCallTick } from './call-history.ts';
 

@@ -1,5 +1,5 @@
-import type { Json } from '../../lib/json.ts';
-import { formatCount } from '../../lib/words.ts';
+import type { Json } from '../../base/lib/json.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import { judgeModel, type ModelName } from '../models/judge.ts';

@@ -1,4 +1,4 @@
-import { canonicalJson, isList, type Json } from '../../lib/json.ts';
+import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import { getOrAdd } from '../collections.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import { type CallRecord, createCallWitness, formatCallTick, type MessageBody } from './call-history.ts';

@@ -1,5 +1,5 @@
 /** Computes statistics over the requests of a Maelstrom workload: outcomes, latency, propagation delay. */
-import { canonicalJson, type Json } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
 import { addToList, getOrAddNumber } from '../collections.ts';
 import type { CallRecord } from './call-history.ts';
 

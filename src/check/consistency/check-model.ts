@@ -1,5 +1,5 @@
 /** Lists the consistency models that a scenario can claim, and checks a history against one of them. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey, partitionHistory } from '../history/partition.ts';
 import { checkLinearizable, searchLinearizable } from '../linearizable/check.ts';

@@ -2,7 +2,7 @@
  * Finds the strongest consistency model that each key satisfies. Reports use this to show how far a failed
  * history is from linearizable.
  */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionHistory } from '../history/partition.ts';
 import { type Budget, defaultBudget, searchRoundRobin } from '../linearizable/round-robin.ts';

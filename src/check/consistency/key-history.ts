@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { type History, NO_RETURN, outcomeCode } from '../history/history.ts';
 import { idsOfKey, type OperationsByKey } from '../history/partition.ts';
 import { ABSENT } from '../history/value-table.ts';

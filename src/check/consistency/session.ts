@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { outcomeCode } from '../history/history.ts';
 import { broken, createHistoryWitness, type HistoryWitness, holds, type Verdict } from '../verdict.ts';
 import { findImpossibleRead, getCallTime, getReturnTime, type KeyHistory } from './key-history.ts';

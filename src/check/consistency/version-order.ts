@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { addToList } from '../collections.ts';
 import { NO_RETURN } from '../history/history.ts';
 import { getCallTime, getReturnTime, INITIAL, type KeyHistory } from './key-history.ts';

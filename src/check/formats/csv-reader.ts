@@ -1,5 +1,5 @@
-import { type Json, tryParseJson } from '../../lib/json.ts';
-import { wouldBeRounded } from '../../lib/long-numbers.ts';
+import { type Json, tryParseJson } from '../../base/lib/json.ts';
+import { wouldBeRounded } from '../../base/lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { findCanonicalName } from './field-names.ts';
 import { type FormatReader, isTruncatedRecord, LineSplitter } from './format-reader.ts';

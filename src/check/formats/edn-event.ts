@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import { type EventTable, eventTypes } from '../history/event-table.ts';
 import type { EdnCursor } from './edn.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';

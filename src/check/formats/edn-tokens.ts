@@ -1,5 +1,5 @@
 /** Tokenizer helpers for EDN, the Clojure data notation in which Jepsen writes histories. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 
 const SPACE = 32;
 const QUOTE = 34;

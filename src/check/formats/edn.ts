@@ -1,4 +1,4 @@
-import { canonicalJson, type Json } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
 import { isDelimiter, NAMED_CHARACTERS, STRING_ESCAPES, toScalar } from './edn-tokens.ts';
 
 /** Thrown when the text ends in the middle of a value. Streaming callers retry once they have more text. */

@@ -1,5 +1,5 @@
 /** Maps field names in third-party histories to canonical ones: `op`, `f` and `method` to `operation`. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 
 /** A record as parsed, with its original field names: an event, a whole operation, or its arguments. */
 export type RawRecord = {

@@ -1,5 +1,5 @@
 /** Parses the key, process and compare-and-set fields of third-party history records. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { ProcessName } from '../history/event.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';

@@ -1,5 +1,5 @@
 /** Parses the start and end of an operation, from either two timestamps or a timestamp and a duration. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import type { CanonicalFields } from './field-names.ts';
 import { readTime, readTimeRemainder } from './time.ts';

@@ -1,5 +1,5 @@
-import type { Json } from '../../lib/json.ts';
-import { removeTerminalCodes } from '../../lib/terminal-codes.ts';
+import type { Json } from '../../base/lib/json.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';

@@ -1,5 +1,5 @@
-import { isList, type Json, tryParseJson } from '../../lib/json.ts';
-import { hasLongNumber, quoteLongNumbers } from '../../lib/long-numbers.ts';
+import { isList, type Json, tryParseJson } from '../../base/lib/json.ts';
+import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';

@@ -1,4 +1,4 @@
-import { isList, type Json } from '../../lib/json.ts';
+import { isList, type Json } from '../../base/lib/json.ts';
 import type { EventType, ProcessName } from '../history/event.ts';
 import { type EventTable, eventTypes } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';

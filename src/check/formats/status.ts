@@ -1,5 +1,5 @@
 /** Interprets the status and error fields of third-party histories: success, failure or unknown outcome. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 

@@ -1,5 +1,5 @@
 /** Parses timestamps in history files: numbers and ISO 8601 dates. Deterministic code may not use `Date`. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
 /** Captures year, month, day, hour, minute, second, fraction of a second, and time zone. */

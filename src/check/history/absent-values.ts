@@ -1,5 +1,5 @@
 /** Some stores return `null` or `''` for a missing key. `judgeRegisters` replaces these with `ABSENT`. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { type History, outcomeCode } from './history.ts';
 import { ABSENT } from './value-table.ts';
 import { verbCode } from './verb.ts';

@@ -1,6 +1,6 @@
 /** Converts rows of an `EventTable` to `ClientOperation` objects, for models and reports. */
 
-import { lowerBound } from '../../lib/lower-bound.ts';
+import { lowerBound } from '../../base/lib/lower-bound.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { EventTable } from './event-table.ts';
 import { NO_END, type PairedEvents, pairEvents } from './pair-events.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { growBytes, growFloats, growInts } from '../collections.ts';
 import { isPair } from '../json-shapes.ts';
 import type { EventType, ProcessName } from './event.ts';

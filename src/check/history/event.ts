@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { Verb } from './verb.ts';
 
 /** `invoke` starts an operation. It ends with `ok`, `fail` (had no effect) or `info` (outcome unknown). */

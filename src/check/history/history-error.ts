@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 
 /** Thrown for a malformed history. The message gives the line, what was found, and what was expected. */
 export class HistoryError extends Error {

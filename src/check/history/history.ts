@@ -1,5 +1,5 @@
-import { assert } from '../../lib/assert.ts';
-import type { Json } from '../../lib/json.ts';
+import { assert } from '../../base/lib/assert.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { ProcessName } from './event.ts';
 import type { ValueTable } from './value-table.ts';
 import { type Family, type Verb, verbNames } from './verb.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { isPair, isPresent } from '../json-shapes.ts';
 import { type EventTable, eventCode, UNNAMED } from './event-table.ts';
 import { createErrorAt } from './pair-events.ts';

@@ -1,5 +1,5 @@
 /** Guesses the initial values of registers from their first reads, if the user does not pass `--initial`. */
-import { canonicalJson, type Json } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
 import { isPresent } from '../json-shapes.ts';
 import { type History, NO_RETURN, outcomeCode } from './history.ts';
 import { ABSENT } from './value-table.ts';

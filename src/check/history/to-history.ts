@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { findCasPair } from '../formats/field-values.ts';
 import { isPair } from '../json-shapes.ts';
 import { type EventTable, UNNAMED } from './event-table.ts';

@@ -1,4 +1,4 @@
-import { canonicalJson, type Json } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
 import { growInts } from '../collections.ts';
 
 /** The number that means "no value", such as the result of a `get` of a missing key. */

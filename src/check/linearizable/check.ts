@@ -2,8 +2,8 @@
  * Entry point of the linearizability checker. Picks an algorithm for each key and, on a violation, builds a
  * witness: a few operations that contradict each other.
  */
-import { must } from '../../lib/assert.ts';
-import { canonicalJson, type Json } from '../../lib/json.ts';
+import { must } from '../../base/lib/assert.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
 import { type History, type Operation, outcomeCode } from '../history/history.ts';
 import type { PartitionedHistory } from '../history/partition.ts';
 import { idsOfKey, partitionByKey, partitionHistory, rowsOfKey } from '../history/partition.ts';

@@ -1,5 +1,5 @@
 /** Interleaves the linearizability searches of many keys under one shared budget. */
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { Specification } from '../specification/specification.ts';
 import { Search } from './search.ts';
 import type { SubHistory } from './sub-history.ts';

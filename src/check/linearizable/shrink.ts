@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { type Operation, operationAt } from '../history/history.ts';
 import type { Specification } from '../specification/specification.ts';
 import { type Dependencies, findRegisterDependencies } from './dependencies.ts';

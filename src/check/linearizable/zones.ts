@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { type History, NO_RETURN, outcomeCode } from '../history/history.ts';
 import type { OperationsByKey, PartitionedHistory } from '../history/partition.ts';
 import { isBlindWrite, isReadOnly, MISMATCH } from '../history/verb.ts';

@@ -1,4 +1,4 @@
-import { isList, type Json } from '../../lib/json.ts';
+import { isList, type Json } from '../../base/lib/json.ts';
 import { isObject, type JsonObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';

@@ -2,7 +2,7 @@
  * Type checks for the values in a history. Each `expect` function returns the value with a narrowed type, or
  * throws a `HistoryError` that names the operation and its line.
  */
-import { isList, type Json } from '../../lib/json.ts';
+import { isList, type Json } from '../../base/lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { isObject, isPair, type JsonObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';

@@ -2,7 +2,7 @@
  * The registry of models, the object types (register, lock, queue, ...) that `--model` can name. Guesses the
  * model of a history and dispatches to its checker.
  */
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { groupBy } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';

@@ -1,4 +1,4 @@
-import { canonicalJson, type Json } from '../../lib/json.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import { createValueError, expectCasPair, expectInput } from './expect-value.ts';
 import type { ObjectModel } from './object-model.ts';

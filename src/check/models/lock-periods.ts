@@ -1,5 +1,5 @@
 /** Derives from acquires and releases when each client definitely held a lock. Shared by all mutex models. */
-import { canonicalJson } from '../../lib/json.ts';
+import { canonicalJson } from '../../base/lib/json.ts';
 import { groupBy } from '../collections.ts';
 import { isObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';

@@ -1,4 +1,4 @@
-import { canonicalJson } from '../../lib/json.ts';
+import { canonicalJson } from '../../base/lib/json.ts';
 import { getOrAdd } from '../collections.ts';
 import { isObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';

@@ -1,5 +1,5 @@
 /** The interface of all models. A model is an object type, such as a lock or a queue, plus its checker. */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { DependencyStep } from '../transactions/anomaly.ts';

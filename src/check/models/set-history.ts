@@ -1,6 +1,6 @@
 /** Indexes the history of a grow-only set, with elements interned as integers. Shared by all set models. */
-import { must } from '../../lib/assert.ts';
-import type { Json } from '../../lib/json.ts';
+import { must } from '../../base/lib/assert.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { ABSENT, ValueTable } from '../history/value-table.ts';
 import type { ClientOperation } from '../operation.ts';
 import { expectInput, expectList } from './expect-value.ts';

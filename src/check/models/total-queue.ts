@@ -1,4 +1,4 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { holds } from '../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { classifyQueueOperations, queueVerbs } from './queue/queue-operations.ts';

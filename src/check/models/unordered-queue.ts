@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { ClientOperation } from '../operation.ts';
 import { holds, undecided } from '../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';

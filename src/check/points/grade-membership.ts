@@ -3,7 +3,7 @@
  * for joins, for completeness (every failed node is removed in time), and for accuracy (no live node is
  * removed).
  */
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import type { MAX_DETAILED_GROUP as LOG_WRITER_LIMIT } from '../../trace/classic/log-line.ts';
 import { getRemovalTimeLimit } from './deadlines.ts';
 import { formatAddress, type LoggedCluster } from './logged-cluster.ts';

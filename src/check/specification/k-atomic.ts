@@ -1,4 +1,4 @@
-import { assert, must } from '../../lib/assert.ts';
+import { assert, must } from '../../base/lib/assert.ts';
 import { getOrAddNumber } from '../collections.ts';
 import type { History } from '../history/history.ts';
 import { isBlindWrite, isReadOnly } from '../history/verb.ts';

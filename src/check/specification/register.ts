@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { isReadOnly, MISMATCH, verbCode } from '../history/verb.ts';

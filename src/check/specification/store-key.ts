@@ -1,4 +1,4 @@
-import { unreachable } from '../../lib/assert.ts';
+import { unreachable } from '../../base/lib/assert.ts';
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { MISMATCH, verbNames } from '../history/verb.ts';

@@ -1,4 +1,4 @@
-import { compareText } from '../../lib/order.ts';
+import { compareText } from '../../base/lib/order.ts';
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { comparesValue } from '../history/verb.ts';

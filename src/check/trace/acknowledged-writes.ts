@@ -1,5 +1,5 @@
-import type { Version } from '../../core/version.ts';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { Version } from '../../base/model/version.ts';
 import { findMax, groupBy } from '../collections.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import { type FinalCopy, findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';

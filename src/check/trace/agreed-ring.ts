@@ -1,5 +1,5 @@
-import type { NodeId } from '../../core/ids.ts';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import { findMax, groupBy } from '../collections.ts';
 import { broken, holds, type Verdict, vacuous } from '../verdict.ts';
 import type { AgreementOptions } from './ring-agreement.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { broken, holds, type Verdict, vacuous } from '../verdict.ts';
 import type { IndexedNote, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';

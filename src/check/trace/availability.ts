@@ -1,5 +1,5 @@
-import type { Ratio } from '../../lib/ratio.ts';
-import { formatCount } from '../../lib/words.ts';
+import type { Ratio } from '../../base/lib/ratio.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import { isDefiniteAnswer, listRequestAndReply, type RequestEvents, type TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { broken, holds, undecided, type Verdict } from '../verdict.ts';
 import { type FaultInterval, FaultTimeline } from './fault-timeline.ts';
 import { isDefiniteAnswer, type RequestEvents, type TraceIndex } from './trace-index.ts';

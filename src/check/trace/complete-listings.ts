@@ -1,6 +1,6 @@
-import type { Key } from '../../core/ids.ts';
-import { compareText } from '../../lib/order.ts';
-import { formatCount } from '../../lib/words.ts';
+import { compareText } from '../../base/lib/order.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { Key } from '../../base/model/ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import type { IndexedEvent, TraceIndex } from './trace-index.ts';

@@ -1,5 +1,5 @@
-import type { Key, NodeId } from '../../core/ids.ts';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import { PurgedTombstones } from './purged-tombstones.ts';

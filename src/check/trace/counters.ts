@@ -1,5 +1,5 @@
-import type { Key } from '../../core/ids.ts';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { Key } from '../../base/model/ids.ts';
 import { findMax, getOrAdd } from '../collections.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import { type FinalCopy, findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';

@@ -1,4 +1,4 @@
-import type { Key } from '../../core/ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 import {
   checkEachFinalKey,
   createCopyWitness,

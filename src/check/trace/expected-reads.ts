@@ -1,5 +1,5 @@
-import type { RequestId } from '../../core/ids.ts';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { RequestId } from '../../base/model/ids.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import { getReadValue, type TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { addToList } from '../collections.ts';
 import type { TraceIndex } from './trace-index.ts';

@@ -1,6 +1,7 @@
 /** Gives checkers the records that the live nodes held at the end of a run. */
-import type { Key, NodeId } from '../../core/ids.ts';
-import { compareText } from '../../lib/order.ts';
+
+import { compareText } from '../../base/lib/order.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
 import type { PlacedRecord } from '../../trace/event.ts';
 import { addToList, findMax } from '../collections.ts';
 import type { FinalState, TraceIndex } from './trace-index.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { findMax } from '../collections.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import { countMissedWrites, countNewReplicas } from './movement-needs.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { broken, holds, type Verdict } from '../verdict.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import { listRequestAndReply, type TraceIndex } from './trace-index.ts';

@@ -1,4 +1,4 @@
-import type { Key } from '../../core/ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 import { getOrAdd } from '../collections.ts';
 
 /** Given a ring's sorted members, returns the function that maps a key to its replicas. */

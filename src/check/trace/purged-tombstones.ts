@@ -1,5 +1,5 @@
-import type { Key, NodeId } from '../../core/ids.ts';
-import type { Version } from '../../core/version.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { Version } from '../../base/model/version.ts';
 import { findMax, getOrAdd } from '../collections.ts';
 import type { FinalCopy } from './final-copies.ts';
 import type { TraceIndex } from './trace-index.ts';

@@ -1,5 +1,5 @@
-import type { Operation } from '../../core/operation.ts';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { Operation } from '../../base/model/operation.ts';
 import { broken, holds, type Verdict } from '../verdict.ts';
 import type { CreatePreferenceLists } from './preference-lists.ts';
 import { type Quorum, RequiredReplicas } from './required-replicas.ts';

@@ -1,5 +1,5 @@
-import { must } from '../../lib/assert.ts';
-import { formatCount } from '../../lib/words.ts';
+import { must } from '../../base/lib/assert.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { groupBy } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
 import type { FinalState, TraceIndex } from './trace-index.ts';

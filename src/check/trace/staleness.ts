@@ -1,6 +1,6 @@
-import type { Key } from '../../core/ids.ts';
-import type { Version } from '../../core/version.ts';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { Version } from '../../base/model/version.ts';
 import { addToList, findMax } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
 import { type Decision, getReadValue, type RequestEvents, type TraceIndex } from './trace-index.ts';

@@ -2,9 +2,9 @@
  * The input to all checkers of simulated runs: a run's events, indexed by subject. It holds only "rare"
  * events, meaning everything except the high-volume packet, timer and disk-write events.
  */
-import type { NodeId, RequestId } from '../../core/ids.ts';
-import type { OperationResult } from '../../core/operation.ts';
-import type { Tick } from '../../core/time.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import type { OperationResult } from '../../base/model/operation.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { AnyNote } from '../../trace/custom-protocol.ts';
 import type { RareEvent } from '../../trace/event.ts';
 

@@ -1,7 +1,7 @@
-import type { Key } from '../../core/ids.ts';
-import type { Version } from '../../core/version.ts';
-import { must } from '../../lib/assert.ts';
-import { formatCount } from '../../lib/words.ts';
+import { must } from '../../base/lib/assert.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { Version } from '../../base/model/version.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { getOrAdd, groupBy } from '../collections.ts';
 import { broken, holds } from '../verdict.ts';

@@ -1,6 +1,6 @@
 /** Helpers for trace checkers: extract client writes from a trace, and compare and format their versions. */
-import type { Key } from '../../core/ids.ts';
-import type { Version } from '../../core/version.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { Version } from '../../base/model/version.ts';
 import type { Decision, IndexedEvent, RequestEvents, TraceIndex } from './trace-index.ts';
 
 /** A write that was acknowledged to its client. Excludes sloppy-quorum writes, which are not durable. */

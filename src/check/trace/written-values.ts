@@ -1,5 +1,5 @@
-import type { Key } from '../../core/ids.ts';
-import type { Version } from '../../core/version.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { Version } from '../../base/model/version.ts';
 import { addToList } from '../collections.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import { RequestsByVersion } from './writes.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { addToList } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { getReadList } from './list-reads.ts';

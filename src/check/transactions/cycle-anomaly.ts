@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { Anomaly } from './anomaly.ts';
 import { findCycle, findSingleReadWriteCycle, type Path } from './cycles.ts';
 import { DEPENDENCY, type DependencyGraph } from './dependency-graph.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { type Anomaly, AnomalyList } from './anomaly.ts';
 import type { AppendedList, Lists } from './appended-list.ts';
 import { findInternalContradiction, getReadList, isSameJson } from './list-reads.ts';

@@ -1,4 +1,4 @@
-import { isList, type Json } from '../../lib/json.ts';
+import { isList, type Json } from '../../base/lib/json.ts';
 import type { ObjectHistory, ObjectModel } from '../models/object-model.ts';
 import { judgeEach } from '../models/verdicts.ts';
 import type { Anomaly } from './anomaly.ts';

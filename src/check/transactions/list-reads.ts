@@ -2,8 +2,8 @@
  * Checks the reads of one `list-append` transaction against each other and against its own appends. A step is
  * `[verb, key, value]`, such as `["append", "x", 3]` or `["r", "x", [1, 2]]`.
  */
-import { must } from '../../lib/assert.ts';
-import { canonicalJson, isList, type Json } from '../../lib/json.ts';
+import { must } from '../../base/lib/assert.ts';
+import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import { createValueError } from '../models/expect-value.ts';
 import { hasKnownReads, isRead, type Step, type Transaction, toMapKey } from './transaction.ts';
 

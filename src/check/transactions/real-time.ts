@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { returnPosition } from '../models/timeline.ts';
 import { DEPENDENCY, type DependencyGraph } from './dependency-graph.ts';
 import type { Transaction } from './transaction.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { type Anomaly, AnomalyList } from './anomaly.ts';
 import { findVersion, type Registers, type Version } from './register-history.ts';
 import { hasKnownReads, isRead, type Step, type Transaction, toMapKey } from './transaction.ts';

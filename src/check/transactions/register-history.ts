@@ -2,7 +2,7 @@
  * Indexes an `rw-register` history by version: which transaction wrote each value, which read it, and which
  * versions are known to follow it. Transactions are identified by their index in call order.
  */
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { hasKnownReads, isRead, type Transaction, toMapKey } from './transaction.ts';
 

@@ -1,4 +1,4 @@
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { isObject } from '../json-shapes.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import { GUESSED_NOTE, multiRegister } from '../models/multi-register.ts';

@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { returnPosition } from '../models/timeline.ts';
 import type { Register, Registers, Version } from './register-history.ts';
 import type { Transaction } from './transaction.ts';

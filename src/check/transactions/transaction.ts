@@ -1,5 +1,5 @@
 /** Parses a `txn` operation into a list of read and write steps. Shared by the transaction models. */
-import { canonicalJson, isList, type Json } from '../../lib/json.ts';
+import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import { createValueError } from '../models/expect-value.ts';
 import type { ClientOperation } from '../operation.ts';
 

@@ -1,14 +1,14 @@
 /** Implements `snapshot` and `restore` against a running cluster, over its HTTP API. */
 
+import { compareText } from '../../base/lib/order.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { Answer } from '../../client/answer.ts';
 import type { Client } from '../../client/client.ts';
 import { UnansweredError } from '../../client/errors.ts';
-import { compareText } from '../../lib/order.ts';
-import { formatCount } from '../../lib/words.ts';
 import { findProblemMessage, formatResponse, withRequestErrors } from '../client/request.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
-import { badInput, UserError } from '../user-error.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
 
 const CONCURRENT_REQUESTS = 64;

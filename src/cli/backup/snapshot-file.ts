@@ -7,9 +7,9 @@ import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, writeFi
 import { open } from 'node:fs/promises';
 import type { Interface } from 'node:readline';
 import * as v from 'valibot';
-import { tryParseJson } from '../../lib/json.ts';
-import { describeSystemError, explainFileError, isSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
+import { tryParseJson } from '../../base/lib/json.ts';
+import { describeSystemError, explainFileError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 
 /** One key and its value in a snapshot. */
 export interface SavedKey {

@@ -1,9 +1,10 @@
 /** Reads and checks the input files of `check`, either as one merged history or one by one. */
+
+import { UserError } from '../../base/os/user-error.ts';
 import type { EventTable } from '../../check/history/event-table.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
 import type { CheckedFiles, CheckedHistory, UnreadableFile } from '../../report/terminal/check.ts';
-import { UserError } from '../user-error.ts';
 import { HistoryReader } from './history-reader.ts';
 import type { InputFile } from './input-files.ts';
 

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
+import { readInChunks } from '../../base/os/read-in-chunks.ts';
+import { badInput, type UserError } from '../../base/os/user-error.ts';
 import { EventReader, looksLikeHistory } from '../../check/formats/event-reader.ts';
 import { EventTable } from '../../check/history/event-table.ts';
 import { HistoryError } from '../../check/history/history-error.ts';
-import { readInChunks } from '../read-in-chunks.ts';
-import { badInput, type UserError } from '../user-error.ts';
 
 /** Number of leading characters used to decide whether a file looks like a history. */
 const HEAD_LENGTH = 8192;

@@ -1,8 +1,8 @@
 import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { compareText } from '../../lib/order.ts';
-import { explainSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
+import { compareText } from '../../base/lib/order.ts';
+import { explainSystemError } from '../../base/os/system-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 
 /** An input file of `check`. */
 export interface InputFile {

@@ -1,6 +1,6 @@
 /** Formats the JSON responses of `/status`, `/nodes` and `/ring` as tables for the terminal. */
 
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { formatTable } from '../../report/terminal/table.ts';
 
 /** The formatter for each route. Each returns no lines if the body has an unexpected shape. */

@@ -1,7 +1,8 @@
 /** Implements `add-node` and `remove-node`: requests a ring change, then polls until it completes. */
+
+import { formatCount } from '../../base/lib/words.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import type { Client } from '../../client/client.ts';
-import { formatCount } from '../../lib/words.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { err, out } from '../output.ts';
 import { formatRing, hasField, type RingResponse } from './format-responses.ts';
 import { type ClientFlags, createClient, printResponse, withRequestErrors } from './request.ts';

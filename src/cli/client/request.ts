@@ -1,14 +1,14 @@
 /** Shared by the client commands (`get`, `put`, …): creates the client, and prints its responses. */
 import { readFileSync } from 'node:fs';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { explainFileError } from '../../base/os/system-error.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { Answer } from '../../client/answer.ts';
 import { Client } from '../../client/client.ts';
 import { type Advice, OptionsError, UnansweredError, UnreachableError } from '../../client/errors.ts';
 import { findLossyNumber } from '../../live/rest/lossy-number.ts';
 import { readEnvironmentVariable } from '../environment.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { err, out } from '../output.ts';
-import { explainFileError } from '../system-error.ts';
-import { badInput, badUsage } from '../user-error.ts';
 import { hasField } from './format-responses.ts';
 
 export interface ClientFlags {

@@ -1,9 +1,9 @@
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import type { Client } from '../../client/client.ts';
 import type { Change } from '../../client/events.ts';
 import { type Watched, WatchRefusedError } from '../../client/watch.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { err, out } from '../output.ts';
-import { badInput } from '../user-error.ts';
 import { formatProblem, withRequestErrors } from './request.ts';
 
 /**

@@ -1,8 +1,8 @@
+import type { Json } from '../../base/lib/json.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import type { ModelName } from '../../check/models/judge.ts';
 import { ISOLATION_LEVELS } from '../../check/transactions/isolation.ts';
-import type { Json } from '../../lib/json.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
-import { badUsage } from '../user-error.ts';
 import { defineCommand, switchFlag, textFlag } from './flags.ts';
 
 /** Repeats `modelNames`, so that `--help` need not load the checkers. A test keeps the two in sync. */

@@ -1,5 +1,5 @@
+import { badUsage } from '../../base/os/user-error.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
 import { defineCommand, formatExamples, textFlag } from './flags.ts';
 
 const MAX_FUTURES = 100_000;

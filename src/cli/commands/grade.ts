@@ -1,6 +1,6 @@
+import { badUsage } from '../../base/os/user-error.ts';
 import { countSeeds } from '../../sweep/seed-range.ts';
 import { parseSeed, parseSeedRange } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
 import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from './flags.ts';
 
 /**

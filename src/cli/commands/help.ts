@@ -1,8 +1,8 @@
-import { findSimilarName } from '../../lib/similar-name.ts';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import { wrapLines } from '../../report/terminal/wrap.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { out } from '../output.ts';
-import { badUsage } from '../user-error.ts';
 import { defineCommand, formatExamples, switchFlag } from './flags.ts';
 
 /** The width of all help pages. */

@@ -1,5 +1,5 @@
+import { badUsage } from '../../base/os/user-error.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 /** The `replay` command: prints the events of a simulated run, or of a real node's recorded inputs. */

@@ -1,7 +1,7 @@
+import { applicationCommand } from '../../base/os/home.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import { DEFAULT_SEED } from '../../scenario/read.ts';
-import { applicationCommand } from '../home.ts';
 import { parseSeed } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
 import {
   DEFAULT_OUT,
   defineCommand,

@@ -1,6 +1,6 @@
 /** Generates the flags of `serve` and `cluster` from the table of settings in `live/node-settings.ts`. */
 import type { Argv, Options } from 'yargs';
-import { joinWithOr } from '../../lib/words.ts';
+import { joinWithOr } from '../../base/lib/words.ts';
 import { toKebabCase } from '../../live/configuration.ts';
 import { NODE_SETTINGS, type NodeSetting } from '../../live/node-settings.ts';
 import { BOOLEAN_TYPE } from '../../live/value-types.ts';

@@ -1,6 +1,6 @@
+import { badUsage } from '../../base/os/user-error.ts';
 import { CHECKER_NAMES } from '../../scenario/expectation.ts';
 import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_RUNS = 1_000_000;

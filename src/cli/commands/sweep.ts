@@ -1,5 +1,5 @@
+import { badUsage } from '../../base/os/user-error.ts';
 import { parseDuration, parseSeedRange, parseWorkerCount } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
 import {
   DEFAULT_OUT,
   DEFAULT_RUN_TIMEOUT,

@@ -1,8 +1,8 @@
+import { EXIT_BY_VERDICT } from '../../base/os/exit-status.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import { DEFAULT_STORAGE, STORAGES } from '../../live/storage/engine.ts';
-import { EXIT_BY_VERDICT } from '../exit-status.ts';
 import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 import { locateTestcase } from '../testcase/examples.ts';
-import { badUsage } from '../user-error.ts';
 import {
   DEFAULT_OUT,
   defineCommand,

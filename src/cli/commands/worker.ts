@@ -1,5 +1,5 @@
+import { badUsage } from '../../base/os/user-error.ts';
 import { parseDuration, parseWorkerCount } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 /** Much longer than a busy machine is likely to stall this process. */

@@ -1,13 +1,13 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, extname, join, relative } from 'node:path';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { makeFolder } from '../../base/os/make-folder.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { makeFolder } from '../make-folder.ts';
 import { out } from '../output.ts';
 import { EXAMPLES_FOLDER, listExamples } from '../testcase/examples.ts';
 import { loadTestcase } from '../testcase/testcase.ts';
-import { badInput } from '../user-error.ts';
 
 /** Extensions of the source files that scenarios refer to: protocols, services and programs. */
 const CODE_EXTENSIONS = ['.ts', '.js', '.mjs', '.py'];

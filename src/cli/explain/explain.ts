@@ -1,4 +1,7 @@
 import { join } from 'node:path';
+import { EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { FailureOdds, FuturesPlan } from '../../explore/explain/futures.ts';
 import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../explore/explain/futures.ts';
@@ -14,15 +17,12 @@ import { formatMissedPoints } from '../../report/terminal/points.ts';
 import { formatHeadline } from '../../report/terminal/run.ts';
 import { formatStory } from '../../report/terminal/story.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
 import { DEFAULT_OUT } from '../commands/flags.ts';
-import { EXIT_BY_VERDICT, type ExitStatus } from '../exit-status.ts';
 import { InternalError } from '../internal-error.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { type OddsEstimate, writeReport } from '../report/write-report.ts';
 import { formatRunCommand, type OpenedRun, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
-import { badUsage } from '../user-error.ts';
 import { formatLeadUp } from './lead-up.ts';
 
 /** Number of preceding events to print when a custom protocol throws. */

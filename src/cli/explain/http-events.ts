@@ -1,5 +1,5 @@
 /** Formats the requests of clients to simulated services in HTTP terms: method, path and status. */
-import type { OperationResult } from '../../core/operation.ts';
+import type { OperationResult } from '../../base/model/operation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ExternalResponse } from '../../services/http/http-operation.ts';
 import {

@@ -1,18 +1,18 @@
 import { join } from 'node:path';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { writeFile } from '../../base/os/make-folder.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { exploreSchedules } from '../../explore/schedules/explore-schedules.ts';
 import { formatExploration } from '../../report/terminal/exploration.ts';
 import { formatHeadline } from '../../report/terminal/run.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { runGuarded } from '../internal-error.ts';
-import { writeFile } from '../make-folder.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { relocateScenarioPaths } from '../protocol/relocate.ts';
 import { run } from '../run/run.ts';
 import { formatRunCommand, openRun } from '../testcase/open-run.ts';
-import { badInput } from '../user-error.ts';
 
 export interface ExploreOptions {
   /** A testcase file, or a run's output folder. */

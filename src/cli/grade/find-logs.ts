@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { compareText } from '../../lib/order.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
+import { compareText } from '../../base/lib/order.ts';
+import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { parseDownloadedName } from './log-path.ts';
 
 const LOG_NAME = /\.(log|txt)$/i;

@@ -2,7 +2,7 @@
  * Formats the grades of `grade --log FOLDER`, for the terminal and as CSV: one row per student or log, and
  * one column of points per testcase.
  */
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { formatCsv } from '../../report/csv.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatPointsScore } from '../../report/terminal/points.ts';

@@ -6,10 +6,10 @@
  *     cleo/dbg.log     holds "unnamed" runs, whose testcases are guessed from their content
  */
 import { basename, relative, resolve } from 'node:path';
+import { compareText } from '../../base/lib/order.ts';
+import { joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import { TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
-import { compareText } from '../../lib/order.ts';
-import { joinWithAnd, joinWithOr } from '../../lib/words.ts';
-import { badUsage } from '../user-error.ts';
 import type { GradedCourse, TestcaseResult } from './course-table.ts';
 import { createMissingResult, createResult, createUnreadableResult } from './course-table.ts';
 import { findStudentFolder, type LogFolder } from './find-logs.ts';

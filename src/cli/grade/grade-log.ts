@@ -2,18 +2,19 @@
  * Grades one `dbg.log` for `grade --log`. That is the log which a student's program writes while it runs one
  * of the course assignment's ("classic") testcases.
  */
+
+import { must } from '../../base/lib/assert.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import { UserError } from '../../base/os/user-error.ts';
 import { CourseGrader } from '../../check/points/course/course-grader.ts';
 import { Grader } from '../../check/points/grader.ts';
 import { isMissed, type PointsTable } from '../../check/points/points-table.ts';
 import { findTestcaseKind } from '../../check/points/subject.ts';
 import { getPointsVerdict, type Verdict } from '../../explore/verdict.ts';
-import { must } from '../../lib/assert.ts';
-import { formatCount } from '../../lib/words.ts';
 import { type LineRange, LineRangeFilter } from '../../trace/classic/line-range.ts';
 import type { LogRecord } from '../../trace/classic/log-record.ts';
 import { LogReader } from '../../trace/classic/read-log.ts';
 import type { LoggedRun } from '../../trace/classic/run-finder.ts';
-import { UserError } from '../user-error.ts';
 import { mayBeOtherText, notALogError, readLogFile } from './read-log-file.ts';
 
 /** A log, and the name of the testcase that it is graded as. */

@@ -1,6 +1,6 @@
 /** Implements `grade --log FOLDER --as TESTCASE`: all logs in the folder are for the same testcase. */
 import { basename, join, parse } from 'node:path';
-import { badInput } from '../user-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { createMissingResult, createResult, type GradedCourse } from './course-table.ts';
 import { findStudentFolder, type LogFolder } from './find-logs.ts';
 import { type GradingRules, tryGradeLog } from './grade-log.ts';

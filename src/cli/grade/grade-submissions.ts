@@ -1,17 +1,17 @@
 /** Implements `grade --log`: grades the log of a student's program (`dbg.log`), or a folder of such logs. */
 import { existsSync } from 'node:fs';
 import { parse } from 'node:path';
+import { formatCount } from '../../base/lib/words.ts';
+import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import { findTestcaseKind, TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
-import { formatCount } from '../../lib/words.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatPointsTable, formatTotal } from '../../report/terminal/points.ts';
 import { MAX_GROUP_SIZE } from '../../scenario/classic/testcase.ts';
-import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../exit-status.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { parseInteger } from '../parse-number.ts';
 import { missingFileError } from '../testcase/find.ts';
-import { badUsage } from '../user-error.ts';
 import { createResult, type GradedCourse, worstVerdict } from './course-table.ts';
 import { openLogFolder } from './find-logs.ts';
 import { formatCourse, formatCourseCsv } from './format-course.ts';

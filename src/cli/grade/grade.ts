@@ -1,11 +1,12 @@
 import { join } from 'node:path';
+import { must } from '../../base/lib/assert.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { isMissed } from '../../check/points/points-table.ts';
 import { gradeRun } from '../../explore/run-grader.ts';
 import { getPointsVerdict } from '../../explore/verdict.ts';
-import { must } from '../../lib/assert.ts';
 import { formatGrades, type Grade } from '../../report/terminal/grade.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../scenario/read.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { InternalError } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
@@ -15,7 +16,6 @@ import { EXAMPLES_FOLDER, relativeToCwd } from '../testcase/examples.ts';
 import { findTestcases } from '../testcase/find.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import { loadTestcases, type Testcase } from '../testcase/testcase.ts';
-import { badInput } from '../user-error.ts';
 
 export interface GradeOptions {
   /** Testcase files and folders. If empty, the bundled testcases are graded. */

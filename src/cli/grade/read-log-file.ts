@@ -1,7 +1,7 @@
 /** Reads a `dbg.log`, the log of a student's program, in whatever encoding it was handed in. */
-import { type FileDecoder, NotTextError, TextFileDecoder } from '../decode-text.ts';
-import { readInChunks } from '../read-in-chunks.ts';
-import { badInput, UserError } from '../user-error.ts';
+import { type FileDecoder, NotTextError, TextFileDecoder } from '../../base/os/decode-text.ts';
+import { readInChunks } from '../../base/os/read-in-chunks.ts';
+import { badInput, UserError } from '../../base/os/user-error.ts';
 
 /** Decodes each byte as one character, and so never fails. */
 const LATIN1_DECODER: FileDecoder = { write: (chunk: Buffer) => chunk.toString('latin1'), end: () => {} };

@@ -1,8 +1,9 @@
 /** Grades student logs whose paths do not name a testcase, by guessing the testcase from their content. */
+
+import { joinWithAnd } from '../../base/lib/words.ts';
+import { UserError } from '../../base/os/user-error.ts';
 import { TESTCASE_KIND_BY_FILE_NAME } from '../../check/points/subject.ts';
-import { joinWithAnd } from '../../lib/words.ts';
 import { type LoggedRun, LogRunSplitter } from '../../trace/classic/run-finder.ts';
-import { UserError } from '../user-error.ts';
 import { type GradingRules, type LogResult, tryGradeLog } from './grade-log.ts';
 import { mayBeOtherText, notALogError, readLogFile, withoutPosition } from './read-log-file.ts';
 

@@ -1,8 +1,8 @@
+import { must } from '../../base/lib/assert.ts';
 import { DEFAULT_SEAT } from '../../core/membership/seat.ts';
 import type { Recording } from '../../explore/explain/recording.ts';
 import { describeRecording } from '../../explore/recorded/describe-recording.ts';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
-import { must } from '../../lib/assert.ts';
 import type { NodeFault } from '../../live/controller/fault-log.ts';
 import type { NodeRecording } from '../../live/flight/read-events.ts';
 import type { Scenario } from '../../scenario/scenario.ts';

@@ -1,6 +1,6 @@
-import { type RequestId, requestId } from '../../core/ids.ts';
-import { tick } from '../../core/time.ts';
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
+import { type RequestId, requestId } from '../../base/model/ids.ts';
+import { tick } from '../../base/model/time.ts';
 import type { NodeFault } from '../../live/controller/fault-log.ts';
 import type { FlightEvent, NodeRecording } from '../../live/flight/read-events.ts';
 import type { TraceEvent } from '../../trace/event.ts';

@@ -1,10 +1,10 @@
+import { joinWithAnd } from '../../base/lib/words.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
-import { joinWithAnd } from '../../lib/words.ts';
 import type { Incident } from '../../live/controller/incident.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
-import { badInput } from '../user-error.ts';
 import { createIncidentRun } from './describe-incident.ts';
 
 /** The most events the player can draw. A busy cluster produces this many in seconds. */

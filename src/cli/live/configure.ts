@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { parseDocument } from 'yaml';
-import { findSimilarName } from '../../lib/similar-name.ts';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { explainFileError } from '../../base/os/system-error.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { Configuration, ConfigurationSource } from '../../live/configuration.ts';
 import { readConfiguration, toKebabCase } from '../../live/configuration.ts';
 import { NODE_SETTINGS } from '../../live/node-settings.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import { readEnvironmentVariable } from '../environment.ts';
 import { parseInteger } from '../parse-number.ts';
-import { explainFileError } from '../system-error.ts';
-import { badInput, badUsage } from '../user-error.ts';
 
 const ENVIRONMENT_PREFIX = 'ORRERY_';
 /**

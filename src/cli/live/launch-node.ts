@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
+import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
+import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { type Configuration, toKebabCase } from '../../live/configuration.ts';
 import type { ControllerOptions } from '../../live/controller/worker-pool.ts';
 import { getRecordPath } from '../../live/flight/record-files.ts';
 import { NODE_SETTINGS, type NodeSetting } from '../../live/node-settings.ts';
-import { APPLICATION_FILE, WORKER_FLAGS } from '../home.ts';
 import { err } from '../output.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
 import { formatVariableName } from './configure.ts';
 
 /** Settings that have the same value on every node of a cluster. */

@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { convertUserErrors } from '../../base/os/user-error.ts';
 import { runBundle } from '../run-bundle.ts';
-import { convertUserErrors } from '../user-error.ts';
 import type * as Live from './entry.ts';
 
 /**

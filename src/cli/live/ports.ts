@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
-import { formatRanges } from '../../lib/words.ts';
-import { isSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
+import { formatRanges } from '../../base/lib/words.ts';
+import { isSystemError } from '../../base/os/system-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 
 /** How long to wait for the nodes of a killed cluster, which hold their ports until they have exited. */
 const TIMEOUT_MS = 2_000;

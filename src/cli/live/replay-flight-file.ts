@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import { tick } from '../../base/model/time.ts';
+import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import type { Node } from '../../core/node.ts';
 import type { Note } from '../../core/note.ts';
-import { tick } from '../../core/time.ts';
 import { CorruptDataError } from '../../live/codec/reader.ts';
 import { replayFlight } from '../../live/flight/replay-flight.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import type { ReplayedIncarnation } from '../../torture/replayed-incarnation.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
 
 /**
  * Replays a flight record, the file of all inputs to one incarnation (boot) of a real node, and collects what

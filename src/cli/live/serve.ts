@@ -1,14 +1,14 @@
 import { constants } from 'node:os';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { makeDataFolder } from '../../base/os/make-folder.ts';
+import { isSystemError } from '../../base/os/system-error.ts';
+import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { Configuration } from '../../live/configuration.ts';
 import type { FaultCommand } from '../../live/fault-injection/fault-injection.ts';
 import { createLogger, type Log } from '../../live/log.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import { openServer, type RunningServer } from '../../live/server.ts';
 import { StorageError } from '../../live/storage/storage-error.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { makeDataFolder } from '../make-folder.ts';
-import { isSystemError } from '../system-error.ts';
-import { badInput, UserError } from '../user-error.ts';
 import { type Flags, readNodeSettings } from './configure.ts';
 
 /** How long a failed node keeps answering health probes with the reason, before it exits. */

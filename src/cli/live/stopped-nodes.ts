@@ -1,15 +1,15 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { applicationCommand } from '../../base/os/home.ts';
+import { makeFolder } from '../../base/os/make-folder.ts';
+import { quote } from '../../base/os/quote.ts';
+import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { readConfiguration } from '../../live/configuration.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import { type InitialValue, readStoppedNodes, restoreFolder } from '../../live/storage/offline.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { applicationCommand } from '../home.ts';
-import { makeFolder } from '../make-folder.ts';
 import { out } from '../output.ts';
-import { quote } from '../quote.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
 
 /** Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes. */
 export async function snapshotDataFolder(dataFolder: string, file: string): Promise<ExitStatus> {

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Document } from 'yaml';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { makeFolder } from '../../base/os/make-folder.ts';
 import { stringifyYaml } from '../../scenario/format/format.ts';
 import { sanitize } from '../../trace/format/name.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { makeFolder } from '../make-folder.ts';
 import { out } from '../output.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { run } from '../run/run.ts';

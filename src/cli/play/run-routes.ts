@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text as readText } from 'node:stream/consumers';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { recordRun } from '../../explore/explain/recording.ts';
 import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { changeScenario } from '../../explore/recorded/change-scenario.ts';
@@ -7,7 +8,6 @@ import { describeRecording } from '../../explore/recorded/describe-recording.ts'
 import { withoutExpectedViolations } from '../../explore/recorded/played-run.ts';
 import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
-import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
 import { isUserError } from '../internal-error.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { parseChanges } from './parse-changes.ts';

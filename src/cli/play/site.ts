@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { INSTALL_ROOT } from '../home.ts';
+import { INSTALL_ROOT } from '../../base/os/home.ts';
+import { quote } from '../../base/os/quote.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { err } from '../output.ts';
-import { quote } from '../quote.ts';
-import { badInput } from '../user-error.ts';
 
 /**
  * Returns the folder with the browser player's static files. In a checkout, runs `make site` first if they

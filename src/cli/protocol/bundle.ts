@@ -6,12 +6,12 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
+import { badInput } from '../../base/os/user-error.ts';
 import { createGlobals } from '../../hosted/globals/create-globals.ts';
 import { EventLoop } from '../../hosted/globals/event-loop.ts';
 import { createScope, parseProtocolName } from '../../hosted/protocol/create-program.ts';
 import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from '../esbuild.ts';
 import { missingFileError } from '../testcase/find.ts';
-import { badInput } from '../user-error.ts';
 import { ALLOWED_BUILTINS, suggestAlternative } from './builtin-modules.ts';
 import { createEntrySettings, type ProtocolEntry } from './entry.ts';
 

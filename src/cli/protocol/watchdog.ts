@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { availableParallelism, loadavg } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { createContext, Script } from 'node:vm';
-import { isSystemError } from '../system-error.ts';
+import { isSystemError } from '../../base/os/system-error.ts';
 
 /** After this long, `isLate` tells `work` to return, so that only a stuck step hits the hard limit. */
 const SOFT_LIMIT_MS = 100;

@@ -1,15 +1,15 @@
+import { formatCount } from '../../base/lib/words.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { TIMER_DECODERS } from '../../core/timer.ts';
 import { type EventFilter, EventSelection } from '../../explore/select-events.ts';
-import { formatCount } from '../../lib/words.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../report/terminal/replay.ts';
 import type { ReplayedIncarnation } from '../../torture/replayed-incarnation.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { suggestFile } from '../testcase/find.ts';
-import { badInput, badUsage } from '../user-error.ts';
 import { printAll } from './print-events.ts';
 
 /** The flight record to replay, and a filter for its events. */

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { INSTALL_ROOT } from '../../base/os/home.ts';
 import type { PageParts } from '../../report/html/document.ts';
-import { INSTALL_ROOT } from '../home.ts';
 
 /** Returns what every HTML report needs: its inline script, and a hash for its Content Security Policy. */
 export function pageParts(): PageParts {

@@ -1,6 +1,9 @@
 /** Writes `report.html`: a self-contained page with a run's verdicts, its explanation, and the player. */
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
+import { formatCount } from '../../base/lib/words.ts';
+import { version } from '../../base/os/home.ts';
+import { writeFile } from '../../base/os/make-folder.ts';
 import type { PointsRow } from '../../check/points/points-table.ts';
 import { type FailureOdds, findSteepestRise } from '../../explore/explain/futures.ts';
 import { chooseRowToExplain, type Recording, recordRun } from '../../explore/explain/recording.ts';
@@ -15,12 +18,9 @@ import {
 import { formatRecordedRun, type RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { simulateStoredRecords } from '../../explore/recorded/stored-records.ts';
 import { getScenarioVerdict } from '../../explore/verdict.ts';
-import { formatCount } from '../../lib/words.ts';
 import { formatPage, type ReportContent, type ReportRow } from '../../report/html/page.ts';
 import { formatTotal } from '../../report/terminal/points.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
-import { version } from '../home.ts';
-import { writeFile } from '../make-folder.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import { formatPathFromRun } from '../testcase/saved-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';

@@ -1,5 +1,5 @@
+import { formatRanges } from '../../base/lib/words.ts';
 import { describeFault } from '../../explore/explain/describe-fault.ts';
-import { formatRanges } from '../../lib/words.ts';
 import type { ActDetails } from '../../report/terminal/act-formatter.ts';
 import { formatSelector } from '../../scenario/faults/format-fault.ts';
 import type { Scenario } from '../../scenario/scenario.ts';

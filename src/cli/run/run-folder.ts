@@ -1,7 +1,7 @@
 import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder } from '../make-folder.ts';
-import { explainFailedWrite, isSystemError } from '../system-error.ts';
+import { makeFolder } from '../../base/os/make-folder.ts';
+import { explainFailedWrite, isSystemError } from '../../base/os/system-error.ts';
 import type { WriteChunk } from './simulate-run.ts';
 
 const RESULT_FILE = 'result.json';

@@ -3,8 +3,8 @@
  * and scenarios, which are judged by checkers.
  */
 
+import { must } from '../../base/lib/assert.ts';
 import { getLastOperationTick } from '../../hosted/clients/clients.ts';
-import { must } from '../../lib/assert.ts';
 import type { ScenarioResult } from '../../report/result.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatPointsScore } from '../../report/terminal/points.ts';

@@ -1,16 +1,16 @@
 import { join } from 'node:path';
+import { must } from '../../base/lib/assert.ts';
+import { version } from '../../base/os/home.ts';
 import { formatHistoryEvent, type HistoryEvent } from '../../check/history/event.ts';
 import { ClientHistory, chooseHistoryModel } from '../../explore/client-history.ts';
 import { Judge } from '../../explore/judge.ts';
 import { LogGrader } from '../../explore/run-grader.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../../explore/verdict.ts';
-import { must } from '../../lib/assert.ts';
 import type { RequestCounts, ScenarioResult } from '../../report/result.ts';
 import { formatClassicJson, formatScenarioJson } from '../../report/result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { LineBuffer } from '../../trace/line-buffer.ts';
-import { version } from '../home.ts';
 import { formatPathFromRun } from '../testcase/saved-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { formatTraceLine } from '../trace-line.ts';

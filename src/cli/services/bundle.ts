@@ -3,9 +3,9 @@ import { builtinModules } from 'node:module';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
+import { badInput } from '../../base/os/user-error.ts';
 import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from '../esbuild.ts';
 import { missingFileError } from '../testcase/find.ts';
-import { badInput } from '../user-error.ts';
 import { wrapInAsyncFunction } from './async-script.ts';
 import { refuseDecoratorMetadata } from './decorator-metadata.ts';
 

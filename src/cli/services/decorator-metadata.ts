@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { badInput } from '../user-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 
 /** `tsconfig.json` may contain comments, so it is searched instead of parsed, skipping comment lines. */
 const EMIT_METADATA_PATTERN = /^(?!\s*\/[/*]).*"emitDecoratorMetadata"\s*:\s*(true|false)/m;

@@ -5,6 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { Script } from 'node:vm';
+import { INSTALL_ROOT } from '../../base/os/home.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { ProgramError } from '../../programs/program-error.ts';
 import { ServerRunner } from '../../programs/server-runner.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
@@ -15,10 +17,8 @@ import { ServiceFolder } from '../../services/fs/service-folder.ts';
 import { findMentionedGlobals } from '../../services/process/globals.ts';
 import { ServiceProcess } from '../../services/process/service-process.ts';
 import { BUNDLE_SUFFIX } from '../../services/process/stack.ts';
-import { INSTALL_ROOT } from '../home.ts';
 import { findAssertions } from '../protocol/find-assertions.ts';
 import { findStuckLine, runWithTimeLimit } from '../protocol/watchdog.ts';
-import { badInput } from '../user-error.ts';
 import { type BundledService, bundleService } from './bundle.ts';
 import { SourceLocator } from './source-locator.ts';
 

@@ -1,27 +1,27 @@
 /** The `shrink` command: reduces a failing run to a minimal scenario, and saves it as a testcase. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { must } from '../../base/lib/assert.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { applicationCommand } from '../../base/os/home.ts';
+import { writeFile } from '../../base/os/make-folder.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { isMissed } from '../../check/points/points-table.ts';
 import { type Failure, findFailures } from '../../explore/failures.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import { gradeRun } from '../../explore/run-grader.ts';
 import { formatRegression, formatRegressionName } from '../../explore/shrink/regression.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from '../../explore/shrink/shrink.ts';
-import { must } from '../../lib/assert.ts';
 import { formatShrunk, formatSize } from '../../report/terminal/shrink.ts';
 import { formatDuration } from '../../report/terminal/sweep.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { applicationCommand } from '../home.ts';
 import { runGuarded } from '../internal-error.ts';
-import { writeFile } from '../make-folder.ts';
 import { err, out } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { relocateScenarioPaths } from '../protocol/relocate.ts';
-import { quotePath } from '../quote.ts';
 import { computeDigest } from '../run/simulate-run.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { formatExplainHint, formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
-import { badInput } from '../user-error.ts';
 
 const FILE_ADVICE = 'choose another file with --out FILE';
 

@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { INSTALL_ROOT, version } from '../../base/os/home.ts';
 import type { Build } from '../../sweep/queue/sweep-registry.ts';
 import { runSeed } from '../../sweep/run-seed.ts';
-import { INSTALL_ROOT, version } from '../home.ts';
 import { prepareTestcase } from '../testcase/testcase.ts';
 
 /**

@@ -1,9 +1,10 @@
 /** The flags of `sweep`, and what follows from them: its name, and the commands to join or resume it. */
+
+import { applicationCommand } from '../../base/os/home.ts';
+import { quote, quotePath } from '../../base/os/quote.ts';
 import type { SeedRange } from '../../sweep/seed-range.ts';
 import { DEFAULT_OUT, DEFAULT_RUN_TIMEOUT } from '../commands/flags.ts';
-import { applicationCommand } from '../home.ts';
 import { parseDuration } from '../parse-number.ts';
-import { quote, quotePath } from '../quote.ts';
 import { testcaseName } from '../testcase/testcase-name.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
 

@@ -1,6 +1,6 @@
 /** The coordinating side of `sweep --queue`: submits batches of seeds to Redis, and collects results. */
 import { randomBytes } from 'node:crypto';
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { Executor } from '../../sweep/backlog.ts';
 import type { Journal, JournalHeader, StoredJournal } from '../../sweep/journal.ts';
 import type { Broker } from '../../sweep/queue/broker.ts';

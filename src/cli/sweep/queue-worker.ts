@@ -1,7 +1,7 @@
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { OtherBuildError, runQueueWorker } from '../../sweep/queue/queue-worker.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { err } from '../output.ts';
-import { badInput } from '../user-error.ts';
 import { identifyBuild } from './build.ts';
 import { connectToRedis } from './redis.ts';
 import { spawnWorker } from './spawn-worker.ts';

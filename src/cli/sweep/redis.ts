@@ -1,7 +1,8 @@
 /** Helpers for the Redis URL given in `--queue`: validating it, masking its password, and connecting. */
+
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { Broker, QueueError } from '../../sweep/queue/broker.ts';
 import { err } from '../output.ts';
-import { badInput, badUsage } from '../user-error.ts';
 
 const ALLOWED_URLS =
   'allowed: redis://user:password@host:6379/database, or rediss:// for TLS; only the host is required';

@@ -1,8 +1,8 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
+import { version } from '../../base/os/home.ts';
 import type { SweepReport } from '../../report/sweep-result.ts';
 import { combineDigests } from '../../sweep/summary.ts';
 import type { SweepSummary } from '../../sweep/sweep.ts';
-import { version } from '../home.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { isUnlimited } from './resume.ts';

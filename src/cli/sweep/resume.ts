@@ -4,13 +4,13 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { MAX_SEED } from '../../lib/random.ts';
+import { MAX_SEED } from '../../base/lib/random.ts';
+import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { JournalHeader, StoredJournal } from '../../sweep/journal.ts';
 import { JournalError, journalPath, readJournal } from '../../sweep/journal.ts';
 import type { SeedRange } from '../../sweep/seed-range.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
 import type { Testcase } from '../testcase/testcase.ts';
-import { badInput, badUsage } from '../user-error.ts';
 import { hashProgram } from './build.ts';
 import type { SweepFlags } from './flags.ts';
 

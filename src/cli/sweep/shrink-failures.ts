@@ -1,12 +1,12 @@
 /** Implements `sweep --shrink`: writes a minimal testcase for each group of similar failures. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { must } from '../../base/lib/assert.ts';
+import { makeFolder } from '../../base/os/make-folder.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
-import { must } from '../../lib/assert.ts';
 import type { SweepReport } from '../../report/sweep-result.ts';
 import { isScenarioFile } from '../../scenario/read.ts';
 import type { FailureGroup } from '../../sweep/summary.ts';
-import { makeFolder } from '../make-folder.ts';
 import { err } from '../output.ts';
 import { formatExplainHint } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';

@@ -1,5 +1,9 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { makeFolder } from '../../base/os/make-folder.ts';
+import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { formatJUnit } from '../../report/junit.ts';
 import { formatSweepJson } from '../../report/sweep-result.ts';
 import { formatSweep } from '../../report/terminal/sweep.ts';
@@ -9,14 +13,10 @@ import type { Executor } from '../../sweep/backlog.ts';
 import { Journal, type JournalHeader, type StoredJournal } from '../../sweep/journal.ts';
 import type { Broker } from '../../sweep/queue/broker.ts';
 import { type SweepSummary, sweep } from '../../sweep/sweep.ts';
-import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../exit-status.ts';
-import { makeFolder } from '../make-folder.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
 import { findTestcases } from '../testcase/find.ts';
 import { loadTestcase, type Testcase } from '../testcase/testcase.ts';
-import { badInput, badUsage } from '../user-error.ts';
 import { formatResumeCommand, formatSweepName, formatWorkerCommand, type SweepFlags } from './flags.ts';
 import { ProgressPrinter } from './progress.ts';
 import {

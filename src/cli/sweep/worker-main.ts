@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
+import { EXIT } from '../../base/os/exit-status.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import { runSeed } from '../../sweep/run-seed.ts';
 import { serveRequests, type WorkerReport, type WorkerRequest } from '../../sweep/worker.ts';
-import { EXIT } from '../exit-status.ts';
 import { prepareTestcase } from '../testcase/testcase.ts';
-import { badUsage } from '../user-error.ts';
 import { handleShrinkRequest, type ShrinkRequest, type ShrinkResult } from './shrink-in-worker.ts';
 
 /** Main function of a process spawned by `sweep` or `worker`: serves requests until its parent is gone. */

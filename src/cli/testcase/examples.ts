@@ -1,8 +1,8 @@
 /** The example testcases that come with the program, and can be named from any working directory. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, relative, resolve, sep } from 'node:path';
+import { INSTALL_ROOT } from '../../base/os/home.ts';
 import { FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
-import { INSTALL_ROOT } from '../home.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
 export const EXAMPLES_FOLDER = join(INSTALL_ROOT, TESTCASES_FOLDER);

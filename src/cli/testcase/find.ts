@@ -1,10 +1,10 @@
 /** Expands command-line arguments to testcase files. */
 import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { compareText } from '../../lib/order.ts';
-import { findSimilarName } from '../../lib/similar-name.ts';
-import { explainSystemError, isSystemError } from '../system-error.ts';
-import { badInput, type UserError } from '../user-error.ts';
+import { compareText } from '../../base/lib/order.ts';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { explainSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput, type UserError } from '../../base/os/user-error.ts';
 import { locateTestcase } from './examples.ts';
 
 /**

@@ -1,11 +1,11 @@
 /** Opens the run that a command such as `explain` is given, and formats the commands that reproduce it. */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { applicationCommand, version } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { applicationCommand, version } from '../home.ts';
 import { err } from '../output.ts';
-import { quotePath } from '../quote.ts';
-import { badInput } from '../user-error.ts';
 import { locateTestcase, toExampleName } from './examples.ts';
 import { suggestFile } from './find.ts';
 import { findTestcaseOfRun, INJECTED_FAULTS_FILE, readSavedRun } from './saved-run.ts';

@@ -1,12 +1,12 @@
 /** Reads an earlier run's output folder, to find the testcase and seed that reproduce the run. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { tryParseJson } from '../../lib/json.ts';
+import { tryParseJson } from '../../base/lib/json.ts';
+import { readTestcaseText } from '../../base/os/read-text.ts';
+import { explainSystemError } from '../../base/os/system-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { TESTCASE_EXTENSIONS } from '../../scenario/read.ts';
-import { explainSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
 import { EXAMPLES_FOLDER } from './examples.ts';
-import { readTestcaseText } from './read-text.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
 /** The fields of `result.json` that identify a run. */

@@ -1,7 +1,11 @@
 /** Loads testcase files, together with the code of their custom protocols, services and programs. */
 import { existsSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
+import { applicationCommand } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { readTestcaseText } from '../../base/os/read-text.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { ProgramError } from '../../programs/program-error.ts';
 import { CommandRunner } from '../../programs/program-runner.ts';
 import { readScenarioFile } from '../../scenario/file/read.ts';
@@ -10,15 +14,11 @@ import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } fr
 import type { Scenario } from '../../scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
-import { applicationCommand } from '../home.ts';
 import { isUserError } from '../internal-error.ts';
 import { bundleProtocol } from '../protocol/bundle.ts';
 import { loadProgram } from '../protocol/load.ts';
-import { quotePath } from '../quote.ts';
 import { bundleServices, loadServices } from '../services/load.ts';
-import { badInput, badUsage } from '../user-error.ts';
 import { findTestcases } from './find.ts';
-import { readTestcaseText } from './read-text.ts';
 import { testcaseName } from './testcase-name.ts';
 
 /** A loaded and validated testcase. */

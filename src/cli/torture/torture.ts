@@ -1,6 +1,10 @@
 /** The `torture` command: runs a scenario on real node processes, and checks it like a simulated run. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
+import { APPLICATION_FILE, applicationCommand } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { RunMeasurer } from '../../explore/run-measurer.ts';
 import type { Verdict } from '../../explore/verdict.ts';
 import { DEFAULT_STORAGE } from '../../live/storage/engine.ts';
@@ -16,19 +20,15 @@ import { torture as runNodeProcesses, type TortureResult } from '../../torture/t
 import { TortureError } from '../../torture/torture-error.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
-import { type ExitStatus, getWorstStatus } from '../exit-status.ts';
-import { APPLICATION_FILE, applicationCommand } from '../home.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { quotePath } from '../quote.ts';
 import { writeReport } from '../report/write-report.ts';
 import { runTestcase } from '../run/run-testcase.ts';
 import { type RunListeners, type SimulatedRun, simulateRun } from '../run/simulate-run.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import { INJECTED_FAULTS_FILE } from '../testcase/saved-run.ts';
 import { loadTestcase, loadTestcases, type Testcase } from '../testcase/testcase.ts';
-import { badInput } from '../user-error.ts';
 import { TortureProgress } from './progress.ts';
 
 export interface TortureFlags {

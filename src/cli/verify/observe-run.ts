@@ -1,9 +1,9 @@
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import type { DigestedEvent, EventRange, RunDigests } from '../../explore/find-divergence.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
 import { Recorder } from '../../trace/recorder.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { out } from '../output.ts';
 import { loadTestcase } from '../testcase/testcase.ts';
 import { formatTraceLine } from '../trace-line.ts';

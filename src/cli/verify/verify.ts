@@ -1,4 +1,6 @@
 import { spawnSync } from 'node:child_process';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { APPLICATION_FILE } from '../../base/os/home.ts';
 import type { EventRange } from '../../explore/find-divergence.ts';
 import {
   findDigestDivergence,
@@ -6,8 +8,6 @@ import {
   findVisibleDivergence,
 } from '../../explore/find-divergence.ts';
 import { formatVerification, type Verification } from '../../report/terminal/verify.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { APPLICATION_FILE } from '../home.ts';
 import { runGuarded } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';

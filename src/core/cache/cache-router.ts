@@ -1,13 +1,13 @@
-import { unreachable } from '../../lib/assert.ts';
+import { unreachable } from '../../base/lib/assert.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
+import { compareVersion } from '../../base/model/version.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId, RequestId } from '../ids.ts';
 import type { CacheMessage, Message } from '../message.ts';
 import { createReadNote } from '../note.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
-import type { Tick } from '../time.ts';
-import { compareVersion } from '../version.ts';
 import { Cache, type CacheParts } from './cache.ts';
 import { CopyDirectory } from './copy-directory.ts';
 

@@ -1,5 +1,5 @@
-import type { Level } from '../operation.ts';
-import { type Ticks, ticks } from '../time.ts';
+import type { Level } from '../../base/model/operation.ts';
+import { type Ticks, ticks } from '../../base/model/time.ts';
 
 /**
  * Settings for the read caches at coordinators, and for the size limit of replicas. A "copy" is a cached

@@ -1,8 +1,8 @@
-import { Lru } from '../../lib/lru.ts';
-import { compareText } from '../../lib/order.ts';
+import { Lru } from '../../base/lib/lru.ts';
+import { compareText } from '../../base/lib/order.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
 import type { Effects } from '../effect.ts';
-import type { Key } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { Settings } from '../settings.ts';
 

@@ -1,12 +1,12 @@
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Tick, Ticks } from '../../base/model/time.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 import type { Acknowledgement } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import type { StoredRecord } from '../record.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick, Ticks } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import { compareVersion, type Version } from '../version.ts';
 import { tracksCopies } from './cache-settings.ts';
 
 /** The pseudo request ID of the revocation timer. Negative IDs are the node's own, not a client's. */

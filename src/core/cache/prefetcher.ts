@@ -1,8 +1,8 @@
-import { Lru } from '../../lib/lru.ts';
-import type { Key } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
+import { Lru } from '../../base/lib/lru.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
 
 /** An entry of the coordinator's cache. `record` is undefined if the key was found not to exist. */
 export interface CachedCopy {

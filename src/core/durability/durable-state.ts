@@ -1,15 +1,15 @@
-import { unreachable } from '../../lib/assert.ts';
+import { unreachable } from '../../base/lib/assert.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Version } from '../../base/model/version.ts';
 import type { ProcessIdentity } from '../identity/identity-message.ts';
 import { fromProcessEntry, toProcessEntry } from '../identity/process-entry.ts';
-import type { Key, NodeId } from '../ids.ts';
 import type { LogEntry } from '../log-entry.ts';
 import type { Seat } from '../membership/seat.ts';
 import type { Epoch } from '../ownership/epoch.ts';
 import type { EpochVote } from '../ownership/epoch-proposal.ts';
 import { type RingChangeRequest, requestKey } from '../ownership/ring-change-request.ts';
-import type { StoredRecord } from '../record.ts';
 import { HintStore } from '../repair/hint-store.ts';
-import type { Version } from '../version.ts';
 
 /** Called after a durable record was added, replaced or removed. */
 export type RecordListener = (

@@ -1,11 +1,11 @@
-import { compareText } from '../../lib/order.ts';
+import { compareText } from '../../base/lib/order.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import { listVersions } from '../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { TargetIncarnations } from '../replication/target-incarnations.ts';
 import type { RingView } from '../ring/ring-view.ts';
-import { listVersions } from '../version.ts';
 import type { WriteAheadLog } from './write-ahead-log.ts';
 
 /** The maximum number of keys in one reply. */

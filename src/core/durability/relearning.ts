@@ -1,13 +1,13 @@
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import { compareVersion, type Version } from '../version.ts';
 import type { WriteAheadLog } from './write-ahead-log.ts';
 
 const RELEARN_TIMER = createTimerId('relearn');

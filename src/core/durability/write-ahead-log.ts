@@ -1,7 +1,7 @@
-import { assert } from '../../lib/assert.ts';
-import { Queue } from '../../lib/queue.ts';
+import { assert } from '../../base/lib/assert.ts';
+import { Queue } from '../../base/lib/queue.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
 import type { LogEntry, RecoveredLog } from '../log-entry.ts';
 import type { Message } from '../message.ts';
 import type { Note } from '../note.ts';

@@ -1,10 +1,10 @@
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import type { NodeOptions } from '../node-options.ts';
 import type { Epoch, Owner } from '../ownership/epoch.ts';
 import { createFirstEpoch, isSameCluster, presentAndFutureOwners } from '../ownership/epoch.ts';
-import type { Tick } from '../time.ts';
 import type { ClaimVerdict, IdentityMessage, ProcessIdentity } from './identity-message.ts';
 import { isSameProcess } from './identity-message.ts';
 import { toProcessEntry } from './process-entry.ts';

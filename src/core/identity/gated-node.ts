@@ -1,12 +1,12 @@
+import type { NodeId } from '../../base/model/ids.ts';
+import { UNAVAILABLE } from '../../base/model/operation.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import type { Input } from '../input.ts';
 import { Node } from '../node.ts';
 import type { NodeOptions } from '../node-options.ts';
-import { UNAVAILABLE } from '../operation.ts';
 import type { Epoch } from '../ownership/epoch.ts';
 import { handleEpochGossip } from '../ownership/epoch-fence.ts';
-import type { Tick } from '../time.ts';
 import { createTimerId } from '../timer.ts';
 import { Identity } from './identity.ts';
 

@@ -1,9 +1,9 @@
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import type { NodeOptions } from '../node-options.ts';
 import type { Epoch } from '../ownership/epoch.ts';
-import type { Tick } from '../time.ts';
 import { Claim } from './claim.ts';
 import type { IdentityMessage } from './identity-message.ts';
 import { Registrar } from './registrar.ts';

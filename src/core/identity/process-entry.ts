@@ -1,4 +1,4 @@
-import type { Key, NodeId } from '../ids.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
 import type { LogEntry } from '../log-entry.ts';
 import type { ProcessIdentity } from './identity-message.ts';
 

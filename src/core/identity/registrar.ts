@@ -1,6 +1,6 @@
+import type { NodeId } from '../../base/model/ids.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import type { ClaimVerdict, IdentityMessage, ProcessIdentity } from './identity-message.ts';
 import { isSameProcess } from './identity-message.ts';
 import { toProcessEntry } from './process-entry.ts';

@@ -1,11 +1,11 @@
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import type { Listing } from '../../base/model/listing.ts';
+import { UNAVAILABLE } from '../../base/model/operation.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import { UNAVAILABLE } from '../operation.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
-import type { Listing } from './listing.ts';
 import { PendingListing } from './pending-listing.ts';
 
 /**

@@ -1,10 +1,10 @@
-import { compareText } from '../../lib/order.ts';
-import type { Key, NodeId } from '../ids.ts';
-import { UNAVAILABLE } from '../operation.ts';
+import { compareText } from '../../base/lib/order.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { KeyPage, ListedKey, Listing } from '../../base/model/listing.ts';
+import { UNAVAILABLE } from '../../base/model/operation.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
-import { compareVersion, type Version } from '../version.ts';
-import type { KeyPage, ListedKey, Listing } from './listing.ts';
 import type { ScannedKeys } from './scan-keys.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { compareText } from '../../lib/order.ts';
-import { recordAt, type StoredRecord } from '../record.ts';
-import type { Tick } from '../time.ts';
-import type { ListedKey, Listing } from './listing.ts';
+import { compareText } from '../../base/lib/order.ts';
+import type { ListedKey, Listing } from '../../base/model/listing.ts';
+import { recordAt, type StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
 
 /** One replica's share of a listing: its first matching keys, with tombstones. `done` if no more follow. */
 export interface ScannedKeys {

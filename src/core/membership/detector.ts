@@ -1,10 +1,10 @@
-import type { RandomStream } from '../../lib/random.ts';
+import type { RandomStream } from '../../base/lib/random.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import type { MemberChange } from '../note.ts';
 import type { RingMembers } from '../ring/ring-members.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
 import type { MembershipMessage } from './membership-message.ts';
 import type { Seat } from './seat.ts';
 

@@ -1,9 +1,9 @@
-import { lowerBound } from '../../lib/lower-bound.ts';
-import type { NodeId } from '../ids.ts';
+import { lowerBound } from '../../base/lib/lower-bound.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import { earliest, isAfter, type Tick } from '../../base/model/time.ts';
 import { UNKNOWN_INCARNATION } from '../replication/target-incarnations.ts';
 import type { RingMembers } from '../ring/ring-members.ts';
 import type { Settings } from '../settings.ts';
-import { earliest, isAfter, type Tick } from '../time.ts';
 import type { MembershipListener, MembershipView } from './detector.ts';
 import { WordAllocator } from './gossip-round.ts';
 import type { HeartbeatList, MemberRows } from './heartbeat-list.ts';

@@ -1,7 +1,7 @@
-import { drawBelow, type RandomStream } from '../../lib/random.ts';
-import type { NodeId } from '../ids.ts';
+import { drawBelow, type RandomStream } from '../../base/lib/random.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import { type Ticks, ticks } from '../../base/model/time.ts';
 import type { Settings } from '../settings.ts';
-import { type Ticks, ticks } from '../time.ts';
 
 // These purposes keep the random numbers independent of others from the same stream.
 const FIRST_INTRODUCER_DRAW = 2;

@@ -1,4 +1,4 @@
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { HeartbeatList } from './heartbeat-list.ts';
 import type { Seat } from './seat.ts';
 import type { Waves } from './waves/waves.ts';

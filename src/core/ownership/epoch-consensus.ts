@@ -1,9 +1,9 @@
-import { drawBelow, type RandomStream } from '../../lib/random.ts';
+import { drawBelow, type RandomStream } from '../../base/lib/random.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import { addTicks, type Tick, type Ticks } from '../../base/model/time.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
-import { addTicks, type Tick, type Ticks } from '../time.ts';
-import { compareVersion, type Version } from '../version.ts';
 import type { Epoch } from './epoch.ts';
 import { acceptEpoch, EpochProposal, type EpochVote, promiseBallot } from './epoch-proposal.ts';
 import type { OwnershipMessage } from './ownership-message.ts';

@@ -3,8 +3,9 @@
  * Senders stamp messages with their epoch number. `Ownership.admitMessage` rejects those from earlier epochs,
  * and buffers those from later ones. Gossip lets a node that is behind catch up.
  */
+
+import type { NodeId } from '../../base/model/ids.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import { KINDS_WITH_EPOCH, type Message } from '../message.ts';
 import type { Epoch } from './epoch.ts';
 import type { OwnershipMessage } from './ownership-message.ts';

@@ -1,5 +1,5 @@
-import type { NodeId } from '../ids.ts';
-import { compareVersion, type Version } from '../version.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 import type { Epoch } from './epoch.ts';
 
 /** A Paxos acceptor's state for the next epoch (numbered set of ring owners). Durable before it replies. */

@@ -2,7 +2,7 @@
  * The transitions between epochs (numbered ring configurations) that `RingLeader` can propose. Each function
  * returns the next epoch, or undefined if the transition does not apply. `Owner` explains `since` and `stays`.
  */
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import { type Epoch, type Owner, sortOwners } from './epoch.ts';
 
 /** The nodes to add to and remove from the ring. */

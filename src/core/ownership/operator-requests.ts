@@ -1,6 +1,6 @@
+import type { NodeId } from '../../base/model/ids.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import type { Epoch } from './epoch.ts';
 import { isResolved, type RingChangeRequest, requestKey } from './ring-change-request.ts';
 

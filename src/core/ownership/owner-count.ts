@@ -1,5 +1,5 @@
 /** What follows from the number of ring owners: the quorum size, and whether writes wait for more owners. */
-import { majorityOf } from '../../lib/numbers.ts';
+import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Epoch } from './epoch.ts';
 
 /**

@@ -1,5 +1,5 @@
+import type { Version } from '../../base/model/version.ts';
 import type { IdentityMessage } from '../identity/identity-message.ts';
-import type { Version } from '../version.ts';
 import type { Epoch } from './epoch.ts';
 import type { EpochVote } from './epoch-proposal.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';

@@ -1,13 +1,13 @@
-import { draw, type RandomStream, scale } from '../../lib/random.ts';
+import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
+import { type NodeId, nodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Identity } from '../identity/identity.ts';
-import { type NodeId, nodeId } from '../ids.ts';
 import type { Seat } from '../membership/seat.ts';
 import type { Message } from '../message.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
 import { createTimerId } from '../timer.ts';
 import type { Epoch, Owner } from './epoch.ts';
 import { createFirstEpoch, findOwner, isSameCluster, presentAndFutureOwners } from './epoch.ts';

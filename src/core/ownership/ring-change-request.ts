@@ -1,4 +1,4 @@
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { Seat } from '../membership/seat.ts';
 import { type Epoch, findOwner, type Owner } from './epoch.ts';
 import type { RingChange } from './next-epoch.ts';

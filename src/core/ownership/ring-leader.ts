@@ -1,7 +1,7 @@
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
 import { type Epoch, presentAndFutureOwners } from './epoch.ts';
 import {
   beginChange,

@@ -1,5 +1,5 @@
-import type { NodeId } from '../ids.ts';
-import type { Tick } from '../time.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import { ROOT } from './hash-tree.ts';
 
 /** The maximum number of tree nodes in one request. */

@@ -1,13 +1,13 @@
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import { isExpired, recordAt, type StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
+import { compareVersion } from '../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
-import { isExpired, recordAt, type StoredRecord } from '../record.ts';
 import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import { compareVersion } from '../version.ts';
 import type { Stabilizer } from './stabilizer.ts';
 
 /** The timer for `expireBatch`. `AntiEntropy` receives it, and tells it from its own by the 1. */

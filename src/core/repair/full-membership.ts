@@ -1,6 +1,6 @@
+import type { NodeId } from '../../base/model/ids.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 

@@ -1,7 +1,7 @@
-import type { Key, NodeId } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
-import type { Tick } from '../time.ts';
-import { compareVersion, type Version } from '../version.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 
 /** A write that this node keeps for `owner`, a replica that was unreachable at the time. */
 export interface Hint {

@@ -1,13 +1,13 @@
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import { addTicks, type Tick } from '../../base/model/time.ts';
+import { compareVersion, type KeyVersion } from '../../base/model/version.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import type { StoredRecord } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { addTicks, type Tick } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import { compareVersion, type KeyVersion } from '../version.ts';
 import { type Hint, sizeOfHint } from './hint-store.ts';
 
 const HAND_OFF_TIMER = createTimerId('hand-off');

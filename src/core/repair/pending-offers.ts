@@ -1,6 +1,6 @@
-import { compareText } from '../../lib/order.ts';
-import type { Key, NodeId } from '../ids.ts';
-import type { Tick } from '../time.ts';
+import { compareText } from '../../base/lib/order.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 
 /**
  * The offers of a `Stabilizer` that are pending. An offer tells a replica that it should have a certain key,

@@ -1,4 +1,4 @@
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 
 /**
  * The replicas to which `Stabilizer` should offer a key because of a ring change, and when. An offer names a

@@ -1,7 +1,7 @@
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import { compareVersion, type KeyVersion, type Version } from '../../base/model/version.ts';
 import type { DurableState } from '../durability/durable-state.ts';
-import type { Key, NodeId } from '../ids.ts';
 import type { Settings } from '../settings.ts';
-import { compareVersion, type KeyVersion, type Version } from '../version.ts';
 import type { FullMembership } from './full-membership.ts';
 import { sliceOfKey } from './hash-tree.ts';
 

@@ -1,10 +1,10 @@
-import { compareText } from '../../lib/order.ts';
-import type { Key, NodeId } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
+import { compareText } from '../../base/lib/order.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import { type KeyVersion, listVersions, type Version } from '../../base/model/version.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
-import { type KeyVersion, listVersions, type Version } from '../version.ts';
 import { computeChange, HashTree } from './hash-tree.ts';
 import { SliceIndex } from './slice-index.ts';
 

@@ -1,4 +1,4 @@
-import type { Key } from '../ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 import { sliceOfKey } from './hash-tree.ts';
 
 interface Slice {

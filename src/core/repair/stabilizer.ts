@@ -1,14 +1,14 @@
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Tick, Ticks } from '../../base/model/time.ts';
+import { compareVersion, type KeyVersion, listVersions, type Version } from '../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import type { StoredRecord } from '../record.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick, Ticks } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import { compareVersion, type KeyVersion, listVersions, type Version } from '../version.ts';
 import { PendingOffers } from './pending-offers.ts';
 import { type OfferPlan, planOffersAfterChange, planOffersBeforeChange } from './plan-offers.ts';
 

@@ -1,10 +1,10 @@
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
+import { compareVersion } from '../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
-import { compareVersion } from '../version.ts';
 import { sliceOfKey } from './hash-tree.ts';
 import type { PurgeFloors } from './purge-floors.ts';
 

@@ -1,14 +1,19 @@
-import { ChurnMap } from '../../lib/churn-map.ts';
+import { ChurnMap } from '../../base/lib/churn-map.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import {
+  type Operation,
+  type OperationResult,
+  UNAVAILABLE,
+  writtenValue,
+} from '../../base/model/operation.ts';
+import { createRecord, isNewer, type StoredRecord } from '../../base/model/record.ts';
+import type { Tick, Ticks } from '../../base/model/time.ts';
+import { compareVersion } from '../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import { type Operation, type OperationResult, UNAVAILABLE, writtenValue } from '../operation.ts';
-import { createRecord, isNewer, type StoredRecord } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick, Ticks } from '../time.ts';
 import { createTimerId } from '../timer.ts';
-import { compareVersion } from '../version.ts';
 import { replyToClient, toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { findNewestRecord } from './consensus-proposal.ts';

@@ -1,9 +1,9 @@
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Version } from '../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId, RequestId } from '../ids.ts';
 import type { Note } from '../note.ts';
-import { type Operation, type OperationResult, writtenValue } from '../operation.ts';
-import type { StoredRecord } from '../record.ts';
-import type { Version } from '../version.ts';
 
 type Decision = Extract<Note, { readonly kind: 'operation-decided' }>;
 

@@ -1,6 +1,6 @@
-import type { RequestId } from '../ids.ts';
-import { type Operation, writtenValue } from '../operation.ts';
-import { type Tick, type Ticks, ticks } from '../time.ts';
+import type { RequestId } from '../../base/model/ids.ts';
+import { type Operation, writtenValue } from '../../base/model/operation.ts';
+import { type Tick, type Ticks, ticks } from '../../base/model/time.ts';
 
 /** A client operation together with its timing, as passed to the protocol that coordinates it. */
 export interface ClientRequest {

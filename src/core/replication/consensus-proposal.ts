@@ -1,8 +1,13 @@
-import type { NodeId, RequestId } from '../ids.ts';
-import { type Operation, type OperationResult, UNAVAILABLE, writtenValue } from '../operation.ts';
-import { createRecord, recordAt, type StoredRecord } from '../record.ts';
-import type { Tick } from '../time.ts';
-import { compareVersion, type Version } from '../version.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import {
+  type Operation,
+  type OperationResult,
+  UNAVAILABLE,
+  writtenValue,
+} from '../../base/model/operation.ts';
+import { createRecord, recordAt, type StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 import { toReadResult } from './client-reply.ts';
 import { KeyQuorum } from './key-quorum.ts';
 import {

@@ -1,5 +1,5 @@
+import { type Key, NO_NODES, type NodeId } from '../../base/model/ids.ts';
 import type { Effects } from '../effect.ts';
-import { type Key, NO_NODES, type NodeId } from '../ids.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { PendingOperation } from './pending-operation.ts';

@@ -1,4 +1,4 @@
-import type { Key } from '../ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 
 /** A FIFO queue per key. `ConsensusRegister` uses it to run one operation at a time on each key. */
 export class KeyQueue<Item> {

@@ -1,4 +1,4 @@
-import { type Key, NO_NODES, type NodeId } from '../ids.ts';
+import { type Key, NO_NODES, type NodeId } from '../../base/model/ids.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { QuorumSize } from './level.ts';
 import { decideQuorum, type QuorumDecision } from './quorum.ts';

@@ -1,4 +1,4 @@
-import type { Level, Operation } from '../operation.ts';
+import type { Level, Operation } from '../../base/model/operation.ts';
 import type { Settings } from '../settings.ts';
 
 /** The algorithm that executes an operation. */

@@ -2,10 +2,10 @@
  * A record's lineage lists the most recent consensus writes of its key, so that `planProposal` can recognize a
  * retried write and avoid applying it twice. A write's ID is the client's idempotency token, if it has one.
  */
-import { hashText } from '../../lib/hash.ts';
-import { type Operation, writtenValue } from '../operation.ts';
-import type { Lineage, StoredRecord } from '../record.ts';
-import { compareVersion, type Version } from '../version.ts';
+import { hashText } from '../../base/lib/hash.ts';
+import { type Operation, writtenValue } from '../../base/model/operation.ts';
+import type { Lineage, StoredRecord } from '../../base/model/record.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 
 /**
  * A write with a token is followed by an extra entry whose `id` is its fingerprint, because the stored format

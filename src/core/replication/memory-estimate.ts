@@ -1,5 +1,5 @@
+import type { StoredRecord } from '../../base/model/record.ts';
 import type { DurableState, RecordListener } from '../durability/durable-state.ts';
-import type { StoredRecord } from '../record.ts';
 
 /**
  * The memory overhead of a record, excluding the characters of its key and value: two objects, two string

@@ -1,8 +1,8 @@
+import { NO_NODES, type NodeId, type RequestId } from '../../base/model/ids.ts';
+import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
-import { NO_NODES, type NodeId, type RequestId } from '../ids.ts';
-import { type Operation, type OperationResult, writtenValue } from '../operation.ts';
-import type { StoredRecord } from '../record.ts';
-import type { Tick } from '../time.ts';
 import { recordDecision } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import type { KeyQuorum, ReplyState } from './key-quorum.ts';

@@ -1,6 +1,6 @@
-import { assert } from '../../lib/assert.ts';
-import type { NodeId } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
+import { assert } from '../../base/lib/assert.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
 
 /** A tally of the replicas' replies to one request. */
 interface ReplyCounts {

@@ -1,4 +1,4 @@
-import { NO_NODES, type NodeId } from '../ids.ts';
+import { NO_NODES, type NodeId } from '../../base/model/ids.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { KeyQuorum } from './key-quorum.ts';
 

@@ -2,10 +2,11 @@
  * Read repair for `Coordinator`: before a quorum read returns a record, it writes the record back until a
  * quorum stores it. That keeps later reads from returning an older value.
  */
+
+import type { NodeId } from '../../base/model/ids.ts';
+import { isNewer, recordAt, type StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
-import { isNewer, recordAt, type StoredRecord } from '../record.ts';
-import type { Tick } from '../time.ts';
 import type { PendingOperation } from './pending-operation.ts';
 import type { ReadReply } from './quorum.ts';
 

@@ -1,13 +1,13 @@
-import { ChurnMap } from '../../lib/churn-map.ts';
-import { compareText } from '../../lib/order.ts';
-import { SortedTexts } from '../../lib/sorted-texts.ts';
+import { ChurnMap } from '../../base/lib/churn-map.ts';
+import { compareText } from '../../base/lib/order.ts';
+import { SortedTexts } from '../../base/lib/sorted-texts.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Version } from '../../base/model/version.ts';
 import type { RecordListener } from '../durability/durable-state.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { Key } from '../ids.ts';
 import type { LogEntry } from '../log-entry.ts';
-import type { StoredRecord } from '../record.ts';
-import type { Version } from '../version.ts';
 import { MemoryEstimate } from './memory-estimate.ts';
 
 /** Storage statistics of a node. */

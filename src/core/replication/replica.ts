@@ -1,10 +1,10 @@
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import { isNewer, type StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
+import { compareVersion, formatVersion, type KeyVersion, type Version } from '../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId } from '../ids.ts';
 import type { Message, WriteJudgement } from '../message.ts';
 import { createReadNote, type Note } from '../note.ts';
-import { isNewer, type StoredRecord } from '../record.ts';
-import type { Tick } from '../time.ts';
-import { compareVersion, formatVersion, type KeyVersion, type Version } from '../version.ts';
 import type { RecordStore } from './record-store.ts';
 import type { KnownVersions, PurgeGuard } from './version-check.ts';
 import { checkVersion, findKnownVersions, highestKnownVersion } from './version-check.ts';

@@ -1,9 +1,9 @@
-import { unreachable } from '../../lib/assert.ts';
+import { unreachable } from '../../base/lib/assert.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import type { Operation } from '../../base/model/operation.ts';
+import type { Tick, Ticks } from '../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import type { Operation } from '../operation.ts';
-import type { Tick, Ticks } from '../time.ts';
 import { AtomicRegister } from './atomic-register.ts';
 import { type ClientRequest, getTransferTicks } from './client-request.ts';
 import { ConsensusRegister, type RegisterOptions } from './consensus-register.ts';

@@ -1,11 +1,11 @@
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import { type Operation, type OperationResult, UNAVAILABLE } from '../../base/model/operation.ts';
+import { recordAt } from '../../base/model/record.ts';
+import type { Tick, Ticks } from '../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import { type Operation, type OperationResult, UNAVAILABLE } from '../operation.ts';
-import { recordAt } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick, Ticks } from '../time.ts';
 import { createTimerId } from '../timer.ts';
 import { replyToClient, toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { Settings } from '../settings.ts';
 
 /** One incarnation (boot) of a node. The number increases with each restart. */

@@ -1,5 +1,5 @@
-import type { StoredRecord } from '../record.ts';
-import { compareVersion, type KeyVersion, type Version } from '../version.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import { compareVersion, type KeyVersion, type Version } from '../../base/model/version.ts';
 import type { RecordStore } from './record-store.ts';
 
 /** Keeps a replica from resurrecting deleted values after their tombstones have been purged. */

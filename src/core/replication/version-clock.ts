@@ -1,6 +1,6 @@
-import type { NodeId } from '../ids.ts';
-import type { Tick } from '../time.ts';
-import type { Version } from '../version.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
+import type { Version } from '../../base/model/version.ts';
 
 /**
  * A hybrid logical clock that issues the versions of a node's writes. Each counter is above every counter

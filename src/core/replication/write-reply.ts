@@ -1,8 +1,8 @@
 /** Functions that `Coordinator` uses to interpret a replica's reply to the write of `record`. */
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import { compareVersion } from '../../base/model/version.ts';
 import type { Message } from '../message.ts';
-import type { StoredRecord } from '../record.ts';
-import { compareVersion } from '../version.ts';
 import type { ReplicaReply } from './pending-operation.ts';
 
 type WriteReplyMessage = Extract<Message, { kind: 'replicated' }>;

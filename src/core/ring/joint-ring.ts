@@ -1,4 +1,4 @@
-import type { Key, NodeId } from '../ids.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
 import type { Ring } from './ring.ts';
 
 /** Maps keys to the nodes that store them. Implemented by `Ring` and `JointRing`. */

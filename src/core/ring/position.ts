@@ -1,5 +1,5 @@
-import { finishHash, hashText, mixHash } from '../../lib/hash.ts';
-import type { Key, NodeId } from '../ids.ts';
+import { finishHash, hashText, mixHash } from '../../base/lib/hash.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
 
 /**
  * A 64-bit position on the consistent-hash ring, split into two unsigned 32-bit halves because JavaScript

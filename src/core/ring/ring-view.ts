@@ -1,6 +1,6 @@
-import { finishHash, mixHash } from '../../lib/hash.ts';
-import { majorityOf } from '../../lib/numbers.ts';
-import type { Key, NodeId } from '../ids.ts';
+import { finishHash, mixHash } from '../../base/lib/hash.ts';
+import { majorityOf } from '../../base/lib/numbers.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
 import type { MembershipView } from '../membership/detector.ts';
 import { type Epoch, type Owner, presentAndFutureOwners } from '../ownership/epoch.ts';
 import { majorityOfReplicas } from '../ownership/owner-count.ts';

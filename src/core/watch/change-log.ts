@@ -1,5 +1,5 @@
-import { findPartitionPoint } from '../../lib/lower-bound.ts';
-import type { Key } from '../ids.ts';
+import { findPartitionPoint } from '../../base/lib/lower-bound.ts';
+import type { Key } from '../../base/model/ids.ts';
 
 interface Change {
   readonly number: number;

@@ -1,12 +1,12 @@
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
+import { listVersions } from '../../base/model/version.ts';
+import { isSelected } from '../../base/model/watch-event.ts';
 import type { Effects } from '../effect.ts';
-import type { NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
-import { listVersions } from '../version.ts';
 import { ChangeLog } from './change-log.ts';
-import { isSelected } from './watch-event.ts';
 
 type FollowRequest = Extract<Message, { readonly kind: 'follow' }>;
 

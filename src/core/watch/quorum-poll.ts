@@ -1,7 +1,7 @@
-import type { Key, NodeId } from '../ids.ts';
-import type { StoredRecord } from '../record.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import { compareVersion } from '../../base/model/version.ts';
 import type { KeyQuorum } from '../replication/key-quorum.ts';
-import { compareVersion } from '../version.ts';
 
 interface KeyPoll {
   readonly keyQuorum: KeyQuorum;

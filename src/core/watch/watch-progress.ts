@@ -1,6 +1,6 @@
-import type { Key } from '../ids.ts';
-import { compareVersion, type KeyVersion, type Version } from '../version.ts';
-import type { WatchPosition } from './watch-event.ts';
+import type { Key } from '../../base/model/ids.ts';
+import { compareVersion, type KeyVersion, type Version } from '../../base/model/version.ts';
+import type { WatchPosition } from '../../base/model/watch-event.ts';
 
 interface ReportedVersion {
   readonly version: Version;

@@ -1,13 +1,13 @@
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import { compareVersion, type KeyVersion, type Version } from '../../base/model/version.ts';
+import type { ChangeCursor, Selection, WatchPosition } from '../../base/model/watch-event.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import { buildQuorum } from '../replication/key-quorum.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
-import { compareVersion, type KeyVersion, type Version } from '../version.ts';
 import { type ConfirmedRecord, QuorumPoll } from './quorum-poll.ts';
-import type { ChangeCursor, Selection, WatchPosition } from './watch-event.ts';
 import { Checkpoint, ReportedVersions } from './watch-progress.ts';
 
 /** The maximum number of keys per `follow` reply, and the backlog at which the watch stops asking. */

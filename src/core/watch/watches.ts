@@ -1,12 +1,12 @@
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import { recordAt, type StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId, RequestId } from '../ids.ts';
 import type { Input } from '../input.ts';
 import type { Message, WatchMessage } from '../message.ts';
-import { recordAt, type StoredRecord } from '../record.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
 import { createTimerId } from '../timer.ts';
 import { Followers } from './followers.ts';
 import { Watch } from './watch.ts';

@@ -3,8 +3,8 @@
 // gets its own band below. A visually hidden slider makes seeking accessible by keyboard.
 
 import { computed } from 'vue';
+import { formatCount } from '../../base/lib/words.ts';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
-import { formatCount } from '../../lib/words.ts';
 import { usePlayer } from '../player/player.ts';
 import { SPEEDS } from '../player/speeds.ts';
 import TimeBand from './time-band.vue';

@@ -2,8 +2,8 @@
 // The "nodes" tab: a summary card for each node at the playback time, and the details of the selected one.
 
 import { computed } from 'vue';
+import { formatCount } from '../../base/lib/words.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
-import { formatCount } from '../../lib/words.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';

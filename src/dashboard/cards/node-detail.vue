@@ -3,7 +3,7 @@
 // whenever playback is paused.
 
 import { ref, shallowRef, watch } from 'vue';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { formatKey, formatValue } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import type { HostDetail } from '../simulator/simulator.ts';

@@ -1,5 +1,5 @@
+import { tryParseJson } from '../../base/lib/json.ts';
 import { isScenarioChange, type ScenarioChange } from '../../explore/recorded/change.ts';
-import { tryParseJson } from '../../lib/json.ts';
 import { compressText, decompressText } from './compress.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../lib/words.ts';
+import { joinWithAnd } from '../../base/lib/words.ts';
 import type { NodeCard } from './card.ts';
 import { type ControllerResponse, describeFailure } from './controller-client.ts';
 

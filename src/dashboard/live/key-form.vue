@@ -3,7 +3,7 @@
 // the page can refresh the key's records.
 
 import { ref, watch } from 'vue';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import LegibleText from '../style/legible-text.vue';
 import type { NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';

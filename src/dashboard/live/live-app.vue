@@ -4,7 +4,7 @@
 // process that manages the nodes.
 
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch } from 'vue';
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import BrandMark from '../shell/brand-mark.vue';
 import ConfirmDialog from '../shell/confirm-dialog.vue';
 import ThemeButton from '../shell/theme-button.vue';

@@ -1,4 +1,4 @@
-import { ServerEventParser } from '../../lib/server-events.ts';
+import { ServerEventParser } from '../../base/lib/server-events.ts';
 
 /** A server-sent event with its data parsed as JSON. */
 export interface ServerEvent {

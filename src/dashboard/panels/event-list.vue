@@ -4,8 +4,8 @@
 
 import { useVirtualizer } from '@tanstack/vue-virtual';
 import { computed, onMounted, ref, shallowRef, watch } from 'vue';
+import { lowerBound } from '../../base/lib/lower-bound.ts';
 import { getKindCode } from '../../explore/recorded/event-log.ts';
-import { lowerBound } from '../../lib/lower-bound.ts';
 import { filter } from '../diagram/filter.ts';
 import MessageFilter from '../diagram/message-filter.vue';
 import { usePlayer } from '../player/player.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import { type RingPosition, tokenPosition } from '../../core/ring/position.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Key } from '../../core/ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 import { Ring } from '../../core/ring/ring.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { createRingMembers, type RingView } from './views.ts';

@@ -3,7 +3,7 @@
 // `ring.css` makes the lines to the first replicas thicker.
 
 import { computed } from 'vue';
-import type { Key } from '../../core/ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 import { keyPosition } from '../../core/ring/position.ts';
 import type { DrawnNode } from './drawn-node.ts';
 import { BAND_RADIUS, createBentLinePath, pointAt, positionToAngle } from './layout.ts';

@@ -1,7 +1,8 @@
+import { must } from '../../base/lib/assert.ts';
+import { nodeId } from '../../base/model/ids.ts';
+import { tick as tickOf } from '../../base/model/time.ts';
 import { EventReader } from '../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
-import { nodeId } from '../../core/ids.ts';
-import { tick as tickOf } from '../../core/time.ts';
 import { TIMER_DECODERS } from '../../core/timer.ts';
 import type { Story } from '../../explore/explain/story.ts';
 import { describeSurvival } from '../../explore/explain/survival.ts';
@@ -13,7 +14,6 @@ import { type PlayedRun, playScenario } from '../../explore/recorded/played-run.
 import type { Holding, RecordCounts, StoredRecords } from '../../explore/recorded/stored-records.ts';
 import { canFollowAllKeys, simulateStoredRecords } from '../../explore/recorded/stored-records.ts';
 import { simulate } from '../../hosted/simulate.ts';
-import { must } from '../../lib/assert.ts';
 import { createHistoryReport, type HistoryReport } from '../../report/terminal/history-report.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';

@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import type { ArgsOf, RunMethod, RunSource } from './run-source.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';

@@ -1,6 +1,6 @@
+import { must } from '../../base/lib/assert.ts';
 import { getKindCode } from '../../explore/recorded/event-log.ts';
 import type { Playback } from '../../explore/recorded/playback.ts';
-import { must } from '../../lib/assert.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { NodeRows } from './node-rows.ts';
 import { type NodeState, OPINION, type WorldState } from './world-state.ts';

@@ -1,5 +1,5 @@
+import { assert } from '../../base/lib/assert.ts';
 import { addToList } from '../../check/collections.ts';
-import { assert } from '../../lib/assert.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 

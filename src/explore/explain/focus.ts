@@ -1,5 +1,5 @@
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { Key, NodeId, RequestId } from '../../core/ids.ts';
 import { isMembershipMessage } from '../../core/membership/membership-message.ts';
 import type { SingleMessage } from '../../core/message.ts';
 import { isOwnershipMessage } from '../../core/ownership/ownership-message.ts';

@@ -1,6 +1,6 @@
+import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import { canonicalJson, isList, type Json } from '../../lib/json.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
 import { formatProgramBody, nodeName, sanitize } from '../../trace/format/name.ts';

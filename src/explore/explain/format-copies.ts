@@ -1,7 +1,7 @@
+import { joinWithAnd } from '../../base/lib/words.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
 import { addToList } from '../../check/collections.ts';
-import type { Key } from '../../core/ids.ts';
-import type { StoredRecord } from '../../core/record.ts';
-import { joinWithAnd } from '../../lib/words.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatDrop } from '../../trace/format/event.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';

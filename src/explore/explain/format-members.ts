@@ -1,6 +1,6 @@
-import { type NodeId, nodeId } from '../../core/ids.ts';
+import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
+import { type NodeId, nodeId } from '../../base/model/ids.ts';
 import type { HeartbeatList } from '../../core/membership/heartbeat-list.ts';
-import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
 import { formatDrop } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';

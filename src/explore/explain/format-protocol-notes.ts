@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { AnyNote } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';

@@ -1,8 +1,8 @@
+import { joinWithAnd } from '../../base/lib/words.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import { compareVersion } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
-import type { NodeId } from '../../core/ids.ts';
-import type { StoredRecord } from '../../core/record.ts';
-import { compareVersion } from '../../core/version.ts';
-import { joinWithAnd } from '../../lib/words.ts';
 import { formatDrop } from '../../trace/format/event.ts';
 import { formatValue, nodeName } from '../../trace/format/name.ts';
 import {

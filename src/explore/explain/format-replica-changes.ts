@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatKey, nodeName } from '../../trace/format/name.ts';
 import { draftLine, type LineDraft } from './line.ts';

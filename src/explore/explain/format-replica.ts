@@ -1,5 +1,5 @@
+import type { Version } from '../../base/model/version.ts';
 import type { Settings } from '../../core/settings.ts';
-import type { Version } from '../../core/version.ts';
 import { formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
 import { draftMergeableLine, type LineDraft } from './line.ts';
 import { formatWrittenValue } from './operation-facts.ts';

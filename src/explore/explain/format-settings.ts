@@ -1,10 +1,10 @@
+import { formatCount } from '../../base/lib/words.ts';
+import type { Level } from '../../base/model/operation.ts';
 import { type Coherence, canServe } from '../../core/cache/cache-settings.ts';
-import type { Level } from '../../core/operation.ts';
 import { majorityOfReplicas } from '../../core/ownership/owner-count.ts';
 import { resolveSettings } from '../../core/profiles.ts';
 import type { Protections } from '../../core/protections.ts';
 import type { Settings } from '../../core/settings.ts';
-import { formatCount } from '../../lib/words.ts';
 import { describeLatency } from '../../scenario/faults/links/latency.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { listSettingRemarks } from '../../scenario/setting-remarks.ts';

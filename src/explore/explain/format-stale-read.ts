@@ -1,4 +1,4 @@
-import { compareVersion, type Version } from '../../core/version.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 import { formatValue, nodeName } from '../../trace/format/name.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import { draftLine, type LineDraft } from './line.ts';

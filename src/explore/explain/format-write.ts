@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../lib/words.ts';
+import { joinWithAnd } from '../../base/lib/words.ts';
 import { formatDrop } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import { formatOperation } from '../../trace/format/operation.ts';

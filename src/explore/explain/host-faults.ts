@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';

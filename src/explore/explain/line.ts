@@ -1,5 +1,5 @@
-import type { NodeId } from '../../core/ids.ts';
-import { joinWithAnd } from '../../lib/words.ts';
+import { joinWithAnd } from '../../base/lib/words.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import { nodeName } from '../../trace/format/name.ts';
 
 /** One step of a story, the numbered explanation of a failure that `explain` prints. */

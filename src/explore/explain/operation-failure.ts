@@ -1,8 +1,8 @@
+import { joinWithAnd } from '../../base/lib/words.ts';
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import { addToList } from '../../check/collections.ts';
 import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
-import type { Key, NodeId, RequestId } from '../../core/ids.ts';
-import { joinWithAnd } from '../../lib/words.ts';
 import { cutsLink } from '../../scenario/faults/links/partition.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent } from '../../trace/event.ts';

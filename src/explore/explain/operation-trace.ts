@@ -1,7 +1,7 @@
-import type { NodeId, RequestId } from '../../core/ids.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import type { Operation } from '../../base/model/operation.ts';
 import type { SingleMessage } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
-import type { Operation } from '../../core/operation.ts';
 import type { DropReason, TraceEvent } from '../../trace/event.ts';
 import { listStoreMessages } from '../split-message.ts';
 import type { CausalGraph } from './causal-graph.ts';

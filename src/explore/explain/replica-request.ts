@@ -1,5 +1,5 @@
-import type { StoredRecord } from '../../core/record.ts';
-import { compareVersion, type Version } from '../../core/version.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import { compareVersion, type Version } from '../../base/model/version.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { Delivery, OperationTrace, ReplicaResult } from './operation-trace.ts';
 

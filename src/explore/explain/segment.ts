@@ -1,4 +1,4 @@
-import { tryParseJson } from '../../lib/json.ts';
+import { tryParseJson } from '../../base/lib/json.ts';
 
 /** Maximum length of a formatted segment. */
 const MAX_LENGTH = 120;

@@ -1,6 +1,6 @@
+import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import { addToList } from '../../check/collections.ts';
-import type { NodeId } from '../../core/ids.ts';
-import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import { draftLine, type LineDraft } from './line.ts';

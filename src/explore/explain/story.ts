@@ -1,6 +1,6 @@
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import type { Level } from '../../base/model/operation.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { Key, NodeId, RequestId } from '../../core/ids.ts';
-import type { Level } from '../../core/operation.ts';
 import { resolveSettings } from '../../core/profiles.ts';
 import type { Settings } from '../../core/settings.ts';
 import { CHECKER_MEANINGS } from '../../scenario/expectation.ts';

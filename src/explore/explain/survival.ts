@@ -1,6 +1,6 @@
+import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
-import { formatCount, joinWithAnd } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { findSignal } from './signal-note.ts';
 

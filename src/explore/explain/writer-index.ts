@@ -1,6 +1,6 @@
+import type { Key, RequestId } from '../../base/model/ids.ts';
+import type { Version } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
-import type { Key, RequestId } from '../../core/ids.ts';
-import type { Version } from '../../core/version.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatVersion } from '../../trace/format/name.ts';
 

@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { EVENT_KINDS } from '../event-kinds.ts';
 
 /** The possible outcomes of an operation. `EventLog.peer` stores an index into this list. */

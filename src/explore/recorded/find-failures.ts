@@ -1,6 +1,6 @@
+import { writtenValue } from '../../base/model/operation.ts';
 import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
-import { writtenValue } from '../../core/operation.ts';
 import type { Act } from '../../scenario/act.ts';
 import { isFaultEnding } from '../../scenario/faults/end-acts.ts';
 import { hostNumber } from '../../sim/node-ids.ts';

@@ -1,5 +1,5 @@
+import type { OperationResult } from '../../base/model/operation.ts';
 import type { CallEvents, RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
-import type { OperationResult } from '../../core/operation.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { formatProgramBody } from '../../trace/format/name.ts';
 import { formatOperation, formatOutcome } from '../../trace/format/operation.ts';

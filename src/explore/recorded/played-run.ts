@@ -1,8 +1,8 @@
+import { compareText } from '../../base/lib/order.ts';
 import { TraceIndex } from '../../check/trace/trace-index.ts';
 import { resolveSettings } from '../../core/profiles.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import { assignSeats } from '../../hosted/store/assign-seats.ts';
-import { compareText } from '../../lib/order.ts';
 import { listHostNames } from '../../scenario/host-names.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';

@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { Story } from '../explain/story.ts';
 import { type EventLog, NO_EVENT } from './event-log.ts';
 import type { RunFindings } from './finding.ts';

@@ -1,4 +1,4 @@
-import type { Key } from '../../core/ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 import { openSimulation } from '../../hosted/simulate.ts';
 import { getStore } from '../../hosted/store/store-node.ts';
 import type { Scenario } from '../../scenario/scenario.ts';

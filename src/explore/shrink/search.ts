@@ -1,4 +1,4 @@
-import { hashText } from '../../lib/hash.ts';
+import { hashText } from '../../base/lib/hash.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { findFailures } from '../failures.ts';
 

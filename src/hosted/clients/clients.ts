@@ -1,10 +1,10 @@
-import type { Key } from '../../core/ids.ts';
-import type { KeyPage, Listing } from '../../core/listing/listing.ts';
-import type { Operation, OperationResult } from '../../core/operation.ts';
-import { must } from '../../lib/assert.ts';
-import { hashText } from '../../lib/hash.ts';
-import { draw, type RandomStream, scale } from '../../lib/random.ts';
-import { threshold } from '../../lib/ratio.ts';
+import { must } from '../../base/lib/assert.ts';
+import { hashText } from '../../base/lib/hash.ts';
+import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
+import { threshold } from '../../base/lib/ratio.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { KeyPage, Listing } from '../../base/model/listing.ts';
+import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { WatchPlan, WorkloadPlan } from '../../scenario/workload.ts';
 import type { RandomStreams } from '../../sim/random-streams.ts';

@@ -1,8 +1,8 @@
-import { type Key, key as toKey } from '../../core/ids.ts';
-import type { Operation } from '../../core/operation.ts';
-import { ticks } from '../../core/time.ts';
-import { draw, type RandomStream, scale } from '../../lib/random.ts';
-import { threshold } from '../../lib/ratio.ts';
+import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
+import { threshold } from '../../base/lib/ratio.ts';
+import { type Key, key as toKey } from '../../base/model/ids.ts';
+import type { Operation } from '../../base/model/operation.ts';
+import { ticks } from '../../base/model/time.ts';
 import type { WorkloadPlan } from '../../scenario/workload.ts';
 import type { KnownValues } from './known-values.ts';
 

@@ -1,5 +1,5 @@
-import type { Key } from '../../core/ids.ts';
-import { type Operation, type OperationResult, writtenValue } from '../../core/operation.ts';
+import type { Key } from '../../base/model/ids.ts';
+import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
 
 /** What a workload client last read or wrote for each key, and so expects in a compare-and-set. */
 export class KnownValues {

@@ -1,10 +1,10 @@
-import { type RequestId, requestId } from '../../core/ids.ts';
+import { must } from '../../base/lib/assert.ts';
+import type { Tick } from '../../base/lib/numbers.ts';
+import { type RequestId, requestId } from '../../base/model/ids.ts';
+import type { KeyPage, Listing } from '../../base/model/listing.ts';
+import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
+import type { WatchEvent } from '../../base/model/watch-event.ts';
 import type { BatchedRequest } from '../../core/input.ts';
-import type { KeyPage, Listing } from '../../core/listing/listing.ts';
-import { type Operation, type OperationResult, writtenValue } from '../../core/operation.ts';
-import type { WatchEvent } from '../../core/watch/watch-event.ts';
-import { must } from '../../lib/assert.ts';
-import type { Tick } from '../../lib/numbers.ts';
 import type { Act } from '../../scenario/act.ts';
 import type { Host } from '../../sim/host.ts';
 import type { ExternalRequests } from '../../sim/hosting.ts';

@@ -1,6 +1,6 @@
-import type { Selection, WatchEvent, WatchPosition } from '../../core/watch/watch-event.ts';
-import { must } from '../../lib/assert.ts';
-import { Dice, type RandomStream } from '../../lib/random.ts';
+import { must } from '../../base/lib/assert.ts';
+import { Dice, type RandomStream } from '../../base/lib/random.ts';
+import type { Selection, WatchEvent, WatchPosition } from '../../base/model/watch-event.ts';
 import type { WatchPlan } from '../../scenario/workload.ts';
 
 /** What `Watchers` needs from its environment. The simulator's implementation is `RequestQueue`. */

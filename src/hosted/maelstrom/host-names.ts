@@ -1,5 +1,5 @@
-import { must } from '../../lib/assert.ts';
-import type { NodeId } from '../../lib/numbers.ts';
+import { must } from '../../base/lib/assert.ts';
+import type { NodeId } from '../../base/lib/numbers.ts';
 import { findHost, getNodeName, listNodeNames } from '../../scenario/maelstrom/node-names.ts';
 import type { HostPlan } from '../../scenario/scenario.ts';
 import type { World } from '../../sim/world.ts';

@@ -1,5 +1,5 @@
-import type { Tick } from '../../lib/numbers.ts';
-import { Dice } from '../../lib/random.ts';
+import type { Tick } from '../../base/lib/numbers.ts';
+import { Dice } from '../../base/lib/random.ts';
 import type { ServiceName } from '../../scenario/maelstrom/services.ts';
 import type { CustomProtocol } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';

@@ -1,6 +1,6 @@
-import type { Json } from '../../lib/json.ts';
-import { hasLongNumber, quoteLongNumbers } from '../../lib/long-numbers.ts';
-import type { Tick } from '../../lib/numbers.ts';
+import type { Json } from '../../base/lib/json.ts';
+import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
+import type { Tick } from '../../base/lib/numbers.ts';
 import { shorten } from '../../trace/format/name.ts';
 import type { ServingNode } from '../serving-node.ts';
 

@@ -1,6 +1,6 @@
-import { type Operation, UNAVAILABLE } from '../../core/operation.ts';
-import { assert } from '../../lib/assert.ts';
-import type { NodeId, Tick, Ticks, Timer } from '../../lib/numbers.ts';
+import { assert } from '../../base/lib/assert.ts';
+import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
+import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { SteppedProgram } from '../../scenario/stepped-program.ts';
 import type { Host } from '../../sim/host.ts';
 import type { HostEffects, HostInput, NodeView } from '../../sim/hosted-node.ts';

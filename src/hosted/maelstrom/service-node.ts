@@ -1,5 +1,5 @@
-import { assert } from '../../lib/assert.ts';
-import type { NodeId } from '../../lib/numbers.ts';
+import { assert } from '../../base/lib/assert.ts';
+import type { NodeId } from '../../base/lib/numbers.ts';
 import type { HostEffects } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import { type MaelstromNode, parseMessage } from './maelstrom-protocol.ts';

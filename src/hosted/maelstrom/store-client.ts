@@ -1,6 +1,11 @@
 /** Translates the operations of Orrery's own workloads to Maelstrom's `lin-kv` messages, and replies back. */
-import type { RequestId } from '../../core/ids.ts';
-import { type Operation, type OperationResult, UNAVAILABLE, writtenValue } from '../../core/operation.ts';
+import type { RequestId } from '../../base/model/ids.ts';
+import {
+  type Operation,
+  type OperationResult,
+  UNAVAILABLE,
+  writtenValue,
+} from '../../base/model/operation.ts';
 import type { MessageBody } from './maelstrom-protocol.ts';
 import { ERROR_CODE } from './services/service.ts';
 

@@ -1,4 +1,4 @@
-import { findSimilarName } from '../../lib/similar-name.ts';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
 import type { Handlers } from '../../scenario/protocol.ts';
 
 const HANDLER_NAMES: readonly string[] = [

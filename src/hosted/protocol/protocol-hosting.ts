@@ -1,5 +1,5 @@
-import type { Tick } from '../../lib/numbers.ts';
-import { Dice } from '../../lib/random.ts';
+import type { Tick } from '../../base/lib/numbers.ts';
+import { Dice } from '../../base/lib/random.ts';
 import type { SignalName } from '../../scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol, ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { ServiceHost } from '../../scenario/services.ts';

@@ -1,7 +1,7 @@
+import { assert, InvariantError } from '../../base/lib/assert.ts';
+import type { NodeId, Tick, Timer } from '../../base/lib/numbers.ts';
+import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { BatchedRequest } from '../../core/input.ts';
-import { type Operation, UNAVAILABLE } from '../../core/operation.ts';
-import { assert, InvariantError } from '../../lib/assert.ts';
-import type { NodeId, Tick, Timer } from '../../lib/numbers.ts';
 import type { SignalName } from '../../scenario/faults/hosts/host-controls.ts';
 import type { Handlers } from '../../scenario/protocol.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';

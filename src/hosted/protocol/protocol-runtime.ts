@@ -1,9 +1,9 @@
-import type { RequestId } from '../../core/ids.ts';
-import type { OperationResult } from '../../core/operation.ts';
-import { must } from '../../lib/assert.ts';
-import { canonicalJson } from '../../lib/json.ts';
-import type { NodeId, Tick, Ticks, Timer } from '../../lib/numbers.ts';
-import type { Dice } from '../../lib/random.ts';
+import { must } from '../../base/lib/assert.ts';
+import { canonicalJson } from '../../base/lib/json.ts';
+import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
+import type { Dice } from '../../base/lib/random.ts';
+import type { RequestId } from '../../base/model/ids.ts';
+import type { OperationResult } from '../../base/model/operation.ts';
 import type { Answer, NodeContext } from '../../scenario/protocol.ts';
 import type { NodeRuntime } from '../../scenario/protocol-program.ts';
 import type { ServiceHost } from '../../scenario/services.ts';

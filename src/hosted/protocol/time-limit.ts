@@ -1,4 +1,4 @@
-import type { Tick } from '../../lib/numbers.ts';
+import type { Tick } from '../../base/lib/numbers.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { Recorder } from '../../trace/recorder.ts';

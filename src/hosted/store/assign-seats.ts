@@ -1,6 +1,6 @@
+import { must } from '../../base/lib/assert.ts';
+import { compareText } from '../../base/lib/order.ts';
 import { packSeat, type Seat } from '../../core/membership/seat.ts';
-import { must } from '../../lib/assert.ts';
-import { compareText } from '../../lib/order.ts';
 import type { HostPlan } from '../../scenario/scenario.ts';
 
 /**

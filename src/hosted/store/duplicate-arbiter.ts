@@ -1,4 +1,4 @@
-import type { NodeId } from '../../lib/numbers.ts';
+import type { NodeId } from '../../base/lib/numbers.ts';
 
 /** After an address changes its node ID, its packets are dropped for this long: they may be stale. */
 const STALE_PACKET_TICKS = 100;

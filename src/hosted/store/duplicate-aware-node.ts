@@ -1,8 +1,8 @@
+import type { NodeId, Tick } from '../../base/lib/numbers.ts';
+import { drawBelow, type RandomStream } from '../../base/lib/random.ts';
 import type { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Message } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
-import type { NodeId, Tick } from '../../lib/numbers.ts';
-import { drawBelow, type RandomStream } from '../../lib/random.ts';
 import type { Host } from '../../sim/host.ts';
 import type { World } from '../../sim/world.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';

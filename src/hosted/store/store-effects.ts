@@ -1,12 +1,12 @@
+import type { NodeId, Ticks, Timer } from '../../base/lib/numbers.ts';
+import type { RequestId } from '../../base/model/ids.ts';
+import type { KeyPage } from '../../base/model/listing.ts';
+import type { OperationResult } from '../../base/model/operation.ts';
+import type { WatchEvent } from '../../base/model/watch-event.ts';
 import type { Effects } from '../../core/effect.ts';
-import type { RequestId } from '../../core/ids.ts';
-import type { KeyPage } from '../../core/listing/listing.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { Message } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
-import type { OperationResult } from '../../core/operation.ts';
-import type { WatchEvent } from '../../core/watch/watch-event.ts';
-import type { NodeId, Ticks, Timer } from '../../lib/numbers.ts';
 import type { Host } from '../../sim/host.ts';
 import type { HostEffects } from '../../sim/hosted-node.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';

@@ -1,5 +1,8 @@
+import { must } from '../../base/lib/assert.ts';
+import type { NodeId, Tick } from '../../base/lib/numbers.ts';
+import { draw } from '../../base/lib/random.ts';
+import { type Key, nodeId } from '../../base/model/ids.ts';
 import { GatedNode } from '../../core/identity/gated-node.ts';
-import { type Key, nodeId } from '../../core/ids.ts';
 import { type LogEntry, lostEntry, type RecoveredLog } from '../../core/log-entry.ts';
 import type { Seat } from '../../core/membership/seat.ts';
 import type { NodeOptions } from '../../core/node-options.ts';
@@ -8,9 +11,6 @@ import type { RingChangeRequest } from '../../core/ownership/ring-change-request
 import { resolveSettings } from '../../core/profiles.ts';
 import { RingCache } from '../../core/ring/ring-cache.ts';
 import type { Settings } from '../../core/settings.ts';
-import { must } from '../../lib/assert.ts';
-import type { NodeId, Tick } from '../../lib/numbers.ts';
-import { draw } from '../../lib/random.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Recovery } from '../../sim/disk/disk-content.ts';
 import type { Host } from '../../sim/host.ts';

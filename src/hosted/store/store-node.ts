@@ -1,10 +1,10 @@
+import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import type { Effects } from '../../core/effect.ts';
 import type { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Message } from '../../core/message.ts';
 import type { Node } from '../../core/node.ts';
 import type { Epoch } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import type { NodeId, Tick } from '../../lib/numbers.ts';
 import type { HostedNode, HostInput, NodeView } from '../../sim/hosted-node.ts';
 import type { ClientInput, ServingNode } from '../serving-node.ts';
 

@@ -1,4 +1,4 @@
-import type { ByteReader } from '../../trace/fields/field.ts';
+import type { ByteReader } from '../../base/codec/field.ts';
 
 /** Thrown when bytes cannot be decoded: they are corrupt, or were not written by Orrery. */
 export class CorruptDataError extends Error {

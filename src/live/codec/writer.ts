@@ -1,4 +1,4 @@
-import type { ByteWriter } from '../../trace/fields/field.ts';
+import type { ByteWriter } from '../../base/codec/field.ts';
 
 /** Minimum size of the backing buffer. Consecutive `take` results are views into the same buffer. */
 const BUFFER_BYTES = 32 * 1024;

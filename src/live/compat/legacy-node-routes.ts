@@ -1,4 +1,4 @@
-import type { Operation, OperationResult } from '../../core/operation.ts';
+import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { NodeContext } from '../rest/node-routes.ts';
 import { Problem } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';

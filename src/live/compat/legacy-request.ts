@@ -1,4 +1,4 @@
-import type { Key } from '../../core/ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 import { parseKey } from '../rest/parameters.ts';
 import { badRequest } from '../rest/problem.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { tryParseJson } from '../../lib/json.ts';
+import { tryParseJson } from '../../base/lib/json.ts';
 import { replaceFileSync } from '../storage/replace-file.ts';
 import { StorageError } from '../storage/storage-error.ts';
 

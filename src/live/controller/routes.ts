@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders, RequestListener } from 'node:http';
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { handleLegacyControllerRoute } from '../compat/legacy-controller-routes.ts';
 import { getEffectiveMethod } from '../compat/legacy-request.ts';
 import { MAX_REPLICAS } from '../node-settings.ts';

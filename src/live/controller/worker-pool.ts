@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { majorityOf } from '../../lib/numbers.ts';
+import { majorityOf } from '../../base/lib/numbers.ts';
 import { HTTP_TIMEOUT_MS, HttpClient, type HttpResponse } from '../http-client.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';

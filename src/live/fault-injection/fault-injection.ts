@@ -1,5 +1,5 @@
+import { tryParseJson } from '../../base/lib/json.ts';
 import type { Settings } from '../../core/settings.ts';
-import { tryParseJson } from '../../lib/json.ts';
 import { type Clock, nowMicros } from '../runtime/clock.ts';
 import { ServeError } from '../serve-error.ts';
 import type { Engine } from '../storage/engine.ts';

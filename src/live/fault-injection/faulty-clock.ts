@@ -1,4 +1,4 @@
-import type { Tick } from '../../core/time.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Clock } from '../runtime/clock.ts';
 
 /** A clock fault, named as in scenarios. `sound` means healthy, and ends the current fault. */

@@ -1,12 +1,12 @@
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
-import type { NodeId } from '../../core/ids.ts';
+import { list } from '../../base/codec/compound.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Input } from '../../core/input.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { Owner } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import type { Settings } from '../../core/settings.ts';
-import type { Tick } from '../../core/time.ts';
-import { list } from '../../trace/fields/compound.ts';
 import { node as nodeField, tick as tickField } from '../../trace/fields/ids.ts';
 import { logEntryField } from '../../trace/log-entry.ts';
 import { messageField } from '../../trace/message.ts';

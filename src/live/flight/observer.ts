@@ -1,9 +1,9 @@
-import type { NodeId, RequestId } from '../../core/ids.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import type { OperationResult } from '../../base/model/operation.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Input } from '../../core/input.ts';
 import type { Message } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
-import type { OperationResult } from '../../core/operation.ts';
-import type { Tick } from '../../core/time.ts';
 import { Recorder, type RecorderOptions } from '../../trace/recorder.ts';
 
 /**

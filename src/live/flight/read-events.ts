@@ -1,7 +1,7 @@
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import { writtenValue } from '../../base/model/operation.ts';
 import type { Input } from '../../core/input.ts';
 import type { Seat } from '../../core/membership/seat.ts';
-import { writtenValue } from '../../core/operation.ts';
 import type { Settings } from '../../core/settings.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { CorruptDataError } from '../codec/reader.ts';

@@ -1,7 +1,7 @@
 /** Names and finds the files of flight records: all inputs of one run of a node, kept for replay. */
 import { lstatSync, readdirSync, renameSync } from 'node:fs';
 import { format, join, parse } from 'node:path';
-import { compareText } from '../../lib/order.ts';
+import { compareText } from '../../base/lib/order.ts';
 
 /** Returns the record path of a cluster's nth node process: `all-n1.rec` for the base path `all.rec`. */
 export function getRecordPath(basePath: string, workerNumber: number): string {

@@ -1,10 +1,10 @@
+import { openStream } from '../../base/lib/random.ts';
 import type { Effects } from '../../core/effect.ts';
 import { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Input } from '../../core/input.ts';
 import type { RecoveredLog } from '../../core/log-entry.ts';
 import type { Node } from '../../core/node.ts';
 import type { NodeOptions } from '../../core/node-options.ts';
-import { openStream } from '../../lib/random.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { RecorderOptions } from '../../trace/recorder.ts';
 import { type FlightHeader, openFlight } from './flight-file.ts';

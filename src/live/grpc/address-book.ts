@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 
 /** The address of a node during one incarnation (one boot of that node). */
 export interface Address {

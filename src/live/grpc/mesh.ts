@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { type MethodDefinition, type ServerDuplexStream, status } from '@grpc/grpc-js';
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { Message } from '../../core/message.ts';
 import { messageField } from '../../trace/message.ts';
 import { Writer } from '../codec/writer.ts';

@@ -8,7 +8,7 @@ import type {
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
-import type { Selection, WatchEvent } from '../../core/watch/watch-event.ts';
+import type { Selection, WatchEvent } from '../../base/model/watch-event.ts';
 import type { AccessControl } from '../rest/access-control.ts';
 import { computeEtag } from '../rest/etag.ts';
 import type { KvRoutes } from '../rest/kv.ts';

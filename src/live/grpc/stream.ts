@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/ids.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { Message } from '../../core/message.ts';
 import { messageField } from '../../trace/message.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';

@@ -2,7 +2,7 @@
  * The JSON bodies of `GET /ring` and `GET /ring/arcs`. Each owner has many tokens, which are positions on the
  * hash ring. An arc is the range of positions that ends at a token, and belongs to the token's owner.
  */
-import { type NodeId, nodeId } from '../../core/ids.ts';
+import { type NodeId, nodeId } from '../../base/model/ids.ts';
 import { type Epoch, presentAndFutureOwners } from '../../core/ownership/epoch.ts';
 import { KEY_HIGH_SEED } from '../../core/ring/position.ts';
 import { placeTokens } from '../../core/ring/tokens.ts';

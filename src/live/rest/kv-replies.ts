@@ -1,6 +1,6 @@
 /** The responses of `/kv/{key}` other than a value. Their statuses and bodies are part of the released API. */
-import type { Key } from '../../core/ids.ts';
-import type { OperationResult } from '../../core/operation.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { OperationResult } from '../../base/model/operation.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
 import { Problem } from './problem.ts';
 import { type ResponseWriter, sendBody } from './reply.ts';

@@ -1,9 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import type { Key, NodeId } from '../../core/ids.ts';
-import type { Operation, OperationResult, Token } from '../../core/operation.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { Operation, OperationResult, Token } from '../../base/model/operation.ts';
+import { formatVersion } from '../../base/model/version.ts';
 import { LAN } from '../../core/profiles.ts';
 import { chooseProtocol } from '../../core/replication/level.ts';
-import { formatVersion } from '../../core/version.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
 import { computeEtag, matchesEtag, matchesIfNoneMatch } from './etag.ts';

@@ -1,10 +1,10 @@
 import type { ServerResponse } from 'node:http';
-import type { Key } from '../../core/ids.ts';
-import type { OperationResult } from '../../core/operation.ts';
-import type { StoredRecord } from '../../core/record.ts';
+import { must } from '../../base/lib/assert.ts';
+import { compareText } from '../../base/lib/order.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { OperationResult } from '../../base/model/operation.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
 import { toReadResult } from '../../core/replication/client-reply.ts';
-import { must } from '../../lib/assert.ts';
-import { compareText } from '../../lib/order.ts';
 import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import { QueryParameters } from './parameters.ts';

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { type Key, key } from '../../core/ids.ts';
-import type { Level, Token } from '../../core/operation.ts';
-import { type Ticks, ticks } from '../../core/time.ts';
+import { type Key, key } from '../../base/model/ids.ts';
+import type { Level, Token } from '../../base/model/operation.ts';
+import { type Ticks, ticks } from '../../base/model/time.ts';
 import { LIMITS } from '../limits.ts';
 import { badRequest, Problem } from './problem.ts';
 

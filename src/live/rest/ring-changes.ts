@@ -1,8 +1,8 @@
 import type { IncomingMessage } from 'node:http';
-import type { NodeId } from '../../core/ids.ts';
+import { tryParseJson } from '../../base/lib/json.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { Epoch } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import { tryParseJson } from '../../lib/json.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
 import { readBodyField } from './body.ts';

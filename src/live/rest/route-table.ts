@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { assert } from '../../lib/assert.ts';
+import { assert } from '../../base/lib/assert.ts';
 import type { RouteDescription } from './openapi.ts';
 import { methodNotAllowed, Problem } from './problem.ts';
 import { type HttpReply, sendReply } from './reply.ts';

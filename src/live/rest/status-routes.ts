@@ -1,5 +1,5 @@
 /** The routes that report a node's state. `handle…` returns a whole reply, the others only a JSON body. */
-import { formatVersion } from '../../core/version.ts';
+import { formatVersion } from '../../base/model/version.ts';
 import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { nodeId } from '../../core/ids.ts';
+import { hashText } from '../../base/lib/hash.ts';
+import { tryParseJson } from '../../base/lib/json.ts';
+import { nodeId } from '../../base/model/ids.ts';
+import type { WatchPosition } from '../../base/model/watch-event.ts';
 import { LAN } from '../../core/profiles.ts';
-import type { WatchPosition } from '../../core/watch/watch-event.ts';
-import { hashText } from '../../lib/hash.ts';
-import { tryParseJson } from '../../lib/json.ts';
 import { LIMITS } from '../limits.ts';
 import type { WatchRequest } from '../runtime/watch-feed.ts';
 import type { WatchedRing, WatchRegistry } from '../runtime/watchers.ts';

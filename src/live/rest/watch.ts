@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
-import { formatVersion } from '../../core/version.ts';
-import type { Selection, WatchEvent } from '../../core/watch/watch-event.ts';
+import { formatVersion } from '../../base/model/version.ts';
+import type { Selection, WatchEvent } from '../../base/model/watch-event.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
 import { computeEtag } from './etag.ts';
 import { startEventStream } from './event-stream.ts';

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import type { Tick } from '../../core/time.ts';
+import type { Tick } from '../../base/model/time.ts';
 
 /** A node's source of time. Fault injection can wrap it. */
 export interface Clock {

@@ -1,4 +1,4 @@
-import { Queue } from '../../lib/queue.ts';
+import { Queue } from '../../base/lib/queue.ts';
 
 /** With a lower limit, a machine that is merely busy with other programs would queue requests. */
 const MIN_LIMIT = 64;

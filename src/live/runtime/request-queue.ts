@@ -1,8 +1,8 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Listing } from '../../core/listing/listing.ts';
-import type { Operation, OperationResult } from '../../core/operation.ts';
-import { ChurnMap } from '../../lib/churn-map.ts';
+import { ChurnMap } from '../../base/lib/churn-map.ts';
+import type { Listing } from '../../base/model/listing.ts';
+import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { Tracing } from '../tracing/tracing.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
 import { PauseDetector } from './pause-detector.ts';

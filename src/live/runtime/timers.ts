@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { ChurnMap } from '../../lib/churn-map.ts';
+import { ChurnMap } from '../../base/lib/churn-map.ts';
 
 /** When rearming, due times are rounded up to a multiple of this, so that nearby timers fire together. */
 const RESOLUTION_MS = 4;

@@ -1,8 +1,8 @@
-import type { RequestId } from '../../core/ids.ts';
+import { must } from '../../base/lib/assert.ts';
+import type { RequestId } from '../../base/model/ids.ts';
+import type { WatchEvent, WatchPosition } from '../../base/model/watch-event.ts';
 import type { WatchOptions } from '../../core/watch/watch.ts';
-import type { WatchEvent, WatchPosition } from '../../core/watch/watch-event.ts';
 import { ReportedVersions } from '../../core/watch/watch-progress.ts';
-import { must } from '../../lib/assert.ts';
 import type { Runtime } from './runtime.ts';
 
 /**

@@ -1,5 +1,5 @@
-import type { WatchEvent, WatchPosition } from '../../core/watch/watch-event.ts';
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
+import type { WatchEvent, WatchPosition } from '../../base/model/watch-event.ts';
 import type { Runtime } from './runtime.ts';
 import { type Subscriber, WatchFeed, type WatchRequest } from './watch-feed.ts';
 

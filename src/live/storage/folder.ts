@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
-import { type NodeId, nodeId } from '../../core/ids.ts';
+import { type NodeId, nodeId } from '../../base/model/ids.ts';
 import { getErrorCode } from '../error-details.ts';
 import type { Address } from '../grpc/address-book.ts';
 import { DEFAULT_STORAGE, type Engine, type StorageName } from './engine.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { assert } from '../../base/lib/assert.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
-import { assert } from '../../lib/assert.ts';
 import type { Engine } from './engine.ts';
 import { type StorageError, toStorageError } from './storage-error.ts';
 

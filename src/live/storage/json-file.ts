@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { key } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
 import { DurableState } from '../../core/durability/durable-state.ts';
-import { key } from '../../core/ids.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import type { StoredRecord } from '../../core/record.ts';
 import type { NodeIncarnation } from '../../core/replication/target-incarnations.ts';
 import { getErrorMessage } from '../error-details.ts';
 import type { Engine, Recovery } from './engine.ts';

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { key } from '../../base/model/ids.ts';
+import { isNewer, type StoredRecord } from '../../base/model/record.ts';
+import type { Tick } from '../../base/model/time.ts';
 import { DurableState } from '../../core/durability/durable-state.ts';
-import { key } from '../../core/ids.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
-import { isNewer, type StoredRecord } from '../../core/record.ts';
-import type { Tick } from '../../core/time.ts';
 import { DEFAULT_STORAGE, type StorageName } from './engine.ts';
 import { openEngine } from './engines.ts';
 import { DataFolder } from './folder.ts';

@@ -4,9 +4,9 @@ import { ROOT_CONTEXT, SpanKind, SpanStatusCode, TraceFlags, trace } from '@open
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources';
 import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
-import type { NodeId } from '../../core/ids.ts';
+import { Lru } from '../../base/lib/lru.ts';
+import type { NodeId } from '../../base/model/ids.ts';
 import type { Message } from '../../core/message.ts';
-import { Lru } from '../../lib/lru.ts';
 import type { ServerSpan, SpanResult, TraceContext, Tracing } from './tracing.ts';
 import { listRequestReferences } from './tracing.ts';
 

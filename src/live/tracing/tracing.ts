@@ -1,4 +1,4 @@
-import type { NodeId, RequestId } from '../../core/ids.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Message } from '../../core/message.ts';
 
 /** The trace context of a request, which its coordinator sends to a replica ahead of its messages. */

@@ -1,4 +1,4 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import type { HistoryBar, HistoryReport } from '../terminal/history-report.ts';
 import { formatDocument, type PageParts } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';

@@ -1,5 +1,5 @@
-import type { Ratio } from '../../lib/ratio.ts';
-import { formatCount } from '../../lib/words.ts';
+import type { Ratio } from '../../base/lib/ratio.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { formatNodeAction, type NodeAction, type NodeEvent, toNodeAction } from './node-actions.ts';
 import type { Paint } from './paint.ts';

@@ -1,7 +1,7 @@
+import { formatCount } from '../../base/lib/words.ts';
 import type { HistoryCheckResult, HistoryCheckVerdict } from '../../check/judged-events.ts';
 import { getModelClaim } from '../../check/models/judge.ts';
 import type { ClientOperation } from '../../check/operation.ts';
-import { formatCount } from '../../lib/words.ts';
 import { sanitize } from '../../trace/format/name.ts';
 import { formatClientOperation } from './client-operation.ts';
 import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';

@@ -1,5 +1,5 @@
+import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import type { ClientOperation } from '../../check/operation.ts';
-import { canonicalJson, isList, type Json } from '../../lib/json.ts';
 import { sanitize } from '../../trace/format/name.ts';
 
 /** Formats an operation of a history, such as `write x 1`, `cas x 1 2`, `read x → 1` or `get x → nothing`. */

@@ -1,4 +1,4 @@
-import { formatCount, formatRanges, joinWithAnd } from '../../lib/words.ts';
+import { formatCount, formatRanges, joinWithAnd } from '../../base/lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { formatNote, formatRareEvent } from '../../trace/format/event.ts';
 import { formatListing, formatSelection } from '../../trace/format/listing.ts';

@@ -1,5 +1,5 @@
+import { formatCount } from '../../base/lib/words.ts';
 import type { Exploration } from '../../explore/schedules/explore-schedules.ts';
-import { formatCount } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatTable, INDENT_CELL } from './table.ts';
 

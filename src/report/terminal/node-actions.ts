@@ -1,4 +1,4 @@
-import { formatCount, formatRanges, joinWithAnd } from '../../lib/words.ts';
+import { formatCount, formatRanges, joinWithAnd } from '../../base/lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Paint } from './paint.ts';
 

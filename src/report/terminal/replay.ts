@@ -1,5 +1,5 @@
+import { joinWithAnd } from '../../base/lib/words.ts';
 import type { HostState } from '../../explore/host-state.ts';
-import { joinWithAnd } from '../../lib/words.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatEvent } from '../../trace/format/event.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';

@@ -1,4 +1,4 @@
-import { formatRanges } from '../../lib/words.ts';
+import { formatRanges } from '../../base/lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 
 type Note = Extract<RareEvent, { kind: 'noted' }>['note'];

@@ -1,4 +1,4 @@
-import { formatCount, joinWithAnd } from '../../lib/words.ts';
+import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import { sanitize } from '../../trace/format/name.ts';
 import type { ClassicResult, CommonResult } from '../result.ts';
 import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { sanitize } from '../../trace/format/name.ts';
 import type { RequestCounts, ScenarioResult } from '../result.ts';
 import { formatCallStatistics } from './calls.ts';

@@ -1,5 +1,5 @@
+import { formatCount } from '../../base/lib/words.ts';
 import type { ShrinkResult } from '../../explore/shrink/shrink.ts';
-import { formatCount } from '../../lib/words.ts';
 
 type Size = ShrinkResult['after'];
 

@@ -1,5 +1,5 @@
-import { MAX_SEED } from '../../lib/random.ts';
-import { formatCount } from '../../lib/words.ts';
+import { MAX_SEED } from '../../base/lib/random.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import type { FailureGroup } from '../../sweep/summary.ts';
 import type { SweepProgress } from '../../sweep/sweep.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';

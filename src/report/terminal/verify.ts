@@ -1,5 +1,5 @@
+import { formatCount } from '../../base/lib/words.ts';
 import type { Divergence, EventRange, RunDigests } from '../../explore/find-divergence.ts';
-import { formatCount } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatTable } from './table.ts';
 

@@ -1,9 +1,9 @@
-import type { Key } from '../../core/ids.ts';
-import type { Operation } from '../../core/operation.ts';
-import { must, unreachable } from '../../lib/assert.ts';
-import { compareText } from '../../lib/order.ts';
-import { Dice, openStream } from '../../lib/random.ts';
-import { NEVER } from '../../lib/ratio.ts';
+import { must, unreachable } from '../../base/lib/assert.ts';
+import { compareText } from '../../base/lib/order.ts';
+import { Dice, openStream } from '../../base/lib/random.ts';
+import { NEVER } from '../../base/lib/ratio.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { Operation } from '../../base/model/operation.ts';
 import type { Act, UnnumberedAct } from '../act.ts';
 import type { ClassicGrading, HostPlan, Scenario } from '../scenario.ts';
 import { chooseDetectorSettings } from './settings.ts';

@@ -1,5 +1,5 @@
+import type { Ticks } from '../../base/model/time.ts';
 import type { Settings } from '../../core/settings.ts';
-import type { Ticks } from '../../core/time.ts';
 import type { ClassicTestcase } from './testcase.ts';
 
 /** Clusters up to this size use the default `heartbeat` failure detector, like the original course program. */

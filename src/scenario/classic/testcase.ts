@@ -1,5 +1,5 @@
-import { must } from '../../lib/assert.ts';
-import { NEVER, parseRatio, type Ratio } from '../../lib/ratio.ts';
+import { must } from '../../base/lib/assert.ts';
+import { NEVER, parseRatio, type Ratio } from '../../base/lib/ratio.ts';
 import { type Diagnostic, throwIfErrors } from '../scenario-error.ts';
 import { type ConfLine, readConfLines } from './read-lines.ts';
 

@@ -1,5 +1,5 @@
 /** Generates the client requests and network partitions of a Maelstrom test (Jepsen's workbench) from the seed. */
-import { Dice, openStream } from '../../lib/random.ts';
+import { Dice, openStream } from '../../base/lib/random.ts';
 import type { Act, UnnumberedAct } from '../act.ts';
 import { CALL_TIMEOUT_TICKS } from '../faults/compound/call.ts';
 import { drawPartitionShape, SHAPE_NAMES } from '../faults/compound/partition-shapes.ts';

@@ -1,6 +1,7 @@
 /** Resolves the host expressions of a scenario file, such as `all` or `{ random: 2 }`, to host numbers. */
-import type { Key } from '../../core/ids.ts';
-import { Dice, openStream } from '../../lib/random.ts';
+
+import { Dice, openStream } from '../../base/lib/random.ts';
+import type { Key } from '../../base/model/ids.ts';
 import type { AnyHosts, FixedHosts } from '../file/hosts.ts';
 import type { HostSelector } from '../host-selector.ts';
 import type { ExpansionContext } from './expansion.ts';

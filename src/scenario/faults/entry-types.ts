@@ -2,7 +2,7 @@
  * All types of entries that a scenario file's `faults` list can have. Adapts host faults and link faults to
  * the interface of compound faults: an entry's fields, and how it expands into acts (single scheduled steps).
  */
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { UnnumberedAct } from '../act.ts';
 import { chooseHosts, createSelector } from '../expand/choose-hosts.ts';
 import { createFaultActs, type ExpansionContext } from '../expand/expansion.ts';

@@ -1,5 +1,5 @@
 /** Formatting functions shared by the human-readable descriptions of faults. */
-import { formatCount } from '../../lib/words.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import type { HostSelector } from '../host-selector.ts';
 import type { LinkSet } from './links/link-rule.ts';
 

@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { FieldSchemas } from '../file/schema-builders.ts';
 import { clock } from './hosts/clock.ts';
 import { crash } from './hosts/crash.ts';

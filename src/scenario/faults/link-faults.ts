@@ -1,4 +1,4 @@
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import { bandwidth } from './links/bandwidth.ts';
 import { clog } from './links/clog.ts';
 import { corrupt } from './links/corrupt.ts';

@@ -1,4 +1,4 @@
-import { joinWithOr } from '../../lib/words.ts';
+import { joinWithOr } from '../../base/lib/words.ts';
 import { type CheckerName, PROTOCOL_CHECKERS } from '../expectation.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
 import type { Path } from './positions.ts';

@@ -1,6 +1,6 @@
 /** Converts valibot's issues into user-facing errors with a source position, a problem and the allowed values. */
 import type * as v from 'valibot';
-import { findSimilarName } from '../../lib/similar-name.ts';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
 import type { FieldDiagnostic } from '../scenario-error.ts';
 import { findPlace, type Path, type PositionTree } from './positions.ts';
 import { CUSTOM_PROBLEM } from './with-check.ts';

@@ -1,5 +1,5 @@
 /** Parses and formats the ratios in scenario files as exact fractions, so that runs never depend on float rounding. */
-import { parseRatio, type Ratio } from '../../lib/ratio.ts';
+import { parseRatio, type Ratio } from '../../base/lib/ratio.ts';
 import { MAX_DRIFT_TERM } from '../faults/hosts/host-controls.ts';
 
 export const ALLOWED_SHARES = 'a share from 0 to 1, exact: 1%, 0.1%, 1/3 or 0.25';

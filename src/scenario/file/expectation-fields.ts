@@ -1,6 +1,6 @@
 /** The schema of a scenario file's `expect` section, which maps checker names to the verdicts that they must reach. */
 import * as v from 'valibot';
-import { joinWithOr } from '../../lib/words.ts';
+import { joinWithOr } from '../../base/lib/words.ts';
 import { CHECKER_NAMES, type Expectation } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
 import { isMap, type Json, type ValueDescription } from './schema-builders.ts';

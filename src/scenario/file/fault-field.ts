@@ -1,6 +1,6 @@
 /** Builds the schema of one entry in a scenario file's `faults` list from the definitions of all faults. */
 import * as v from 'valibot';
-import { findSimilarName } from '../../lib/similar-name.ts';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
 import type { CommonEntryFields } from '../faults/compound/compound-fault.ts';
 import { ENTRY_TYPES, type FaultEntry } from '../faults/entry-types.ts';
 import { createFieldKit, linkUntil } from './field-kit.ts';

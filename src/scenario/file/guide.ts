@@ -1,4 +1,4 @@
-import { joinWithOr } from '../../lib/words.ts';
+import { joinWithOr } from '../../base/lib/words.ts';
 import { CHECKER_MEANINGS, REQUIRED_STORE_CHECKERS } from '../expectation.ts';
 import { PARTITION_SHAPES } from '../faults/compound/partition-shapes.ts';
 import { listAllowedValues, VERDICTS } from './expectation-fields.ts';

@@ -1,6 +1,6 @@
 /** Schemas for selecting hosts in a scenario file without naming them: all, a random one, or the replicas of a key. */
 import * as v from 'valibot';
-import { joinWithOr } from '../../lib/words.ts';
+import { joinWithOr } from '../../base/lib/words.ts';
 import { actNumber, key, literal } from './scalars.ts';
 import { choice, listOf, objectOf, required, scalar } from './schema-builders.ts';
 

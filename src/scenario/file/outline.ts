@@ -1,6 +1,6 @@
 /** Introspects a valibot schema into plain data, from which `help scenario` and the JSON Schema are generated. */
 import * as v from 'valibot';
-import { unreachable } from '../../lib/assert.ts';
+import { unreachable } from '../../base/lib/assert.ts';
 import type { FieldSchemas, Json, Schema, ValueDescription } from './schema-builders.ts';
 import { getMetadata } from './schema-builders.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { assert } from '../../lib/assert.ts';
-import { findSimilarName } from '../../lib/similar-name.ts';
+import { assert } from '../../base/lib/assert.ts';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { getNodeName } from '../maelstrom/node-names.ts';
 import { throwIfErrors } from '../scenario-error.ts';
 import { checkAcrossFields } from './check.ts';

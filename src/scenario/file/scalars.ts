@@ -1,7 +1,7 @@
 /** Schemas for the scalar values in scenario files: numbers, times, ratios, strings and keywords. */
 
-import type { Level } from '../../core/operation.ts';
-import { joinWithOr } from '../../lib/words.ts';
+import { joinWithOr } from '../../base/lib/words.ts';
+import type { Level } from '../../base/model/operation.ts';
 import { ALLOWED_SHARES, parseRate, parseShare } from './exact-ratio.ts';
 import { scalar } from './schema-builders.ts';
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_SEED } from '../../lib/random.ts';
+import { MAX_SEED } from '../../base/lib/random.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
 import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';

@@ -1,8 +1,8 @@
 /** Serializes a scenario as YAML, for example to save a shrunk counterexample. */
 import type { Document, YAMLMap } from 'yaml';
 import { isCollection, isMap, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
-import { assert } from '../../lib/assert.ts';
-import { canonicalJson } from '../../lib/json.ts';
+import { assert } from '../../base/lib/assert.ts';
+import { canonicalJson } from '../../base/lib/json.ts';
 import { buildScenario } from '../build.ts';
 import { parseScenario } from '../file/parse.ts';
 import type { Scenario } from '../scenario.ts';

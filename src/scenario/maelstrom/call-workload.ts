@@ -2,8 +2,8 @@
  * The names and types of the client workloads of Maelstrom, Jepsen's workbench for distributed systems. A
  * "call" is a client's request to a Maelstrom program, as opposed to a request to the built-in store.
  */
-import type { Json } from '../../lib/json.ts';
-import type { Dice } from '../../lib/random.ts';
+import type { Json } from '../../base/lib/json.ts';
+import type { Dice } from '../../base/lib/random.ts';
 
 /** Source: doc/workloads.md in jepsen-io/maelstrom. */
 export const WORKLOAD_NAMES = [

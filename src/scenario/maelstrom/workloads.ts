@@ -1,5 +1,5 @@
 /** Generates the client requests for each workload of Maelstrom, Jepsen's workbench for distributed systems. */
-import type { Dice } from '../../lib/random.ts';
+import type { Dice } from '../../base/lib/random.ts';
 import type { CallBody, CallWorkload, WorkloadName, WorkloadParameters } from './call-workload.ts';
 import { createTopology } from './topology.ts';
 

@@ -1,4 +1,4 @@
-import { Dice, openStream } from '../../lib/random.ts';
+import { Dice, openStream } from '../../base/lib/random.ts';
 
 export type Range = { readonly min: number; readonly max: number };
 

@@ -1,5 +1,5 @@
 import { Duplex } from 'node:stream';
-import { must } from '../../lib/assert.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { ProcessClass } from '../modules/process-class.ts';
 import { ServiceProcess } from '../process/service-process.ts';
 import type { Connection, ConnectionHandler } from '../tcp/connection.ts';

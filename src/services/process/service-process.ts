@@ -1,10 +1,10 @@
 import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
+import { must } from '../../base/lib/assert.ts';
 import { EPOCH_MS } from '../../hosted/globals/define-date.ts';
 import { EventLoop } from '../../hosted/globals/event-loop.ts';
 import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
-import { must } from '../../lib/assert.ts';
 import type { NodeContext } from '../../scenario/protocol.ts';
 import type { NodeRuntime } from '../../scenario/protocol-program.ts';
 import { nameServiceHosts, type ProcessPlan, type ServiceHost } from '../../scenario/services.ts';

@@ -1,4 +1,4 @@
-import { InvariantError } from '../../lib/assert.ts';
+import { InvariantError } from '../../base/lib/assert.ts';
 
 /** The file name suffix that identifies a service's bundle in stack traces. */
 export const BUNDLE_SUFFIX = '.service-bundle';

@@ -1,4 +1,4 @@
-import { draw, type RandomStream } from '../../lib/random.ts';
+import { draw, type RandomStream } from '../../base/lib/random.ts';
 import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { assert, unreachable } from '../../lib/assert.ts';
-import type { RandomStream } from '../../lib/random.ts';
-import { threshold } from '../../lib/ratio.ts';
+import { assert, unreachable } from '../../base/lib/assert.ts';
+import type { RandomStream } from '../../base/lib/random.ts';
+import { threshold } from '../../base/lib/ratio.ts';
 import type { DiskFault } from '../../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 import type { RandomStreams } from '../random-streams.ts';

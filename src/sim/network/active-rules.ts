@@ -1,5 +1,5 @@
-import { assert } from '../../lib/assert.ts';
-import { draw, scale } from '../../lib/random.ts';
+import { assert } from '../../base/lib/assert.ts';
+import { draw, scale } from '../../base/lib/random.ts';
 import { getLinkFault, type LinkFault } from '../../scenario/faults/link-faults.ts';
 import type { PacketRule, RuleContext, RuleStage } from '../../scenario/faults/links/link-rule.ts';
 import { RULE_STAGES } from '../../scenario/faults/links/link-rule.ts';

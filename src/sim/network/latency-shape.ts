@@ -1,5 +1,5 @@
-import { assert, unreachable } from '../../lib/assert.ts';
-import { draw, type RandomStream, scale } from '../../lib/random.ts';
+import { assert, unreachable } from '../../base/lib/assert.ts';
+import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
 import type { LatencyShape } from '../../scenario/faults/links/latency-shape.ts';
 import type { Packet } from '../../scenario/faults/links/link-rule.ts';
 import type { RandomStreams } from '../random-streams.ts';

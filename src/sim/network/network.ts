@@ -1,7 +1,7 @@
-import { assert } from '../../lib/assert.ts';
-import { mixHash } from '../../lib/hash.ts';
-import type { Tick } from '../../lib/numbers.ts';
-import { NEVER, type Ratio } from '../../lib/ratio.ts';
+import { assert } from '../../base/lib/assert.ts';
+import { mixHash } from '../../base/lib/hash.ts';
+import type { Tick } from '../../base/lib/numbers.ts';
+import { NEVER, type Ratio } from '../../base/lib/ratio.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../scenario/faults/links/latency-shape.ts';
 import type { Packet } from '../../scenario/faults/links/link-rule.ts';

@@ -1,5 +1,5 @@
-import { draw, type RandomStream } from '../../lib/random.ts';
-import { type Ratio, threshold } from '../../lib/ratio.ts';
+import { draw, type RandomStream } from '../../base/lib/random.ts';
+import { type Ratio, threshold } from '../../base/lib/ratio.ts';
 import type { Packet } from '../../scenario/faults/links/link-rule.ts';
 
 /**

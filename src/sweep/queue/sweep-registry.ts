@@ -1,4 +1,4 @@
-import { compareText } from '../../lib/order.ts';
+import { compareText } from '../../base/lib/order.ts';
 import type { TestcaseText } from '../worker.ts';
 import type { Broker } from './broker.ts';
 

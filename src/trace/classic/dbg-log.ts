@@ -1,5 +1,5 @@
+import type { Operation } from '../../base/model/operation.ts';
 import type { Note } from '../../core/note.ts';
-import type { Operation } from '../../core/operation.ts';
 import type { AnyNote } from '../custom-protocol.ts';
 import type { RareEvent } from '../event.ts';
 import { LineBuffer } from '../line-buffer.ts';

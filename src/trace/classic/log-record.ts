@@ -1,4 +1,4 @@
-import type { OperationKind } from '../../core/operation.ts';
+import type { OperationKind } from '../../base/model/operation.ts';
 
 /**
  * One parsed line of `dbg.log`, the log format of the classic (university course) testcases. The log may come

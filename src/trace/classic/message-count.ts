@@ -1,4 +1,4 @@
-import { assert } from '../../lib/assert.ts';
+import { assert } from '../../base/lib/assert.ts';
 import { EVENT_WORDS, type EventReader, NODE_WORD, unpackKind, unpackTick } from '../digest.ts';
 import { RECEIVED, SENT } from '../recorder.ts';
 import { MAX_DETAILED_GROUP } from './log-line.ts';

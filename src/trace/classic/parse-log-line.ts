@@ -1,4 +1,4 @@
-import type { OperationKind } from '../../core/operation.ts';
+import type { OperationKind } from '../../base/model/operation.ts';
 import { type LineScanner, NO_MATCH } from './line-scanner.ts';
 import type { LogRecord } from './log-record.ts';
 

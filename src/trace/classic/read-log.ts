@@ -1,4 +1,4 @@
-import { removeTerminalCodes } from '../../lib/terminal-codes.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import { LineScanner } from './line-scanner.ts';
 import type { LogRecord } from './log-record.ts';
 import { parseLogLine } from './parse-log-line.ts';

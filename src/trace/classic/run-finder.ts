@@ -1,4 +1,4 @@
-import type { OperationKind } from '../../core/operation.ts';
+import type { OperationKind } from '../../base/model/operation.ts';
 import type { LineRange } from './line-range.ts';
 import type { LogRecord } from './log-record.ts';
 import { FIRST_NODE, HEADER, LogReader } from './read-log.ts';

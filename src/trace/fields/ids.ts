@@ -2,13 +2,14 @@
  * Codecs for the store's identifier types; decoding validates their ranges. Each is named after the property
  * that usually holds it, so that a table can say `fields: { request, key }`.
  */
-import type { Key, NodeId, RequestId } from '../../core/ids.ts';
+
+import { narrow, text, uint } from '../../base/codec/basic.ts';
+import { orNull } from '../../base/codec/compound.ts';
+import type { Field } from '../../base/codec/field.ts';
+import { hashText, mixHash } from '../../base/lib/hash.ts';
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Seat } from '../../core/membership/seat.ts';
-import type { Tick } from '../../core/time.ts';
-import { hashText, mixHash } from '../../lib/hash.ts';
-import { narrow, text, uint } from './basic.ts';
-import { orNull } from './compound.ts';
-import type { Field } from './field.ts';
 
 const MAX_NODE_ID = 0x7fff_ffff;
 /** A seat packs a node's zone (below 2^20) and weight as `zone * WEIGHT_LIMIT + weight`. */

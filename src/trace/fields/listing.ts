@@ -1,12 +1,13 @@
 /** Codecs for listings (requests for a page of keys) and watches (subscriptions to changes). */
-import type { ListedKey, Listing } from '../../core/listing/listing.ts';
-import type { Selection, WatchPosition } from '../../core/watch/watch-event.ts';
-import { hashText, mixHash } from '../../lib/hash.ts';
-import { flag, positiveInt, text, trueIfPresent, uint } from './basic.ts';
-import { list, maybe, optional } from './compound.ts';
-import type { Field } from './field.ts';
+
+import { flag, positiveInt, text, trueIfPresent, uint } from '../../base/codec/basic.ts';
+import { list, maybe, optional } from '../../base/codec/compound.ts';
+import type { Field } from '../../base/codec/field.ts';
+import { object } from '../../base/codec/object.ts';
+import { hashText, mixHash } from '../../base/lib/hash.ts';
+import type { ListedKey, Listing } from '../../base/model/listing.ts';
+import type { Selection, WatchPosition } from '../../base/model/watch-event.ts';
 import { key, node } from './ids.ts';
-import { object } from './object.ts';
 import { keyVersion, version } from './record.ts';
 
 export const listing = object<Listing>(

@@ -1,9 +1,9 @@
+import { positiveInt } from '../../base/codec/basic.ts';
+import type { ByteReader, Field } from '../../base/codec/field.ts';
+import { hashColumns, mixHash } from '../../base/lib/hash.ts';
 import type { HeartbeatList, NO_NEWS as NoNews } from '../../core/membership/heartbeat-list.ts';
 import type { Waves } from '../../core/membership/waves/waves.ts';
-import { hashColumns, mixHash } from '../../lib/hash.ts';
 import { memberRecordsToJson, wavesToJson } from '../membership-json.ts';
-import { positiveInt } from './basic.ts';
-import type { ByteReader, Field } from './field.ts';
 import { node, seat, tick } from './ids.ts';
 
 const INT32_BYTES = 4;

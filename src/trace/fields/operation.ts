@@ -1,13 +1,14 @@
 /** Codecs for client requests and their results. The order of kinds and properties is their encoding. */
-import type { KeyPage } from '../../core/listing/listing.ts';
-import type { Operation, OperationResult, Token } from '../../core/operation.ts';
-import type { Ticks } from '../../core/time.ts';
-import type { WatchEvent } from '../../core/watch/watch-event.ts';
-import { flag, narrow, oneOf, text, uint } from './basic.ts';
-import { list, maybe, omittedFromJson, optional, orNull } from './compound.ts';
+
+import { flag, narrow, oneOf, text, uint } from '../../base/codec/basic.ts';
+import { list, maybe, omittedFromJson, optional, orNull } from '../../base/codec/compound.ts';
+import { object, unionByIndex } from '../../base/codec/object.ts';
+import type { KeyPage } from '../../base/model/listing.ts';
+import type { Operation, OperationResult, Token } from '../../base/model/operation.ts';
+import type { Ticks } from '../../base/model/time.ts';
+import type { WatchEvent } from '../../base/model/watch-event.ts';
 import { key, tick } from './ids.ts';
 import { watchPosition } from './listing.ts';
-import { object, unionByIndex } from './object.ts';
 import { value, version } from './record.ts';
 
 export const verb = oneOf(['create', 'update', 'put', 'delete', 'read', 'cas']);

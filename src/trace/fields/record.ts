@@ -1,13 +1,14 @@
 /** Codecs for records and versions, named after their properties so that tables can say `{ key, version }`. */
-import type { Lineage, StoredRecord } from '../../core/record.ts';
+
+import { text, trueIfPresent, uint } from '../../base/codec/basic.ts';
+import { list, omittedFromJson, optional } from '../../base/codec/compound.ts';
+import type { Field } from '../../base/codec/field.ts';
+import { type Fields, object } from '../../base/codec/object.ts';
+import { hashText, mixHash } from '../../base/lib/hash.ts';
+import type { Lineage, StoredRecord } from '../../base/model/record.ts';
+import type { KeyVersion, Version } from '../../base/model/version.ts';
 import type { NodeIncarnation } from '../../core/replication/target-incarnations.ts';
-import type { KeyVersion, Version } from '../../core/version.ts';
-import { hashText, mixHash } from '../../lib/hash.ts';
-import { text, trueIfPresent, uint } from './basic.ts';
-import { list, omittedFromJson, optional } from './compound.ts';
-import type { Field } from './field.ts';
 import { key, node, tick } from './ids.ts';
-import { type Fields, object } from './object.ts';
 
 export const version = object<Version>(
   { counter: uint, writer: node, incarnation: uint, expired: optional(trueIfPresent) },

@@ -1,13 +1,14 @@
 /** Codecs for ring membership. An epoch is one numbered set of owners; nodes agree on the next by Paxos. */
+
+import { flag, text, trueIfPresent, uint } from '../../base/codec/basic.ts';
+import { list, optional } from '../../base/codec/compound.ts';
+import type { Field } from '../../base/codec/field.ts';
+import { object, unionByIndex } from '../../base/codec/object.ts';
+import { hashText, mixHash } from '../../base/lib/hash.ts';
 import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
 import type { EpochVote } from '../../core/ownership/epoch-proposal.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import { hashText, mixHash } from '../../lib/hash.ts';
-import { flag, text, trueIfPresent, uint } from './basic.ts';
-import { list, optional } from './compound.ts';
-import type { Field } from './field.ts';
 import { node, seat } from './ids.ts';
-import { object, unionByIndex } from './object.ts';
 import { version } from './record.ts';
 
 /** A ring owner: its zone and weight, and the epochs in which it joined and last had a removal cancelled. */

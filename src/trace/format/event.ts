@@ -1,7 +1,7 @@
+import { formatByTable } from '../../base/codec/table.ts';
 import type { Timer, TimerDecoders } from '../../core/timer.ts';
 import type { AnyNote } from '../custom-protocol.ts';
 import type { DropReason, RareEvent, TraceEvent } from '../event.ts';
-import { formatByTable } from '../fields/table.ts';
 import { formatMessage } from '../message.ts';
 import { NOTES } from '../note.ts';
 import { RARE_EVENTS } from '../rare-event.ts';

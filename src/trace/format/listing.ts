@@ -1,5 +1,5 @@
-import type { Listing } from '../../core/listing/listing.ts';
-import type { Selection } from '../../core/watch/watch-event.ts';
+import type { Listing } from '../../base/model/listing.ts';
+import type { Selection } from '../../base/model/watch-event.ts';
 import { formatKey } from './name.ts';
 
 /** Describes a request for a page of keys: `up to 10 keys that begin with 'k' after k3`. */

@@ -1,6 +1,6 @@
 /** Formats nodes, keys, values and versions for people. User data is truncated and sanitized. */
-import type { NodeId } from '../../core/ids.ts';
-import type { Version } from '../../core/version.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Version } from '../../base/model/version.ts';
 
 const MAX_CHARACTERS = 40;
 const MAX_BODY_CHARACTERS = 160;

@@ -1,5 +1,5 @@
-import type { Operation, OperationResult } from '../../core/operation.ts';
-import type { WatchEvent } from '../../core/watch/watch-event.ts';
+import type { Operation, OperationResult } from '../../base/model/operation.ts';
+import type { WatchEvent } from '../../base/model/watch-event.ts';
 import { formatKey, formatValue, formatVersion } from './name.ts';
 
 /** Formats a client operation for people: `read k`, `put k = 'red' for 50 ticks`, `cas k: 'red' to 'blue'`. */

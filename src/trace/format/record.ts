@@ -1,6 +1,6 @@
 /** Formats the contents of messages for people: stored records, and the member records of SWIM. */
-import type { StoredRecord } from '../../core/record.ts';
-import type { KeyVersion } from '../../core/version.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { KeyVersion } from '../../base/model/version.ts';
 import { memberRecordsToJson } from '../membership-json.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from './name.ts';
 

@@ -1,9 +1,9 @@
+import { text, uint } from '../../base/codec/basic.ts';
+import { optional } from '../../base/codec/compound.ts';
+import type { VariantTable } from '../../base/codec/table.ts';
 import type { SingleMessage } from '../../core/message.ts';
-import { text, uint } from '../fields/basic.ts';
-import { optional } from '../fields/compound.ts';
 import { node, seat } from '../fields/ids.ts';
 import { heartbeatsField, memberRecordsField as records, wavesField } from '../fields/members.ts';
-import type { VariantTable } from '../fields/table.ts';
 import { nodeName } from '../format/name.ts';
 import { formatMembers } from '../format/record.ts';
 

@@ -1,13 +1,13 @@
+import { oneOf, trueIfPresent, uint } from '../../base/codec/basic.ts';
+import { optional } from '../../base/codec/compound.ts';
+import { object } from '../../base/codec/object.ts';
+import type { VariantTable } from '../../base/codec/table.ts';
 import type { ProcessIdentity } from '../../core/identity/identity-message.ts';
 import type { SingleMessage } from '../../core/message.ts';
 import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import { oneOf, trueIfPresent, uint } from '../fields/basic.ts';
-import { optional } from '../fields/compound.ts';
-import { object } from '../fields/object.ts';
 import { version } from '../fields/record.ts';
 import { accepted, epoch, ringChangeRequest } from '../fields/ring.ts';
-import type { VariantTable } from '../fields/table.ts';
 import { formatVersion, nodeName } from '../format/name.ts';
 
 /** In a Paxos rejection: the higher ballot that the sender has already promised. */

@@ -1,11 +1,11 @@
+import { flag, int32, uint } from '../../base/codec/basic.ts';
+import { list, maybe, optional } from '../../base/codec/compound.ts';
+import { object } from '../../base/codec/object.ts';
+import type { VariantTable } from '../../base/codec/table.ts';
+import { hashText } from '../../base/lib/hash.ts';
 import type { SingleMessage, SliceList, TreeHash } from '../../core/message.ts';
-import { hashText } from '../../lib/hash.ts';
-import { flag, int32, uint } from '../fields/basic.ts';
-import { list, maybe, optional } from '../fields/compound.ts';
 import { keyByCharacters, maybeRequest, node, request } from '../fields/ids.ts';
-import { object } from '../fields/object.ts';
 import { keyVersion, storedRecord, version } from '../fields/record.ts';
-import type { VariantTable } from '../fields/table.ts';
 import { formatKey, nodeName } from '../format/name.ts';
 import { formatKeyVersions, formatRecord } from '../format/record.ts';
 

@@ -1,11 +1,11 @@
+import { flag, oneOf, trueIfPresent, uint } from '../../base/codec/basic.ts';
+import { list, optional, orNull } from '../../base/codec/compound.ts';
+import type { VariantTable } from '../../base/codec/table.ts';
 import type { SingleMessage } from '../../core/message.ts';
-import { flag, oneOf, trueIfPresent, uint } from '../fields/basic.ts';
-import { list, optional, orNull } from '../fields/compound.ts';
 import { key, maybeRequest, node, request } from '../fields/ids.ts';
 import { listedKey, listing } from '../fields/listing.ts';
 import { verb } from '../fields/operation.ts';
 import { storedRecord, targetIncarnations, version } from '../fields/record.ts';
-import type { VariantTable } from '../fields/table.ts';
 import { formatListing } from '../format/listing.ts';
 import { formatKey, formatVersion } from '../format/name.ts';
 import { formatRecord, formatShortList } from '../format/record.ts';

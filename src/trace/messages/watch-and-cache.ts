@@ -1,10 +1,10 @@
+import { flag, trueIfPresent, uint } from '../../base/codec/basic.ts';
+import { list, optional, orNull } from '../../base/codec/compound.ts';
+import type { VariantTable } from '../../base/codec/table.ts';
 import type { SingleMessage } from '../../core/message.ts';
-import { flag, trueIfPresent, uint } from '../fields/basic.ts';
-import { list, optional, orNull } from '../fields/compound.ts';
 import { keyByCharacters as key, request, signedRequest } from '../fields/ids.ts';
 import { selection } from '../fields/listing.ts';
 import { keyVersion, storedRecord, targetIncarnations, version } from '../fields/record.ts';
-import type { VariantTable } from '../fields/table.ts';
 import { formatSelection } from '../format/listing.ts';
 import { formatKey, formatValue, formatVersion } from '../format/name.ts';
 import { formatRecord } from '../format/record.ts';

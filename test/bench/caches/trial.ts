@@ -1,7 +1,7 @@
+import { ticks } from '../../../src/base/model/time.ts';
 import { measureStaleness } from '../../../src/check/trace/staleness.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
 import type { Settings } from '../../../src/core/settings.ts';
-import { ticks } from '../../../src/core/time.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';

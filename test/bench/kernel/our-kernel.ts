@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/base/model/ids.ts';
+import type { Tick } from '../../../src/base/model/time.ts';
 import type { Message } from '../../../src/core/message.ts';
-import type { Tick } from '../../../src/core/time.ts';
 import { EventQueue } from '../../../src/sim/event-queue.ts';
 import { Network, type PacketSink } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';

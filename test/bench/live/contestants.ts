@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { WORKER_FLAGS } from '../../../src/cli/home.ts';
+import { WORKER_FLAGS } from '../../../src/base/os/home.ts';
 import { application } from '../../cli/application.ts';
 import { freePorts, until } from '../../live/running.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';

@@ -1,9 +1,9 @@
 import test from 'ava';
+import type { NodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { type CallRecord, type MessageBody, readCalls } from '../../../src/check/calls/call-history.ts';
 import { judgeWorkload } from '../../../src/check/calls/judge-workload.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
-import type { NodeId } from '../../../src/core/ids.ts';
-import { tick } from '../../../src/core/time.ts';
 import type { WorkloadName } from '../../../src/scenario/maelstrom/call-workload.ts';
 
 /** A call to a node. Without a reply, it ends by a timeout. */

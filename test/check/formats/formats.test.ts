@@ -1,11 +1,11 @@
 import test from 'ava';
 import fc from 'fast-check';
+import type { Json } from '../../../src/base/lib/json.ts';
 import { EventReader } from '../../../src/check/formats/event-reader.ts';
 import { formatHistoryEvent, type HistoryEvent } from '../../../src/check/history/event.ts';
 import { HistoryError } from '../../../src/check/history/history-error.ts';
 import { judgeEvents } from '../../../src/check/judge-events.ts';
 import type { HistoryCheckResult } from '../../../src/check/judged-events.ts';
-import type { Json } from '../../../src/lib/json.ts';
 import { drawEvents } from '../../bench/check-load.ts';
 
 function judge(text: string, cuts: readonly number[] = []): HistoryCheckResult {

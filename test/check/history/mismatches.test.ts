@@ -1,9 +1,9 @@
 import test from 'ava';
+import type { Json } from '../../../src/base/lib/json.ts';
 import { EventReader } from '../../../src/check/formats/event-reader.ts';
 import { judgeEvents } from '../../../src/check/judge-events.ts';
 import type { CheckOptions, HistoryCheckResult } from '../../../src/check/judged-events.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { Json } from '../../../src/lib/json.ts';
 import { hasOrder } from '../models/every-order.ts';
 import { smallValue } from '../models/small-objects.ts';
 import { createRandomOperations, type SmallObject } from '../models/small-operations.ts';

@@ -1,7 +1,7 @@
 import test from 'ava';
+import type { Json } from '../../../src/base/lib/json.ts';
 import { judgeModel } from '../../../src/check/models/judge.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { Json } from '../../../src/lib/json.ts';
 import { compareVerdicts } from './compare-verdicts.ts';
 import { smallBank } from './small-objects.ts';
 

@@ -1,7 +1,7 @@
 import test from 'ava';
+import type { Json } from '../../../src/base/lib/json.ts';
 import { judgeModel, type ModelName } from '../../../src/check/models/judge.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { Json } from '../../../src/lib/json.ts';
 import { smallBank, smallCounter, smallLock, smallQueue, smallRegisters, smallSet } from './small-objects.ts';
 import { createRandomOperations, type SmallObject } from './small-operations.ts';
 

@@ -1,6 +1,6 @@
+import { must } from '../../../src/base/lib/assert.ts';
+import type { Json } from '../../../src/base/lib/json.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import { must } from '../../../src/lib/assert.ts';
-import type { Json } from '../../../src/lib/json.ts';
 
 /**
  * Parses sequential operations, one a line: `a add 1`, `b read = [1]` with its result, `a add 2 ?` with an unknown result,

@@ -1,6 +1,6 @@
 import test from 'ava';
+import type { Json } from '../../../src/base/lib/json.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { Json } from '../../../src/lib/json.ts';
 import { judgeText } from '../formats/judge-text.ts';
 import { compareVerdicts } from './compare-verdicts.ts';
 import { hasOrder } from './every-order.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../src/lib/json.ts';
+import type { Json } from '../../../src/base/lib/json.ts';
 import type { RandomBelow } from '../small-history.ts';
 import type { ObjectRequest, SmallObject } from './small-operations.ts';
 

@@ -1,4 +1,4 @@
-import type { OperationKind } from '../../../src/core/operation.ts';
+import type { OperationKind } from '../../../src/base/model/operation.ts';
 
 /** One line of a log made by hand, without header and blanks. */
 export type ExampleLog = readonly string[];

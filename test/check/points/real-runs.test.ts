@@ -1,10 +1,10 @@
 import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
 import { Grader } from '../../../src/check/points/grader.ts';
 import type { PointsTable } from '../../../src/check/points/points-table.ts';
 import type { ClassicTestcaseKind } from '../../../src/check/points/subject.ts';
 import { findTestcaseKind, TESTCASE_KIND_BY_FILE_NAME } from '../../../src/check/points/subject.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import { must } from '../../../src/lib/assert.ts';
 import { buildClassic } from '../../../src/scenario/classic/build.ts';
 import { SWIM_SETTINGS } from '../../../src/scenario/classic/settings.ts';
 import { parseClassic } from '../../../src/scenario/classic/testcase.ts';

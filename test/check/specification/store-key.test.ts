@@ -1,9 +1,9 @@
 import test from 'ava';
+import type { Json } from '../../../src/base/lib/json.ts';
 import type { EventType } from '../../../src/check/history/event.ts';
 import { HistoryBuilder } from '../../../src/check/history/history-builder.ts';
 import type { Verb } from '../../../src/check/history/verb.ts';
 import { checkLinearizable } from '../../../src/check/linearizable/check.ts';
-import type { Json } from '../../../src/lib/json.ts';
 
 /** A sequential operation: its verb, argument, end and result. */
 type Row = readonly [verb: Verb, value: Json | undefined, end: Exclude<EventType, 'invoke'>, found?: Json];

@@ -1,3 +1,4 @@
+import { must } from '../../../src/base/lib/assert.ts';
 import type { History } from '../../../src/check/history/history.ts';
 import type { SearchResult } from '../../../src/check/linearizable/round-robin.ts';
 import { defaultBudget, searchRoundRobin } from '../../../src/check/linearizable/round-robin.ts';
@@ -5,7 +6,6 @@ import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts
 import { removeUnreadOpenWrites } from '../../../src/check/linearizable/unread-writes.ts';
 import type { CreateSpecification, Specification } from '../../../src/check/specification/specification.ts';
 import { IMPOSSIBLE } from '../../../src/check/specification/specification.ts';
-import { must } from '../../../src/lib/assert.ts';
 
 /**
  * Searches for a linearization of all keys as one object. Linearizability is local (Herlihy and Wing 1990,

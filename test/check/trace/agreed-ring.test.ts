@@ -1,5 +1,5 @@
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { checkAgreedRing } from '../../../src/check/trace/agreed-ring.ts';
-import { nodeId } from '../../../src/core/ids.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { surveyed } from './survey-events.ts';

@@ -1,5 +1,5 @@
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { checkBoundedStall } from '../../../src/check/trace/bounded-stall.ts';
-import { nodeId } from '../../../src/core/ids.ts';
 import { testChecker } from './checker-cases.ts';
 import { hostEvents } from './host-events.ts';
 import { replied, requested } from './operation-events.ts';

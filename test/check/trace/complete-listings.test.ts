@@ -1,6 +1,6 @@
+import { type Key, key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import { checkCompleteListings } from '../../../src/check/trace/complete-listings.ts';
-import { type Key, key, nodeId, requestId } from '../../../src/core/ids.ts';
-import { ticks } from '../../../src/core/time.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { decided, replied, requested } from './operation-events.ts';

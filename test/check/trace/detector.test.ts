@@ -1,9 +1,9 @@
 import test from 'ava';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { checkDetectorAccuracy } from '../../../src/check/trace/detector-accuracy.ts';
 import { checkDetectorCompleteness } from '../../../src/check/trace/detector-completeness.ts';
 import { checkMinimalMovement } from '../../../src/check/trace/minimal-movement.ts';
-import { nodeId } from '../../../src/core/ids.ts';
-import { tick } from '../../../src/core/time.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { healed, hostEvents, memberNotes, startedGroup } from './host-events.ts';

@@ -1,4 +1,4 @@
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { noted, TICK_0 } from './trace-events.ts';
 

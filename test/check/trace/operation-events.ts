@@ -1,5 +1,5 @@
-import { nodeId, requestId } from '../../../src/core/ids.ts';
-import type { OperationResult } from '../../../src/core/operation.ts';
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { OperationResult } from '../../../src/base/model/operation.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { KEY, noted, parseOperation, parseVersion, TICK_0 } from './trace-events.ts';
 

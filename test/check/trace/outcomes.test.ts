@@ -1,8 +1,8 @@
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { checkNoFabricatedRecord } from '../../../src/check/trace/no-fabricated-record.ts';
 import { checkOneOutcome } from '../../../src/check/trace/one-outcome.ts';
 import { checkQuorumArithmetic } from '../../../src/check/trace/quorum-arithmetic.ts';
 import { checkUniqueVersions } from '../../../src/check/trace/unique-versions.ts';
-import { nodeId } from '../../../src/core/ids.ts';
 import { testChecker } from './checker-cases.ts';
 import {
   acknowledgedWrite,

@@ -1,4 +1,4 @@
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import type { PlacedRecord, RareEvent } from '../../../src/trace/event.ts';
 import { KEY, parseVersion, TICK_0 } from './trace-events.ts';
 

@@ -1,8 +1,8 @@
+import { key, nodeId } from '../../../src/base/model/ids.ts';
+import type { Operation } from '../../../src/base/model/operation.ts';
+import { tick } from '../../../src/base/model/time.ts';
+import type { Version } from '../../../src/base/model/version.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
-import { key, nodeId } from '../../../src/core/ids.ts';
-import type { Operation } from '../../../src/core/operation.ts';
-import { tick } from '../../../src/core/time.ts';
-import type { Version } from '../../../src/core/version.ts';
 import type { AnyNote } from '../../../src/trace/custom-protocol.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 

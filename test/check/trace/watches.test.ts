@@ -1,5 +1,5 @@
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { checkWatches } from '../../../src/check/trace/watches.ts';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { decided, replied, requested } from './operation-events.ts';

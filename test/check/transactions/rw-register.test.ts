@@ -1,7 +1,7 @@
 import test from 'ava';
+import type { Json } from '../../../src/base/lib/json.ts';
 import { judgeModel } from '../../../src/check/models/judge.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { Json } from '../../../src/lib/json.ts';
 import { createRandom } from '../small-history.ts';
 import { isSerializable, withoutTime } from './every-serial-order.ts';
 import { createRandomTransactions, onRegisters } from './small-transactions.ts';

@@ -1,5 +1,5 @@
+import type { Json } from '../../../src/base/lib/json.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { Json } from '../../../src/lib/json.ts';
 import type { RandomBelow } from '../small-history.ts';
 
 export type Lists = Readonly<Record<string, readonly Json[]>>;

@@ -1,9 +1,9 @@
 import test from 'ava';
+import { key, type NodeId, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { mergeFlights } from '../../../src/cli/incident/merge-flights.ts';
-import { key, type NodeId, nodeId, requestId } from '../../../src/core/ids.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { LAN } from '../../../src/core/profiles.ts';
-import { tick } from '../../../src/core/time.ts';
 import type { FlightEvent, NodeRecording } from '../../../src/live/flight/read-events.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 

@@ -4,9 +4,9 @@ import { SourceMap } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
 import { bundleProtocol } from '../../../src/cli/protocol/bundle.ts';
 import { loadProgram } from '../../../src/cli/protocol/load.ts';
-import { must } from '../../../src/lib/assert.ts';
 import { temporaryFolder } from '../application.ts';
 
 test('a debugger maps the lines of a protocol to its file', (t) => {

@@ -1,7 +1,7 @@
 import test from 'ava';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
 import { CapacityLimit } from '../../../src/core/cache/capacity-limit.ts';
 import { WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
-import { key, nodeId } from '../../../src/core/ids.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { RecordStore } from '../../../src/core/replication/record-store.ts';
 import { EMPTY_LOG } from '../empty-log.ts';

@@ -1,10 +1,10 @@
 import test from 'ava';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import { tick, ticks } from '../../../src/base/model/time.ts';
 import type { Coherence } from '../../../src/core/cache/cache-settings.ts';
 import { CopyDirectory } from '../../../src/core/cache/copy-directory.ts';
 import type { Acknowledgement } from '../../../src/core/durability/write-ahead-log.ts';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { tick, ticks } from '../../../src/core/time.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 const KEY = key('k');

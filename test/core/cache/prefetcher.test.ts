@@ -1,9 +1,9 @@
 import test from 'ava';
+import { key } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { Prefetcher } from '../../../src/core/cache/prefetcher.ts';
-import { key } from '../../../src/core/ids.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import type { Settings } from '../../../src/core/settings.ts';
-import { tick } from '../../../src/core/time.ts';
 
 function prefetcher(cachePrefetch: Settings['cachePrefetch'], prefetchDepth = 2): Prefetcher {
   return new Prefetcher({ ...DRILL, cacheCoherence: 'ttl', cachePrefetch, prefetchDepth });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { toProcessEntry } from '../../../src/core/identity/process-entry.ts';
-import { nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { logEntryField } from '../../../src/trace/log-entry.ts';
 import { anyOf } from '../../trace/any-value.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
 import { loadTestcases } from '../../../src/cli/testcase/testcase.ts';
 import type { Settings } from '../../../src/core/settings.ts';
 import { judgeRun } from '../../../src/explore/judge-run.ts';
-import { must } from '../../../src/lib/assert.ts';
 import type { CheckerName } from '../../../src/scenario/expectation.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import { tick } from '../../../src/core/time.ts';
 import { applyLog } from './apply-log.ts';
 
 const LOST: LogEntry = { kind: 'lost', key: undefined };

@@ -1,5 +1,5 @@
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { type Acknowledgement, WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
 import { type LogEntry, lostEntry, type RecoveredLog } from '../../../src/core/log-entry.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';

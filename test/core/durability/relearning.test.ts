@@ -1,12 +1,12 @@
 import test from 'ava';
-import { type Key, key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { must } from '../../../src/base/lib/assert.ts';
+import { type Key, key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Version } from '../../../src/base/model/version.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import type { Version } from '../../../src/core/version.ts';
-import { must } from '../../../src/lib/assert.ts';
 import { LoneNode } from '../lone-node.ts';
 import { sends } from '../recorded-effects.ts';
 

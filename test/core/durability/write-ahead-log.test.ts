@@ -1,9 +1,9 @@
 import test from 'ava';
 import fc from 'fast-check';
+import { ratio } from '../../../src/base/lib/ratio.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
 import type { DurableState } from '../../../src/core/durability/durable-state.ts';
-import { key, nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import { ratio } from '../../../src/lib/ratio.ts';
 import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';
 import { anyEntry } from './any-entry.ts';
 import { applyLog } from './apply-log.ts';

@@ -1,11 +1,11 @@
+import { openStream } from '../../../src/base/lib/random.ts';
+import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
+import { type Tick, tick } from '../../../src/base/model/time.ts';
 import { Identity } from '../../../src/core/identity/identity.ts';
 import { toProcessEntry } from '../../../src/core/identity/process-entry.ts';
-import { type NodeId, nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { type Tick, tick } from '../../../src/core/time.ts';
-import { openStream } from '../../../src/lib/random.ts';
 import { epochOf } from '../ownership/epochs.ts';
 import { RecordedEffects, sends } from '../recorded-effects.ts';
 

@@ -1,12 +1,12 @@
 import test from 'ava';
+import { openStream } from '../../../src/base/lib/random.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { GatedNode } from '../../../src/core/identity/gated-node.ts';
-import { nodeId } from '../../../src/core/ids.ts';
 import type { Input } from '../../../src/core/input.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { LAN } from '../../../src/core/profiles.ts';
-import { tick } from '../../../src/core/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import { openStream } from '../../../src/lib/random.ts';
 import { EMPTY_LOG } from '../empty-log.ts';
 import { epochOf } from '../ownership/epochs.ts';
 import { kinds, RecordedEffects, sends } from '../recorded-effects.ts';

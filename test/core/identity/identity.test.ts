@@ -1,9 +1,9 @@
 import test from 'ava';
 import fc from 'fast-check';
+import { must } from '../../../src/base/lib/assert.ts';
+import { addTicks, ticks } from '../../../src/base/model/time.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { addTicks, ticks } from '../../../src/core/time.ts';
-import { must } from '../../../src/lib/assert.ts';
 import { logOf, type Packet, Process } from './claimants.ts';
 
 /** Several rounds in which every message arrives and every write is durable at once. */

@@ -1,6 +1,6 @@
 import test from 'ava';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
-import type { KeyPage } from '../../../src/core/listing/listing.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { KeyPage } from '../../../src/base/model/listing.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import { createIntroducer } from '../lone-node.ts';

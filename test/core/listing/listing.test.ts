@@ -1,13 +1,13 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { type Key, key, type NodeId, nodeId } from '../../../src/core/ids.ts';
-import type { KeyPage, Listing } from '../../../src/core/listing/listing.ts';
+import { compareText } from '../../../src/base/lib/order.ts';
+import { type Key, key, type NodeId, nodeId } from '../../../src/base/model/ids.ts';
+import type { KeyPage, Listing } from '../../../src/base/model/listing.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { PendingListing } from '../../../src/core/listing/pending-listing.ts';
 import { type OrderedRecords, scanKeys } from '../../../src/core/listing/scan-keys.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { tick } from '../../../src/core/time.ts';
-import { compareText } from '../../../src/lib/order.ts';
 import { plainMembers } from '../plain-members.ts';
 import { recordAt } from '../replication/records.ts';
 

@@ -1,11 +1,11 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { NO_NEWS } from '../../../src/core/membership/heartbeat-list.ts';
 import { HeartbeatTable } from '../../../src/core/membership/heartbeat-table.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
-import { tick } from '../../../src/core/time.ts';
 import { createList, RecordedTable, type Row } from './lists.ts';
 
 const TREMOVE = 20;

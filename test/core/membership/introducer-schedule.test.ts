@@ -1,8 +1,8 @@
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
+import { openStream } from '../../../src/base/lib/random.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { IntroducerSchedule } from '../../../src/core/membership/introducer-schedule.ts';
 import { LAN } from '../../../src/core/profiles.ts';
-import { openStream } from '../../../src/lib/random.ts';
 
 const contacts = [1, 2, 3].map(nodeId);
 

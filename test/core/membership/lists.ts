@@ -1,11 +1,11 @@
-import { type NodeId, nodeId } from '../../../src/core/ids.ts';
+import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { HeartbeatList } from '../../../src/core/membership/heartbeat-list.ts';
 import { createMemberRows, NO_NEWS } from '../../../src/core/membership/heartbeat-list.ts';
 import { HeartbeatTable } from '../../../src/core/membership/heartbeat-table.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { MemberChange } from '../../../src/core/note.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
-import { tick } from '../../../src/core/time.ts';
 
 /** One row of a heartbeat list: the newest heartbeat of a member, and when it was sent. */
 export interface Row {

@@ -1,9 +1,9 @@
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { CLASSIC, DRILL } from '../../../src/core/profiles.ts';
-import { tick } from '../../../src/core/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import { chiSquare } from '../../lib/chi-square.ts';
+import { chiSquare } from '../../base/lib/chi-square.ts';
 import { hashArrays } from '../freeze.ts';
 import { createIntroducer, LoneNode } from '../lone-node.ts';
 import { type Effect, kinds, sends } from '../recorded-effects.ts';

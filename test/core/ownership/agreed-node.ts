@@ -1,16 +1,16 @@
-import { type Key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { openStream } from '../../../src/base/lib/random.ts';
+import { type Key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Operation } from '../../../src/base/model/operation.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { Input } from '../../../src/core/input.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { Node } from '../../../src/core/node.ts';
-import type { Operation } from '../../../src/core/operation.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../../src/core/ownership/ring-change-request.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import type { Settings } from '../../../src/core/settings.ts';
-import { tick } from '../../../src/core/time.ts';
 import type { Timer } from '../../../src/core/timer.ts';
-import { openStream } from '../../../src/lib/random.ts';
 import { type Effect, RecordedEffects } from '../recorded-effects.ts';
 import { owners } from './epochs.ts';
 

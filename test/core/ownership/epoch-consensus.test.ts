@@ -1,13 +1,13 @@
 import test from 'ava';
 import fc from 'fast-check';
+import { openStream } from '../../../src/base/lib/random.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import { WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
-import { nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { EpochConsensus, type EpochConsensusMessage } from '../../../src/core/ownership/epoch-consensus.ts';
 import { acceptEpoch, EpochProposal, promiseBallot } from '../../../src/core/ownership/epoch-proposal.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { ticks } from '../../../src/core/time.ts';
-import { openStream } from '../../../src/lib/random.ts';
 import { kinds, RecordedEffects } from '../recorded-effects.ts';
 import { epochOf } from './epochs.ts';
 import { type VoterStep, Voters } from './voters.ts';

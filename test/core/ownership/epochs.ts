@@ -1,4 +1,4 @@
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { createFirstEpoch, type Epoch, type Owner } from '../../../src/core/ownership/epoch.ts';
 

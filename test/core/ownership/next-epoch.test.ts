@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Epoch, Owner } from '../../../src/core/ownership/epoch.ts';
 import { createFirstEpoch, findOwner, presentAndFutureOwners } from '../../../src/core/ownership/epoch.ts';

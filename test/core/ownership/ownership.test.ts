@@ -1,5 +1,5 @@
 import test from 'ava';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { Message } from '../../../src/core/message.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';

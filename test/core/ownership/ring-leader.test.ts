@@ -1,5 +1,6 @@
 import test from 'ava';
-import { type NodeId, nodeId } from '../../../src/core/ids.ts';
+import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
+import { tick, ticks } from '../../../src/base/model/time.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';
 import { cancelChange } from '../../../src/core/ownership/next-epoch.ts';
@@ -8,7 +9,6 @@ import { isInPendingChange } from '../../../src/core/ownership/ring-change-reque
 import { RingLeader } from '../../../src/core/ownership/ring-leader.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { tick, ticks } from '../../../src/core/time.ts';
 import { plainMembers } from '../plain-members.ts';
 import { epochOf } from './epochs.ts';
 

@@ -1,13 +1,13 @@
+import { must } from '../../../src/base/lib/assert.ts';
+import { openStream } from '../../../src/base/lib/random.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick, ticks } from '../../../src/base/model/time.ts';
 import { WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
-import { nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { Message } from '../../../src/core/message.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';
 import { EpochConsensus, type EpochConsensusMessage } from '../../../src/core/ownership/epoch-consensus.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { tick, ticks } from '../../../src/core/time.ts';
-import { must } from '../../../src/lib/assert.ts';
-import { openStream } from '../../../src/lib/random.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 interface Packet {

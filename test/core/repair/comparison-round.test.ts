@@ -1,7 +1,7 @@
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { ComparisonRound } from '../../../src/core/repair/comparison-round.ts';
-import { tick } from '../../../src/core/time.ts';
 
 test('each request of a round has its own number, and keeps it when it is repeated', (t) => {
   const round = new ComparisonRound(nodeId(2), tick(0));

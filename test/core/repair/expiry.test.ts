@@ -1,7 +1,7 @@
 import test from 'ava';
-import { key } from '../../../src/core/ids.ts';
+import { key } from '../../../src/base/model/ids.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { ticks } from '../../../src/core/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import { LoneNode } from '../lone-node.ts';
 

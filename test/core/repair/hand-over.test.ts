@@ -1,9 +1,9 @@
 import test from 'ava';
-import { type Key, key, nodeId } from '../../../src/core/ids.ts';
+import { type Key, key, nodeId } from '../../../src/base/model/ids.ts';
+import type { KeyVersion } from '../../../src/base/model/version.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { KEYS_PER_PLANNING_STEP } from '../../../src/core/repair/stabilizer.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import type { KeyVersion } from '../../../src/core/version.ts';
 import { AgreedNode } from '../ownership/agreed-node.ts';
 import { epochOf } from '../ownership/epochs.ts';
 import { type Effect, kinds, sends } from '../recorded-effects.ts';

@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
 import {
   computeChange,
   HashTree,

@@ -1,11 +1,11 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import { tick, ticks } from '../../../src/base/model/time.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { HintStore, sizeOfHint } from '../../../src/core/repair/hint-store.ts';
 import type { Settings } from '../../../src/core/settings.ts';
-import { tick, ticks } from '../../../src/core/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import { createIntroducer, type LoneNode } from '../lone-node.ts';
 import { type Effect, kinds, sends } from '../recorded-effects.ts';

@@ -1,14 +1,14 @@
-import { type Key, key, type NodeId, nodeId } from '../../../src/core/ids.ts';
+import { must } from '../../../src/base/lib/assert.ts';
+import { openStream } from '../../../src/base/lib/random.ts';
+import { type Key, key, type NodeId, nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { Input } from '../../../src/core/input.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { Node } from '../../../src/core/node.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import type { Settings } from '../../../src/core/settings.ts';
-import { tick } from '../../../src/core/time.ts';
 import { createTimerId, type Timer } from '../../../src/core/timer.ts';
-import { must } from '../../../src/lib/assert.ts';
-import { openStream } from '../../../src/lib/random.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 const STABILIZE = createTimerId('stabilize');

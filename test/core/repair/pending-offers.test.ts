@@ -1,5 +1,5 @@
 import test from 'ava';
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
 import { PendingOffers } from '../../../src/core/repair/pending-offers.ts';
 
 test('only new offers are checked while nothing has changed for the others', (t) => {

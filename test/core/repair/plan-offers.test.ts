@@ -1,5 +1,5 @@
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { planOffersAfterChange } from '../../../src/core/repair/plan-offers.ts';
 
 type Row = readonly [

@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { type Key, key } from '../../../src/core/ids.ts';
+import { type Key, key } from '../../../src/base/model/ids.ts';
 import { sliceOfKey } from '../../../src/core/repair/hash-tree.ts';
 import { SliceIndex } from '../../../src/core/repair/slice-index.ts';
 

@@ -1,11 +1,11 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key } from '../../../src/core/ids.ts';
+import { compareText } from '../../../src/base/lib/order.ts';
+import { key } from '../../../src/base/model/ids.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import { getStore } from '../../../src/hosted/store/store-node.ts';
-import { compareText } from '../../../src/lib/order.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';

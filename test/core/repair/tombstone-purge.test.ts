@@ -1,9 +1,9 @@
 import test from 'ava';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
+import { tick, ticks } from '../../../src/base/model/time.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
 import { sliceOfKey } from '../../../src/core/repair/hash-tree.ts';
-import { tick, ticks } from '../../../src/core/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 import { Pair } from './pair.ts';

@@ -1,9 +1,9 @@
 import test from 'ava';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
+import type { Version } from '../../../src/base/model/version.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
-import type { Version } from '../../../src/core/version.ts';
 import { createIntroducer, LoneNode } from '../lone-node.ts';
 import { kinds, sends } from '../recorded-effects.ts';
 import { recordAt, SOME_KEY } from './records.ts';

@@ -1,12 +1,12 @@
 import test from 'ava';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
-import type { Operation } from '../../../src/core/operation.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Operation } from '../../../src/base/model/operation.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
+import { tick, ticks } from '../../../src/base/model/time.ts';
 import type { ProposalPlan } from '../../../src/core/replication/consensus-proposal.ts';
 import { ConsensusProposal, planProposal } from '../../../src/core/replication/consensus-proposal.ts';
 import { KeyQuorum } from '../../../src/core/replication/key-quorum.ts';
 import { extendLineage } from '../../../src/core/replication/lineage.ts';
-import { tick, ticks } from '../../../src/core/time.ts';
 import { recordAt, SOME_KEY } from './records.ts';
 
 const BALLOT = { counter: 50, writer: nodeId(1), incarnation: 1 };

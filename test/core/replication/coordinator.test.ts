@@ -1,8 +1,8 @@
 import test from 'ava';
-import { type Key, type NodeId, nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, type NodeId, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import { createIntroducer, type LoneNode } from '../lone-node.ts';
 import { type Effect, kinds, replies, sends } from '../recorded-effects.ts';

@@ -1,9 +1,9 @@
-import type { Key, NodeId } from '../../../src/core/ids.ts';
-import type { Level, Operation } from '../../../src/core/operation.ts';
+import { must } from '../../../src/base/lib/assert.ts';
+import type { Key, NodeId } from '../../../src/base/model/ids.ts';
+import type { Level, Operation } from '../../../src/base/model/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import { must } from '../../../src/lib/assert.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';

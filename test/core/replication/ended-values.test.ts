@@ -1,12 +1,12 @@
 import test from 'ava';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Level, Operation } from '../../../src/base/model/operation.ts';
+import { isExpired, type StoredRecord, recordAt as seenAt } from '../../../src/base/model/record.ts';
+import { tick } from '../../../src/base/model/time.ts';
+import { compareVersion } from '../../../src/base/model/version.ts';
 import { scanKeys } from '../../../src/core/listing/scan-keys.ts';
 import type { Message } from '../../../src/core/message.ts';
-import type { Level, Operation } from '../../../src/core/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import { isExpired, type StoredRecord, recordAt as seenAt } from '../../../src/core/record.ts';
-import { tick } from '../../../src/core/time.ts';
-import { compareVersion } from '../../../src/core/version.ts';
 import { createIntroducer } from '../lone-node.ts';
 import { type Effect, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';

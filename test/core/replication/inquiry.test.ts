@@ -1,8 +1,8 @@
 import test from 'ava';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
-import type { Operation } from '../../../src/core/operation.ts';
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Operation } from '../../../src/base/model/operation.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
 import { createIntroducer } from '../lone-node.ts';
 import { type Effect, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';

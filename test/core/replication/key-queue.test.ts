@@ -1,5 +1,5 @@
 import test from 'ava';
-import { key } from '../../../src/core/ids.ts';
+import { key } from '../../../src/base/model/ids.ts';
 import { KeyQueue } from '../../../src/core/replication/key-queue.ts';
 
 test('each key has its own queue in order of arrival, and leaving early holds up nobody', (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { type NodeId, nodeId } from '../../../src/core/ids.ts';
+import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
 import { majorityOfReplicas } from '../../../src/core/ownership/owner-count.ts';
 import { KeyQuorum, type ReplyState } from '../../../src/core/replication/key-quorum.ts';
 

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { type Key, type NodeId, nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, type NodeId, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Level, Operation } from '../../../src/base/model/operation.ts';
 import type { Message } from '../../../src/core/message.ts';
-import type { Level, Operation } from '../../../src/core/operation.ts';
 import { CLASSIC, DRILL } from '../../../src/core/profiles.ts';
 import { chooseProtocol } from '../../../src/core/replication/level.ts';
 import { sortForReading } from '../../../src/core/replication/read-order.ts';

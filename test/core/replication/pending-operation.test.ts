@@ -1,9 +1,9 @@
 import test from 'ava';
-import { type NodeId, nodeId, requestId } from '../../../src/core/ids.ts';
-import type { Operation, OperationResult } from '../../../src/core/operation.ts';
+import { type NodeId, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Operation, OperationResult } from '../../../src/base/model/operation.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { KeyQuorum } from '../../../src/core/replication/key-quorum.ts';
 import { PendingOperation } from '../../../src/core/replication/pending-operation.ts';
-import { tick } from '../../../src/core/time.ts';
 import { recordAt, SOME_KEY } from './records.ts';
 
 type Answer = 'ok' | 'absent' | 'exists' | 'superseded' | 'lost' | 'awaited';

@@ -1,11 +1,11 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { nodeId } from '../../../src/core/ids.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { decideQuorum, type QuorumDecision } from '../../../src/core/replication/quorum.ts';
 import { planReadRepair } from '../../../src/core/replication/read-repair.ts';
-import { tick } from '../../../src/core/time.ts';
-import { InvariantError } from '../../../src/lib/assert.ts';
 import { recordAt } from './records.ts';
 
 type Counts = readonly [asked: number, needed: number, succeeded: number, refused: number, removed: number];

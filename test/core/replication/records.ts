@@ -1,5 +1,5 @@
-import { type Key, key, nodeId } from '../../../src/core/ids.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
+import { type Key, key, nodeId } from '../../../src/base/model/ids.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
 
 export const SOME_KEY = key('k');
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
 import type { Message, WriteJudgement } from '../../../src/core/message.ts';
 import { judgeWrite } from '../../../src/core/replication/replica.ts';
 import { freezeDeep } from '../freeze.ts';

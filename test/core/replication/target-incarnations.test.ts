@@ -1,8 +1,8 @@
 import test from 'ava';
-import { nodeId, requestId } from '../../../src/core/ids.ts';
+import { nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Level } from '../../../src/base/model/operation.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
-import type { Level } from '../../../src/core/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { LoneNode } from '../lone-node.ts';
 import { type Effect, sends } from '../recorded-effects.ts';

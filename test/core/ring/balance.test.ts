@@ -1,8 +1,8 @@
 import test from 'ava';
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { compareText } from '../../../src/base/lib/order.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
 import { keyPosition } from '../../../src/core/ring/position.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { compareText } from '../../../src/lib/order.ts';
 import { plainMembers } from '../plain-members.ts';
 import { type Arc, arcsOf, fullest, loads } from './shares.ts';
 

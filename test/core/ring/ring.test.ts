@@ -1,10 +1,10 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { type Key, key, type NodeId } from '../../../src/core/ids.ts';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
+import { type Key, key, type NodeId } from '../../../src/base/model/ids.ts';
 import { keyPosition, tokenPosition } from '../../../src/core/ring/position.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
-import { InvariantError } from '../../../src/lib/assert.ts';
-import { anyText } from '../../lib/any-text.ts';
+import { anyText } from '../../base/lib/any-text.ts';
 import { plainMembers } from '../plain-members.ts';
 
 const members = fc.uniqueArray(fc.integer({ min: 1, max: 2 ** 31 - 1 }), { minLength: 1, maxLength: 30 });

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../src/core/ids.ts';
+import type { NodeId } from '../../../src/base/model/ids.ts';
 import { tokenPosition } from '../../../src/core/ring/position.ts';
 
 /** An arc of the ring as a share of the whole, with the replicas of all keys in it. */

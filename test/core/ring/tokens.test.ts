@@ -1,5 +1,5 @@
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { tokenPosition } from '../../../src/core/ring/position.ts';
 import { RingCache } from '../../../src/core/ring/ring-cache.ts';
 import { placeTokens } from '../../../src/core/ring/tokens.ts';

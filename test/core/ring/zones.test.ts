@@ -1,10 +1,10 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key } from '../../../src/core/ids.ts';
+import { key } from '../../../src/base/model/ids.ts';
 import { getWeight, getZone, packSeat } from '../../../src/core/membership/seat.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import type { RingMembers } from '../../../src/core/ring/ring-members.ts';
-import { anyText } from '../../lib/any-text.ts';
+import { anyText } from '../../base/lib/any-text.ts';
 import { plainMembers } from '../plain-members.ts';
 
 interface Seated {

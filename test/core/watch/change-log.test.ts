@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key } from '../../../src/core/ids.ts';
+import { key } from '../../../src/base/model/ids.ts';
 import { ChangeLog } from '../../../src/core/watch/change-log.ts';
 
 const all = () => true;

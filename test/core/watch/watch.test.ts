@@ -1,10 +1,10 @@
 import test from 'ava';
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import { ticks } from '../../../src/base/model/time.ts';
+import type { WatchEvent } from '../../../src/base/model/watch-event.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { CLASSIC } from '../../../src/core/profiles.ts';
-import { ticks } from '../../../src/core/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import type { WatchEvent } from '../../../src/core/watch/watch-event.ts';
 import { createIntroducer, type LoneNode } from '../lone-node.ts';
 import { type Effect, sends } from '../recorded-effects.ts';
 import { recordAt } from '../replication/records.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { formatVersion } from '../../../src/core/version.ts';
+import { formatVersion } from '../../../src/base/model/version.ts';
 import { findNewestVersion } from '../../../src/dashboard/live/known-records.ts';
 
 test('versions are ordered as nodes order them', (t) => {

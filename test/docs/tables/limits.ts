@@ -1,5 +1,5 @@
+import { MAX_CHARACTERS } from '../../../src/base/os/read-text.ts';
 import { MAX_NODES } from '../../../src/cli/live/configure.ts';
-import { MAX_CHARACTERS } from '../../../src/cli/testcase/read-text.ts';
 import { toKebabCase } from '../../../src/live/configuration.ts';
 import { LIMITS } from '../../../src/live/limits.ts';
 import { NODE_SETTINGS, type NodeSetting } from '../../../src/live/node-settings.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { must } from '../../../src/lib/assert.ts';
+import { must } from '../../../src/base/lib/assert.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { plain, table } from './table.ts';
 

@@ -1,4 +1,4 @@
-import { must } from '../../../src/lib/assert.ts';
+import { must } from '../../../src/base/lib/assert.ts';
 import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
 import { createEntrySchemas } from '../../../src/scenario/file/fault-field.ts';
 import { createOutline, type Outline, type OutlineField } from '../../../src/scenario/file/outline.ts';

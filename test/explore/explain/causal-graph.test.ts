@@ -1,7 +1,7 @@
 import test from 'ava';
-import type { Key, NodeId, RequestId } from '../../../src/core/ids.ts';
+import type { Key, NodeId, RequestId } from '../../../src/base/model/ids.ts';
+import type { Tick } from '../../../src/base/model/time.ts';
 import type { Message } from '../../../src/core/message.ts';
-import type { Tick } from '../../../src/core/time.ts';
 import { CausalGraph } from '../../../src/explore/explain/causal-graph.ts';
 import { createFocus } from '../../../src/explore/explain/focus.ts';
 import { findWitnessIndexes, selectRelevantEvents } from '../../../src/explore/explain/slice.ts';

@@ -1,4 +1,4 @@
-import type { Key } from '../../../src/core/ids.ts';
+import type { Key } from '../../../src/base/model/ids.ts';
 import type { Action } from '../../../src/scenario/act.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';

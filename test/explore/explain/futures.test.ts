@@ -1,9 +1,9 @@
 import test from 'ava';
-import type { Key } from '../../../src/core/ids.ts';
+import { must } from '../../../src/base/lib/assert.ts';
+import type { Key } from '../../../src/base/model/ids.ts';
 import { findOdds, findSteepestRise } from '../../../src/explore/explain/futures.ts';
 import { chooseRowToExplain, recordRun } from '../../../src/explore/explain/recording.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import { must } from '../../../src/lib/assert.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
 import { createScenario } from '../drills.ts';

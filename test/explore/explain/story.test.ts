@@ -1,7 +1,7 @@
 import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
 import { chooseRowToExplain, recordRun } from '../../../src/explore/explain/recording.ts';
 import { explainFailure, type Story } from '../../../src/explore/explain/story.ts';
-import { must } from '../../../src/lib/assert.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { createScenario } from '../drills.ts';

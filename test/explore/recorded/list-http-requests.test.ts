@@ -1,6 +1,6 @@
 import test from 'ava';
-import type { NodeId } from '../../../src/core/ids.ts';
-import type { Tick } from '../../../src/core/time.ts';
+import type { NodeId } from '../../../src/base/model/ids.ts';
+import type { Tick } from '../../../src/base/model/time.ts';
 import { listHttpRequests } from '../../../src/explore/recorded/list-http-requests.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 

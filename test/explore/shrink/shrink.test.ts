@@ -1,9 +1,9 @@
 import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../src/explore/failures.ts';
 import { groupActs } from '../../../src/explore/shrink/act-groups.ts';
 import { formatRegression, formatRegressionName } from '../../../src/explore/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../src/explore/shrink/shrink.ts';
-import { must } from '../../../src/lib/assert.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { BAD_SEED, GOOD_SEED, storm, WANTED } from './storm.ts';

@@ -1,5 +1,5 @@
+import { must } from '../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../src/explore/failures.ts';
-import { must } from '../../../src/lib/assert.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 

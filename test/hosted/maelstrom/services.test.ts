@@ -1,4 +1,5 @@
 import test from 'ava';
+import { Dice, openStream } from '../../../src/base/lib/random.ts';
 import { LastWriteWinsStore } from '../../../src/hosted/maelstrom/services/last-write-wins-store.ts';
 import {
   LinearizableStore,
@@ -6,7 +7,6 @@ import {
 } from '../../../src/hosted/maelstrom/services/linearizable-services.ts';
 import { SequentialStore } from '../../../src/hosted/maelstrom/services/sequential-store.ts';
 import type { Service } from '../../../src/hosted/maelstrom/services/service.ts';
-import { Dice, openStream } from '../../../src/lib/random.ts';
 
 const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
 const diceOf = (seed: number) => new Dice(openStream(seed, 'service'));

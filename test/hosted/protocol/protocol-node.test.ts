@@ -1,6 +1,6 @@
 import test from 'ava';
-import { key, nodeId } from '../../../src/core/ids.ts';
-import { tick } from '../../../src/core/time.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { simulateHostState } from '../../../src/explore/host-state.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/scenario/protocol.ts';

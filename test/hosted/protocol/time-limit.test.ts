@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
 import { runWithTimeLimit } from '../../../src/cli/protocol/watchdog.ts';
 import { prepareTestcase } from '../../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import { must } from '../../../src/lib/assert.ts';
 import type { ProtocolProgram } from '../../../src/scenario/protocol-program.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
 import { writeFiles } from '../globals/run-files.ts';

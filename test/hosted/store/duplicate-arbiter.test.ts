@@ -1,5 +1,5 @@
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { DuplicateArbiter, type StoreProcess } from '../../../src/hosted/store/duplicate-arbiter.ts';
 
 const SILENCE_TICKS = 50;

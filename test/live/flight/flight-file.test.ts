@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { Input } from '../../../src/core/input.ts';
 import { LAN } from '../../../src/core/profiles.ts';
-import { tick } from '../../../src/core/time.ts';
 import { type FlightHeader, FlightWriter, openFlight } from '../../../src/live/flight/flight-file.ts';
 
 const HEADER: FlightHeader = {

@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
-import { Dice, openStream } from '../../../src/lib/random.ts';
+import { Dice, openStream } from '../../../src/base/lib/random.ts';
 import { type FastPathRequest, FastPathRequestReader } from '../../../src/live/rest/fast-path-request.ts';
 
 /** Parts of a request: what most clients send, and what few clients, proxies and attackers do. */

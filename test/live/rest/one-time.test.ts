@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
-import type { Operation } from '../../../src/core/operation.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import type { Operation } from '../../../src/base/model/operation.ts';
 import { computeEtag } from '../../../src/live/rest/etag.ts';
 import { KvRoutes } from '../../../src/live/rest/kv.ts';
 import { RequestQueue } from '../../../src/live/runtime/request-queue.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { encodePositionToken, parseWatchStart } from '../../../src/live/rest/watch-position.ts';
 
 const RING = { clusterId: 'orrery/1', members: [5, 7] };

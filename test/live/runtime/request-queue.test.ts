@@ -1,6 +1,6 @@
 import test from 'ava';
-import { key } from '../../../src/core/ids.ts';
-import type { OperationResult } from '../../../src/core/operation.ts';
+import { key } from '../../../src/base/model/ids.ts';
+import type { OperationResult } from '../../../src/base/model/operation.ts';
 import { RequestQueue } from '../../../src/live/runtime/request-queue.ts';
 
 test('a closed queue replies to later requests at once that they did not happen', async (t) => {

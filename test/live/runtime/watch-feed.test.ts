@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import test from 'ava';
-import { type Key, type NodeId, requestId } from '../../../src/core/ids.ts';
-import type { WatchEvent } from '../../../src/core/watch/watch-event.ts';
+import { type Key, type NodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { WatchEvent } from '../../../src/base/model/watch-event.ts';
 import { WatchFeed, type WatchingRuntime, type WatchRequest } from '../../../src/live/runtime/watch-feed.ts';
 import { Watcher } from '../../../src/live/runtime/watchers.ts';
 

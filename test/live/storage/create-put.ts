@@ -1,4 +1,4 @@
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 
 /** @returns the entry at an index of an arbitrary log */

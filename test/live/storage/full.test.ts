@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import test from 'ava';
-import { key } from '../../../src/core/ids.ts';
+import { key } from '../../../src/base/model/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { GroupCommit } from '../../../src/live/storage/group-commit.ts';
 import { runShell, temporaryFolder } from '../../cli/application.ts';

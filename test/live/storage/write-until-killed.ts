@@ -1,5 +1,5 @@
 /** Writes entries and sometimes a snapshot, and prints the index of each durable entry. */
-import { must } from '../../../src/lib/assert.ts';
+import { must } from '../../../src/base/lib/assert.ts';
 import { createPut } from './create-put.ts';
 import { ENGINES } from './engines.ts';
 

@@ -1,5 +1,5 @@
-import { ticks } from '../../../src/core/time.ts';
-import type { Dice } from '../../../src/lib/random.ts';
+import type { Dice } from '../../../src/base/lib/random.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../src/scenario/workload.ts';
 import { only, powerCuts } from './host-faults.ts';

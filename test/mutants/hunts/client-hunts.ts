@@ -1,5 +1,5 @@
-import { key } from '../../../src/core/ids.ts';
-import { ticks } from '../../../src/core/time.ts';
+import { key } from '../../../src/base/model/ids.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import { allHosts, away, outages, powerCuts, skewedClocks } from './host-faults.ts';
 import { buildScenario, type Hunt, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
 import { isolations, packetFaults } from './link-faults.ts';

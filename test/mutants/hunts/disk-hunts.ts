@@ -1,5 +1,5 @@
-import { ticks } from '../../../src/core/time.ts';
-import type { Dice } from '../../../src/lib/random.ts';
+import type { Dice } from '../../../src/base/lib/random.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import { allHosts, only, powerCuts, skewedClocks, slowDisks } from './host-faults.ts';
 import type { Hunt, TimedAction } from './hunt-plan.ts';
 import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';

@@ -1,5 +1,5 @@
-import { key } from '../../../src/core/ids.ts';
-import { ticks } from '../../../src/core/time.ts';
+import { key } from '../../../src/base/model/ids.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import { buildScenario, type Hunt, holds, huntDice, NO_REMOVALS, share } from './hunt-plan.ts';
 import { toActions } from './requests.ts';
 

@@ -1,4 +1,4 @@
-import type { Dice } from '../../../src/lib/random.ts';
+import type { Dice } from '../../../src/base/lib/random.ts';
 import type { TimedAction } from './hunt-plan.ts';
 
 /** One host, by its number. */

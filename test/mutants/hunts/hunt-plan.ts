@@ -1,5 +1,5 @@
-import { ticks } from '../../../src/core/time.ts';
-import { Dice, openStream } from '../../../src/lib/random.ts';
+import { Dice, openStream } from '../../../src/base/lib/random.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import type { Act, Action } from '../../../src/scenario/act.ts';
 import type { CheckerName, Expectation } from '../../../src/scenario/expectation.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';

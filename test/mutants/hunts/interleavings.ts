@@ -1,6 +1,6 @@
-import type { Key } from '../../../src/core/ids.ts';
-import type { Operation } from '../../../src/core/operation.ts';
-import type { Dice } from '../../../src/lib/random.ts';
+import type { Dice } from '../../../src/base/lib/random.ts';
+import type { Key } from '../../../src/base/model/ids.ts';
+import type { Operation } from '../../../src/base/model/operation.ts';
 import { only } from './host-faults.ts';
 import type { TimedAction } from './hunt-plan.ts';
 import type { LinkFaults } from './link-faults.ts';

@@ -1,4 +1,4 @@
-import { type Key, key } from '../../../src/core/ids.ts';
+import { type Key, key } from '../../../src/base/model/ids.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { sliceOfKey } from '../../../src/core/repair/hash-tree.ts';

@@ -1,4 +1,4 @@
-import type { Dice } from '../../../src/lib/random.ts';
+import type { Dice } from '../../../src/base/lib/random.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import type { FaultPeriod } from './host-faults.ts';
 import { share, type TimedAction } from './hunt-plan.ts';

@@ -1,5 +1,5 @@
-import type { Key } from '../../../src/core/ids.ts';
-import { ticks } from '../../../src/core/time.ts';
+import type { Key } from '../../../src/base/model/ids.ts';
+import { ticks } from '../../../src/base/model/time.ts';
 import { only, skewedClocks } from './host-faults.ts';
 import type { Hunt, TimedAction } from './hunt-plan.ts';
 import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';

@@ -1,4 +1,4 @@
-import { type Operation, writtenValue } from '../../../src/core/operation.ts';
+import { type Operation, writtenValue } from '../../../src/base/model/operation.ts';
 import type { TimedAction } from './hunt-plan.ts';
 
 /** A request that the scenario itself contains, without a simulated client. */

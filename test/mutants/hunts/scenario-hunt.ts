@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { must } from '../../../src/lib/assert.ts';
+import { must } from '../../../src/base/lib/assert.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import { filesUnder, repositoryRoot } from '../../tidy/repository.ts';
 import type { Hunt } from './hunt-plan.ts';

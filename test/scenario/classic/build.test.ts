@@ -1,7 +1,7 @@
 import test from 'ava';
+import { compareText } from '../../../src/base/lib/order.ts';
+import { ratio } from '../../../src/base/lib/ratio.ts';
 import { resolveSettings } from '../../../src/core/profiles.ts';
-import { compareText } from '../../../src/lib/order.ts';
-import { ratio } from '../../../src/lib/ratio.ts';
 import type { Act } from '../../../src/scenario/act.ts';
 import { buildClassic, drawPairs, PAIR_COUNT } from '../../../src/scenario/classic/build.ts';
 import type { ClassicTestcase } from '../../../src/scenario/classic/testcase.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { NEVER } from '../../../src/lib/ratio.ts';
+import { NEVER } from '../../../src/base/lib/ratio.ts';
 import { type ClassicTestcase, parseClassic } from '../../../src/scenario/classic/testcase.ts';
 import { ScenarioError } from '../../../src/scenario/scenario-error.ts';
 import { testcaseWith } from '../../sim/plain-scenario.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { must } from '../../../src/lib/assert.ts';
+import { must } from '../../../src/base/lib/assert.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { runPrograms } from '../run-programs.ts';
 

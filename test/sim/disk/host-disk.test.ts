@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { InvariantError } from '../../../src/lib/assert.ts';
-import { ratio } from '../../../src/lib/ratio.ts';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
+import { ratio } from '../../../src/base/lib/ratio.ts';
 import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';
 import { HostDisk } from '../../../src/sim/disk/host-disk.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';

@@ -1,4 +1,4 @@
-import { key } from '../../../src/core/ids.ts';
+import { key } from '../../../src/base/model/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';
 import type { Recovery } from '../../../src/sim/disk/disk-content.ts';

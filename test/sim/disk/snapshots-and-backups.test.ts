@@ -1,8 +1,8 @@
 import test from 'ava';
-import { key } from '../../../src/core/ids.ts';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
+import { ratio } from '../../../src/base/lib/ratio.ts';
+import { key } from '../../../src/base/model/ids.ts';
 import { type LogEntry, lostEntry } from '../../../src/core/log-entry.ts';
-import { InvariantError } from '../../../src/lib/assert.ts';
-import { ratio } from '../../../src/lib/ratio.ts';
 import { HostDisk } from '../../../src/sim/disk/host-disk.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
 import { entry, namesIn } from './log-node.ts';

@@ -1,5 +1,5 @@
-import { tick } from '../../../src/core/time.ts';
-import { ratio } from '../../../src/lib/ratio.ts';
+import { ratio } from '../../../src/base/lib/ratio.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../../src/scenario/faults/links/latency-shape.ts';
 import type { LinkSet } from '../../../src/scenario/faults/links/link-rule.ts';

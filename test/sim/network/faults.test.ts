@@ -1,7 +1,7 @@
 import test from 'ava';
-import { tick } from '../../../src/core/time.ts';
-import { InvariantError } from '../../../src/lib/assert.ts';
-import { ratio } from '../../../src/lib/ratio.ts';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
+import { ratio } from '../../../src/base/lib/ratio.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import { Network } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';

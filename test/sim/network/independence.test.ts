@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { ratio } from '../../../src/lib/ratio.ts';
+import { ratio } from '../../../src/base/lib/ratio.ts';
 import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../../src/scenario/faults/links/latency-shape.ts';
 import { EVERY_LINK, HOSTS, type Installation, selectFates, simulateNetwork } from './experiment.ts';

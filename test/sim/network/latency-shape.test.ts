@@ -1,7 +1,7 @@
 import test from 'ava';
-import { tick } from '../../../src/core/time.ts';
-import { InvariantError } from '../../../src/lib/assert.ts';
-import { ratio } from '../../../src/lib/ratio.ts';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
+import { ratio } from '../../../src/base/lib/ratio.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { LatencyShape } from '../../../src/scenario/faults/links/latency-shape.ts';
 import { EXPONENTIAL_EDGES, EXPONENTIAL_UNIT } from '../../../src/sim/network/exponential-table.ts';
 import { createLatencySource } from '../../../src/sim/network/latency-shape.ts';

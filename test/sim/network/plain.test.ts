@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { tick } from '../../../src/core/time.ts';
-import { NEVER, ratio } from '../../../src/lib/ratio.ts';
+import { NEVER, ratio } from '../../../src/base/lib/ratio.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { Network } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
 import { createStream, ONE_TICK, simulateNetwork } from './experiment.ts';

@@ -1,8 +1,8 @@
 import test from 'ava';
-import { type Key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { type Key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Operation, OperationKind } from '../../../src/base/model/operation.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { Note } from '../../../src/core/note.ts';
-import type { Operation, OperationKind } from '../../../src/core/operation.ts';
-import { tick } from '../../../src/core/time.ts';
 import { DbgLog } from '../../../src/trace/classic/dbg-log.ts';
 import type { RareEvent } from '../../../src/trace/event.ts';
 import { readLog } from '../read-whole-log.ts';

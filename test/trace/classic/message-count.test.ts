@@ -1,6 +1,6 @@
 import test from 'ava';
-import { nodeId } from '../../../src/core/ids.ts';
-import { tick } from '../../../src/core/time.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { MessageCount } from '../../../src/trace/classic/message-count.ts';
 import { Recorder } from '../../../src/trace/recorder.ts';
 

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { type Key, nodeId } from '../../../src/core/ids.ts';
+import { type Key, nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { Note } from '../../../src/core/note.ts';
-import { tick } from '../../../src/core/time.ts';
 import { formatStatsLine } from '../../../src/trace/classic/stats-log.ts';
 
 function formatNote(note: Note): string | undefined {

@@ -1,7 +1,7 @@
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
 import { packSeat } from '../../../src/core/membership/seat.ts';
-import { tick } from '../../../src/core/time.ts';
 import { changingEpoch, epoch, expiredVersion, record, tombstone, version } from './values.ts';
 
 /** Log entries of every kind, with and without optional fields. */

@@ -1,6 +1,6 @@
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
-import type { Operation, OperationResult } from '../../../src/core/operation.ts';
-import { tick, ticks } from '../../../src/core/time.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import type { Operation, OperationResult } from '../../../src/base/model/operation.ts';
+import { tick, ticks } from '../../../src/base/model/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
 import type { TraceEvent } from '../../../src/trace/event.ts';
 import { record, tombstone, version } from './values.ts';

@@ -1,7 +1,7 @@
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
 import { packSeat } from '../../../src/core/membership/seat.ts';
 import type { Message } from '../../../src/core/message.ts';
-import { tick } from '../../../src/core/time.ts';
 import {
   changingEpoch,
   epoch,

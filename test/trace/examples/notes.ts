@@ -1,4 +1,4 @@
-import { key, nodeId, requestId } from '../../../src/core/ids.ts';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import type { AnyNote } from '../../../src/trace/custom-protocol.ts';
 import { version } from './values.ts';
 

@@ -1,10 +1,10 @@
-import { key, nodeId } from '../../../src/core/ids.ts';
+import { key, nodeId } from '../../../src/base/model/ids.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
+import { tick } from '../../../src/base/model/time.ts';
+import type { Version } from '../../../src/base/model/version.ts';
 import { createMemberRows } from '../../../src/core/membership/heartbeat-list.ts';
 import { packSeat } from '../../../src/core/membership/seat.ts';
 import type { Epoch } from '../../../src/core/ownership/epoch.ts';
-import type { StoredRecord } from '../../../src/core/record.ts';
-import { tick } from '../../../src/core/time.ts';
-import type { Version } from '../../../src/core/version.ts';
 
 export const version: Version = { counter: 2 ** 41 + 3, writer: nodeId(7), incarnation: 2 };
 

@@ -1,4 +1,4 @@
-import { must } from '../../../lib/assert.ts';
+import { must } from '../../../base/lib/assert.ts';
 import { groupBy } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict } from '../object-model.ts';

@@ -1,5 +1,5 @@
 /** Classifies the operations in a queue history by their effect. Shared by all queue models. */
-import { canonicalJson, type Json } from '../../../lib/json.ts';
+import { canonicalJson, type Json } from '../../../base/lib/json.ts';
 import { groupBy } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { expectInput, expectList } from '../expect-value.ts';

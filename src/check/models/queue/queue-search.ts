@@ -1,5 +1,5 @@
-import { must } from '../../../lib/assert.ts';
-import { canonicalJson } from '../../../lib/json.ts';
+import { must } from '../../../base/lib/assert.ts';
+import { canonicalJson } from '../../../base/lib/json.ts';
 import type { Budget } from '../../linearizable/round-robin.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict, ObjectHistory } from '../object-model.ts';

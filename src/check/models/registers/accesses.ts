@@ -1,5 +1,5 @@
 /** Parses a multi-register operation into its individual reads and writes, called accesses. */
-import { canonicalJson, isList, type Json } from '../../../lib/json.ts';
+import { canonicalJson, isList, type Json } from '../../../base/lib/json.ts';
 import { isPresent } from '../../json-shapes.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { createValueError, expectObject } from '../expect-value.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../lib/json.ts';
+import type { Json } from '../../../base/lib/json.ts';
 import { isCommonInitialValue } from '../../history/initial-values.ts';
 import type { ObjectHistory } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';

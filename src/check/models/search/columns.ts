@@ -1,4 +1,4 @@
-import type { Json } from '../../../lib/json.ts';
+import type { Json } from '../../../base/lib/json.ts';
 import { getOrAddNumber } from '../../collections.ts';
 import { createColumns, type History, NO_RETURN, type Outcome, outcomeCode } from '../../history/history.ts';
 import { ABSENT, ValueTable } from '../../history/value-table.ts';

@@ -1,4 +1,4 @@
-import { must } from '../../../lib/assert.ts';
+import { must } from '../../../base/lib/assert.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { IMPOSSIBLE, type Specification } from '../../specification/specification.ts';
 import type { ObjectHistory } from '../object-model.ts';

@@ -1,5 +1,5 @@
-import { must } from '../../../lib/assert.ts';
-import type { Json } from '../../../lib/json.ts';
+import { must } from '../../../base/lib/assert.ts';
+import type { Json } from '../../../base/lib/json.ts';
 import { buildDependencies } from '../../linearizable/dependencies.ts';
 import { type Budget, searchRoundRobin } from '../../linearizable/round-robin.ts';
 import { shrink } from '../../linearizable/shrink.ts';

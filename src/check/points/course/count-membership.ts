@@ -1,4 +1,4 @@
-import { formatCount } from '../../../lib/words.ts';
+import { formatCount } from '../../../base/lib/words.ts';
 import { MAX_DETAILED_GROUP, type MembershipPoints } from '../grade-membership.ts';
 import { type ClaimResult, createGradedRow, createUngradableRow, type PointsRow } from '../points-table.ts';
 import type { MemberLines } from './member-lines.ts';

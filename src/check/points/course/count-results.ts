@@ -1,5 +1,5 @@
 /** Grades the key-value testcases for the `CourseGrader`, by counting success and failure lines. */
-import type { OperationKind } from '../../../core/operation.ts';
+import type { OperationKind } from '../../../base/model/operation.ts';
 import type { ClaimResult, PointsRow } from '../points-table.ts';
 import {
   CREATE_CLAIM,

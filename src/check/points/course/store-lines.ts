@@ -1,4 +1,4 @@
-import type { OperationKind } from '../../../core/operation.ts';
+import type { OperationKind } from '../../../base/model/operation.ts';
 import { addToList } from '../../collections.ts';
 
 export type LoggedResult = 'success' | 'fail';

@@ -1,6 +1,6 @@
-import { type RandomStream, sampleBelow } from '../../../lib/random.ts';
+import { type RandomStream, sampleBelow } from '../../../base/lib/random.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
 import type { Effects } from '../../effect.ts';
-import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
 import { type MembershipMessage, withClusterName } from '../membership-message.ts';
 import type { MemberTable } from './member-table.ts';

@@ -1,7 +1,7 @@
+import type { NodeId } from '../../../base/model/ids.ts';
+import { ticks } from '../../../base/model/time.ts';
 import type { Effects } from '../../effect.ts';
-import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
-import { ticks } from '../../time.ts';
 import type { Gossip } from './gossip.ts';
 import { FIRST_NACK_INSTANCE, swimTimer } from './timers.ts';
 

@@ -1,5 +1,5 @@
+import { type Ticks, ticks } from '../../../base/model/time.ts';
 import type { Settings } from '../../settings.ts';
-import { type Ticks, ticks } from '../../time.ts';
 
 /**
  * Lifeguard's local health score: how much this SWIM node doubts its own observations. 0 is healthy. The

@@ -1,7 +1,7 @@
-import type { NodeId } from '../../ids.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
 import { UNKNOWN_INCARNATION } from '../../replication/target-incarnations.ts';
 import type { RingMembers } from '../../ring/ring-members.ts';
-import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
 import { DEFAULT_SEAT, type Seat } from '../seat.ts';
 import type { MemberHistory } from './member-history.ts';

@@ -1,6 +1,6 @@
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
 import type { Effects } from '../../effect.ts';
-import type { NodeId } from '../../ids.ts';
-import type { Tick } from '../../time.ts';
 import type { Gossip } from './gossip.ts';
 import type { LocalHealth } from './local-health.ts';
 import type { MemberTable } from './member-table.ts';

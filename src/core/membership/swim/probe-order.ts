@@ -1,6 +1,6 @@
-import { Dice, type RandomStream } from '../../../lib/random.ts';
-import type { NodeId } from '../../ids.ts';
-import type { Tick, Ticks } from '../../time.ts';
+import { Dice, type RandomStream } from '../../../base/lib/random.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick, Ticks } from '../../../base/model/time.ts';
 import type { MemberTable } from './member-table.ts';
 
 /** Selects the shuffles' own sequence of numbers, independent of other users of the same random stream. */

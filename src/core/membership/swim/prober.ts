@@ -1,9 +1,9 @@
-import { must } from '../../../lib/assert.ts';
-import { type RandomStream, sampleBelow } from '../../../lib/random.ts';
+import { must } from '../../../base/lib/assert.ts';
+import { type RandomStream, sampleBelow } from '../../../base/lib/random.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
 import type { Effects } from '../../effect.ts';
-import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
-import type { Tick } from '../../time.ts';
 import type { Gossip } from './gossip.ts';
 import type { LocalHealth } from './local-health.ts';
 import type { MemberTable } from './member-table.ts';

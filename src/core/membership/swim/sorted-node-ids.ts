@@ -1,4 +1,4 @@
-import type { NodeId } from '../../ids.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
 
 const INITIAL_CAPACITY = 16;
 

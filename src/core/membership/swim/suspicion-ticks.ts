@@ -1,4 +1,4 @@
-import { binaryLogarithm } from '../../../lib/binary-logarithm.ts';
+import { binaryLogarithm } from '../../../base/lib/binary-logarithm.ts';
 import type { Settings } from '../../settings.ts';
 
 /** log₂ 10 in the fixed-point unit of `binaryLogarithm`. Dividing by it converts log₂ to log₁₀. */

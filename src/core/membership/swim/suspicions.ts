@@ -1,6 +1,6 @@
-import { NO_NODES, type NodeId } from '../../ids.ts';
+import { NO_NODES, type NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
 import type { Settings } from '../../settings.ts';
-import type { Tick } from '../../time.ts';
 import { suspicionTicks, wantedConfirmations } from './suspicion-ticks.ts';
 
 interface Suspicion {

@@ -1,7 +1,7 @@
-import { drawBelow } from '../../../lib/random.ts';
+import { drawBelow } from '../../../base/lib/random.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
+import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
 import type { Effects } from '../../effect.ts';
-import type { NodeId } from '../../ids.ts';
-import { type Tick, type Ticks, ticks } from '../../time.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
 import type { MembershipMessage } from '../membership-message.ts';
 import { Gossip } from './gossip.ts';

@@ -1,6 +1,6 @@
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
 import type { Effects } from '../../effect.ts';
-import type { NodeId } from '../../ids.ts';
-import type { Tick } from '../../time.ts';
 import { GOSSIP_TIMER } from '../../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
 import { drawPeers } from '../gossip-round.ts';

@@ -1,9 +1,9 @@
-import { assert } from '../../../lib/assert.ts';
-import type { NodeId } from '../../ids.ts';
+import { assert } from '../../../base/lib/assert.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
 import { UNKNOWN_INCARNATION } from '../../replication/target-incarnations.ts';
 import type { RingMembers } from '../../ring/ring-members.ts';
 import type { Settings } from '../../settings.ts';
-import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
 import { WordAllocator } from '../gossip-round.ts';
 import { createDefaultSeats, DEFAULT_SEAT, type Seat } from '../seat.ts';

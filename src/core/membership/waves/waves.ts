@@ -1,4 +1,4 @@
-import type { Tick } from '../../time.ts';
+import type { Tick } from '../../../base/model/time.ts';
 
 /**
  * The gossip payload of the `waves` failure detector: one "wave" per recent tick. A wave is the set of

@@ -1,6 +1,6 @@
-import { must } from '../../../lib/assert.ts';
-import { canonicalJson, type Json } from '../../../lib/json.ts';
-import type { Dice } from '../../../lib/random.ts';
+import { must } from '../../../base/lib/assert.ts';
+import { canonicalJson, type Json } from '../../../base/lib/json.ts';
+import type { Dice } from '../../../base/lib/random.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
 import { applyToKey, createUnsupportedReply, getKey, type Service } from './service.ts';
 

@@ -1,4 +1,4 @@
-import type { Json } from '../../../lib/json.ts';
+import type { Json } from '../../../base/lib/json.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
 import { applyToKey, createUnsupportedReply, getKey, type Service } from './service.ts';
 

@@ -1,5 +1,5 @@
-import { canonicalJson, type Json } from '../../../lib/json.ts';
-import type { Dice } from '../../../lib/random.ts';
+import { canonicalJson, type Json } from '../../../base/lib/json.ts';
+import type { Dice } from '../../../base/lib/random.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
 import { applyToKey, createUnsupportedReply, getKey, type Service } from './service.ts';
 

@@ -1,4 +1,4 @@
-import { canonicalJson, type Json } from '../../../lib/json.ts';
+import { canonicalJson, type Json } from '../../../base/lib/json.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
 
 /** Maelstrom's error codes, from its resources/errors.edn. */

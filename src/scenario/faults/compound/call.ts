@@ -1,4 +1,4 @@
-import { tryParseJson } from '../../../lib/json.ts';
+import { tryParseJson } from '../../../base/lib/json.ts';
 import type { ProgramCall } from '../../act.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import { defineCompoundFault } from './compound-fault.ts';

@@ -1,7 +1,7 @@
-import type { Key } from '../../../core/ids.ts';
-import type { Level, Operation } from '../../../core/operation.ts';
-import type { Ticks } from '../../../core/time.ts';
-import { must } from '../../../lib/assert.ts';
+import { must } from '../../../base/lib/assert.ts';
+import type { Key } from '../../../base/model/ids.ts';
+import type { Level, Operation } from '../../../base/model/operation.ts';
+import type { Ticks } from '../../../base/model/time.ts';
 import type { Act } from '../../act.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import type { ReportError } from '../../file/with-check.ts';

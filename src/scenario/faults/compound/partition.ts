@@ -1,5 +1,5 @@
-import type { Key } from '../../../core/ids.ts';
-import { joinWithOr } from '../../../lib/words.ts';
+import { joinWithOr } from '../../../base/lib/words.ts';
+import type { Key } from '../../../base/model/ids.ts';
 import { createSelector, listHosts } from '../../expand/choose-hosts.ts';
 import type { ExpansionContext, NetworkFault, Period } from '../../expand/expansion.ts';
 import { createFaultActs } from '../../expand/expansion.ts';

@@ -1,4 +1,4 @@
-import type { Ratio } from '../../../lib/ratio.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
 
 /**
  * The primitive operations that host faults are built from. The simulator implements them synchronously;

@@ -1,4 +1,4 @@
-import { must } from '../../../lib/assert.ts';
+import { must } from '../../../base/lib/assert.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import { formatTicks } from '../format-fault.ts';
 import type { DiskAtRestart } from './host-controls.ts';

@@ -1,4 +1,4 @@
-import { assert } from '../../../lib/assert.ts';
+import { assert } from '../../../base/lib/assert.ts';
 import { formatLinks } from '../format-fault.ts';
 import { defineLinkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';

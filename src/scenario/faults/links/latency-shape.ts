@@ -1,4 +1,4 @@
-import type { Ratio } from '../../../lib/ratio.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
 
 /**
  * A probability distribution of packet latency, in ticks (at least 1). Used for the network's base latency

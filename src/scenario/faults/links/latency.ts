@@ -1,4 +1,4 @@
-import { formatPercent } from '../../../lib/ratio.ts';
+import { formatPercent } from '../../../base/lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { drawDelayTicks, type FaultGenerator } from '../../swarm/fault-generator.ts';
 import { formatLinks, formatTicks } from '../format-fault.ts';

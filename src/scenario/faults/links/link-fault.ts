@@ -1,5 +1,5 @@
 /** The interfaces that network fault definitions implement, and functions that those definitions share. */
-import { formatPercent, type Ratio } from '../../../lib/ratio.ts';
+import { formatPercent, type Ratio } from '../../../base/lib/ratio.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FixedHosts } from '../../file/hosts.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';

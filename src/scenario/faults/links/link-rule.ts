@@ -1,5 +1,5 @@
-import type { Tick } from '../../../lib/numbers.ts';
-import type { Ratio } from '../../../lib/ratio.ts';
+import type { Tick } from '../../../base/lib/numbers.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { LatencyShape } from './latency-shape.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { assert } from '../../../lib/assert.ts';
+import { assert } from '../../../base/lib/assert.ts';
 import { formatTicks } from '../format-fault.ts';
 import { defineLinkFault } from './link-fault.ts';
 

@@ -1,4 +1,4 @@
-import { assert } from '../../../lib/assert.ts';
+import { assert } from '../../../base/lib/assert.ts';
 import type { LinkFaultDefinition } from './link-fault.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { assert } from '../../../lib/assert.ts';
+import { assert } from '../../../base/lib/assert.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { drawDelayTicks, drawShare, type FaultGenerator } from '../../swarm/fault-generator.ts';
 import { formatTicks } from '../format-fault.ts';

@@ -1,4 +1,4 @@
-import { must } from '../../../lib/assert.ts';
+import { must } from '../../../base/lib/assert.ts';
 import { syntaxError } from '../data/command-error.ts';
 import type { Database } from '../data/database.ts';
 import { List, type ListEnd } from '../data/list.ts';

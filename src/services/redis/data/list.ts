@@ -1,4 +1,4 @@
-import { assert } from '../../../lib/assert.ts';
+import { assert } from '../../../base/lib/assert.ts';
 
 /**
  * The value of a Redis list: a deque with amortized O(1) access to both ends and by index. It is stored as

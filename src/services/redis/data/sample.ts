@@ -1,4 +1,4 @@
-import { must } from '../../../lib/assert.ts';
+import { must } from '../../../base/lib/assert.ts';
 
 /** Returns a random one of the `size` items, or undefined if there are none. */
 export function pickOne<T>(items: Iterable<T>, size: number): T | undefined {

@@ -1,5 +1,5 @@
-import { hashText } from '../../../lib/hash.ts';
-import { lowerBound } from '../../../lib/lower-bound.ts';
+import { hashText } from '../../../base/lib/hash.ts';
+import { lowerBound } from '../../../base/lib/lower-bound.ts';
 
 /**
  * Implements the cursor of Redis's SCAN. Keys are visited in order of their hashes, and the cursor is the

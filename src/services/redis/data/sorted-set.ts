@@ -1,4 +1,4 @@
-import { compareText } from '../../../lib/order.ts';
+import { compareText } from '../../../base/lib/order.ts';
 
 export type Member = { readonly member: string; readonly score: number };
 

@@ -1,4 +1,4 @@
-import { must } from '../../../lib/assert.ts';
+import { must } from '../../../base/lib/assert.ts';
 import { parseInteger } from '../data/numbers.ts';
 import { splitInline } from './inline.ts';
 

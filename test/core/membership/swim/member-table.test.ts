@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { nodeId } from '../../../../src/core/ids.ts';
+import { nodeId } from '../../../../src/base/model/ids.ts';
 import { createRecordedTable, type RecordFields } from './records.ts';
 
 const someRecord: fc.Arbitrary<RecordFields> = fc.record({

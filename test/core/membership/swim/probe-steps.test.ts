@@ -1,6 +1,6 @@
 import test from 'ava';
+import { tick, ticks } from '../../../../src/base/model/time.ts';
 import { SynchronizedProbeOrder } from '../../../../src/core/membership/swim/probe-order.ts';
-import { tick, ticks } from '../../../../src/core/time.ts';
 import { createRecordedTable } from './records.ts';
 
 const INTERVAL = 6;

@@ -1,9 +1,9 @@
-import { nodeId } from '../../../../src/core/ids.ts';
+import { nodeId } from '../../../../src/base/model/ids.ts';
+import { tick } from '../../../../src/base/model/time.ts';
 import { DEFAULT_SEAT } from '../../../../src/core/membership/seat.ts';
 import { MemberTable } from '../../../../src/core/membership/swim/member-table.ts';
 import { STATUSES } from '../../../../src/core/membership/swim/record.ts';
 import type { MemberChange } from '../../../../src/core/note.ts';
-import { tick } from '../../../../src/core/time.ts';
 
 /** A SWIM record as an object. */
 export interface RecordFields {

@@ -1,9 +1,9 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { nodeId } from '../../../../src/core/ids.ts';
+import { openStream } from '../../../../src/base/lib/random.ts';
+import { nodeId } from '../../../../src/base/model/ids.ts';
 import { ProbeOrder } from '../../../../src/core/membership/swim/probe-order.ts';
 import { RumourQueue } from '../../../../src/core/membership/swim/rumour-queue.ts';
-import { openStream } from '../../../../src/lib/random.ts';
 
 test('each rumour is sent as often as its limit says, the least sent first', (t) => {
   fc.assert(

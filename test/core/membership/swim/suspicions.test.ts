@@ -1,9 +1,9 @@
 import test from 'ava';
-import { nodeId } from '../../../../src/core/ids.ts';
+import { nodeId } from '../../../../src/base/model/ids.ts';
+import { tick } from '../../../../src/base/model/time.ts';
 import { suspicionTicks } from '../../../../src/core/membership/swim/suspicion-ticks.ts';
 import { Suspicions } from '../../../../src/core/membership/swim/suspicions.ts';
 import { LAN } from '../../../../src/core/profiles.ts';
-import { tick } from '../../../../src/core/time.ts';
 
 /** The formula of Lifeguard, in floating-point numbers. */
 function computeByFormula(size: number, confirmations: number): number {

@@ -1,10 +1,10 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { nodeId } from '../../../../src/core/ids.ts';
+import { nodeId } from '../../../../src/base/model/ids.ts';
+import { tick } from '../../../../src/base/model/time.ts';
 import { WaveTable } from '../../../../src/core/membership/waves/wave-table.ts';
 import type { Waves } from '../../../../src/core/membership/waves/waves.ts';
 import { CLASSIC } from '../../../../src/core/profiles.ts';
-import { tick } from '../../../../src/core/time.ts';
 import { wavesToJson } from '../../../../src/trace/membership-json.ts';
 
 const SELF = 40;

@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { compareText } from '../../src/lib/order.ts';
-import { SortedTexts } from '../../src/lib/sorted-texts.ts';
+import { compareText } from '../../../src/base/lib/order.ts';
+import { SortedTexts } from '../../../src/base/lib/sorted-texts.ts';
 
 test('texts are iterated in code-unit order from any start, whatever was added and deleted', (t) => {
   const text = fc.nat(3_000).map(String);

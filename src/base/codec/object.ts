@@ -1,6 +1,6 @@
 /** Builds the codecs (`Field`) of objects and unions from the codecs of their properties. */
-import { assert, missing } from '../../lib/assert.ts';
-import { mixHash } from '../../lib/hash.ts';
+import { assert, missing } from '../lib/assert.ts';
+import { mixHash } from '../lib/hash.ts';
 import type { OptionalField } from './compound.ts';
 import type { Field } from './field.ts';
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { ChurnMap } from '../../src/lib/churn-map.ts';
+import { ChurnMap } from '../../../src/base/lib/churn-map.ts';
 
 test('the remaining entries keep their order while thousands of others are added and deleted', (t) => {
   const map = new ChurnMap<number, string>();

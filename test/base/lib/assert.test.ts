@@ -1,5 +1,5 @@
 import test from 'ava';
-import { assert, InvariantError, must, unreachable } from '../../src/lib/assert.ts';
+import { assert, InvariantError, must, unreachable } from '../../../src/base/lib/assert.ts';
 
 test('a true assertion does nothing, and a false one throws', (t) => {
   t.notThrows(() => assert(true, 'fine'));

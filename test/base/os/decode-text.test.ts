@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { NotTextError, TextFileDecoder } from '../../src/cli/decode-text.ts';
-import { temporaryFolder } from './application.ts';
-import { follow } from './follow.ts';
+import { NotTextError, TextFileDecoder } from '../../../src/base/os/decode-text.ts';
+import { temporaryFolder } from '../../cli/application.ts';
+import { follow } from '../../cli/follow.ts';
 
 /** More ASCII than a decoder examines to detect the encoding, then characters of one to four bytes. */
 const TEXT = `${'MAX_NNB: 10\r\n'.repeat(90)}é ключ 鍵 🔑\n`;

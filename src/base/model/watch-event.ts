@@ -1,5 +1,5 @@
-import type { Key, NodeId } from '../ids.ts';
-import type { Version } from '../version.ts';
+import type { Key, NodeId } from './ids.ts';
+import type { Version } from './version.ts';
 
 /** The keys that a watch covers: all keys that start with `prefix`. */
 export interface Selection {

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
+import { waitForPipe } from '../../cli/output.ts';
 import { type FileDecoder, NotTextError, TextFileDecoder } from './decode-text.ts';
-import { waitForPipe } from './output.ts';
 import { describeSystemError, isSystemError } from './system-error.ts';
 import { badInput } from './user-error.ts';
 

@@ -1,5 +1,5 @@
 /** Codecs for primitive values. Each `Field` defines a type's binary encoding, its hash and its JSON form. */
-import { hashText, mixHash } from '../../lib/hash.ts';
+import { hashText, mixHash } from '../lib/hash.ts';
 import type { Field } from './field.ts';
 
 /** An integer from 0 to 2^53 − 1. Only its low 32 bits enter the hash. */

@@ -4,7 +4,7 @@
  *
  *     fetch: { code: 25, fields: { request, key }, format: (message) => `fetch ${message.key}` }
  */
-import { missing } from '../../lib/assert.ts';
+import { missing } from '../lib/assert.ts';
 import type { Field } from './field.ts';
 import { type Fields, object, type Tagged, unionByCode, type Variant } from './object.ts';
 

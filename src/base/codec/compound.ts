@@ -2,7 +2,7 @@
  * Combinators that build a codec (`Field`: bytes, hash and JSON form) from another. For a missing value, use
  * `optional` if the property is declared with `?`, and `maybe` or `orNull` if its type includes `undefined`.
  */
-import { mixHash } from '../../lib/hash.ts';
+import { mixHash } from '../lib/hash.ts';
 import { flag } from './basic.ts';
 import type { Field } from './field.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { finishHash, hashText, mixHash } from '../../src/lib/hash.ts';
+import { finishHash, hashText, mixHash } from '../../../src/base/lib/hash.ts';
 import { anyText } from './any-text.ts';
 
 /** Published vectors of MurmurHash3 x86 32-bit: words of the input, its length in bytes, seed → hash. */

@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { InvariantError } from '../../src/lib/assert.ts';
-import { formatPercent, NEVER, parseRatio, ratio, threshold } from '../../src/lib/ratio.ts';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
+import { formatPercent, NEVER, parseRatio, ratio, threshold } from '../../../src/base/lib/ratio.ts';
 
 const GOOD: readonly (readonly [text: string, numerator: number, denominator: number])[] = [
   ['0', 0, 1],

@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { InvariantError } from '../../src/lib/assert.ts';
-import { Dice, draw, MAX_SEED, openStream, sampleBelow, scale } from '../../src/lib/random.ts';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
+import { Dice, draw, MAX_SEED, openStream, sampleBelow, scale } from '../../../src/base/lib/random.ts';
 import { chiSquare, tally } from './chi-square.ts';
 
 const coordinate = fc.nat(0x7fff_ffff);

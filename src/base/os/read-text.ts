@@ -1,5 +1,5 @@
-import { readInChunks } from '../read-in-chunks.ts';
-import { badInput } from '../user-error.ts';
+import { readInChunks } from './read-in-chunks.ts';
+import { badInput } from './user-error.ts';
 
 /** Far above any real testcase. Guards against a wrong file, or an endless device like /dev/stdin. */
 export const MAX_CHARACTERS = 1 << 20;

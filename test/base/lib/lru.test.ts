@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { Lru } from '../../src/lib/lru.ts';
+import { Lru } from '../../../src/base/lib/lru.ts';
 
 /** A simple model of an LRU cache: a list from the oldest to the newest entry. */
 class ModelLru {

@@ -1,9 +1,9 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { nodeId } from '../../src/core/ids.ts';
-import { VersionClock } from '../../src/core/replication/version-clock.ts';
-import { tick } from '../../src/core/time.ts';
-import { compareVersion, formatVersion, type Version } from '../../src/core/version.ts';
+import { nodeId } from '../../../src/base/model/ids.ts';
+import { tick } from '../../../src/base/model/time.ts';
+import { compareVersion, formatVersion, type Version } from '../../../src/base/model/version.ts';
+import { VersionClock } from '../../../src/core/replication/version-clock.ts';
 
 const version = fc.record({
   counter: fc.nat(3),

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { quoteLongNumbers } from '../../src/lib/long-numbers.ts';
+import { quoteLongNumbers } from '../../../src/base/lib/long-numbers.ts';
 
 const ID = '12345678901234567890';
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { binaryLogarithm, LOGARITHM_PARTS } from '../../src/lib/binary-logarithm.ts';
+import { binaryLogarithm, LOGARITHM_PARTS } from '../../../src/base/lib/binary-logarithm.ts';
 
 test('the binary logarithm is exact for powers of two, and never decreases', (t) => {
   let before = 0;

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { Queue } from '../../src/lib/queue.ts';
+import { Queue } from '../../../src/base/lib/queue.ts';
 
 test('items leave the queue in the order in which they were added', (t) => {
   const queue = new Queue<number>();

@@ -1,5 +1,5 @@
-import type { Key } from '../ids.ts';
-import type { Version } from '../version.ts';
+import type { Key } from './ids.ts';
+import type { Version } from './version.ts';
 
 /** A request for one page of keys: those that start with `prefix` and follow `after` in code-unit order. */
 export interface Listing {

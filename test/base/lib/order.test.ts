@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { compareText } from '../../src/lib/order.ts';
+import { compareText } from '../../../src/base/lib/order.ts';
 
 test('code-unit order ignores the rules of any locale', (t) => {
   t.deepEqual(['b', 'a', 'B', 'á', 'Z'].sort(compareText), ['B', 'Z', 'a', 'b', 'á']);

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { removeTerminalCodes } from '../../src/lib/terminal-codes.ts';
+import { removeTerminalCodes } from '../../../src/base/lib/terminal-codes.ts';
 
 test('colours, titles and links are removed from a text, and nothing else', (t) => {
   const link = '\u001b]8;;https://example.org\u001b\\n1\u001b]8;;\u001b\\';
