@@ -79,7 +79,7 @@ dist/report.js: dist/.sources $(filter-out testcases/%,$(page))
 Application: dist/.sources dist/.pace dist/report.js package.json
 	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts live=src/cli/live/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
-	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/scenario/protocol.ts redis=src/services/redis/main.ts
+	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/services/redis/main.ts
 	@chmod +x dist/application.cjs && ln -sf dist/application.cjs $@
 	@rm -rf dist/*.cache && mkdir -p dist/warm-up
 	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log

@@ -8,7 +8,7 @@ import type { JudgedRow } from '../explore/judge.ts';
 import { createRenamer } from '../explore/program-names.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../report/terminal/story.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { TraceEvent } from '../sim/trace/event.ts';
 import type { Check, RunResult } from './result.ts';
 
 /** Target length of an explanation. A longer one would push the test name or stack trace off the screen. */

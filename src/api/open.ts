@@ -13,7 +13,7 @@ import { loadTestcase, prepareTestcase, type Testcase } from '../cli/testcase/te
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { stringify } from '../hosted/protocol/json-text.ts';
 import { moveCommand } from '../programs/command-words.ts';
-import { ScenarioError } from '../scenario/scenario-error.ts';
+import { ScenarioError } from '../sim/scenario/scenario-error.ts';
 import { type BundledProtocol, findAndBundleProtocol } from './bundle-protocol.ts';
 import { createInProcessProgram } from './in-process-protocol.ts';
 import type { ProgramCommand, ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';

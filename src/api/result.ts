@@ -4,7 +4,7 @@ import type { PointsRow } from '../check/points/points-table.ts';
 import { formatTraceLine } from '../cli/trace-line.ts';
 import type { JudgedRow } from '../explore/judge.ts';
 import type { ScenarioResult } from '../report/result.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { TraceEvent } from '../sim/trace/event.ts';
 
 /** `undecided` means that no violation was found, but there was too little evidence to pass. */
 export type Verdict = 'passed' | 'failed' | 'undecided';

@@ -3,9 +3,9 @@
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
 import { judge } from '../explore/judge.ts';
-import { toFileFields } from '../scenario/format/scenario.ts';
-import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
-import { SwarmRandom } from '../scenario/swarm/swarm-random.ts';
+import { toFileFields } from '../sim/scenario/format/scenario.ts';
+import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
+import { SwarmRandom } from '../sim/scenario/swarm/swarm-random.ts';
 import { findTestGoals } from './assertions.ts';
 import { openScenario } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, resolveFolder } from './options.ts';

@@ -6,10 +6,10 @@
 import { type Operation, type OperationResult, writtenValue } from '../base/model/operation.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import { SIGNAL_NAMES } from '../scenario/faults/hosts/host-controls.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { nameServiceHosts } from '../scenario/services.ts';
-import type { RareEvent } from '../trace/event.ts';
+import { SIGNAL_NAMES } from '../sim/scenario/faults/hosts/host-controls.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../sim/scenario/services.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
 import { type AssertionRecorder, withAssertions } from './assertions.ts';
 import { InteractiveRun } from './interactive-run.ts';
 import { requireInteger } from './options.ts';

@@ -1,5 +1,5 @@
 import type { TraceIndex } from '../check/trace/trace-index.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
 import type { ClientHistory } from './client-history.ts';
 
 /** The argument of every function in `CHECKER_FUNCTIONS`: a finished run, and the expected result. */

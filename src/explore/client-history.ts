@@ -7,8 +7,8 @@ import type { History, Operation as HistoryOperation } from '../check/history/hi
 import { HistoryBuilder } from '../check/history/history-builder.ts';
 import type { Verb } from '../check/history/verb.ts';
 import { getReadValue } from '../check/trace/trace-index.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import type { RareEvent } from '../trace/event.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
 
 /**
  * The data model of a history: read/write registers (`register`), or keys that are created and deleted

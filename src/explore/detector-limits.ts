@@ -6,10 +6,10 @@
 import type { LinkFaultInterval } from '../check/trace/fault-timeline.ts';
 import { maxRemovalTicks } from '../core/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../core/profiles.ts';
-import { getLinkFault, getLinks, type LinkFault } from '../scenario/faults/link-faults.ts';
-import { cutsLink } from '../scenario/faults/links/partition.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { hostNumber } from '../sim/node-ids.ts';
+import { getLinkFault, getLinks, type LinkFault } from '../sim/scenario/faults/link-faults.ts';
+import { cutsLink } from '../sim/scenario/faults/links/partition.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { hostNumber } from '../sim/world/node-ids.ts';
 
 const MAX_SMALL_CLUSTER_SIZE = 25;
 /** Gossip rounds in which a heartbeat reaches all of a small cluster. Larger ones get log2(size) more. */

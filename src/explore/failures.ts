@@ -2,7 +2,7 @@
 
 import { InvariantError } from '../base/lib/assert.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
 import { formatFingerprint } from './fingerprint.ts';
 import { fingerprint, type JudgedRow } from './judge.ts';
 import { judgeRun } from './judge-run.ts';

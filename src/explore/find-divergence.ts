@@ -2,7 +2,7 @@
  * Locates nondeterminism for the `verify` command, in two steps: `findDivergingRange` compares the digest
  * checkpoints of two runs to get a range of events, and `findDigestDivergence` compares the events in that range.
  */
-import type { Checkpoint } from '../trace/digest.ts';
+import type { Checkpoint } from '../sim/trace/digest.ts';
 
 /** The final digest (a hash over all events) of a run, its event count, and its intermediate digests. */
 export interface RunDigests {

@@ -1,9 +1,9 @@
 /** Decides whether a scenario's faults leave a quorum of every key, for the `availability` checker. */
 import type { Settings } from '../core/settings.ts';
-import type { Act } from '../scenario/act.ts';
-import { getHostFault } from '../scenario/faults/host-faults.ts';
-import { getLinks } from '../scenario/faults/link-faults.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import type { Act } from '../sim/scenario/act.ts';
+import { getHostFault } from '../sim/scenario/faults/host-faults.ts';
+import { getLinks } from '../sim/scenario/faults/link-faults.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
 
 /**
  * Whether so few hosts are hit by faults that every key keeps a healthy quorum, wherever it is stored.

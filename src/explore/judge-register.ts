@@ -11,7 +11,7 @@ import type { Budget } from '../check/linearizable/round-robin.ts';
 import type { Judgement, TraceWitness } from '../check/trace/witness.ts';
 import type { HistoryWitness, Verdict } from '../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../check/verdict.ts';
-import type { RareEvent } from '../trace/event.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
 import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';
 

@@ -1,6 +1,6 @@
 import { simulate } from '../hosted/simulate.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { Recorder } from '../trace/recorder.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { Recorder } from '../sim/trace/recorder.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 
 /**

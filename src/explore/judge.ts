@@ -4,15 +4,15 @@ import type { HistoryEvent } from '../check/history/event.ts';
 import type { History } from '../check/history/history.ts';
 import { TraceIndex } from '../check/trace/trace-index.ts';
 import type { TraceWitness } from '../check/trace/witness.ts';
-import type { CheckerName, Expectation } from '../scenario/expectation.ts';
+import type { CheckerName, Expectation } from '../sim/scenario/expectation.ts';
 import {
   PROTOCOL_CHECKERS,
   REQUIRED_SERVICE_CHECKERS,
   REQUIRED_STORE_CHECKERS,
-} from '../scenario/expectation.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { SERVICES_PLACEHOLDER } from '../scenario/services.ts';
-import type { RareEvent } from '../trace/event.ts';
+} from '../sim/scenario/expectation.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { SERVICES_PLACEHOLDER } from '../sim/scenario/services.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { formatFingerprint } from './fingerprint.ts';

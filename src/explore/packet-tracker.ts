@@ -1,8 +1,8 @@
 import { addToList } from '../check/collections.ts';
-import type { SinglePacket } from '../scenario/faults/links/packet.ts';
-import { hostNumber } from '../sim/node-ids.ts';
-import type { AnyMessage } from '../trace/custom-protocol.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { SinglePacket } from '../sim/scenario/faults/links/packet.ts';
+import type { AnyMessage } from '../sim/trace/custom-protocol.ts';
+import type { TraceEvent } from '../sim/trace/event.ts';
+import { hostNumber } from '../sim/world/node-ids.ts';
 
 /** A packet of a run, and what the network did to it. */
 export interface TrackedPacket {

@@ -1,8 +1,8 @@
-import { listHostNames } from '../scenario/host-names.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { rewordForServices } from '../scenario/services.ts';
-import { hostNumber } from '../sim/node-ids.ts';
-import type { RareEvent } from '../trace/event.ts';
+import { listHostNames } from '../sim/scenario/host-names.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { rewordForServices } from '../sim/scenario/services.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
+import { hostNumber } from '../sim/world/node-ids.ts';
 import { isService } from './explain/format-maelstrom-services.ts';
 import { runsMaelstrom, runsServices } from './scenario-kind.ts';
 

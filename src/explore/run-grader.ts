@@ -6,11 +6,11 @@ import { Grader } from '../check/points/grader.ts';
 import type { PointsTable } from '../check/points/points-table.ts';
 import type { ClassicTestcaseKind } from '../check/points/subject.ts';
 import { simulate } from '../hosted/simulate.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
+import { Recorder } from '../sim/trace/recorder.ts';
 import { DbgLog } from '../trace/classic/dbg-log.ts';
 import { LogReader } from '../trace/classic/read-log.ts';
-import type { RareEvent } from '../trace/event.ts';
-import { Recorder } from '../trace/recorder.ts';
 
 /** Grades the text of a `dbg.log`, which is fed in chunks. */
 export class LogGrader {

@@ -1,5 +1,5 @@
 import type { OperationKind } from '../base/model/operation.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { TraceEvent } from '../sim/trace/event.ts';
 
 /** Statistics by which `torture` compares a simulated run with a real one. Arrays are ascending ticks. */
 export interface RunMeasurements {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../scenario/scenario.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
 
 /** Whether the hosts run external programs that speak Maelstrom's protocol. */
 export function runsMaelstrom({ protocol }: Scenario): boolean {

@@ -1,5 +1,5 @@
 import type { SingleMessage } from '../core/message.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { TraceEvent } from '../sim/trace/event.ts';
 import { listStoreMessages } from './split-message.ts';
 
 /** The event filter of the `replay` command. An undefined field matches every event. */

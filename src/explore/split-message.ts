@@ -1,7 +1,7 @@
 /** Looks into the messages of a trace, for the modules that filter events and explain failures. */
 import type { SingleMessage } from '../core/message.ts';
 import { unbundle } from '../core/outbox.ts';
-import type { AnyMessage } from '../trace/custom-protocol.ts';
+import type { AnyMessage } from '../sim/trace/custom-protocol.ts';
 
 /** Unpacks a store message, which may be a bundle. A custom protocol's (`guest`) message yields none. */
 export function listStoreMessages(message: AnyMessage): readonly SingleMessage[] {

@@ -1,16 +1,16 @@
-import type { Scenario } from '../scenario/scenario.ts';
-import type { Hosting } from '../sim/hosting.ts';
-import { Simulation } from '../sim/simulation.ts';
-import type { World } from '../sim/world.ts';
-import { Recorder } from '../trace/recorder.ts';
-import { Clients, getLastOperationTick } from './clients/clients.ts';
-import { RequestQueue } from './clients/request-queue.ts';
+import { Clients, getLastOperationTick } from '../sim/clients/clients.ts';
+import { RequestQueue } from '../sim/clients/request-queue.ts';
+import type { ServingNode } from '../sim/clients/serving-node.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { Recorder } from '../sim/trace/recorder.ts';
+import type { Hosting } from '../sim/world/hosting.ts';
+import { Simulation } from '../sim/world/simulation.ts';
+import type { World } from '../sim/world/world.ts';
 import { MaelstromHosting } from './maelstrom/maelstrom-hosting.ts';
 import type { MaelstromNode } from './maelstrom/maelstrom-protocol.ts';
 import { ProtocolHosting } from './protocol/protocol-hosting.ts';
 import { ProtocolNode } from './protocol/protocol-node.ts';
 import { simulateWithTimeLimit } from './protocol/time-limit.ts';
-import type { ServingNode } from './serving-node.ts';
 import { StoreHosting } from './store/store-hosting.ts';
 import type { StoreNode } from './store/store-node.ts';
 

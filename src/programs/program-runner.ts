@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { findTracer } from '../pace/find-tracer.ts';
 import type { ProgramLimits, ProgramPlan } from '../pace/program-plan.ts';
 import { TracedProgram } from '../pace/traced-program.ts';
-import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../scenario/stepped-program.ts';
+import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../sim/scenario/stepped-program.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
 import { createEnvironment, findProgram } from './environment.ts';
 import { getLauncher } from './launcher.ts';

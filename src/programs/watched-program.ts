@@ -13,7 +13,7 @@ import {
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import type { ProgramPlan } from '../pace/program-plan.ts';
-import type { ProgramStep, SteppedProgram } from '../scenario/stepped-program.ts';
+import type { ProgramStep, SteppedProgram } from '../sim/scenario/stepped-program.ts';
 import { quoteWord } from './command-words.ts';
 import { getLauncher, type Launcher } from './launcher.ts';
 import { ProcessWatch, waitsForTime } from './process-watch.ts';

@@ -1,9 +1,11 @@
 import type Http from 'node:http';
 import { must } from '../base/lib/assert.ts';
 import type { Globals } from '../hosted/globals/create-globals.ts';
-import type { Handlers, NodeContext } from '../scenario/protocol.ts';
-import type { NodeRuntime, ProtocolProgram } from '../scenario/protocol-program.ts';
-import { getProgramKey, nameServiceHosts, type ServiceHost } from '../scenario/services.ts';
+import type { Segment } from '../sim/kernel/segment.ts';
+import { TcpStack } from '../sim/kernel/tcp-stack.ts';
+import type { Handlers, NodeContext } from '../sim/scenario/protocol.ts';
+import type { NodeRuntime, ProtocolProgram } from '../sim/scenario/protocol-program.ts';
+import { getProgramKey, nameServiceHosts, type ServiceHost } from '../sim/scenario/services.ts';
 import { CommandProcess } from './command/command-process.ts';
 import type { ServerOptions, ServerProgram, StartServer } from './command/server-program.ts';
 import type { ServiceFolder } from './fs/service-folder.ts';
@@ -11,8 +13,6 @@ import { sendExternalRequest } from './http/external-request.ts';
 import { createModules } from './modules/create-modules.ts';
 import { formatHostsFile, getAddress } from './net/addresses.ts';
 import { ServiceProcess } from './process/service-process.ts';
-import type { Segment } from './tcp/segment.ts';
-import { TcpStack } from './tcp/tcp-stack.ts';
 
 /** A Node service, bundled so that it can run in the simulator. */
 export interface ServiceBundle {

@@ -9,8 +9,8 @@ import { fingerprint } from '../explore/judge.ts';
 import { RunGrader } from '../explore/run-grader.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { Recorder } from '../trace/recorder.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { Recorder } from '../sim/trace/recorder.ts';
 import { crashedOutcome, NO_DIGEST, type SeedOutcome } from './batch.ts';
 
 /** A classic testcase is graded by points; a scenario is judged by its expectations. */

@@ -1,7 +1,7 @@
 import { assert } from '../base/lib/assert.ts';
 import { requestId } from '../base/model/ids.ts';
 import { type Operation, type OperationResult, writtenValue } from '../base/model/operation.ts';
-import type { ClientOperation, Clients, ClientsWorld } from '../hosted/clients/clients.ts';
+import type { ClientOperation, Clients, ClientsWorld } from '../sim/clients/clients.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
 import { sendAttempt } from './send-attempt.ts';
 

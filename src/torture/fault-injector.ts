@@ -2,12 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { missing } from '../base/lib/assert.ts';
 import { draw, openStream, scale } from '../base/lib/random.ts';
 import type { Key } from '../base/model/ids.ts';
-import type { Act } from '../scenario/act.ts';
-import { getHostFault } from '../scenario/faults/host-faults.ts';
-import type { HostControls } from '../scenario/faults/hosts/host-controls.ts';
-import type { LinkFault } from '../scenario/faults/link-faults.ts';
-import type { HostSelector } from '../scenario/host-selector.ts';
-import { selectHosts } from '../sim/select-hosts.ts';
+import type { Act } from '../sim/scenario/act.ts';
+import { getHostFault } from '../sim/scenario/faults/host-faults.ts';
+import type { HostControls } from '../sim/scenario/faults/hosts/host-controls.ts';
+import type { LinkFault } from '../sim/scenario/faults/link-faults.ts';
+import type { HostSelector } from '../sim/scenario/host-selector.ts';
+import { selectHosts } from '../sim/world/select-hosts.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
 
 type InstallAct = Extract<Act, { readonly kind: 'install-fault' | 'isolate' }>;

@@ -1,7 +1,7 @@
 import { type NodeId, type RequestId, requestId } from '../base/model/ids.ts';
 import { tick } from '../base/model/time.ts';
 import type { Note } from '../core/note.ts';
-import type { RareEvent } from '../trace/event.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
 import { parseIdempotencyKey } from './clients-world.ts';
 import type { StartedIncarnation } from './real-cluster.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';

@@ -1,5 +1,5 @@
-import type { HostPlan, Scenario, SettingsOverrides } from '../scenario/scenario.ts';
-import type { WorkloadPlan } from '../scenario/workload.ts';
+import type { HostPlan, Scenario, SettingsOverrides } from '../sim/scenario/scenario.ts';
+import type { WorkloadPlan } from '../sim/scenario/workload.ts';
 import { getLastActNumber, repeatActs } from './repeat-acts.ts';
 import { TortureError } from './torture-error.ts';
 

@@ -1,7 +1,7 @@
 import type { NodeId, RequestId } from '../base/model/ids.ts';
 import type { Operation } from '../base/model/operation.ts';
 import type { Note } from '../core/note.ts';
-import type { PlacedRecord } from '../trace/event.ts';
+import type { PlacedRecord } from '../sim/trace/event.ts';
 
 /**
  * The result of replaying a flight record, the recorded inputs of one run (incarnation) of a real node. The

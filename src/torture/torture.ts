@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nodeId } from '../base/model/ids.ts';
 import { tick } from '../base/model/time.ts';
-import { Clients, getLastOperationTick } from '../hosted/clients/clients.ts';
-import type { Act } from '../scenario/act.ts';
-import { RandomStreams } from '../sim/random-streams.ts';
-import type { RareEvent } from '../trace/event.ts';
+import { Clients, getLastOperationTick } from '../sim/clients/clients.ts';
+import type { Act } from '../sim/scenario/act.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
+import { RandomStreams } from '../sim/world/random-streams.ts';
 import { LiveClientsWorld } from './clients-world.ts';
 import { planBackupTicks } from './disk-backups.ts';
 import { RealFaultInjector } from './fault-injector.ts';

@@ -12,11 +12,11 @@ import type { Operation, OperationResult } from '../base/model/operation.ts';
 import type { WatchEvent } from '../base/model/watch-event.ts';
 import type { SingleMessage } from '../core/message.ts';
 import type { Note } from '../core/note.ts';
-import type { AnyNote } from './custom-protocol.ts';
-import type { RareEvent } from './event.ts';
-import { hashListing, selection, watchPosition } from './fields/listing.ts';
+import type { AnyNote } from '../sim/trace/custom-protocol.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
+import { hashListing, selection, watchPosition } from '../sim/trace/fields/listing.ts';
+import { hashRecord, hashVersion, keyVersion } from '../sim/trace/fields/record.ts';
 import { heartbeatsField, wavesField } from './fields/members.ts';
-import { hashRecord, hashVersion, keyVersion } from './fields/record.ts';
 
 export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   // Failure detectors.

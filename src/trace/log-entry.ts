@@ -2,8 +2,8 @@ import { flag, uint } from '../base/codec/basic.ts';
 import { list, maybe } from '../base/codec/compound.ts';
 import { unionByIndex } from '../base/codec/object.ts';
 import type { LogEntry } from '../core/log-entry.ts';
-import { key, node, seat, tick } from './fields/ids.ts';
-import { storedRecord, version } from './fields/record.ts';
+import { key, node, seat, tick } from '../sim/trace/fields/ids.ts';
+import { storedRecord, version } from '../sim/trace/fields/record.ts';
 import { epoch, ringChangeRequest, vote } from './fields/ring.ts';
 
 /**

@@ -2,11 +2,11 @@ import { flag, oneOf, text, trueIfPresent, uint } from '../base/codec/basic.ts';
 import { list, omittedFromJson, optional } from '../base/codec/compound.ts';
 import { createUnionHasher, unionFromTable, type VariantTable } from '../base/codec/table.ts';
 import type { Note } from '../core/note.ts';
-import type { AnyNote } from './custom-protocol.ts';
-import { key, node, request } from './fields/ids.ts';
-import { verb } from './fields/operation.ts';
-import { value, version } from './fields/record.ts';
-import { formatKey, formatValue, formatVersion, nodeName } from './format/name.ts';
+import type { AnyNote } from '../sim/trace/custom-protocol.ts';
+import { key, node, request } from '../sim/trace/fields/ids.ts';
+import { verb } from '../sim/trace/fields/operation.ts';
+import { value, version } from '../sim/trace/fields/record.ts';
+import { formatKey, formatValue, formatVersion, nodeName } from '../sim/trace/format/name.ts';
 import { LEGACY_NOTE_HASHES } from './legacy-hashes.ts';
 
 /** The fields shared by a replica's verdict on an operation (`judged`) and its coordinator's (`decided`). */

@@ -2,15 +2,15 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { must } from '../../src/base/lib/assert.ts';
 import { canonicalJson, type Json as Value } from '../../src/base/lib/json.ts';
-import { CHECKER_MEANINGS } from '../../src/scenario/expectation.ts';
-import { MAX_HOST_COUNT } from '../../src/scenario/file/cluster-fields.ts';
-import { createEntrySchemas } from '../../src/scenario/file/fault-field.ts';
-import { scenarioJsonSchema } from '../../src/scenario/file/help.ts';
-import { createHostSchemas } from '../../src/scenario/file/hosts.ts';
-import { latency } from '../../src/scenario/file/network-fields.ts';
-import { createOutline, toJsonSchema } from '../../src/scenario/file/outline.ts';
-import { share } from '../../src/scenario/file/scalars.ts';
-import type { Json } from '../../src/scenario/file/schema-builders.ts';
+import { CHECKER_MEANINGS } from '../../src/sim/scenario/expectation.ts';
+import { MAX_HOST_COUNT } from '../../src/sim/scenario/file/cluster-fields.ts';
+import { createEntrySchemas } from '../../src/sim/scenario/file/fault-field.ts';
+import { scenarioJsonSchema } from '../../src/sim/scenario/file/help.ts';
+import { createHostSchemas } from '../../src/sim/scenario/file/hosts.ts';
+import { latency } from '../../src/sim/scenario/file/network-fields.ts';
+import { createOutline, toJsonSchema } from '../../src/sim/scenario/file/outline.ts';
+import { share } from '../../src/sim/scenario/file/scalars.ts';
+import type { Json } from '../../src/sim/scenario/file/schema-builders.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** What a JSON Schema says of one field. */

@@ -7,7 +7,7 @@ import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { bundleService } from '../../src/cli/services/bundle.ts';
 import { loadTestcase } from '../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
+import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { type Figure, median } from './measure.ts';
 

@@ -5,7 +5,7 @@ import { formatFragment } from '../../src/cli/play/link.ts';
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
 import { playScenario } from '../../src/explore/recorded/played-run.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
+import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { runApplication, temporaryFolder, testcases } from '../cli/application.ts';
 import { recordedDigests } from '../determinism/digests.ts';
 import { inBrowser, open, timeIs } from './page.ts';

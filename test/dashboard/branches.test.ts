@@ -13,8 +13,8 @@ import { delayPacket, deliverFirst, dropPacket } from '../../src/dashboard/branc
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
 import type { ScenarioChange } from '../../src/explore/recorded/change.ts';
 import { getKindCode } from '../../src/explore/recorded/event-log.ts';
-import { formatScenario } from '../../src/scenario/format/format.ts';
-import { ScenarioError } from '../../src/scenario/scenario-error.ts';
+import { formatScenario } from '../../src/sim/scenario/format/format.ts';
+import { ScenarioError } from '../../src/sim/scenario/scenario-error.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const AT = 60;

@@ -3,7 +3,7 @@ import type { WorldState } from '../../src/dashboard/world/world-state.ts';
 import { WorldTimeline } from '../../src/dashboard/world/world-timeline.ts';
 import { openSimulation } from '../../src/hosted/simulate.ts';
 import { getStore } from '../../src/hosted/store/store-node.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
+import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { playTestcase } from './play-testcase.ts';
 
 function createRingMembers(state: WorldState, rows: WorldTimeline['rows'], id: number): readonly number[] {

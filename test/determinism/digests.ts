@@ -8,7 +8,7 @@ import type { Testcase } from '../../src/cli/testcase/testcase.ts';
 import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
 import { buildClassic } from '../../src/scenario/classic/build.ts';
 import { parseClassic } from '../../src/scenario/classic/testcase.ts';
-import { CLASSIC_EXTENSIONS } from '../../src/scenario/read.ts';
+import { CLASSIC_EXTENSIONS } from '../../src/sim/scenario/read.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** Digest of each run, by testcase and seed. */

@@ -6,8 +6,8 @@ import { readTestcaseText } from '../../src/base/os/read-text.ts';
 import { findTestcases } from '../../src/cli/testcase/find.ts';
 import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
 import { judgeRun } from '../../src/explore/judge-run.ts';
-import { readScenarioFile } from '../../src/scenario/file/read.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
+import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** Seeds that no exhibit names. */

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { simulateRun } from '../../src/cli/run/simulate-run.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
-import { createAuditedRecorder } from '../sim/audited-recorder.ts';
+import type { Scenario } from '../../src/sim/scenario/scenario.ts';
+import { createAuditedRecorder } from '../sim/world/audited-recorder.ts';
 import { classicTestcases, digestOf, testcaseNamed } from './digests.ts';
 import { sealedRuns } from './sealed-runs.ts';
 import { inSealedWorld } from './sealed-world.ts';

@@ -1,8 +1,8 @@
 import test from 'ava';
-import { MAX_HOST_COUNT } from '../../src/scenario/file/cluster-fields.ts';
-import { createOutline } from '../../src/scenario/file/outline.ts';
-import { readScenarioFile } from '../../src/scenario/file/read.ts';
-import { createScenarioSchema } from '../../src/scenario/file/scenario-fields.ts';
+import { MAX_HOST_COUNT } from '../../src/sim/scenario/file/cluster-fields.ts';
+import { createOutline } from '../../src/sim/scenario/file/outline.ts';
+import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
+import { createScenarioSchema } from '../../src/sim/scenario/file/scenario-fields.ts';
 import { blocksIn } from './markdown.ts';
 import { pages, readPage } from './pages.ts';
 

@@ -4,8 +4,8 @@ import { FaultTimeline } from '../../src/check/trace/fault-timeline.ts';
 import { TraceIndex } from '../../src/check/trace/trace-index.ts';
 import { createFaultExcusePredicate } from '../../src/explore/detector-limits.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
-import type { LinkFault } from '../../src/scenario/faults/link-faults.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
+import type { LinkFault } from '../../src/sim/scenario/faults/link-faults.ts';
+import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { createScenario } from './drills.ts';
 
 const half = { numerator: 1, denominator: 2 };

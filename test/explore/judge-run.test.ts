@@ -3,12 +3,12 @@ import { nodeId } from '../../src/base/model/ids.ts';
 import { judge } from '../../src/explore/judge.ts';
 import { judgeRun } from '../../src/explore/judge-run.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
-import type { Action } from '../../src/scenario/act.ts';
-import type { Expectation } from '../../src/scenario/expectation.ts';
-import type { HostSelector } from '../../src/scenario/host-selector.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
-import type { RareEvent } from '../../src/trace/event.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
+import type { Action } from '../../src/sim/scenario/act.ts';
+import type { Expectation } from '../../src/sim/scenario/expectation.ts';
+import type { HostSelector } from '../../src/sim/scenario/host-selector.ts';
+import type { Scenario } from '../../src/sim/scenario/scenario.ts';
+import type { RareEvent } from '../../src/sim/trace/event.ts';
+import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { createScenario, expectToHold, type ScenarioOptions } from './drills.ts';
 
 const numbers = (...of: readonly number[]): HostSelector => ({ kind: 'numbers', numbers: of });

@@ -4,11 +4,11 @@ import { formatSettings } from '../../src/explore/explain/format-settings.ts';
 import { recordRun } from '../../src/explore/explain/recording.ts';
 import { judge } from '../../src/explore/judge.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
-import { buildScenario } from '../../src/scenario/build.ts';
-import { parseScenario } from '../../src/scenario/file/parse.ts';
-import { toFileFields } from '../../src/scenario/format/scenario.ts';
-import type { RareEvent } from '../../src/trace/event.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
+import { buildScenario } from '../../src/sim/scenario/build.ts';
+import { parseScenario } from '../../src/sim/scenario/file/parse.ts';
+import { toFileFields } from '../../src/sim/scenario/format/scenario.ts';
+import type { RareEvent } from '../../src/sim/trace/event.ts';
+import { Recorder } from '../../src/sim/trace/recorder.ts';
 
 /** A put at n1 after the given hosts have crashed. */
 function build(settings: string, crashed = 'n3', nodes = 3) {

@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { runAndJudge } from '../../src/explore/explain/recording.ts';
 import { CommandRunner } from '../../src/programs/program-runner.ts';
-import { readScenarioFile } from '../../src/scenario/file/read.ts';
-import { WORKLOAD_NAMES } from '../../src/scenario/maelstrom/call-workload.ts';
+import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
+import { WORKLOAD_NAMES } from '../../src/sim/scenario/maelstrom/call-workload.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const folder = join(repositoryRoot, 'testcases/programs');

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { ActFormatter } from '../../src/report/terminal/act-formatter.ts';
 import { PLAIN } from '../../src/report/terminal/paint.ts';
-import type { RareEvent } from '../../src/trace/event.ts';
+import type { RareEvent } from '../../src/sim/trace/event.ts';
 
 /** Events as plain data: brands are of no interest here. */
 type Plain = { readonly kind: string; readonly tick: number } & Readonly<Record<string, unknown>>;

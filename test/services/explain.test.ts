@@ -4,7 +4,7 @@ import { must } from '../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { chooseRowToExplain, recordRun } from '../../src/explore/explain/recording.ts';
 import { explainFailure } from '../../src/explore/explain/story.ts';
-import { rewordForServices } from '../../src/scenario/services.ts';
+import { rewordForServices } from '../../src/sim/scenario/services.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { loadPrograms } from './run-programs.ts';
 

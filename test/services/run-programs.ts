@@ -5,10 +5,10 @@ import type { ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
-import { nameServiceHosts } from '../../src/scenario/services.ts';
-import type { RareEvent } from '../../src/trace/event.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
+import type { Scenario } from '../../src/sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../../src/sim/scenario/services.ts';
+import type { RareEvent } from '../../src/sim/trace/event.ts';
+import { Recorder } from '../../src/sim/trace/recorder.ts';
 
 /** What the hosts of a run have printed, as `client1: text`. */
 export interface PrintedRun {

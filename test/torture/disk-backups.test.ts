@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
-import { readScenarioFile } from '../../src/scenario/file/read.ts';
+import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
 import { DiskBackups, planBackupTicks } from '../../src/torture/disk-backups.ts';
 
 test('disks are copied when a restart needs it: by the age of the copy before the host stopped, or before now', (t) => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { judgeRun } from '../../src/explore/judge-run.ts';
-import { readScenarioFile } from '../../src/scenario/file/read.ts';
+import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
 import { planTorture } from '../../src/torture/plan.ts';
 import { TortureError } from '../../src/torture/torture-error.ts';
 import { repositoryRoot } from '../tidy/repository.ts';

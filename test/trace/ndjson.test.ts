@@ -4,8 +4,8 @@ import { tick } from '../../src/base/model/time.ts';
 import { createMemberRows, NO_NEWS } from '../../src/core/membership/heartbeat-list.ts';
 import type { Message } from '../../src/core/message.ts';
 import { createTimerId, TIMER_DECODERS } from '../../src/core/timer.ts';
-import type { TraceEvent } from '../../src/trace/event.ts';
-import { formatEventLine } from '../../src/trace/ndjson.ts';
+import type { TraceEvent } from '../../src/sim/trace/event.ts';
+import { formatEventLine } from '../../src/sim/trace/ndjson.ts';
 
 const tickAndNode = { tick: tick(1), node: nodeId(2) };
 const to = nodeId(3);

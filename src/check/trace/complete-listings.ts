@@ -1,7 +1,7 @@
 import { compareText } from '../../base/lib/order.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import type { IndexedEvent, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';

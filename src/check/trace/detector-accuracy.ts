@@ -1,6 +1,6 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { broken, holds, type Verdict } from '../verdict.ts';
 import { type FaultInterval, FaultTimeline, type LinkFaultInterval } from './fault-timeline.ts';
 import type { TraceIndex } from './trace-index.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../base/model/ids.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { addToList } from '../collections.ts';
 import type { TraceIndex } from './trace-index.ts';
 

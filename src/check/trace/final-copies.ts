@@ -2,7 +2,7 @@
 
 import { compareText } from '../../base/lib/order.ts';
 import type { Key, NodeId } from '../../base/model/ids.ts';
-import type { PlacedRecord } from '../../trace/event.ts';
+import type { PlacedRecord } from '../../sim/trace/event.ts';
 import { addToList, findMax } from '../collections.ts';
 import type { FinalState, TraceIndex } from './trace-index.ts';
 import { compareVersions } from './writes.ts';

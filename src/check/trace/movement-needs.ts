@@ -1,6 +1,6 @@
 /** Counts the records that rebalancing has to send, by reason, for `checkMinimalMovement`. */
 import type { Key, NodeId } from '../../base/model/ids.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { groupBy } from '../collections.ts';
 import { type CreatePreferenceLists, cacheByRing } from './preference-lists.ts';
 import type { TraceIndex } from './trace-index.ts';

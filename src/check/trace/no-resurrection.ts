@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
-import type { PlacedRecord, RareEvent } from '../../trace/event.ts';
+import type { PlacedRecord, RareEvent } from '../../sim/trace/event.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';

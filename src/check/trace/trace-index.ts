@@ -5,8 +5,8 @@
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { OperationResult } from '../../base/model/operation.ts';
 import type { Tick } from '../../base/model/time.ts';
-import type { AnyNote } from '../../trace/custom-protocol.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 
 type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
 

@@ -2,7 +2,7 @@ import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { getOrAdd, groupBy } from '../collections.ts';
 import { broken, holds } from '../verdict.ts';
 import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';

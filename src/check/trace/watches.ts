@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { addToList, getOrAdd } from '../collections.ts';
 import { broken, holds, undecided, type Verdict } from '../verdict.ts';
 import { type FinalCopy, findCopiesByKey, findNewestCopy, toFinalStateEvent } from './final-copies.ts';

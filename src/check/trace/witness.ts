@@ -1,4 +1,4 @@
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Verdict } from '../verdict.ts';
 
 /** The evidence that a simulated run failed a check. */

@@ -1,5 +1,5 @@
 import { badUsage } from '../../base/os/user-error.ts';
-import { TOPOLOGIES, WORKLOAD_NAMES } from '../../scenario/maelstrom/call-workload.ts';
+import { TOPOLOGIES, WORKLOAD_NAMES } from '../../sim/scenario/maelstrom/call-workload.ts';
 import {
   DEFAULT_OUT,
   defineCommand,

@@ -1,5 +1,5 @@
 import { badUsage } from '../../base/os/user-error.ts';
-import { CHECKER_NAMES } from '../../scenario/expectation.ts';
+import { CHECKER_NAMES } from '../../sim/scenario/expectation.ts';
 import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 

@@ -1,5 +1,5 @@
 import { badUsage } from '../../base/os/user-error.ts';
-import { DEFAULT_SEED } from '../../scenario/read.ts';
+import { DEFAULT_SEED } from '../../sim/scenario/read.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { locateTestcase } from '../testcase/examples.ts';
 import { defineCommand, formatExamples, textFlag } from './flags.ts';

@@ -4,7 +4,7 @@ import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
+import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../sim/scenario/read.ts';
 import { out } from '../output.ts';
 import { EXAMPLES_FOLDER, listExamples } from '../testcase/examples.ts';
 import { loadTestcase } from '../testcase/testcase.ts';

@@ -16,7 +16,7 @@ import type { Paint } from '../../report/terminal/paint.ts';
 import { formatMissedPoints } from '../../report/terminal/points.ts';
 import { formatHeadline } from '../../report/terminal/run.ts';
 import { formatStory } from '../../report/terminal/story.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { DEFAULT_OUT } from '../commands/flags.ts';
 import { InternalError } from '../internal-error.ts';
 import { ERASE_LINE, err, out } from '../output.ts';

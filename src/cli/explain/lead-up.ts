@@ -5,8 +5,8 @@ import { formatFault } from '../../explore/explain/format-faults.ts';
 import { createRenamer } from '../../explore/program-names.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatEventLine } from '../../report/terminal/replay.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatHttpEvent, isDuplicateNote } from './http-events.ts';
 
 /** Events that only identify a fault. Their details have to be looked up in the scenario. */

@@ -5,7 +5,7 @@ import { badInput } from '../../base/os/user-error.ts';
 import { exploreSchedules } from '../../explore/schedules/explore-schedules.ts';
 import { formatExploration } from '../../report/terminal/exploration.ts';
 import { formatHeadline } from '../../report/terminal/run.ts';
-import { formatScenario } from '../../scenario/format/format.ts';
+import { formatScenario } from '../../sim/scenario/format/format.ts';
 import { runGuarded } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';

@@ -7,7 +7,7 @@ import { formatCsv } from '../../report/csv.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatPointsScore } from '../../report/terminal/points.ts';
 import { type Cell, formatTable } from '../../report/terminal/table.ts';
-import { sanitize } from '../../trace/format/name.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import type { CourseRow, CourseVerdict, Remark, TestcaseResult } from './course-table.ts';
 import { COURSE_VERDICTS, sumPoints, worstVerdict } from './course-table.ts';
 

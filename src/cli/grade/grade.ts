@@ -6,7 +6,7 @@ import { isMissed } from '../../check/points/points-table.ts';
 import { gradeRun } from '../../explore/run-grader.ts';
 import { getPointsVerdict } from '../../explore/verdict.ts';
 import { formatGrades, type Grade } from '../../report/terminal/grade.ts';
-import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../scenario/read.ts';
+import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../sim/scenario/read.ts';
 import { InternalError } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';

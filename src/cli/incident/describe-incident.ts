@@ -5,7 +5,7 @@ import { describeRecording } from '../../explore/recorded/describe-recording.ts'
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import type { NodeFault } from '../../live/controller/fault-log.ts';
 import type { NodeRecording } from '../../live/flight/read-events.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { mergeFlights } from './merge-flights.ts';
 
 /** What the nodes of a real cluster recorded around a fault. */

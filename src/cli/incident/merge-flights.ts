@@ -3,7 +3,7 @@ import { type RequestId, requestId } from '../../base/model/ids.ts';
 import { tick } from '../../base/model/time.ts';
 import type { NodeFault } from '../../live/controller/fault-log.ts';
 import type { FlightEvent, NodeRecording } from '../../live/flight/read-events.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 import { hashMessage } from '../../trace/message.ts';
 
 const MICROS_PER_MS = 1_000;

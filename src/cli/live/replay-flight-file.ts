@@ -8,8 +8,8 @@ import type { Note } from '../../core/note.ts';
 import { CorruptDataError } from '../../live/codec/reader.ts';
 import { replayFlight } from '../../live/flight/replay-flight.ts';
 import { ServeError } from '../../live/serve-error.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { ReplayedIncarnation } from '../../torture/replayed-incarnation.ts';
-import type { TraceEvent } from '../../trace/event.ts';
 
 /**
  * Replays a flight record, the file of all inputs to one incarnation (boot) of a real node, and collects what

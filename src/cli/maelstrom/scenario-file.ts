@@ -1,7 +1,7 @@
 import { quote } from '../../base/os/quote.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { ISOLATION_LEVELS } from '../../scenario/file/expectation-fields.ts';
-import type { TopologyName, WorkloadName } from '../../scenario/maelstrom/call-workload.ts';
+import { ISOLATION_LEVELS } from '../../sim/scenario/file/expectation-fields.ts';
+import type { TopologyName, WorkloadName } from '../../sim/scenario/maelstrom/call-workload.ts';
 import { parseInteger } from '../parse-number.ts';
 
 /** The flags of `maelstrom test`, which mirror those of Jepsen's Maelstrom. Numbers are still unparsed. */

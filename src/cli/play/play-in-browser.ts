@@ -7,7 +7,7 @@ import { describeSystemError, isSystemError } from '../../base/os/system-error.t
 import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { serveFile } from '../../live/static-folder.ts';
-import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
+import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { err, out } from '../output.ts';
 import { bundleProtocol, SOURCE_MAP_PREFIX } from '../protocol/bundle.ts';
 import { type OpenedRun, openRun } from '../testcase/open-run.ts';

@@ -7,7 +7,7 @@ import { changeScenario } from '../../explore/recorded/change-scenario.ts';
 import { describeRecording } from '../../explore/recorded/describe-recording.ts';
 import { withoutExpectedViolations } from '../../explore/recorded/played-run.ts';
 import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
-import { formatScenario } from '../../scenario/format/format.ts';
+import { formatScenario } from '../../sim/scenario/format/format.ts';
 import { isUserError } from '../internal-error.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { parseChanges } from './parse-changes.ts';

@@ -10,7 +10,7 @@ import { badInput } from '../../base/os/user-error.ts';
 import type { Realm } from '../../hosted/globals/realm.ts';
 import type { Bundle, BundledProgram } from '../../hosted/protocol/create-program.ts';
 import { createProgram, getProtocol, parseProtocolName } from '../../hosted/protocol/create-program.ts';
-import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
+import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import { ALLOWED_BUILTINS } from './builtin-modules.ts';
 import { SOURCE_MAP_PREFIX } from './bundle.ts';
 import { findAssertions } from './find-assertions.ts';

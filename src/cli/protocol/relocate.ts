@@ -1,7 +1,7 @@
 import { dirname, relative, resolve, sep } from 'node:path';
 import { moveCommand } from '../../programs/command-words.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { type ProcessPlan, SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { type ProcessPlan, SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 
 /**
  * Rewrites the relative paths in a scenario (its protocol, program or services), so that they still resolve

@@ -1,6 +1,6 @@
 /** Output for the `replay` command: an interactive stepper on a terminal, or all events at once. */
 import type { Paint } from '../../report/terminal/paint.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 import { out } from '../output.ts';
 
 const HELP = 'enter: next event   t: next tick   s: state of the node   q: quit';

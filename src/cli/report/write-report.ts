@@ -20,7 +20,7 @@ import { simulateStoredRecords } from '../../explore/recorded/stored-records.ts'
 import { getScenarioVerdict } from '../../explore/verdict.ts';
 import { formatPage, type ReportContent, type ReportRow } from '../../report/html/page.ts';
 import { formatTotal } from '../../report/terminal/points.ts';
-import { formatScenario } from '../../scenario/format/format.ts';
+import { formatScenario } from '../../sim/scenario/format/format.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import { formatPathFromRun } from '../testcase/saved-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';

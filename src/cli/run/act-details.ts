@@ -1,10 +1,10 @@
 import { formatRanges } from '../../base/lib/words.ts';
 import { describeFault } from '../../explore/explain/describe-fault.ts';
 import type { ActDetails } from '../../report/terminal/act-formatter.ts';
-import { formatSelector } from '../../scenario/faults/format-fault.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import { formatSelector } from '../../sim/scenario/faults/format-fault.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /**
  * Creates the lookups that `ActFormatter` uses to print acts (a scenario's scheduled faults and requests)

@@ -7,7 +7,7 @@ import { createRenamer, isServiceHostEvent } from '../../explore/program-names.t
 import { ActFormatter } from '../../report/terminal/act-formatter.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatSummary, type RunSummary } from '../../report/terminal/run.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { runGuarded } from '../internal-error.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';

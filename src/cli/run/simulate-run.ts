@@ -1,13 +1,13 @@
 import { simulate } from '../../hosted/simulate.ts';
 import type { MessageCounts } from '../../report/result.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Digest } from '../../sim/trace/digest.ts';
+import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
+import { LineBuffer } from '../../sim/trace/line-buffer.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
 import { DbgLog } from '../../trace/classic/dbg-log.ts';
 import { MessageCount } from '../../trace/classic/message-count.ts';
 import { formatStatsLine } from '../../trace/classic/stats-log.ts';
-import type { Digest } from '../../trace/digest.ts';
-import type { RareEvent, TraceEvent } from '../../trace/event.ts';
-import { LineBuffer } from '../../trace/line-buffer.ts';
-import { Recorder } from '../../trace/recorder.ts';
 
 /** Appends a chunk of text to a file. */
 export type WriteChunk = (chunk: string) => void;

@@ -5,7 +5,7 @@ import { must } from '../../base/lib/assert.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import type { SweepReport } from '../../report/sweep-result.ts';
-import { isScenarioFile } from '../../scenario/read.ts';
+import { isScenarioFile } from '../../sim/scenario/read.ts';
 import type { FailureGroup } from '../../sweep/summary.ts';
 import { err } from '../output.ts';
 import { formatExplainHint } from '../testcase/open-run.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { applicationCommand, version } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { err } from '../output.ts';
 import { locateTestcase, toExampleName } from './examples.ts';
 import { suggestFile } from './find.ts';

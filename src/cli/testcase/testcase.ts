@@ -8,11 +8,16 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { ProgramError } from '../../programs/program-error.ts';
 import { CommandRunner } from '../../programs/program-runner.ts';
-import { readScenarioFile } from '../../scenario/file/read.ts';
-import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
-import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from '../../scenario/read.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
+import { readScenarioFile } from '../../sim/scenario/file/read.ts';
+import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import {
+  DEFAULT_SEED,
+  FOLDER_SCAN_EXTENSIONS,
+  isScenarioFile,
+  readTestcase,
+} from '../../sim/scenario/read.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
 import { isUserError } from '../internal-error.ts';
 import { bundleProtocol } from '../protocol/bundle.ts';

@@ -1,8 +1,8 @@
 import { ClientHistory, chooseHistoryModel } from '../../explore/client-history.ts';
 import { ActFormatter } from '../../report/terminal/act-formatter.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { createActDetails } from '../run/act-details.ts';
 

@@ -1,7 +1,7 @@
 import { findSignal } from '../../explore/explain/signal-note.ts';
 import { getNodeName, type Playback } from '../../explore/recorded/playback.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /**
  * The interval during which a fault was active, drawn as a shaded range on the timeline. Times are ticks, or

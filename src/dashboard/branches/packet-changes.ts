@@ -1,6 +1,6 @@
 import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { type EventLog, getKindCode, NO_EVENT } from '../../explore/recorded/event-log.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 
 const SENT = getKindCode('sent');
 /** Maximum number of packets to overtake, since each one needs a separate change. */

@@ -4,7 +4,7 @@
 import { computed } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';

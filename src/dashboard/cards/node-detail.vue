@@ -4,7 +4,7 @@
 
 import { ref, shallowRef, watch } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
-import { formatKey, formatValue } from '../../trace/format/name.ts';
+import { formatKey, formatValue } from '../../sim/trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import type { HostDetail } from '../simulator/simulator.ts';
 import LegibleText from '../style/legible-text.vue';

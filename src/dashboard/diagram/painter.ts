@@ -1,7 +1,7 @@
 import { lowerBound } from '../../base/lib/lower-bound.ts';
 import { type EventLog, getKindCode, NO_EVENT } from '../../explore/recorded/event-log.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import { listAxisTicks, type TimeRange } from '../band/time-range.ts';
 import type { Branch } from '../branches/branch.ts';
 import { hostColorName, type Palette } from '../style/palette.ts';

@@ -4,7 +4,7 @@
 
 import { computed } from 'vue';
 import type { Holding } from '../../explore/recorded/stored-records.ts';
-import { formatValue } from '../../trace/format/name.ts';
+import { formatValue } from '../../sim/trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';
 import { formatReplicaRole, KeyPlacements } from '../ring/placement.ts';

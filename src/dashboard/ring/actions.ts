@@ -1,6 +1,6 @@
 import type { ScenarioChange } from '../../explore/recorded/change.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../branches/packet-changes.ts';

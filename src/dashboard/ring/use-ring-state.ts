@@ -1,6 +1,6 @@
 import { computed, type Ref } from 'vue';
 import { getNodeName } from '../../explore/recorded/playback.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import type { Player } from '../player/player.ts';
 import { makeLegible } from '../style/legible.ts';

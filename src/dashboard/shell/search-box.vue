@@ -2,7 +2,7 @@
 // The search dialog. It finds bundled testcases, and keys and events of the current run.
 
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
-import { formatKey } from '../../trace/format/name.ts';
+import { formatKey } from '../../sim/trace/format/name.ts';
 import { useEventSearch } from '../panels/use-event-search.ts';
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';

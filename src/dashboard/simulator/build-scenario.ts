@@ -1,7 +1,7 @@
 import { changeScenario } from '../../explore/recorded/change-scenario.ts';
-import { readScenarioFile } from '../../scenario/file/read.ts';
-import { readTestcase } from '../../scenario/read.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import { readScenarioFile } from '../../sim/scenario/file/read.ts';
+import { readTestcase } from '../../sim/scenario/read.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { addProgram } from './fetch-protocol.ts';
 import type { RunRequest } from './simulator.ts';
 

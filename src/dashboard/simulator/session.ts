@@ -15,11 +15,11 @@ import type { Holding, RecordCounts, StoredRecords } from '../../explore/recorde
 import { canFollowAllKeys, simulateStoredRecords } from '../../explore/recorded/stored-records.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import { createHistoryReport, type HistoryReport } from '../../report/terminal/history-report.ts';
-import { formatScenario } from '../../scenario/format/format.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { formatEvent } from '../../trace/format/event.ts';
-import { formatVersion } from '../../trace/format/name.ts';
-import { Recorder } from '../../trace/recorder.ts';
+import { formatScenario } from '../../sim/scenario/format/format.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatEvent } from '../../sim/trace/format/event.ts';
+import { formatVersion } from '../../sim/trace/format/name.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
 import { buildScenario } from './build-scenario.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 

@@ -2,7 +2,7 @@
 
 import { HistoryError } from '../../check/history/history-error.ts';
 import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
-import { ScenarioError } from '../../scenario/scenario-error.ts';
+import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
 import { fetchProtocol } from './fetch-protocol.ts';
 import { Session } from './session.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';

@@ -1,4 +1,4 @@
-import { sanitize } from '../../trace/format/name.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 
 /** The Unicode blocks of right-to-left scripts. Source: DerivedBidiClass.txt. */
 const RIGHT_TO_LEFT =

@@ -1,4 +1,4 @@
-import { hostNumber } from '../../sim/node-ids.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { NodeRows } from './node-rows.ts';
 
 /** The lifecycle of a node. It is `waiting` before its first start, and `replaced` once its host runs a new node. */

@@ -1,7 +1,7 @@
 import { simulate } from '../../hosted/simulate.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { Recorder } from '../../trace/recorder.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
 import { runUntilFailure } from '../failures.ts';
 import { runsServices } from '../scenario-kind.ts';
 import { CausalGraph } from './causal-graph.ts';

@@ -1,12 +1,12 @@
 import { addToList } from '../../check/collections.ts';
-import type { Act } from '../../scenario/act.ts';
-import { type FormatHosts, formatSelector } from '../../scenario/faults/format-fault.ts';
-import { getHostFault } from '../../scenario/faults/host-faults.ts';
-import { getLinkFault } from '../../scenario/faults/link-faults.ts';
-import type { HostSelector } from '../../scenario/host-selector.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { Act } from '../../sim/scenario/act.ts';
+import { type FormatHosts, formatSelector } from '../../sim/scenario/faults/format-fault.ts';
+import { getHostFault } from '../../sim/scenario/faults/host-faults.ts';
+import { getLinkFault } from '../../sim/scenario/faults/link-faults.ts';
+import type { HostSelector } from '../../sim/scenario/host-selector.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /**
  * Describes the fault that a trace event refers to. Events carry few details, so this looks up the act (the

@@ -3,8 +3,8 @@ import type { TraceWitness } from '../../check/trace/witness.ts';
 import { isMembershipMessage } from '../../core/membership/membership-message.ts';
 import type { SingleMessage } from '../../core/message.ts';
 import { isOwnershipMessage } from '../../core/ownership/ownership-message.ts';
-import type { AnyNote } from '../../trace/custom-protocol.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 import { listStoreMessages, mentionsAnyKey } from '../split-message.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { DropReason, TraceEvent } from '../../trace/event.ts';
-import { formatProgramBody, nodeName, sanitize } from '../../trace/format/name.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
+import { formatProgramBody, nodeName, sanitize } from '../../sim/trace/format/name.ts';
 import { draftServiceReplyLines, isService } from './format-maelstrom-services.ts';
 import { draftLine, type LineDraft } from './line.ts';
 

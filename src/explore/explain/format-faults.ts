@@ -1,9 +1,9 @@
-import type { Scenario } from '../../scenario/scenario.ts';
-import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { formatRareEvent } from '../../trace/format/event.ts';
-import { nodeName } from '../../trace/format/name.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatRareEvent } from '../../sim/trace/format/event.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runsMaelstrom } from '../scenario-kind.ts';
 import { describeFault } from './describe-fault.ts';
 import { findHostFault, formatHostFault } from './host-faults.ts';

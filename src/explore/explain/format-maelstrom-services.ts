@@ -1,8 +1,8 @@
 import type { MessageBody } from '../../check/calls/call-history.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { formatProgramBody, nodeName } from '../../trace/format/name.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatProgramBody, nodeName } from '../../sim/trace/format/name.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import { draftLine, type LineDraft } from './line.ts';
 
 /** Omitted from the output, since they say nothing about the content of a message. */

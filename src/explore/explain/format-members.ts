@@ -1,9 +1,9 @@
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import { type NodeId, nodeId } from '../../base/model/ids.ts';
 import type { HeartbeatList } from '../../core/membership/heartbeat-list.ts';
-import type { DropReason, TraceEvent } from '../../trace/event.ts';
-import { formatDrop } from '../../trace/format/event.ts';
-import { nodeName } from '../../trace/format/name.ts';
+import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
+import { formatDrop } from '../../sim/trace/format/event.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
 import { findNewestHeartbeat } from '../../trace/membership-json.ts';
 import { isMemberNote } from './focus.ts';
 import { draftLine, type LineDraft } from './line.ts';

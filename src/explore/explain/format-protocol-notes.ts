@@ -1,7 +1,7 @@
 import type { NodeId } from '../../base/model/ids.ts';
-import type { AnyNote } from '../../trace/custom-protocol.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { nodeName } from '../../trace/format/name.ts';
+import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
 import { draftLine, draftMergeableLine, type LineDraft } from './line.ts';
 
 // The log lines that `ServiceProcess` writes when a service waits, such as `waits (500 ms)`, and when it exits.

@@ -3,8 +3,8 @@ import type { NodeId } from '../../base/model/ids.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import { compareVersion } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
-import { formatDrop } from '../../trace/format/event.ts';
-import { formatValue, nodeName } from '../../trace/format/name.ts';
+import { formatDrop } from '../../sim/trace/format/event.ts';
+import { formatValue, nodeName } from '../../sim/trace/format/name.ts';
 import {
   draftLossLine,
   draftLostReplyLines,

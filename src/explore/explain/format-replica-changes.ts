@@ -1,6 +1,6 @@
 import type { NodeId } from '../../base/model/ids.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { formatKey, nodeName } from '../../trace/format/name.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatKey, nodeName } from '../../sim/trace/format/name.ts';
 import { draftLine, type LineDraft } from './line.ts';
 import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';

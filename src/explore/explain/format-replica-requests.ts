@@ -1,4 +1,4 @@
-import { formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
+import { formatValue, formatVersion, nodeName } from '../../sim/trace/format/name.ts';
 import { draftLine, formatNodes, type LineDraft } from './line.ts';
 import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';

@@ -5,9 +5,9 @@ import { majorityOfReplicas } from '../../core/ownership/owner-count.ts';
 import { resolveSettings } from '../../core/profiles.ts';
 import type { Protections } from '../../core/protections.ts';
 import type { Settings } from '../../core/settings.ts';
-import { describeLatency } from '../../scenario/faults/links/latency.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { listSettingRemarks } from '../../scenario/setting-remarks.ts';
+import { describeLatency } from '../../sim/scenario/faults/links/latency.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
 
 /** The consequence of disabling each protection of records, versions and acknowledgments. */
 const DISABLED_PROTECTION_NOTES: readonly (readonly [

@@ -1,5 +1,5 @@
 import { compareVersion, type Version } from '../../base/model/version.ts';
-import { formatValue, nodeName } from '../../trace/format/name.ts';
+import { formatValue, nodeName } from '../../sim/trace/format/name.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import { draftLine, type LineDraft } from './line.ts';
 import { findWrittenRecord, formatClient, formatWrittenValue } from './operation-facts.ts';

@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
-import { formatDrop } from '../../trace/format/event.ts';
-import { nodeName } from '../../trace/format/name.ts';
-import { formatOperation } from '../../trace/format/operation.ts';
+import { formatDrop } from '../../sim/trace/format/event.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
+import { formatOperation } from '../../sim/trace/format/operation.ts';
 import type { Durability } from './format-replica.ts';
 import { draftRefusedBallotLines, draftReplicaLine, formatRequestName } from './format-replica.ts';
 import { draftLaterPhaseLines, formatFirstPhase } from './format-replica-requests.ts';

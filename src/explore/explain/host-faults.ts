@@ -1,7 +1,7 @@
 import type { NodeId } from '../../base/model/ids.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import { describeFault } from './describe-fault.ts';
 import { formatHosts, formatNodes } from './line.ts';
 

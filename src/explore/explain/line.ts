@@ -1,6 +1,6 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
-import { nodeName } from '../../trace/format/name.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
 
 /** One step of a story, the numbered explanation of a failure that `explain` prints. */
 export interface StoryLine {

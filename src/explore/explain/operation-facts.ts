@@ -1,8 +1,8 @@
 /** Answers questions about one client operation of a run, for the lines that explain a failure. */
 import type { NodeId } from '../../base/model/ids.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
-import type { AnyMessage } from '../../trace/custom-protocol.ts';
-import { formatValue } from '../../trace/format/name.ts';
+import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import { formatValue } from '../../sim/trace/format/name.ts';
 import type { Delivery, OperationTrace } from './operation-trace.ts';
 import { isStoreResult } from './replica-request.ts';
 

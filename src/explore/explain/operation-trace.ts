@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import type { SingleMessage } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
-import type { DropReason, TraceEvent } from '../../trace/event.ts';
+import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
 import { listStoreMessages } from '../split-message.ts';
 import type { CausalGraph } from './causal-graph.ts';
 

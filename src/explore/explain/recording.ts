@@ -1,8 +1,8 @@
 import type { PointsTable } from '../../check/points/points-table.ts';
 import { simulate } from '../../hosted/simulate.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { Recorder } from '../../trace/recorder.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
 import { Judge, type JudgedRow, type JudgedRun } from '../judge.ts';
 import { RunGrader } from '../run-grader.ts';
 

@@ -1,8 +1,8 @@
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
 import { addToList } from '../../check/collections.ts';
-import type { RareEvent, TraceEvent } from '../../trace/event.ts';
-import { nodeName } from '../../trace/format/name.ts';
+import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
 import { draftLine, type LineDraft } from './line.ts';
 import { parseHttpSegment } from './segment.ts';
 

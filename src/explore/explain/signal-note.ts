@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../../trace/event.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 
 const SIGNAL_NOTE = /^gets (SIG[A-Z\d]+)$/;
 

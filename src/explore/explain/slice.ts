@@ -1,4 +1,4 @@
-import type { RareEvent, TraceEvent } from '../../trace/event.ts';
+import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import { type Focus, isRelevant } from './focus.ts';
 

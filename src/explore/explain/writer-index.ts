@@ -1,8 +1,8 @@
 import type { Key, RequestId } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { formatVersion } from '../../trace/format/name.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatVersion } from '../../sim/trace/format/name.ts';
 
 /**
  * Looks up the request that wrote a record, so that a failure explanation can say where a value came from.

@@ -1,10 +1,10 @@
-import type { Act } from '../../scenario/act.ts';
-import { endsFaultOf } from '../../scenario/faults/end-acts.ts';
-import { readScenarioFile } from '../../scenario/file/read.ts';
-import { renameHosts } from '../../scenario/format/rename-hosts.ts';
-import { toFileFields } from '../../scenario/format/scenario.ts';
-import { listHostNames } from '../../scenario/host-names.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/scenario/act.ts';
+import { endsFaultOf } from '../../sim/scenario/faults/end-acts.ts';
+import { readScenarioFile } from '../../sim/scenario/file/read.ts';
+import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
+import { toFileFields } from '../../sim/scenario/format/scenario.ts';
+import { listHostNames } from '../../sim/scenario/host-names.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isRemoval, type Removal, type ScenarioChange } from './change.ts';
 
 /**

@@ -3,8 +3,8 @@
  * it), by way of a `PlayedRun` (the data that the player animates).
  */
 import { TIMER_DECODERS } from '../../core/timer.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { formatEvent } from '../../trace/format/event.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatEvent } from '../../sim/trace/format/event.ts';
 import type { Recording } from '../explain/recording.ts';
 import { formatSegment } from '../explain/segment.ts';
 import type { Story } from '../explain/story.ts';

@@ -1,5 +1,5 @@
-import type { AnyMessage } from '../../trace/custom-protocol.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 import { type EventLog, getKindCode, NO_EVENT, NO_MESSAGE, OUTCOMES } from './event-log.ts';
 
 /** The number of rows that the columns start with. It doubles whenever they are full. */

@@ -1,4 +1,4 @@
-import type { RareEvent, TraceEvent } from '../../trace/event.ts';
+import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import { recordRun } from '../explain/recording.ts';
 import { explainFailure, type Story } from '../explain/story.ts';
 import type { JudgedRow } from '../judge.ts';

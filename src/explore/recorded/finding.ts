@@ -1,4 +1,4 @@
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 
 /**
  * A failure as the player lists it: a one-sentence description, and where in the run it happened. Reports

@@ -1,6 +1,6 @@
 import { addToList } from '../../check/collections.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import { nodeName } from '../../trace/format/name.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
 import { NO_EVENT } from './event-log.ts';
 import type { OperationBar } from './playback.ts';
 

@@ -1,8 +1,8 @@
 import type { OperationResult } from '../../base/model/operation.ts';
 import type { CallEvents, RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import { formatProgramBody } from '../../trace/format/name.ts';
-import { formatOperation, formatOutcome } from '../../trace/format/operation.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { formatProgramBody } from '../../sim/trace/format/name.ts';
+import { formatOperation, formatOutcome } from '../../sim/trace/format/operation.ts';
 import { NO_EVENT } from './event-log.ts';
 import type { OperationBar } from './playback.ts';
 

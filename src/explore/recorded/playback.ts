@@ -1,6 +1,6 @@
 import type { PointsTable } from '../../check/points/points-table.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { JudgedRow } from '../judge.ts';
 import type { Verdict } from '../verdict.ts';
 import type { EventLog } from './event-log.ts';

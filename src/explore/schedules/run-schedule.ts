@@ -1,8 +1,8 @@
 /** Runs a scenario with some packets lost or late, and collects what is needed to derive more such runs. */
-import type { SinglePacket } from '../../scenario/faults/links/packet.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import type { SinglePacket } from '../../sim/scenario/faults/links/packet.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runAndJudge } from '../explain/recording.ts';
 import { runUntilFailure } from '../failures.ts';
 import type { JudgedRun } from '../judge.ts';

@@ -1,6 +1,6 @@
-import type { Act } from '../../scenario/act.ts';
-import { withoutNode } from '../../scenario/maelstrom/topology.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/scenario/act.ts';
+import { withoutNode } from '../../sim/scenario/maelstrom/topology.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { runsMaelstrom, runsServices } from '../scenario-kind.ts';
 import { changeHosts } from './act-hosts.ts';
 import type { ShrinkSearch } from './search.ts';

@@ -1,11 +1,11 @@
 /** Converts random network faults into faults on single packets, which the shrinker can remove one by one. */
 import { simulate } from '../../hosted/simulate.ts';
-import type { Act } from '../../scenario/act.ts';
-import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
-import type { PacketEffect, SinglePacket } from '../../scenario/faults/links/packet.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { AnyMessage } from '../../trace/custom-protocol.ts';
-import { Recorder } from '../../trace/recorder.ts';
+import type { Act } from '../../sim/scenario/act.ts';
+import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
+import type { PacketEffect, SinglePacket } from '../../sim/scenario/faults/links/packet.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
 import { runUntilFailure } from '../failures.ts';
 import { PacketTracker, type TrackedPacket } from '../packet-tracker.ts';
 import { sortActs } from './act-groups.ts';

@@ -2,7 +2,7 @@
  * Turns a shrunk scenario (a failing one, reduced to what the failure needs) into the text and file name of a
  * regression testcase. The caller writes the file.
  */
-import { formatScenario } from '../../scenario/format/format.ts';
+import { formatScenario } from '../../sim/scenario/format/format.ts';
 import type { Failure } from '../failures.ts';
 import { parseFingerprint } from '../fingerprint.ts';
 import type { ShrinkResult } from './shrink.ts';

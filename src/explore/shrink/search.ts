@@ -1,5 +1,5 @@
 import { hashText } from '../../base/lib/hash.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findFailures } from '../failures.ts';
 
 /** Which failure shrinking must preserve, and its limits. */

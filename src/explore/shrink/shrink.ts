@@ -1,6 +1,6 @@
 /** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
-import { CHECKER_NAMES, type Expectation } from '../../scenario/expectation.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import { CHECKER_NAMES, type Expectation } from '../../sim/scenario/expectation.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Failure, findFailures } from '../failures.ts';
 import { parseFingerprint } from '../fingerprint.ts';
 import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';

@@ -2,9 +2,9 @@
  * Shrinking passes that shorten a run: an earlier end, shorter faults, and less idle time between acts (the
  * scheduled faults and requests).
  */
-import type { Act } from '../../scenario/act.ts';
-import type { CheckerName } from '../../scenario/expectation.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/scenario/act.ts';
+import type { CheckerName } from '../../sim/scenario/expectation.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { changeActs, groupActs, isHealing } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';
 import type { ShrinkSearch } from './search.ts';

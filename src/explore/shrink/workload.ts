@@ -1,12 +1,12 @@
 /** Shrinking passes for the workload, the randomly generated client operations of a scenario. */
 import { simulate } from '../../hosted/simulate.ts';
-import type { Act } from '../../scenario/act.ts';
-import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { WorkloadPlan } from '../../scenario/workload.ts';
-import { hostNumber } from '../../sim/node-ids.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import { Recorder } from '../../trace/recorder.ts';
+import type { Act } from '../../sim/scenario/act.ts';
+import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runUntilFailure } from '../failures.ts';
 import { sortActs } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';

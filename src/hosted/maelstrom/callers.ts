@@ -1,8 +1,8 @@
-import type { ProgramCall } from '../../scenario/act.ts';
-import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
-import type { Host } from '../../sim/host.ts';
-import type { World } from '../../sim/world.ts';
-import type { Recorder } from '../../trace/recorder.ts';
+import type { ProgramCall } from '../../sim/scenario/act.ts';
+import type { CallBody } from '../../sim/scenario/maelstrom/call-workload.ts';
+import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { Host } from '../../sim/world/host.ts';
+import type { World } from '../../sim/world/world.ts';
 import { type Conversation, KafkaClient } from './conversation.ts';
 import { formatReplyBody, type MaelstromNode, type MessageBody } from './maelstrom-protocol.ts';
 

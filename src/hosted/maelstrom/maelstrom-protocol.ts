@@ -1,8 +1,8 @@
 import type { Json } from '../../base/lib/json.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
-import { shorten } from '../../trace/format/name.ts';
-import type { ServingNode } from '../serving-node.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import { shorten } from '../../sim/trace/format/name.ts';
 
 export type MessageBody = { readonly [name: string]: Json };
 

@@ -1,12 +1,12 @@
 import { assert } from '../../base/lib/assert.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
-import type { SteppedProgram } from '../../scenario/stepped-program.ts';
-import type { Host } from '../../sim/host.ts';
-import type { HostEffects, HostInput, NodeView } from '../../sim/hosted-node.ts';
-import type { AnyMessage } from '../../trace/custom-protocol.ts';
-import type { RequestQueue } from '../clients/request-queue.ts';
-import type { ClientInput } from '../serving-node.ts';
+import type { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { ClientInput } from '../../sim/clients/serving-node.ts';
+import type { SteppedProgram } from '../../sim/scenario/stepped-program.ts';
+import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { Host } from '../../sim/world/host.ts';
+import type { HostEffects, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import type { Callers } from './callers.ts';
 import type { HostNames } from './host-names.ts';
 import { type MaelstromNode, type MessageBody, parseMessage } from './maelstrom-protocol.ts';

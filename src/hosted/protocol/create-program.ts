@@ -1,5 +1,5 @@
-import type { NodeContext, Protocol, ProtocolClass } from '../../scenario/protocol.ts';
-import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
+import type { NodeContext, Protocol, ProtocolClass } from '../../sim/scenario/protocol.ts';
+import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import { createGlobals, type Globals, type SimulatedEnvironment } from '../globals/create-globals.ts';
 import { EventLoop } from '../globals/event-loop.ts';
 import type { Realm } from '../globals/realm.ts';

@@ -1,8 +1,8 @@
 import type { Tick } from '../../base/lib/numbers.ts';
-import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
-import type { Simulation } from '../../sim/simulation.ts';
-import type { Recorder } from '../../trace/recorder.ts';
-import type { ServingNode } from '../serving-node.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { Simulation } from '../../sim/world/simulation.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { ProtocolHosting } from './protocol-hosting.ts';
 import type { Progress } from './protocol-runtime.ts';

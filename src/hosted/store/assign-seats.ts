@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { compareText } from '../../base/lib/order.ts';
 import { packSeat, type Seat } from '../../core/membership/seat.ts';
-import type { HostPlan } from '../../scenario/scenario.ts';
+import type { HostPlan } from '../../sim/scenario/scenario.ts';
 
 /**
  * Returns each host's seat: its zone and ring weight, packed into one number. Zones are numbered from 1 in

@@ -7,9 +7,9 @@ import type { Effects } from '../../core/effect.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { Message } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
-import type { Host } from '../../sim/host.ts';
-import type { HostEffects } from '../../sim/hosted-node.ts';
-import type { RequestQueue } from '../clients/request-queue.ts';
+import type { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { Host } from '../../sim/world/host.ts';
+import type { HostEffects } from '../../sim/world/hosted-node.ts';
 
 /**
  * Carries out a store node's side effects in the simulator. Network, timer, disk and trace effects go to the

@@ -5,8 +5,8 @@ import type { Message } from '../../core/message.ts';
 import type { Node } from '../../core/node.ts';
 import type { Epoch } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import type { HostedNode, HostInput, NodeView } from '../../sim/hosted-node.ts';
-import type { ClientInput, ServingNode } from '../serving-node.ts';
+import type { ClientInput, ServingNode } from '../../sim/clients/serving-node.ts';
+import type { HostedNode, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 
 /** Adapts a node of the built-in store (`core/`) to the simulator, passing it each input and the effects. */
 export class StoreNode implements ServingNode {

@@ -7,7 +7,7 @@ import type { LogEntry } from '../../core/log-entry.ts';
 import type { Owner } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import type { Settings } from '../../core/settings.ts';
-import { node as nodeField, tick as tickField } from '../../trace/fields/ids.ts';
+import { node as nodeField, tick as tickField } from '../../sim/trace/fields/ids.ts';
 import { logEntryField } from '../../trace/log-entry.ts';
 import { messageField } from '../../trace/message.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';

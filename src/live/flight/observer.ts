@@ -4,7 +4,7 @@ import type { Tick } from '../../base/model/time.ts';
 import type { Input } from '../../core/input.ts';
 import type { Message } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
-import { Recorder, type RecorderOptions } from '../../trace/recorder.ts';
+import { Recorder, type RecorderOptions } from '../../sim/trace/recorder.ts';
 
 /**
  * Feeds a node's inputs and effects to a trace `Recorder`, which hashes them into a digest. Both the flight

@@ -3,7 +3,7 @@ import { writtenValue } from '../../base/model/operation.ts';
 import type { Input } from '../../core/input.ts';
 import type { Seat } from '../../core/membership/seat.ts';
 import type { Settings } from '../../core/settings.ts';
-import type { RareEvent, TraceEvent } from '../../trace/event.ts';
+import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import { CorruptDataError } from '../codec/reader.ts';
 import { ServeError } from '../serve-error.ts';
 import { findRecordPaths } from './record-files.ts';

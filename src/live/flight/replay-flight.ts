@@ -5,8 +5,8 @@ import type { Input } from '../../core/input.ts';
 import type { RecoveredLog } from '../../core/log-entry.ts';
 import type { Node } from '../../core/node.ts';
 import type { NodeOptions } from '../../core/node-options.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import type { RecorderOptions } from '../../trace/recorder.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import type { RecorderOptions } from '../../sim/trace/recorder.ts';
 import { type FlightHeader, openFlight } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 

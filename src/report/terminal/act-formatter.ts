@@ -1,6 +1,6 @@
 import type { Ratio } from '../../base/lib/ratio.ts';
 import { formatCount } from '../../base/lib/words.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatNodeAction, type NodeAction, type NodeEvent, toNodeAction } from './node-actions.ts';
 import type { Paint } from './paint.ts';
 import { formatRequests, type ScenarioRequest } from './requests.ts';

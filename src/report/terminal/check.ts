@@ -2,7 +2,7 @@ import { formatCount } from '../../base/lib/words.ts';
 import type { HistoryCheckResult, HistoryCheckVerdict } from '../../check/judged-events.ts';
 import { getModelClaim } from '../../check/models/judge.ts';
 import type { ClientOperation } from '../../check/operation.ts';
-import { sanitize } from '../../trace/format/name.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { formatClientOperation } from './client-operation.ts';
 import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';
 import { type Cell, formatTable } from './table.ts';

@@ -1,6 +1,6 @@
 import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import type { ClientOperation } from '../../check/operation.ts';
-import { sanitize } from '../../trace/format/name.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 
 /** Formats an operation of a history, such as `write x 1`, `cas x 1 2`, `read x → 1` or `get x → nothing`. */
 export function formatClientOperation({

@@ -1,9 +1,9 @@
 import { formatCount, formatRanges, joinWithAnd } from '../../base/lib/words.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import { formatNote, formatRareEvent } from '../../trace/format/event.ts';
-import { formatListing, formatSelection } from '../../trace/format/listing.ts';
-import { formatVersion } from '../../trace/format/name.ts';
-import { formatWatchEvent } from '../../trace/format/operation.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { formatNote, formatRareEvent } from '../../sim/trace/format/event.ts';
+import { formatListing, formatSelection } from '../../sim/trace/format/listing.ts';
+import { formatVersion } from '../../sim/trace/format/name.ts';
+import { formatWatchEvent } from '../../sim/trace/format/operation.ts';
 import { formatDamage } from './node-actions.ts';
 import type { Paint } from './paint.ts';
 

@@ -1,5 +1,5 @@
 import { formatCount, formatRanges, joinWithAnd } from '../../base/lib/words.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Paint } from './paint.ts';
 
 /** The start or end of a fault on a node, for `ActFormatter`. Equal actions in one tick share a line. */

@@ -1,9 +1,9 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { HostState } from '../../explore/host-state.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { formatEvent } from '../../trace/format/event.ts';
-import { formatKey, formatValue, formatVersion, nodeName } from '../../trace/format/name.ts';
-import type { TimerDecoders } from '../../trace/ndjson.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatEvent } from '../../sim/trace/format/event.ts';
+import { formatKey, formatValue, formatVersion, nodeName } from '../../sim/trace/format/name.ts';
+import type { TimerDecoders } from '../../sim/trace/ndjson.ts';
 import type { Paint } from './paint.ts';
 
 const TICK_WIDTH = 7;

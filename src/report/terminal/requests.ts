@@ -1,5 +1,5 @@
 import { formatCount } from '../../base/lib/words.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Paint } from './paint.ts';
 
 type Operation = Extract<RareEvent, { kind: 'requested' }>['operation'];

@@ -1,5 +1,5 @@
 import { formatRanges } from '../../base/lib/words.ts';
-import type { RareEvent } from '../../trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 
 type Note = Extract<RareEvent, { kind: 'noted' }>['note'];
 type EpochAdopted = Extract<Note, { kind: 'epoch-adopted' }>;

@@ -1,5 +1,5 @@
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
-import { sanitize } from '../../trace/format/name.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import type { ClassicResult, CommonResult } from '../result.ts';
 import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';

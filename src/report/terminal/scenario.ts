@@ -1,5 +1,5 @@
 import { formatCount } from '../../base/lib/words.ts';
-import { sanitize } from '../../trace/format/name.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import type { RequestCounts, ScenarioResult } from '../result.ts';
 import { formatCallStatistics } from './calls.ts';
 import { type Paint, paintVerdict } from './paint.ts';

@@ -1,6 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
 import { NEVER, parseRatio, type Ratio } from '../../base/lib/ratio.ts';
-import { type Diagnostic, throwIfErrors } from '../scenario-error.ts';
+import { type Diagnostic, throwIfErrors } from '../../sim/scenario/scenario-error.ts';
 import { type ConfLine, readConfLines } from './read-lines.ts';
 
 /** The operation that a key-value testcase tests. */

@@ -1,10 +1,10 @@
 /** The schema of a scenario file's `settings` section: the valid range and help text of each setting of the store. */
 import * as v from 'valibot';
 import type { Settings } from '../../core/settings.ts';
-import type { SettingsOverrides } from '../scenario.ts';
-import { consistencyLevel, integer, oneOf, text } from './scalars.ts';
-import { objectOf, optional, scalar } from './schema-builders.ts';
-import { withCheck } from './with-check.ts';
+import { consistencyLevel, integer, oneOf, text } from '../../sim/scenario/file/scalars.ts';
+import { objectOf, optional, scalar } from '../../sim/scenario/file/schema-builders.ts';
+import { withCheck } from '../../sim/scenario/file/with-check.ts';
+import type { SettingsOverrides } from '../../sim/scenario/scenario.ts';
 
 const TEBIBYTE = 1_099_511_627_776;
 const MAX_INT32 = 0x7fff_ffff;

@@ -1,9 +1,9 @@
 import { StringDecoder } from 'node:string_decoder';
+import type { Connection, ConnectionHandler } from '../../sim/kernel/connection.ts';
+import { CONNECT_TIMEOUT_MS, IGNORE_EVENTS } from '../../sim/kernel/connection.ts';
+import type { TcpStack } from '../../sim/kernel/tcp-stack.ts';
 import { findHosts, getAddress } from '../net/addresses.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { Connection, ConnectionHandler } from '../tcp/connection.ts';
-import { CONNECT_TIMEOUT_MS, IGNORE_EVENTS } from '../tcp/connection.ts';
-import type { TcpStack } from '../tcp/tcp-stack.ts';
 import type { ProgramInput, ProgramOutput, ServerProgram } from './server-program.ts';
 
 const NANOSECONDS_PER_TICK = 1_000_000;

@@ -5,9 +5,9 @@
  */
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
-import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
+import type { TcpStack } from '../../sim/kernel/tcp-stack.ts';
+import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { FORM_BOUNDARY } from './fetch.ts';
 import { type ExternalResponse, formatRequestLine, HTTP_KEY_PATTERN } from './http-operation.ts';
 

@@ -1,8 +1,8 @@
 import { isBuiltin } from 'node:module';
+import type { TcpStack } from '../../sim/kernel/tcp-stack.ts';
 import { registerNetwork, SimulatedSocket } from '../net/socket.ts';
 import { createServiceGlobals } from '../process/globals.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import type { TcpStack } from '../tcp/tcp-stack.ts';
 import type { ModuleContext } from './module-context.ts';
 import { ProcessClass } from './process-class.ts';
 import { SIMULATED_MODULES } from './simulated-modules.ts';

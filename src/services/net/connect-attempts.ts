@@ -1,6 +1,6 @@
+import { CONNECT_TIMEOUT_MS, type Connection, IGNORE_EVENTS } from '../../sim/kernel/connection.ts';
+import type { TcpStack } from '../../sim/kernel/tcp-stack.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import { CONNECT_TIMEOUT_MS, type Connection, IGNORE_EVENTS } from '../tcp/connection.ts';
-import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { findHosts } from './addresses.ts';
 import { createSystemError, type ErrorCode } from './system-error.ts';
 

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { type Connection, type ConnectionHandler, IGNORE_EVENTS } from '../tcp/connection.ts';
+import { type Connection, type ConnectionHandler, IGNORE_EVENTS } from '../../sim/kernel/connection.ts';
 import { currentNetwork, SimulatedSocket, type SocketOptions } from './socket.ts';
 import { createSystemError } from './system-error.ts';
 

@@ -1,9 +1,9 @@
 import { Duplex } from 'node:stream';
 import { must } from '../../base/lib/assert.ts';
+import type { Connection, ConnectionHandler } from '../../sim/kernel/connection.ts';
+import type { TcpStack } from '../../sim/kernel/tcp-stack.ts';
 import type { ProcessClass } from '../modules/process-class.ts';
 import { ServiceProcess } from '../process/service-process.ts';
-import type { Connection, ConnectionHandler } from '../tcp/connection.ts';
-import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { getAddress, resolveName } from './addresses.ts';
 import { ATTEMPT_TIMEOUT_MS, type ConnectTarget, connectToAny } from './connect-attempts.ts';
 import { HttpTrace } from './http-trace.ts';

@@ -1,8 +1,8 @@
 import type { Operation } from '../../base/model/operation.ts';
 import type { Note } from '../../core/note.ts';
-import type { AnyNote } from '../custom-protocol.ts';
-import type { RareEvent } from '../event.ts';
-import { LineBuffer } from '../line-buffer.ts';
+import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { LineBuffer } from '../../sim/trace/line-buffer.ts';
 import { formatAddress, formatLogLine, MAX_DETAILED_GROUP } from './log-line.ts';
 import { HEADER } from './read-log.ts';
 

@@ -1,6 +1,6 @@
 import { assert } from '../../base/lib/assert.ts';
-import { EVENT_WORDS, type EventReader, NODE_WORD, unpackKind, unpackTick } from '../digest.ts';
-import { RECEIVED, SENT } from '../recorder.ts';
+import { EVENT_WORDS, type EventReader, NODE_WORD, unpackKind, unpackTick } from '../../sim/trace/digest.ts';
+import { RECEIVED, SENT } from '../../sim/trace/recorder.ts';
 import { MAX_DETAILED_GROUP } from './log-line.ts';
 
 const INITIAL_TICKS = 1024;

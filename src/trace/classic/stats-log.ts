@@ -1,4 +1,4 @@
-import type { RareEvent } from '../event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatAddress, formatLogLine } from './log-line.ts';
 
 /**

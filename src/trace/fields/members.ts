@@ -3,8 +3,8 @@ import type { ByteReader, Field } from '../../base/codec/field.ts';
 import { hashColumns, mixHash } from '../../base/lib/hash.ts';
 import type { HeartbeatList, NO_NEWS as NoNews } from '../../core/membership/heartbeat-list.ts';
 import type { Waves } from '../../core/membership/waves/waves.ts';
+import { node, seat, tick } from '../../sim/trace/fields/ids.ts';
 import { memberRecordsToJson, wavesToJson } from '../membership-json.ts';
-import { node, seat, tick } from './ids.ts';
 
 const INT32_BYTES = 4;
 /** The smallest encoded row: three one-byte varints (node, incarnation, seat) and two int32s. */

@@ -8,8 +8,8 @@ import { hashText, mixHash } from '../../base/lib/hash.ts';
 import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
 import type { EpochVote } from '../../core/ownership/epoch-proposal.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import { node, seat } from './ids.ts';
-import { version } from './record.ts';
+import { node, seat } from '../../sim/trace/fields/ids.ts';
+import { version } from '../../sim/trace/fields/record.ts';
 
 /** A ring owner: its zone and weight, and the epochs in which it joined and last had a removal cancelled. */
 const owner = object<Owner>({ id: node, seat, since: uint, stays: optional(uint) });

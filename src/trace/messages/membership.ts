@@ -2,10 +2,10 @@ import { text, uint } from '../../base/codec/basic.ts';
 import { optional } from '../../base/codec/compound.ts';
 import type { VariantTable } from '../../base/codec/table.ts';
 import type { SingleMessage } from '../../core/message.ts';
-import { node, seat } from '../fields/ids.ts';
+import { node, seat } from '../../sim/trace/fields/ids.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
+import { formatMembers } from '../../sim/trace/format/record.ts';
 import { heartbeatsField, memberRecordsField as records, wavesField } from '../fields/members.ts';
-import { nodeName } from '../format/name.ts';
-import { formatMembers } from '../format/record.ts';
 
 /** The sender's cluster name, so that nodes of other clusters can be refused. */
 const cluster = optional(text);

@@ -6,9 +6,9 @@ import type { ProcessIdentity } from '../../core/identity/identity-message.ts';
 import type { SingleMessage } from '../../core/message.ts';
 import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
-import { version } from '../fields/record.ts';
+import { version } from '../../sim/trace/fields/record.ts';
+import { formatVersion, nodeName } from '../../sim/trace/format/name.ts';
 import { accepted, epoch, ringChangeRequest } from '../fields/ring.ts';
-import { formatVersion, nodeName } from '../format/name.ts';
 
 /** In a Paxos rejection: the higher ballot that the sender has already promised. */
 const higher = optional(version);

@@ -4,10 +4,10 @@ import { object } from '../../base/codec/object.ts';
 import type { VariantTable } from '../../base/codec/table.ts';
 import { hashText } from '../../base/lib/hash.ts';
 import type { SingleMessage, SliceList, TreeHash } from '../../core/message.ts';
-import { keyByCharacters, maybeRequest, node, request } from '../fields/ids.ts';
-import { keyVersion, storedRecord, version } from '../fields/record.ts';
-import { formatKey, nodeName } from '../format/name.ts';
-import { formatKeyVersions, formatRecord } from '../format/record.ts';
+import { keyByCharacters, maybeRequest, node, request } from '../../sim/trace/fields/ids.ts';
+import { keyVersion, storedRecord, version } from '../../sim/trace/fields/record.ts';
+import { formatKey, nodeName } from '../../sim/trace/format/name.ts';
+import { formatKeyVersions, formatRecord } from '../../sim/trace/format/record.ts';
 
 /** The 64-bit hash of one node of the Merkle tree that anti-entropy compares. */
 const treeHash = object<TreeHash>(

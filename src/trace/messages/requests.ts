@@ -2,13 +2,13 @@ import { flag, oneOf, trueIfPresent, uint } from '../../base/codec/basic.ts';
 import { list, optional, orNull } from '../../base/codec/compound.ts';
 import type { VariantTable } from '../../base/codec/table.ts';
 import type { SingleMessage } from '../../core/message.ts';
-import { key, maybeRequest, node, request } from '../fields/ids.ts';
-import { listedKey, listing } from '../fields/listing.ts';
-import { verb } from '../fields/operation.ts';
-import { storedRecord, targetIncarnations, version } from '../fields/record.ts';
-import { formatListing } from '../format/listing.ts';
-import { formatKey, formatVersion } from '../format/name.ts';
-import { formatRecord, formatShortList } from '../format/record.ts';
+import { key, maybeRequest, node, request } from '../../sim/trace/fields/ids.ts';
+import { listedKey, listing } from '../../sim/trace/fields/listing.ts';
+import { verb } from '../../sim/trace/fields/operation.ts';
+import { storedRecord, targetIncarnations, version } from '../../sim/trace/fields/record.ts';
+import { formatListing } from '../../sim/trace/format/listing.ts';
+import { formatKey, formatVersion } from '../../sim/trace/format/name.ts';
+import { formatRecord, formatShortList } from '../../sim/trace/format/record.ts';
 
 /**
  * What a replica did with a write: applied it, or refused it because the key is `absent` or `exists`, or

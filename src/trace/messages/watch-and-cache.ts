@@ -2,12 +2,12 @@ import { flag, trueIfPresent, uint } from '../../base/codec/basic.ts';
 import { list, optional, orNull } from '../../base/codec/compound.ts';
 import type { VariantTable } from '../../base/codec/table.ts';
 import type { SingleMessage } from '../../core/message.ts';
-import { keyByCharacters as key, request, signedRequest } from '../fields/ids.ts';
-import { selection } from '../fields/listing.ts';
-import { keyVersion, storedRecord, targetIncarnations, version } from '../fields/record.ts';
-import { formatSelection } from '../format/listing.ts';
-import { formatKey, formatValue, formatVersion } from '../format/name.ts';
-import { formatRecord } from '../format/record.ts';
+import { keyByCharacters as key, request, signedRequest } from '../../sim/trace/fields/ids.ts';
+import { selection } from '../../sim/trace/fields/listing.ts';
+import { keyVersion, storedRecord, targetIncarnations, version } from '../../sim/trace/fields/record.ts';
+import { formatSelection } from '../../sim/trace/format/listing.ts';
+import { formatKey, formatValue, formatVersion } from '../../sim/trace/format/name.ts';
+import { formatRecord } from '../../sim/trace/format/record.ts';
 
 /**
  * Wire codes, fields and trace texts for two groups of messages. Watches poll nodes for changed keys

@@ -3,7 +3,7 @@
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
 
 const [file = '', count] = process.argv.slice(2);
 const runs = Number(count);

@@ -8,9 +8,9 @@ import { simulate } from '../../../src/hosted/simulate.ts';
 import { buildClassic } from '../../../src/scenario/classic/build.ts';
 import { SWIM_SETTINGS } from '../../../src/scenario/classic/settings.ts';
 import { parseClassic } from '../../../src/scenario/classic/testcase.ts';
-import type { ClassicGrading, Scenario } from '../../../src/scenario/scenario.ts';
+import type { ClassicGrading, Scenario } from '../../../src/sim/scenario/scenario.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { DbgLog } from '../../../src/trace/classic/dbg-log.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
 import { readLog } from '../../trace/read-whole-log.ts';
 import { countLines } from './course/count-lines.ts';
 

@@ -1,6 +1,6 @@
 import { nodeId } from '../../../src/base/model/ids.ts';
 import { checkAgreedRing } from '../../../src/check/trace/agreed-ring.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { surveyed } from './survey-events.ts';
 import { noted, TICK_0 } from './trace-events.ts';

@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { TraceIndex } from '../../../src/check/trace/trace-index.ts';
 import type { Judgement } from '../../../src/check/trace/witness.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { createTrace } from './trace-events.ts';
 
 /** Events of a run, and the expected verdict. For a violation, `broken` is the kind of its witness. */

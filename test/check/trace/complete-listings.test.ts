@@ -1,7 +1,7 @@
 import { type Key, key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { ticks } from '../../../src/base/model/time.ts';
 import { checkCompleteListings } from '../../../src/check/trace/complete-listings.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { decided, replied, requested } from './operation-events.ts';
 import { atTick, KEY, TICK_0 } from './trace-events.ts';

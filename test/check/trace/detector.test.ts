@@ -4,7 +4,7 @@ import { tick } from '../../../src/base/model/time.ts';
 import { checkDetectorAccuracy } from '../../../src/check/trace/detector-accuracy.ts';
 import { checkDetectorCompleteness } from '../../../src/check/trace/detector-completeness.ts';
 import { checkMinimalMovement } from '../../../src/check/trace/minimal-movement.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { healed, hostEvents, memberNotes, startedGroup } from './host-events.ts';
 import { decided, judged, requested } from './operation-events.ts';

@@ -1,5 +1,5 @@
 import { nodeId } from '../../../src/base/model/ids.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { noted, TICK_0 } from './trace-events.ts';
 
 type HostKind = 'host-started' | 'host-crashed' | 'host-paused' | 'host-resumed';

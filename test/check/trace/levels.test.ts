@@ -2,7 +2,7 @@ import test from 'ava';
 import type { Operation } from '../../../src/base/model/operation.ts';
 import { checkAvailability } from '../../../src/check/trace/availability.ts';
 import { checkCounters } from '../../../src/check/trace/counters.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { gaveUp, replied, requested } from './operation-events.ts';
 import { copy, surveyed } from './survey-events.ts';

@@ -1,6 +1,6 @@
 import { nodeId, requestId } from '../../../src/base/model/ids.ts';
 import type { OperationResult } from '../../../src/base/model/operation.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { KEY, noted, parseOperation, parseVersion, TICK_0 } from './trace-events.ts';
 
 export function requested(request: number, text: string, node = 1, client?: number): RareEvent {

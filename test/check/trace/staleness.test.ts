@@ -1,5 +1,5 @@
 import { checkStaleness } from '../../../src/check/trace/staleness.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { acknowledgedWrite, decided, replied, requested } from './operation-events.ts';
 import { KEY, noted, parseVersion } from './trace-events.ts';

@@ -1,5 +1,5 @@
 import { nodeId } from '../../../src/base/model/ids.ts';
-import type { PlacedRecord, RareEvent } from '../../../src/trace/event.ts';
+import type { PlacedRecord, RareEvent } from '../../../src/sim/trace/event.ts';
 import { KEY, parseVersion, TICK_0 } from './trace-events.ts';
 
 /** A record of `KEY`: `a 7@n2` is a value with its version, `- 7@n2` a tombstone. */

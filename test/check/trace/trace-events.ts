@@ -3,8 +3,8 @@ import type { Operation } from '../../../src/base/model/operation.ts';
 import { tick } from '../../../src/base/model/time.ts';
 import type { Version } from '../../../src/base/model/version.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
-import type { AnyNote } from '../../../src/trace/custom-protocol.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { AnyNote } from '../../../src/sim/trace/custom-protocol.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 
 /** Creates the trace of a run with these events. They happen at tick 0, unless `atTick` moves them. */
 export function createTrace(...events: readonly (RareEvent | readonly RareEvent[])[]): TraceIndex {

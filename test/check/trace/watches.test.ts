@@ -1,6 +1,6 @@
 import { nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { checkWatches } from '../../../src/check/trace/watches.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { testChecker } from './checker-cases.ts';
 import { decided, replied, requested } from './operation-events.ts';
 import { surveyedCopies } from './survey-events.ts';

@@ -5,7 +5,7 @@ import { mergeFlights } from '../../../src/cli/incident/merge-flights.ts';
 import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
 import { LAN } from '../../../src/core/profiles.ts';
 import type { FlightEvent, NodeRecording } from '../../../src/live/flight/read-events.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
+import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 
 const [ONE, TWO] = [nodeId(1), nodeId(2)];
 /** The time of tick 0, in microseconds. */

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { relocateScenarioPaths } from '../../../src/cli/protocol/relocate.ts';
-import { buildScenario } from '../../../src/scenario/build.ts';
-import { parseScenario } from '../../../src/scenario/file/parse.ts';
+import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
 
 test('a scenario in another folder finds the files of its services, and keeps its servers', (t) => {
   const text = 'title: a\nservices:\n  shop: { file: shop.js }\n  redis: { use: redis }\nend: 9\n';

@@ -4,7 +4,7 @@ import { must } from '../../../src/base/lib/assert.ts';
 import { loadTestcases } from '../../../src/cli/testcase/testcase.ts';
 import type { Settings } from '../../../src/core/settings.ts';
 import { judgeRun } from '../../../src/explore/judge-run.ts';
-import type { CheckerName } from '../../../src/scenario/expectation.ts';
+import type { CheckerName } from '../../../src/sim/scenario/expectation.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 interface Defence {

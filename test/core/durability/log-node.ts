@@ -2,9 +2,9 @@ import { nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { type Acknowledgement, WriteAheadLog } from '../../../src/core/durability/write-ahead-log.ts';
 import { type LogEntry, lostEntry, type RecoveredLog } from '../../../src/core/log-entry.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
-import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';
-import { type DueWrite, HostDisk } from '../../../src/sim/disk/host-disk.ts';
-import { RandomStreams } from '../../../src/sim/random-streams.ts';
+import type { DiskFault } from '../../../src/sim/scenario/faults/hosts/host-controls.ts';
+import { type DueWrite, HostDisk } from '../../../src/sim/world/disk/host-disk.ts';
+import { RandomStreams } from '../../../src/sim/world/random-streams.ts';
 import { EMPTY_LOG } from '../empty-log.ts';
 import { RecordedEffects, sends } from '../recorded-effects.ts';
 

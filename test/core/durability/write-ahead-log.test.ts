@@ -4,7 +4,7 @@ import { ratio } from '../../../src/base/lib/ratio.ts';
 import { key, nodeId } from '../../../src/base/model/ids.ts';
 import type { DurableState } from '../../../src/core/durability/durable-state.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
-import type { DiskFault } from '../../../src/scenario/faults/hosts/host-controls.ts';
+import type { DiskFault } from '../../../src/sim/scenario/faults/hosts/host-controls.ts';
 import { anyEntry } from './any-entry.ts';
 import { applyLog } from './apply-log.ts';
 import { LogNode } from './log-node.ts';

@@ -6,10 +6,10 @@ import { CLASSIC } from '../../../src/core/profiles.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import { getStore } from '../../../src/hosted/store/store-node.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
-import { type Draft, plainScenario } from '../../sim/plain-scenario.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import { type Draft, plainScenario } from '../../sim/world/plain-scenario.ts';
 import { plainMembers } from '../plain-members.ts';
 
 const KEYS = Array.from({ length: 30 }, (_, n) => key(`key${n}`));

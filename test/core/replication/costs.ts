@@ -4,9 +4,9 @@ import type { Level, Operation } from '../../../src/base/model/operation.ts';
 import { DRILL } from '../../../src/core/profiles.ts';
 import { Ring } from '../../../src/core/ring/ring.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { createScenario } from '../../explore/drills.ts';
 import { plainMembers } from '../plain-members.ts';
 

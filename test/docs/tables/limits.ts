@@ -3,7 +3,7 @@ import { MAX_NODES } from '../../../src/cli/live/configure.ts';
 import { toKebabCase } from '../../../src/live/configuration.ts';
 import { LIMITS } from '../../../src/live/limits.ts';
 import { NODE_SETTINGS, type NodeSetting } from '../../../src/live/node-settings.ts';
-import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
+import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts';
 import { code, plain, table } from './table.ts';
 
 const number = (value: number): string => value.toLocaleString('en').replaceAll(',', ' ');

@@ -1,8 +1,8 @@
 import { must } from '../../../src/base/lib/assert.ts';
-import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
-import { createEntrySchemas } from '../../../src/scenario/file/fault-field.ts';
-import { createOutline, type Outline, type OutlineField } from '../../../src/scenario/file/outline.ts';
-import { createScenarioSchema } from '../../../src/scenario/file/scenario-fields.ts';
+import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts';
+import { createEntrySchemas } from '../../../src/sim/scenario/file/fault-field.ts';
+import { createOutline, type Outline, type OutlineField } from '../../../src/sim/scenario/file/outline.ts';
+import { createScenarioSchema } from '../../../src/sim/scenario/file/scenario-fields.ts';
 import { code, plain, table } from './table.ts';
 
 const HEAD = ['field', 'meaning', 'allowed', 'default'];

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { describeFault } from '../../../src/explore/explain/describe-fault.ts';
 import { recordRun } from '../../../src/explore/explain/recording.ts';
-import { readScenarioFile } from '../../../src/scenario/file/read.ts';
+import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
 
 const FAULT_COUNT = 300;
 

@@ -4,8 +4,8 @@ import type { Key } from '../../../src/base/model/ids.ts';
 import { findOdds, findSteepestRise } from '../../../src/explore/explain/futures.ts';
 import { chooseRowToExplain, recordRun } from '../../../src/explore/explain/recording.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { createScenario } from '../drills.ts';
 
 const K = 'k' as Key;

@@ -7,7 +7,7 @@ import {
   findServedRequests,
   summarizeServedRequests,
 } from '../../../src/explore/explain/served-requests.ts';
-import type { RareEvent, TraceEvent } from '../../../src/trace/event.ts';
+import type { RareEvent, TraceEvent } from '../../../src/sim/trace/event.ts';
 
 const SERVER = { tick: tick(5), node: nodeId(1) };
 const FAILURE: RareEvent = {

@@ -2,8 +2,8 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { chooseRowToExplain, recordRun } from '../../../src/explore/explain/recording.ts';
 import { explainFailure, type Story } from '../../../src/explore/explain/story.ts';
-import { readScenarioFile } from '../../../src/scenario/file/read.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { createScenario } from '../drills.ts';
 import { staleRead } from './counterexample.ts';
 

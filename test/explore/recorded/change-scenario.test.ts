@@ -1,7 +1,7 @@
 import test from 'ava';
 import { changeScenario } from '../../../src/explore/recorded/change-scenario.ts';
-import { readScenarioFile } from '../../../src/scenario/file/read.ts';
-import { readTestcase } from '../../../src/scenario/read.ts';
+import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import { readTestcase } from '../../../src/sim/scenario/read.ts';
 
 for (const nodes of [10, 26, 1001])
   test(`a fork of a classic testcase with ${nodes} nodes keeps its settings`, (t) => {

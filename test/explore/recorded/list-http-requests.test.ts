@@ -2,7 +2,7 @@ import test from 'ava';
 import type { NodeId } from '../../../src/base/model/ids.ts';
 import type { Tick } from '../../../src/base/model/time.ts';
 import { listHttpRequests } from '../../../src/explore/recorded/list-http-requests.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 
 function said(tick: number, node: number, text: string): RareEvent {
   return { kind: 'noted', tick: tick as Tick, node: node as NodeId, note: { kind: 'said', text } };

@@ -3,7 +3,7 @@ import { timerInstance, timerPurpose } from '../../../src/core/timer.ts';
 import { recordRun } from '../../../src/explore/explain/recording.ts';
 import { describeRecording } from '../../../src/explore/recorded/describe-recording.ts';
 import { formatRecordedRun, parseRecordedRun } from '../../../src/explore/recorded/recorded-run.ts';
-import { formatEvent } from '../../../src/trace/format/event.ts';
+import { formatEvent } from '../../../src/sim/trace/format/event.ts';
 import { staleRead } from '../explain/counterexample.ts';
 
 const recording = recordRun(staleRead());

@@ -1,9 +1,9 @@
 import test from 'ava';
 import { findFailures } from '../../../src/explore/failures.ts';
 import { type ExploreOptions, exploreSchedules } from '../../../src/explore/schedules/explore-schedules.ts';
-import { readScenarioFile } from '../../../src/scenario/file/read.ts';
-import type { Protocol } from '../../../src/scenario/protocol.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import type { Protocol } from '../../../src/sim/scenario/protocol.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 
 type Message = { readonly about: number; readonly value?: string | null; readonly counter?: number };
 

@@ -4,8 +4,8 @@ import { findFailures } from '../../../src/explore/failures.ts';
 import { groupActs } from '../../../src/explore/shrink/act-groups.ts';
 import { formatRegression, formatRegressionName } from '../../../src/explore/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../src/explore/shrink/shrink.ts';
-import { readScenarioFile } from '../../../src/scenario/file/read.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { BAD_SEED, GOOD_SEED, storm, WANTED } from './storm.ts';
 
 const origin = { testcase: 'storms/storm', seed: BAD_SEED };

@@ -1,7 +1,7 @@
 import { must } from '../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../src/explore/failures.ts';
-import { readScenarioFile } from '../../../src/scenario/file/read.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 
 /** A scenario with many faults, few of which matter: the bug is that reads do not repair replicas. */
 const STORM = `

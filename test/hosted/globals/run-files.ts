@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { prepareTestcase } from '../../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 

@@ -1,8 +1,12 @@
 import { type RunVerdicts, runAndJudge } from '../../../src/explore/explain/recording.ts';
-import { readScenarioFile } from '../../../src/scenario/file/read.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
-import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../../src/scenario/stepped-program.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
+import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type {
+  ProgramOptions,
+  ProgramRunner,
+  SteppedProgram,
+} from '../../../src/sim/scenario/stepped-program.ts';
+import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 
 type Body = { readonly [name: string]: unknown };
 type Send = (dest: string, body: Body) => void;

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { prepareTestcase } from '../../../src/cli/testcase/testcase.ts';
-import { formatScenario } from '../../../src/scenario/format/format.ts';
+import { formatScenario } from '../../../src/sim/scenario/format/format.ts';
 import { runFiles, writeFiles } from '../globals/run-files.ts';
 
 /** It counts its starts on its disk, and fails a while after each. */

@@ -3,11 +3,11 @@ import { key, nodeId } from '../../../src/base/model/ids.ts';
 import { tick } from '../../../src/base/model/time.ts';
 import { simulateHostState } from '../../../src/explore/host-state.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/scenario/protocol.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
-import { type Draft, plainScenario } from '../../sim/plain-scenario.ts';
+import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/sim/scenario/protocol.ts';
+import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import { type Draft, plainScenario } from '../../sim/world/plain-scenario.ts';
 
 const OK: Answer = { kind: 'ok', value: null };
 

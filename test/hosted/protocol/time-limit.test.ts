@@ -5,8 +5,8 @@ import { must } from '../../../src/base/lib/assert.ts';
 import { runWithTimeLimit } from '../../../src/cli/protocol/watchdog.ts';
 import { prepareTestcase } from '../../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import type { ProtocolProgram } from '../../../src/scenario/protocol-program.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
+import type { ProtocolProgram } from '../../../src/sim/scenario/protocol-program.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { writeFiles } from '../globals/run-files.ts';
 
 const SPIN = `export default () => {

@@ -2,10 +2,10 @@ import test from 'ava';
 import { compareText } from '../../../src/base/lib/order.ts';
 import { ratio } from '../../../src/base/lib/ratio.ts';
 import { resolveSettings } from '../../../src/core/profiles.ts';
-import type { Act } from '../../../src/scenario/act.ts';
 import { buildClassic, drawPairs, PAIR_COUNT } from '../../../src/scenario/classic/build.ts';
 import type { ClassicTestcase } from '../../../src/scenario/classic/testcase.ts';
-import { testcaseWith } from '../../sim/plain-scenario.ts';
+import type { Act } from '../../../src/sim/scenario/act.ts';
+import { testcaseWith } from '../../sim/world/plain-scenario.ts';
 
 const SEED = 3;
 const [first, second] = drawPairs(SEED);

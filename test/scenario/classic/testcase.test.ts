@@ -1,8 +1,8 @@
 import test from 'ava';
 import { NEVER } from '../../../src/base/lib/ratio.ts';
 import { type ClassicTestcase, parseClassic } from '../../../src/scenario/classic/testcase.ts';
-import { ScenarioError } from '../../../src/scenario/scenario-error.ts';
-import { testcaseWith } from '../../sim/plain-scenario.ts';
+import { ScenarioError } from '../../../src/sim/scenario/scenario-error.ts';
+import { testcaseWith } from '../../sim/world/plain-scenario.ts';
 
 const TENTH = { numerator: 1, denominator: 10 };
 

@@ -3,8 +3,8 @@ import { type Key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import type { Operation, OperationKind } from '../../../src/base/model/operation.ts';
 import { tick } from '../../../src/base/model/time.ts';
 import type { Note } from '../../../src/core/note.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { DbgLog } from '../../../src/trace/classic/dbg-log.ts';
-import type { RareEvent } from '../../../src/trace/event.ts';
 import { readLog } from '../read-whole-log.ts';
 
 const k = 'k' as Key;

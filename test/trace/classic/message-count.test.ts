@@ -1,8 +1,8 @@
 import test from 'ava';
 import { nodeId } from '../../../src/base/model/ids.ts';
 import { tick } from '../../../src/base/model/time.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { MessageCount } from '../../../src/trace/classic/message-count.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
 
 const MESSAGE = { kind: 'fetch', request: 0, key: 'k' } as never;
 

@@ -2,7 +2,7 @@ import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import type { Operation, OperationResult } from '../../../src/base/model/operation.ts';
 import { tick, ticks } from '../../../src/base/model/time.ts';
 import { createTimerId } from '../../../src/core/timer.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
+import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { record, tombstone, version } from './values.ts';
 
 const at = { tick: tick(50), node: nodeId(2) };

@@ -1,0 +1,278 @@
+import { must } from '../../base/lib/assert.ts';
+import { hashText } from '../../base/lib/hash.ts';
+import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
+import { threshold } from '../../base/lib/ratio.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { KeyPage, Listing } from '../../base/model/listing.ts';
+import type { Operation, OperationResult } from '../../base/model/operation.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { WatchPlan, WorkloadPlan } from '../scenario/workload.ts';
+import type { RandomStreams } from '../world/random-streams.ts';
+import { drawOperations } from './draw-operation.ts';
+import { KnownValues } from './known-values.ts';
+import { Watchers, type WatchersWorld } from './watchers.ts';
+
+/** What `Clients` needs from its environment. The simulator's implementation is `RequestQueue`. */
+export interface ClientsWorld extends WatchersWorld {
+  readonly now: number;
+  /** Sends a batch of operations to a host. Each operation gets its own reply. */
+  send(host: number, operations: readonly ClientOperation[]): void;
+  sendListing(host: number, client: number, requestId: number, listing: Listing): void;
+  /** Calls `Clients.wake(client)` after `delayTicks`. */
+  scheduleWake(client: number, delayTicks: number): void;
+  /** Calls `Clients.handleTimeout(client, requestId)` after `delayTicks`. */
+  scheduleTimeout(client: number, requestId: number, delayTicks: number): void;
+  recordTimeout(client: number, requestId: number): void;
+}
+
+/** Keys per page when a client lists keys. */
+const KEYS_PER_PAGE = 8;
+
+/** An operation with its request ID, and the client number that it has in the trace. */
+export interface ClientOperation {
+  readonly client: number;
+  readonly request: number;
+  readonly operation: Operation;
+}
+
+interface ClientsOptions {
+  readonly random: RandomStreams;
+  readonly hostCount: number;
+  /** The first request ID to use. */
+  readonly firstRequestId: number;
+  /** No operation starts after this tick, so that the replicas have time to converge. */
+  readonly lastTick: number;
+}
+
+interface Client {
+  /** The client's number in the trace, from 1. */
+  readonly id: number;
+  /** The client's share of the workload's operations. */
+  readonly plannedCount: number;
+  /** Number of operations started so far. Each turn adds a whole batch. */
+  startedCount: number;
+  /** The current turn, counted from 1. */
+  turn: number;
+  /** Number of times that this turn's operations were sent. */
+  attemptCount: number;
+  readonly knownValues: KnownValues;
+  readonly pendingOperations: ClientOperation[];
+  /** The request ID of the key listing that the client is waiting for. */
+  pendingListingId: number | undefined;
+  /** The key after which the next page of the listing starts. */
+  cursor: Key | undefined;
+}
+
+/** The purposes of a turn's random draws. `draw-operation.ts` has the others, and shares the value 4. */
+const COORDINATOR_DRAW = 4;
+const LISTING_DRAW = 5;
+
+/**
+ * The clients of a workload. In each turn, a client generates a batch of operations, sends it to a
+ * coordinator, and waits for the replies. It retries if the store was unavailable, but never after an unknown
+ * result. In a "closed loop" the next turn follows the replies; in an "open loop" it starts on a timer.
+ *
+ * Checkers assume that a client has one operation in flight at a time, so each operation of a batch gets its
+ * own client number: with C clients, client i also uses i + C, i + 2C, and so on.
+ */
+export class Clients {
+  readonly #plan: WorkloadPlan;
+  readonly #world: ClientsWorld;
+  readonly #hostCount: number;
+  readonly #stream: RandomStream;
+  readonly #clients: readonly Client[];
+  readonly #lastTick: number;
+  readonly #batchSize: number;
+  #nextRequestId: number;
+  /** Clients that only watch keys. */
+  readonly watchers: Watchers | undefined;
+
+  constructor(plan: WorkloadPlan, world: ClientsWorld, options: ClientsOptions) {
+    this.#plan = plan;
+    this.#batchSize = plan.batch ?? 1;
+    this.#world = world;
+    this.#hostCount = options.hostCount;
+    this.#stream = options.random.openStream('clients');
+    this.#nextRequestId = options.firstRequestId;
+    this.#lastTick = options.lastTick;
+    this.#clients = Array.from({ length: plan.clients }, (_, index) => ({
+      id: index + 1,
+      // Spread the remainder over the first clients.
+      plannedCount:
+        Math.floor(plan.operations / plan.clients) + (index < plan.operations % plan.clients ? 1 : 0),
+      startedCount: 0,
+      turn: 0,
+      attemptCount: 0,
+      knownValues: new KnownValues(),
+      pendingOperations: [],
+      pendingListingId: undefined,
+      cursor: undefined,
+    }));
+    this.watchers = plan.watch === undefined ? undefined : this.#createWatchers(plan.watch, options.random);
+  }
+
+  /** Watchers are numbered after the last client. Their watch IDs come from the sequence of request IDs. */
+  #createWatchers(plan: WatchPlan, random: RandomStreams): Watchers {
+    return new Watchers(plan, this.#world, {
+      stream: random.openStream('watchers'),
+      firstClientNumber: this.#plan.clients * this.#batchSize + 1,
+      allocateWatchId: () => this.#allocateRequestId(),
+    });
+  }
+
+  #allocateRequestId(): number {
+    this.#nextRequestId += 1;
+    return this.#nextRequestId - 1;
+  }
+
+  /** Starts the clients, one per tick, the first after `delayTicks`. */
+  start(delayTicks: number): void {
+    for (const { id } of this.#clients) this.#world.scheduleWake(id, delayTicks + id - 1);
+    this.watchers?.start(delayTicks);
+  }
+
+  /** Begins the next turn of a client. */
+  wake(clientNumber: number): void {
+    if (this.#world.now > this.#lastTick) return;
+    const client = this.#getClient(clientNumber);
+    const { loop } = this.#plan;
+    // In an open loop, a client that is still busy skips the turn, which then does not count.
+    const isBusy = client.pendingOperations.length > 0 || client.pendingListingId !== undefined;
+    const remainingAfterTurn = client.plannedCount - client.startedCount - (isBusy ? 0 : this.#batchSize);
+    if (loop.kind === 'open' && remainingAfterTurn > 0)
+      this.#world.scheduleWake(clientNumber, loop.everyTicks);
+    if (isBusy || client.startedCount >= client.plannedCount) return;
+    client.startedCount += this.#batchSize;
+    client.turn += 1;
+    client.attemptCount = 0;
+    if (this.#isListingTurn(client)) this.#sendListing(client);
+    else this.#send(client, this.#drawBatch(client));
+  }
+
+  /** Draws whether the client lists keys in this turn, instead of reading or writing. */
+  #isListingTurn({ id, turn }: Client): boolean {
+    const { lists: listingShare } = this.#plan;
+    if (listingShare === undefined) return false;
+    return draw(this.#stream, id, turn, LISTING_DRAW, /* attempt */ 0) < threshold(listingShare);
+  }
+
+  #drawBatch({ id, turn, knownValues }: Client): readonly Omit<ClientOperation, 'request'>[] {
+    const operations = drawOperations(this.#plan, this.#stream, id, turn, knownValues);
+    return operations.map((operation, index) => ({ client: id + index * this.#plan.clients, operation }));
+  }
+
+  handleReply(clientNumber: number, requestId: number, result: OperationResult): void {
+    const client = this.#getClient(clientNumber);
+    const clientOperation = this.#takePendingOperation(client, requestId);
+    if (clientOperation === undefined) return;
+    client.knownValues.update(clientOperation.operation, result);
+    const isUnavailable = result.kind === 'failed' && result.reason === 'unavailable';
+    if (isUnavailable && client.attemptCount <= this.#plan.retries) this.#send(client, [clientOperation]);
+    else this.#scheduleNextTurn(client);
+  }
+
+  handlePage(clientNumber: number, requestId: number, page: KeyPage): void {
+    const client = this.#getClient(clientNumber);
+    if (client.pendingListingId !== requestId) return;
+    client.pendingListingId = undefined;
+    // After a failure, the same page is requested again later.
+    if (page.kind === 'ok') client.cursor = page.next;
+    this.#scheduleNextTurn(client);
+  }
+
+  handleTimeout(clientNumber: number, requestId: number): void {
+    const client = this.#getClient(clientNumber);
+    if (client.pendingListingId === requestId) {
+      client.pendingListingId = undefined;
+      return this.#scheduleNextTurn(client);
+    }
+    const clientOperation = this.#takePendingOperation(client, requestId);
+    if (clientOperation === undefined) return;
+    // The operation may or may not have taken effect, so the key's value is no longer known.
+    client.knownValues.forget(clientOperation.operation.key);
+    this.#world.recordTimeout(clientNumber, requestId);
+    this.#scheduleNextTurn(client);
+  }
+
+  #takePendingOperation(client: Client, requestId: number): ClientOperation | undefined {
+    const index = client.pendingOperations.findIndex(({ request }) => request === requestId);
+    return index === -1 ? undefined : client.pendingOperations.splice(index, 1)[0];
+  }
+
+  /** Requests the next page of the workload's keys from a random host. */
+  #sendListing(client: Client): void {
+    const host = this.#chooseRandomHost(client);
+    if (host === undefined) return this.#scheduleNextTurn(client);
+    client.pendingListingId = this.#allocateRequestId();
+    this.#world.scheduleTimeout(client.id, client.pendingListingId, this.#plan.timeoutTicks);
+    // All keys of a workload begin with k.
+    const listing = { prefix: 'k', after: client.cursor, limit: KEYS_PER_PAGE };
+    this.#world.sendListing(host, client.id, client.pendingListingId, listing);
+  }
+
+  #send(client: Client, drawnOperations: readonly Omit<ClientOperation, 'request'>[]): void {
+    const [first] = drawnOperations;
+    const host = first === undefined ? undefined : this.#chooseCoordinator(client, first.operation);
+    const operations = drawnOperations.map(({ client: clientNumber, operation }) => ({
+      client: clientNumber,
+      request: this.#allocateRequestId(),
+      operation,
+    }));
+    client.attemptCount += 1;
+    // No coordinator is reachable, so the operations are dropped without being sent.
+    if (host === undefined) return this.#scheduleNextTurn(client);
+    client.pendingOperations.push(...operations);
+    for (const operation of operations)
+      this.#world.scheduleTimeout(operation.client, operation.request, this.#plan.timeoutTicks);
+    this.#world.send(host, operations);
+  }
+
+  /** In a closed loop, schedules the next turn once all replies have arrived. */
+  #scheduleNextTurn(client: Client): void {
+    if (client.pendingOperations.length > 0) return;
+    const { loop } = this.#plan;
+    if (loop.kind === 'closed' && client.startedCount < client.plannedCount)
+      this.#world.scheduleWake(client.id, Math.max(1, loop.thinkTicks));
+  }
+
+  /** Each attempt draws again, so that a retry can reach another host. */
+  #chooseRandomHost({ id, turn, attemptCount }: Client): number | undefined {
+    const hosts = this.#world.listRunningHosts();
+    return hosts[scale(draw(this.#stream, id, turn, COORDINATOR_DRAW, attemptCount), hosts.length)];
+  }
+
+  #chooseCoordinator(client: Client, operation: Operation): number | undefined {
+    const runningHosts = this.#world.listRunningHosts();
+    if (runningHosts.length === 0) return undefined;
+    switch (this.#plan.coordinator) {
+      case 'any':
+        return this.#chooseRandomHost(client);
+      case 'one':
+        // Each client always uses the same host.
+        return chooseFixedHost(client.id - 1, this.#hostCount, runningHosts);
+      case 'owner':
+        // Each key always goes to the same host. `>>> 0` makes the hash unsigned.
+        return chooseFixedHost(hashText(operation.key, 0) >>> 0, this.#hostCount, runningHosts);
+    }
+  }
+
+  /** Also accepts the extra client numbers of a batch. */
+  #getClient(clientNumber: number): Client {
+    return must(this.#clients[(clientNumber - 1) % this.#clients.length], 'client', clientNumber);
+  }
+}
+
+/** Maps `index` to a host. Returns undefined while that host is not running. */
+function chooseFixedHost(index: number, hostCount: number, running: readonly number[]): number | undefined {
+  const host = (index % hostCount) + 1;
+  return running.includes(host) ? host : undefined;
+}
+
+/**
+ * Returns the last tick at which clients may start operations: a quarter of the way into the convergence
+ * period after the final heal. Some operations thus run without faults, and the replicas still have time to
+ * converge.
+ */
+export function getLastOperationTick({ heal, endTick }: Scenario): number {
+  return heal === undefined ? endTick : heal.at + Math.floor(heal.convergeTicks / 4);
+}

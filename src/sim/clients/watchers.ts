@@ -1,0 +1,123 @@
+import { must } from '../../base/lib/assert.ts';
+import { Dice, type RandomStream } from '../../base/lib/random.ts';
+import type { Selection, WatchEvent, WatchPosition } from '../../base/model/watch-event.ts';
+import type { WatchPlan } from '../scenario/workload.ts';
+
+/** What `Watchers` needs from its environment. The simulator's implementation is `RequestQueue`. */
+export interface WatchersWorld {
+  /** Returns the hosts that have started and have not crashed. */
+  listRunningHosts(): readonly number[];
+  /** Whether the watch's host has neither crashed nor restarted since the watch was opened. */
+  isWatchOpen(watchId: number): boolean;
+  openWatch(host: number, watchId: number, request: WatchRequest): void;
+  /** Allows the node to send this many more events (flow control). */
+  addCredit(watchId: number, eventCount: number): void;
+  closeWatch(watchId: number): void;
+  /** Starts a timer. `watchId` is the watch whose event is being consumed. */
+  scheduleWatcher(timer: WatcherTimer, watcherIndex: number, delayTicks: number, watchId?: number): void;
+}
+
+/** A `check` timer calls `Watchers.checkCoordinator`, and a `consumed` timer `Watchers.handleConsumed`. */
+export type WatcherTimer = 'check' | 'consumed';
+
+export interface WatchRequest {
+  readonly client: number;
+  readonly selection: Selection;
+  /** How many events the node may send before it has to wait for more credit. */
+  readonly credit: number;
+  /** The position to resume from. */
+  readonly after?: WatchPosition;
+}
+
+interface Watcher {
+  /** The watcher's number in the trace. */
+  readonly clientNumber: number;
+  watchId: number | undefined;
+  /** The last position that the node reported. A new watch resumes from here. */
+  position: WatchPosition | undefined;
+  /** How many watches it has opened so far. Each opening draws its host anew. */
+  openCount: number;
+}
+
+/** Ticks between checks of whether the coordinator is still running. */
+const CHECK_INTERVAL_TICKS = 20;
+
+/**
+ * Workload clients that watch keys for changes. Each watches through one node until that node crashes, and
+ * then resumes at a random live node. A watcher takes time to handle each change, which exercises flow
+ * control.
+ */
+export class Watchers {
+  readonly #plan: WatchPlan;
+  readonly #world: WatchersWorld;
+  readonly #stream: RandomStream;
+  readonly #allocateWatchId: () => number;
+  readonly #watchers: readonly Watcher[];
+
+  constructor(
+    plan: WatchPlan,
+    world: WatchersWorld,
+    options: {
+      readonly stream: RandomStream;
+      readonly firstClientNumber: number;
+      readonly allocateWatchId: () => number;
+    },
+  ) {
+    this.#plan = plan;
+    this.#world = world;
+    this.#stream = options.stream;
+    this.#allocateWatchId = options.allocateWatchId;
+    this.#watchers = Array.from({ length: plan.watcherCount }, (_, index) => ({
+      clientNumber: options.firstClientNumber + index,
+      watchId: undefined,
+      position: undefined,
+      openCount: 0,
+    }));
+  }
+
+  /** Starts the watchers, one per tick, the first after `delayTicks`. */
+  start(delayTicks: number): void {
+    for (const index of this.#watchers.keys())
+      this.#world.scheduleWatcher('check', index, delayTicks + index);
+  }
+
+  /** Called periodically. Opens a new watch if there is none, or if its node has crashed. */
+  checkCoordinator(watcherIndex: number): void {
+    const watcher = this.#getWatcher(watcherIndex);
+    if (watcher.watchId === undefined || !this.#world.isWatchOpen(watcher.watchId)) this.#open(watcher);
+    this.#world.scheduleWatcher('check', watcherIndex, CHECK_INTERVAL_TICKS);
+  }
+
+  /** Called when the watcher has finished handling an event. Returns one credit to the node. */
+  handleConsumed(watcherIndex: number, watchId: number): void {
+    if (this.#getWatcher(watcherIndex).watchId === watchId && this.#world.isWatchOpen(watchId))
+      this.#world.addCredit(watchId, 1);
+  }
+
+  /** Called when a node delivers an event for a watch. */
+  notify(watchId: number, event: WatchEvent): void {
+    const watcherIndex = this.#watchers.findIndex((watcher) => watcher.watchId === watchId);
+    if (watcherIndex === -1) return;
+    // `reached` only reports progress and costs no credit. Any other event takes time to handle.
+    if (event.kind === 'reached') this.#getWatcher(watcherIndex).position = event.position;
+    else this.#world.scheduleWatcher('consumed', watcherIndex, Math.max(1, this.#plan.thinkTicks), watchId);
+  }
+
+  #open(watcher: Watcher): void {
+    const { clientNumber, watchId: oldWatchId, position: after } = watcher;
+    if (oldWatchId !== undefined) this.#world.closeWatch(oldWatchId);
+    watcher.watchId = undefined;
+    const runningHosts = this.#world.listRunningHosts();
+    // The next `checkCoordinator` tries again.
+    if (runningHosts.length === 0) return;
+    const host = new Dice(this.#stream, clientNumber, watcher.openCount).pick(runningHosts);
+    watcher.openCount += 1;
+    watcher.watchId = this.#allocateWatchId();
+    const request = { client: clientNumber, selection: this.#plan.selection, credit: this.#plan.bufferSize };
+    this.#world.openWatch(host, watcher.watchId, after === undefined ? request : { ...request, after });
+  }
+
+  #getWatcher(watcherIndex: number): Watcher {
+    return must(this.#watchers[watcherIndex], 'watcher', watcherIndex);
+  }
+}

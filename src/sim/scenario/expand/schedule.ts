@@ -1,0 +1,57 @@
+import type { Profile } from '../../../core/profiles.ts';
+import { estimateMaxLatency } from '../faults/links/latency.ts';
+import type { ScenarioFile } from '../file/scenario-fields.ts';
+import type { WorkloadPlan } from '../workload.ts';
+import { expandEntries } from './acts.ts';
+import { planCallTimes } from './calls.ts';
+import type { ExpansionContext } from './expansion.ts';
+import { planWorkload } from './workload.ts';
+
+/** The default time to converge for each profile (set of default settings). `lan` has longer intervals. */
+const CONVERGE_TICKS: Readonly<Record<Profile, number>> = { classic: 1000, lan: 20_000, drill: 1000 };
+/** The default tick at which the faults of a swarm (a randomly generated scenario) end. */
+export const SWARM_HEAL_TICK = 3000;
+/** The multiple of its mean that an exponential latency is assumed to take, when estimating a run's length. */
+const LATENCY_TAIL_FACTOR = 2;
+/** Client to coordinator, to a replica, and back. */
+const HOPS_PER_OPERATION = 4;
+
+/** When the faults of a scenario heal and when its run ends. */
+export interface Schedule {
+  /**
+   * Convergence is expected within `convergeTicks` after `at`. `play` is the file's name for whether all
+   * faults really end at that tick.
+   */
+  readonly heal: { readonly at: number; readonly convergeTicks: number; readonly play: boolean } | undefined;
+  readonly endTick: number;
+}
+
+/** Computes the heal time and the end of the run, using defaults where the file does not specify them. */
+export function planSchedule(file: ScenarioFile, context: ExpansionContext): Schedule {
+  const callTimes = file.maelstrom && planCallTimes(file.maelstrom);
+  const convergeTicks = file.converge ?? callTimes?.convergeTicks ?? CONVERGE_TICKS[file.profile];
+  const healFields = file.heal ?? getDefaultHeal(file, callTimes?.endTick);
+  const heal = healFields && { ...healFields, convergeTicks };
+  if (file.end !== undefined) return { heal, endTick: file.end };
+  if (heal !== undefined) return { heal, endTick: heal.at + convergeTicks };
+  // Without `heal`, `converge` does not apply: the run ends the default time after its last activity.
+  const workload = planWorkload(file);
+  const latency = estimateMaxLatency(file.network.latency, LATENCY_TAIL_FACTOR);
+  const workloadEndTick = workload === undefined ? 0 : estimateWorkloadEnd(workload, latency);
+  const lastActTick = expandEntries(file, context).reduce((max, { lastTick }) => Math.max(max, lastTick), 0);
+  return { heal: undefined, endTick: Math.max(lastActTick, workloadEndTick) + CONVERGE_TICKS[file.profile] };
+}
+
+/** Maelstrom tests heal when their clients stop, and swarms at a fixed tick. Other scenarios do not heal. */
+function getDefaultHeal(file: ScenarioFile, callsEndTick: number | undefined): ScenarioFile['heal'] {
+  if (callsEndTick !== undefined) return { at: callsEndTick, play: true };
+  return file.swarm === undefined ? undefined : { at: SWARM_HEAL_TICK, play: true };
+}
+
+/** Estimates the tick at which a workload ends. */
+function estimateWorkloadEnd(plan: WorkloadPlan, latency: number): number {
+  const operationsPerClient = Math.ceil(plan.operations / plan.clients);
+  const ticksPerOperation =
+    plan.loop.kind === 'open' ? plan.loop.everyTicks : plan.loop.thinkTicks + HOPS_PER_OPERATION * latency;
+  return plan.startTick + operationsPerClient * Math.max(1, ticksPerOperation);
+}

@@ -1,0 +1,66 @@
+import type { Ratio } from '../../../../base/lib/ratio.ts';
+
+/**
+ * The primitive operations that host faults are built from. The simulator implements them synchronously;
+ * torture runs implement them asynchronously on real processes, hence the `Result` parameter.
+ */
+export interface HostControls<Host, Result> {
+  /** Simulates a power failure: everything that is not durable is lost. */
+  crash(host: Host): Result;
+  /** Restarts the host. If it is up, it crashes first. */
+  restart(host: Host, disk: DiskAtRestart): Result;
+  pause(host: Host): Result;
+  resume(host: Host): Result;
+  /** Delays each incoming packet, request and timer by `byTicks`. 0 ends the delay. */
+  slow(host: Host, byTicks: number): Result;
+  setClock(host: Host, clock: ClockFault): Result;
+  setDisk(host: Host, disk: DiskFault): Result;
+  /** Sends a signal to the process of a service. */
+  signal(host: Host, name: SignalName): Result;
+  /** Asks the host to leave the ring. */
+  leave(host: Host): Result;
+  /** Asks another host to remove this one from the ring. `isLost` declares its records permanently lost. */
+  dismiss(host: Host, isLost: boolean): Result;
+}
+
+export const SIGNAL_NAMES = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGUSR2', 'SIGKILL'] as const;
+export type SignalName = (typeof SIGNAL_NAMES)[number];
+
+/** What a host finds on its disk when it restarts. */
+export type DiskAtRestart =
+  | { readonly kind: 'kept' }
+  | { readonly kind: 'lost' }
+  /** The disk has been exchanged with that of `otherHost`. */
+  | { readonly kind: 'swapped'; readonly otherHost: number }
+  /** A backup taken `ticks` before the host went down. */
+  | { readonly kind: 'older'; readonly ticks: number }
+  /** A copy of the disk of `sourceHost`, taken `ticks` ago. The host runs a clone of that node until it next crashes. */
+  | { readonly kind: 'copied'; readonly sourceHost: number; readonly ticks: number };
+
+/** Upper bound for the numerator and denominator of a drift. Keeps products with up to 2^33 ticks exact. */
+export const MAX_DRIFT_TERM = 0x10_0000;
+
+/** A change to a host's clock. `sound` restores a healthy clock. */
+export type ClockFault =
+  | { readonly kind: 'sound' }
+  /** Runs `ticks` ahead of true time, or behind if negative. */
+  | { readonly kind: 'offset'; readonly ticks: number }
+  /** Runs at `numerator / denominator` of the normal speed. */
+  | { readonly kind: 'drift'; readonly numerator: number; readonly denominator: number }
+  /** Jumps once. Time never runs backward for a node: after a backward step, the clock stands still to catch up. */
+  | { readonly kind: 'step'; readonly ticks: number }
+  | { readonly kind: 'freeze' };
+
+/** A change to a host's disk. `sound` restores a healthy disk. */
+export type DiskFault =
+  | { readonly kind: 'sound' }
+  /** Entries take `ticks` to become durable. A crash before then loses them. */
+  | { readonly kind: 'slow'; readonly ticks: number }
+  /** Nothing becomes durable until the stall ends. */
+  | { readonly kind: 'stall' }
+  /** New entries wait until there is space again. */
+  | { readonly kind: 'full' }
+  /** A crash leaves the first pending entry half-written. */
+  | { readonly kind: 'torn' }
+  /** Bit rot: this fraction of the durable entries is corrupt at the next boot. */
+  | { readonly kind: 'rot'; readonly ratio: Ratio };

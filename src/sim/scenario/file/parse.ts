@@ -1,0 +1,91 @@
+import * as v from 'valibot';
+import { assert } from '../../../base/lib/assert.ts';
+import { findSimilarName } from '../../../base/lib/similar-name.ts';
+import { getNodeName } from '../maelstrom/node-names.ts';
+import { throwIfErrors } from '../scenario-error.ts';
+import { checkAcrossFields } from './check.ts';
+import { DEFAULT_NODE_COUNT, MAX_HOST_COUNT } from './cluster-fields.ts';
+import { convertIssue, removeFollowOnErrors } from './diagnostics.ts';
+import { createScenarioSchema, type ScenarioFile } from './scenario-fields.ts';
+import { findHostNames } from './service-fields.ts';
+import { DEFAULT_NODE_RANGE } from './swarm-fields.ts';
+import { readYaml } from './yaml-text.ts';
+
+/**
+ * Parses and validates a scenario file in YAML or JSON. Cross-field checks run only if every field is valid.
+ * @param fileName the name to show in error messages
+ * @throws ScenarioError listing all errors found
+ */
+export function parseScenario(text: string, fileName: string): ScenarioFile {
+  const { value: content, positions, diagnostics } = readYaml(text, fileName);
+  const result = v.safeParse(getSchema(content), content);
+  if (!result.success)
+    throwIfErrors([
+      ...diagnostics,
+      ...removeFollowOnErrors(result.issues.flatMap((issue) => convertIssue(issue, positions))),
+    ]);
+  // A failed parse has thrown above, so these assertions only narrow the types.
+  assert(result.success, 'every issue of the schema has a diagnostic');
+  assert(typeof content === 'object' && content !== null, 'a file that fits the schema is a map');
+  const { cluster } = result.output;
+  // With `services`, the hosts come from that section instead of from `cluster`.
+  const hostCount = findHostNames(content)?.length ?? cluster.nodes;
+  const scenarioFile: ScenarioFile = {
+    ...result.output,
+    cluster: { ...cluster, nodes: hostCount },
+    fieldsInFile: Object.keys(content),
+  };
+  throwIfErrors([...diagnostics, ...checkAcrossFields(scenarioFile, positions)]);
+  return scenarioFile;
+}
+
+/** The most recently built schema. Shrinking and sweeps parse many files with the same hosts. */
+let schemaCache = { cacheKey: `${DEFAULT_NODE_COUNT}`, schema: createScenarioSchema(DEFAULT_NODE_COUNT) };
+
+/** Returns the schema for a file. It validates host names, so the hosts must first be read from the raw content. */
+function getSchema(content: unknown): ReturnType<typeof createScenarioSchema> {
+  const names = findHostNames(content) ?? findMaelstromNodeNames(content);
+  const cacheKey = names?.join(' ') ?? `${guessHostCount(content)}`;
+  if (cacheKey !== schemaCache.cacheKey)
+    schemaCache = { cacheKey, schema: createScenarioSchema(names?.length ?? guessHostCount(content), names) };
+  return schemaCache.schema;
+}
+
+/** Returns the node names (n0, n1, …) in host order if the file has `speaks`, which marks a Maelstrom program. */
+function findMaelstromNodeNames(content: unknown): readonly string[] | undefined {
+  if (getMember(getMember(content, 'protocol'), 'speaks') === undefined) return undefined;
+  const hostCount = guessHostCount(content);
+  return Array.from({ length: hostCount }, (_, index) => getNodeName(index + 1, hostCount));
+}
+
+/** Returns the number of hosts, as far as the unvalidated content tells. For a random cluster, the minimum. */
+function guessHostCount(content: unknown): number {
+  const cluster = getMember(content, 'cluster');
+  if (cluster !== undefined)
+    return parseHostCount(getMember(cluster, 'nodes') ?? findMisspelledNodes(cluster)) ?? DEFAULT_NODE_COUNT;
+  const swarm = getMember(content, 'swarm');
+  if (swarm === undefined || swarm === false) return DEFAULT_NODE_COUNT;
+  const nodesField = getMember(swarm, 'nodes');
+  return parseHostCount(getMember(nodesField, 'min')) ?? parseHostCount(nodesField) ?? DEFAULT_NODE_RANGE.min;
+}
+
+/** Returns the value of a key that looks like a typo of `nodes`, so that the typo causes no further errors. */
+function findMisspelledNodes(cluster: unknown): unknown {
+  if (typeof cluster !== 'object' || cluster === null) return undefined;
+  const name = findSimilarName('nodes', Object.keys(cluster));
+  return name === undefined ? undefined : getMember(cluster, name);
+}
+
+function getMember(value: unknown, name: string): unknown {
+  return typeof value === 'object' && value !== null && Object.hasOwn(value, name)
+    ? (value as Readonly<Record<string, unknown>>)[name]
+    : undefined;
+}
+
+/** An invalid count maps to the maximum, so that it is reported once and not as many unknown hosts. */
+function parseHostCount(value: unknown): number | undefined {
+  if (value === undefined) return undefined;
+  return typeof value === 'number' && Number.isInteger(value) && value >= 1
+    ? Math.min(value, MAX_HOST_COUNT)
+    : MAX_HOST_COUNT;
+}

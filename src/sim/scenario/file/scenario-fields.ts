@@ -1,0 +1,92 @@
+import * as v from 'valibot';
+import { MAX_SEED } from '../../../base/lib/random.ts';
+import { settingsField } from '../../../scenario/file/settings-fields.ts';
+import { CLASSIC_GRADINGS } from '../scenario.ts';
+import { createClusterField } from './cluster-fields.ts';
+import { expectField } from './expectation-fields.ts';
+import { createEntryField } from './fault-field.ts';
+import { createHostSchemas } from './hosts.ts';
+import { maelstromField } from './maelstrom-fields.ts';
+import { networkField } from './network-fields.ts';
+import { boolean, duration, durationOrZero, integer, oneOf, text, tick } from './scalars.ts';
+import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
+import { clientsField, envField, pathOrCommand, servicesField } from './service-fields.ts';
+import { swarmField } from './swarm-fields.ts';
+import { workloadField } from './workload-fields.ts';
+
+/** A bare tick is shorthand for `{ at, play: true }`. `play` says whether the faults really end at that tick. */
+const healTick = v.pipe(
+  tick,
+  v.transform((at) => ({ at, play: true })),
+);
+const healPlan = objectOf({
+  at: required(tick, 'tick from which the time to converge is counted'),
+  play: optional(boolean, 'whether faults end at this tick; if false, they stay active', true),
+});
+const healField = valueOrObject('a tick, or { at, play }', healTick, healPlan);
+
+const programCommand = objectOf({
+  command: required(pathOrCommand, 'command that starts a node; paths are relative to the testcase'),
+  speaks: required(oneOf(['maelstrom']), 'protocol that the program speaks on standard input and output'),
+  env: envField,
+});
+const protocolField = valueOrObject('a file, or { command, speaks, env }', pathOrCommand, programCommand);
+
+const onErrorField = valueOrObject(
+  'crash, or { restart: ticks }',
+  oneOf(['crash']),
+  objectOf({ restart: required(duration, 'delay from the crash to the restart') }),
+);
+
+/**
+ * Builds the top-level schema of a scenario file. Validation, defaults, `help scenario` and the JSON Schema
+ * for editors are all derived from it.
+ * @param hostCount the number of hosts in the file, against which host names are checked
+ * @param hostNames the hosts' custom names, if they run services or Maelstrom programs
+ */
+export function createScenarioSchema(hostCount: number, hostNames?: readonly string[]) {
+  const hosts = createHostSchemas(hostCount, hostNames);
+  return objectOf({
+    title: required(text(1, 200), 'the claim that the scenario tests'),
+    why: optional(text(0, 4000), 'why the claim should hold', ''),
+    source: optional(text(0, 4000), 'where the claim comes from, such as a paper', ''),
+    seed: optional(integer(0, MAX_SEED), 'default random seed', 1),
+    profile: optional(oneOf(['drill', 'lan', 'classic']), 'named set of default settings', 'drill'),
+    settings: optional(settingsField, 'overrides for settings of the profile', {}),
+    protocol: optional(
+      protocolField,
+      'what the hosts run in place of the store: a custom protocol, or a program in any language',
+    ),
+    services: optional(
+      servicesField,
+      'servers, each on its own hosts: a Node.js { file }, any { command }, or the built-in { use: redis }',
+    ),
+    clients: optional(clientsField, 'client programs of the services, each on its own hosts'),
+    onError: optional(onErrorField, 'crash a node whose code throws, instead of ending the run'),
+    cluster: optional(createClusterField(hosts), 'number, start times and replication of the hosts', {}),
+    network: optional(networkField, 'baseline network conditions; all but latency end at heal', {}),
+    workload: optional(workloadField, 'generated key-value requests; none by default'),
+    maelstrom: optional(maelstromField, 'client workload for Maelstrom programs'),
+    faults: optional(
+      listOf(
+        createEntryField(hostCount, hostNames),
+        'a list of faults; for random faults, add swarm: true at the top level',
+      ),
+      'scheduled faults and requests, in any order',
+      [],
+    ),
+    heal: optional(healField, 'tick at which all faults end and all hosts are brought up'),
+    converge: optional(durationOrZero, 'time to converge after heal; 1000 by default, 20000 in profile lan'),
+    end: optional(duration, 'length of the run; heal + converge by default'),
+    swarm: optional(swarmField, 'randomize omitted fields from the seed, and add random faults', false),
+    expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
+    grading: optional(oneOf(CLASSIC_GRADINGS), 'classic testcase whose grader scores the run'),
+    remarks: optional(listOf(text(0, 1000), 'a list of texts'), 'notes for the reader', []),
+  });
+}
+
+/** A validated scenario file, with defaults filled in, hosts as numbers and shares as exact fractions. */
+export type ScenarioFile = v.InferOutput<ReturnType<typeof createScenarioSchema>> & {
+  /** The top-level fields that the file sets explicitly. A swarm (random scenario) leaves these unchanged. */
+  readonly fieldsInFile: readonly string[];
+};

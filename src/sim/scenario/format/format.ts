@@ -1,0 +1,100 @@
+/** Serializes a scenario as YAML, for example to save a shrunk counterexample. */
+import type { Document, YAMLMap } from 'yaml';
+import { isCollection, isMap, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
+import { assert } from '../../../base/lib/assert.ts';
+import { canonicalJson } from '../../../base/lib/json.ts';
+import { buildScenario } from '../build.ts';
+import { parseScenario } from '../file/parse.ts';
+import type { Scenario } from '../scenario.ts';
+import { ScenarioError } from '../scenario-error.ts';
+import { type FileStyle, toFileFields } from './scenario.ts';
+
+const LINE_WIDTH = 120;
+/** A collection is written on one line if its JSON is at most this long. */
+const MAX_INLINE_LENGTH = 100;
+/** Matches long strings that survive being written as a folded block. */
+const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
+
+/**
+ * Returns a scenario file that parses back to an equal scenario, with all random choices spelled out. Uses
+ * the `readable` style, with one entry for a fault and its end, unless that would change the order of acts.
+ */
+export function formatScenario(loadedScenario: Scenario): string {
+  const scenario = withoutLoadedCode(loadedScenario);
+  const roundTrips = (text: string) => tryCanonicalize(text, scenario.seed) === canonicalize(scenario);
+  const readableText = formatInStyle(scenario, 'readable');
+  if (roundTrips(readableText)) return readableText;
+  const exactText = formatInStyle(scenario, 'exact');
+  assert(roundTrips(exactText), 'a scenario is not read back as it was written');
+  return exactText;
+}
+
+/** Strips the protocol's loaded program and its runner, which exist only at run time. */
+function withoutLoadedCode(scenario: Scenario): Scenario {
+  if (scenario.protocol === undefined) return scenario;
+  const { program: _program, runner: _runner, ...protocol } = scenario.protocol;
+  return { ...scenario, protocol };
+}
+
+function formatInStyle(scenario: Scenario, style: FileStyle): string {
+  const document = new YamlDocument(toFileFields(scenario, style), {
+    // Write repeated objects out in full, instead of as YAML anchors and aliases.
+    aliasDuplicateObjects: false,
+    version: '1.2',
+  });
+  return stringifyYaml(document);
+}
+
+/** Serializes a YAML document in the style of the files in `testcases/`. */
+export function stringifyYaml(document: Document): string {
+  setLayout(document);
+  return document.toString({ lineWidth: LINE_WIDTH, flowCollectionPadding: true });
+}
+
+/** Folds long strings, puts each fault on its own line, and writes short collections inline. */
+function setLayout(document: Document): void {
+  if (!isMap(document.contents)) return;
+  for (const { key, value } of document.contents.items) {
+    if (isScalar(value) && FOLDABLE_TEXT.test(String(value.value))) value.type = 'BLOCK_FOLDED';
+    if (isSeq(value) && isScalar(key) && key.value === 'faults') {
+      for (const entry of value.items) if (isCollection(entry)) entry.flow = true;
+    } else if (isCollection(value)) value.flow = JSON.stringify(value).length <= MAX_INLINE_LENGTH;
+  }
+}
+
+/** Returns a string that is the same for equal scenarios. The JSON round trip drops undefined values. */
+function canonicalize(scenario: Scenario): string {
+  return canonicalJson(JSON.parse(JSON.stringify(scenario)));
+}
+
+/** Both sides of a comparison use the same seed, so its value does not matter. */
+const ANY_SEED = 1;
+
+/** Removes every field of a scenario file that makes no difference, by deleting each in turn and reparsing. */
+export function withoutDefaults(text: string): string {
+  const document = parseDocument(text);
+  const canonicalOriginal = tryCanonicalize(text, ANY_SEED);
+  if (canonicalOriginal === undefined || !isMap(document.contents)) return text;
+  const removeDefaults = ({ items }: YAMLMap): void => {
+    for (const pair of [...items]) {
+      // Remove the field, and put it back if the scenario changes.
+      const index = items.indexOf(pair);
+      items.splice(index, 1);
+      if (tryCanonicalize(stringifyYaml(document), ANY_SEED) === canonicalOriginal) continue;
+      items.splice(index, 0, pair);
+      if (isMap(pair.value)) removeDefaults(pair.value);
+    }
+  };
+  removeDefaults(document.contents);
+  return stringifyYaml(document);
+}
+
+/** Returns the canonical form of the scenario in `text`, or undefined if the text is invalid. */
+function tryCanonicalize(text: string, seed: number): string | undefined {
+  try {
+    return canonicalize(buildScenario(parseScenario(text, 'the written scenario'), seed));
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
+}

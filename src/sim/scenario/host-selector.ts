@@ -1,0 +1,11 @@
+import type { Key } from '../../base/model/ids.ts';
+
+/** Selects the hosts that an act (a scheduled step of a scenario) applies to. Resolved when the act runs. */
+export type HostSelector =
+  | { readonly kind: 'numbers'; readonly numbers: readonly number[] }
+  /** The replicas of a key at these ranks (0 is the primary), according to a randomly chosen live node. */
+  | { readonly kind: 'replicas'; readonly key: Key; readonly ranks: readonly number[] }
+  /** The first live host that is not a replica of the key and has no client request in flight. */
+  | { readonly kind: 'bystander'; readonly key: Key }
+  /** The same hosts as the earlier act with this number. */
+  | { readonly kind: 'chosen-by'; readonly act: number };

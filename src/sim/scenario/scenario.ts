@@ -1,0 +1,85 @@
+import type { Profile } from '../../core/profiles.ts';
+import type { Settings } from '../../core/settings.ts';
+import type { Act } from './act.ts';
+import type { Expectation } from './expectation.ts';
+import type { LatencyShape } from './faults/links/latency-shape.ts';
+import type { ServiceName } from './maelstrom/services.ts';
+import type { CustomProtocol } from './protocol-program.ts';
+import type { ProcessPlan } from './services.ts';
+import type { WorkloadPlan } from './workload.ts';
+
+/** The complete plan of one simulated run, built from a testcase and a seed. It is all that the simulator needs. */
+export interface Scenario {
+  /** The claim that the scenario tests. */
+  readonly title: string;
+  /** Why the claim should hold. Empty if the file does not say. */
+  readonly why: string;
+  /** Where the claim comes from, such as a paper. May be empty. */
+  readonly source: string;
+  /** Which grader scores the run, for classic (`.conf`) testcases. */
+  readonly grading: ClassicGrading | undefined;
+  readonly seed: number;
+  /** Reseeds the run from some tick on, to explore what else could have happened. */
+  readonly future?: Future;
+  /** The named set of default settings for the nodes, which `settings` overrides. */
+  readonly profile: Profile;
+  readonly settings: SettingsOverrides;
+  readonly hosts: readonly HostPlan[];
+  /** User code that the hosts run instead of the built-in store. */
+  readonly protocol?: CustomProtocol;
+  readonly network: { readonly latency: LatencyShape };
+  readonly workload: WorkloadPlan | undefined;
+  /** The scheduled faults and requests, sorted by tick. Acts of the same tick run in array order. */
+  readonly acts: readonly Act[];
+  /** When all faults end, and how many ticks the cluster then has to converge. */
+  readonly heal: { readonly at: number; readonly convergeTicks: number } | undefined;
+  /** The first tick that is not simulated. */
+  readonly endTick: number;
+  readonly expectations: readonly Expectation[];
+  /** Notes for the user, such as settings of a classic testcase that were ignored. */
+  readonly remarks: readonly string[];
+}
+
+/** An alternative continuation of a run, with different random numbers from some tick on. */
+export interface Future {
+  /** The first tick with different random numbers. */
+  readonly from: number;
+  /** Selects the continuation. Different numbers give independent ones. */
+  readonly number: number;
+}
+
+/** The graders of classic testcases. */
+export const CLASSIC_GRADINGS = [
+  'create',
+  'read',
+  'update',
+  'delete',
+  'single-failure',
+  'multi-failure',
+  'lossy-single-failure',
+] as const;
+export type ClassicGrading = (typeof CLASSIC_GRADINGS)[number];
+
+/** A simulated machine: when it starts, and what it runs. */
+export interface HostPlan {
+  /** From 1 to N. Also the ID of the host's first node. */
+  readonly number: number;
+  readonly startTick: number;
+  /** Whether this is a seed node, which new nodes contact to join the cluster. */
+  readonly introducer: boolean;
+  /** Set if the host joins the running cluster later instead of being a founding member. */
+  readonly joins?: true;
+  /** The failure domain. Hosts in one zone are expected to fail together. */
+  readonly zone?: string;
+  /** The cluster name that the host is configured with. Defaults to the one in the settings. */
+  readonly cluster?: string;
+  /** Multiplies the host's number of tokens on the ring. Defaults to 1. */
+  readonly weight?: number;
+  /** The program that the host runs, in a scenario with `services`. */
+  readonly process?: ProcessPlan;
+  /** Set if the host provides one of Maelstrom's built-in services instead of running a node. */
+  readonly service?: ServiceName;
+}
+
+/** The settings in which a scenario differs from its profile. */
+export type SettingsOverrides = Partial<Settings>;

@@ -1,0 +1,82 @@
+import type { Ratio } from '../../base/lib/ratio.ts';
+import type { Level } from '../../base/model/operation.ts';
+import type { Selection } from '../../base/model/watch-event.ts';
+
+/** How simulated clients choose keys and operations. */
+type WorkloadKind =
+  /** Reads and writes of unique values, which are the easiest to check for linearizability. */
+  | 'registers'
+  /** Create, read, update and delete. */
+  | 'crud'
+  /** Like `registers`, with nearly all operations on one key. */
+  | 'hot-key'
+  /** Like `registers`, with Zipf-distributed keys. */
+  | 'zipf'
+  /** Like `registers`, with each client scanning the keys in order from its own starting point. */
+  | 'sequential'
+  /** Like `registers`, alternating between eight Zipf-distributed keys and eight sequential ones. */
+  | 'mixed'
+  /** Keys are repeatedly created and deleted. */
+  | 'churn'
+  /** Like `registers`, with compare-and-set against the value that the client last saw. */
+  | 'cas'
+  /** A client reads a number and increments it with compare-and-set. */
+  | 'counters';
+
+/** Clients that subscribe to changes and send no other requests. */
+export interface WatchPlan {
+  /** The number of watchers. */
+  readonly watcherCount: number;
+  /** The key, or the prefix of the keys, to watch. */
+  readonly selection: Selection;
+  /** How many unprocessed events a watcher can buffer. */
+  readonly bufferSize: number;
+  /** How long a watcher takes to process an event. */
+  readonly thinkTicks: number;
+}
+
+/**
+ * Describes the simulated clients of a scenario: how many there are, what they request, and how fast. Most
+ * names are those of the file's `workload` section.
+ */
+export interface WorkloadPlan {
+  readonly kind: WorkloadKind;
+  /** The number of clients. */
+  readonly clients: number;
+  /** The number of keys, which are named k0, k1, … */
+  readonly keys: number;
+  /** The total number of operations across all clients. */
+  readonly operations: number;
+  /** The fraction of reads, for the kinds `registers`, `hot-key`, `zipf`, `sequential` and `mixed`. */
+  readonly reads: Ratio;
+  /** Keys per request, each counted as one operation. Defaults to 1. */
+  readonly batch?: number;
+  /** The fraction of requests that list keys. Defaults to none. */
+  readonly lists?: Ratio;
+  readonly startTick: number;
+  /**
+   * `closed`: a client waits for each reply, then pauses for `thinkTicks`. `open`: a client's requests are
+   * due every `everyTicks`, however long the replies take.
+   */
+  readonly loop:
+    | { readonly kind: 'closed'; readonly thinkTicks: number }
+    | { readonly kind: 'open'; readonly everyTicks: number };
+  /** How long a client waits for a reply. A write that times out has an unknown outcome. */
+  readonly timeoutTicks: number;
+  /** How many times a client retries after a definite failure. Writes with an unknown outcome are never retried. */
+  readonly retries: number;
+  /**
+   * Which node a client contacts. `any`: a random live node each time. `one`: client i always uses host i mod
+   * N. `owner`: all operations on a key go through the same host.
+   */
+  readonly coordinator: 'any' | 'one' | 'owner';
+  /** Each key is written by one client only; the others only read it. */
+  readonly singleWriter: boolean;
+  /** The clients' consistency level. Defaults to the one in the nodes' settings. */
+  readonly level?: Level;
+  /** The consistency level of conditional writes. Defaults to `level`. */
+  readonly conditions?: Level;
+  readonly watch?: WatchPlan;
+  /** If set, half of all writes carry this time to live, in ticks. */
+  readonly ttl?: number;
+}

@@ -1,0 +1,52 @@
+/**
+ * Codecs for the store's identifier types; decoding validates their ranges. Each is named after the property
+ * that usually holds it, so that a table can say `fields: { request, key }`.
+ */
+
+import { narrow, text, uint } from '../../../base/codec/basic.ts';
+import { orNull } from '../../../base/codec/compound.ts';
+import type { Field } from '../../../base/codec/field.ts';
+import { hashText, mixHash } from '../../../base/lib/hash.ts';
+import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import type { Seat } from '../../../core/membership/seat.ts';
+
+const MAX_NODE_ID = 0x7fff_ffff;
+/** A seat packs a node's zone (below 2^20) and weight as `zone * WEIGHT_LIMIT + weight`. */
+const SEAT_LIMIT = 0x4000_0000;
+const WEIGHT_LIMIT = 1024;
+
+const isNode = (value: number): value is NodeId => value >= 1 && value <= MAX_NODE_ID;
+const isSeat = (value: number): value is Seat => value % WEIGHT_LIMIT >= 1 && value < SEAT_LIMIT;
+const isNotNegative = <T extends number>(value: number): value is T => value >= 0;
+
+export const node = narrow(uint, isNode, 'a node');
+export const seat = narrow(uint, isSeat, 'a seat');
+export const tick: Field<Tick> = narrow(uint, isNotNegative<Tick>, 'a tick');
+
+export const request: Field<RequestId> = narrow(uint, isNotNegative<RequestId>, 'a request');
+/** A request ID, or undefined in repair messages that belong to no client request. */
+export const maybeRequest: Field<RequestId | undefined> = {
+  ...orNull(request),
+  digest: (hash, value) => mixHash(hash, value ?? -1),
+};
+
+/** A request ID as a sign byte and a magnitude. A node's own requests, such as prefetches, are negative. */
+export const signedRequest: Field<RequestId> = {
+  ...request,
+  write: (writer, value) => {
+    writer.byte(value < 0 ? 1 : 0);
+    writer.uint(Math.abs(value));
+  },
+  // Subtracting from 0, unlike negating, cannot yield -0.
+  read: (reader) => (reader.byte() === 1 ? 0 - reader.uint() : reader.uint()) as RequestId,
+};
+
+/** A key. It is hashed on its own, and the result is mixed into the running hash. */
+export const key: Field<Key> = {
+  // Every string is a key; the check only brands the type.
+  ...narrow(text, (value): value is Key => typeof value === 'string', 'a key'),
+  digest: (hash, value) => mixHash(hash, hashText(value, 0)),
+};
+/** Mixes the characters directly into the running hash, as some recorded digests need. Prefer `key`. */
+export const keyByCharacters: Field<Key> = { ...key, digest: text.digest };

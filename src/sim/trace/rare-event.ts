@@ -1,0 +1,176 @@
+import { text, trueIfPresent, uint } from '../../base/codec/basic.ts';
+import { list, optional } from '../../base/codec/compound.ts';
+import { object } from '../../base/codec/object.ts';
+import {
+  createUnionHasher,
+  formatByTable,
+  unionFromTable,
+  type VariantTable,
+} from '../../base/codec/table.ts';
+import type { Ratio } from '../../base/lib/ratio.ts';
+import { LEGACY_EVENT_HASHES } from '../../trace/legacy-hashes.ts';
+import { hashNote, NOTES, noteField } from '../../trace/note.ts';
+import type { PlacedRecord, RareEvent } from './event.ts';
+import { node, request } from './fields/ids.ts';
+import { listing, selection, watchPosition } from './fields/listing.ts';
+import { keyPage, operation, outcome, watchEvent } from './fields/operation.ts';
+import { RECORD_FIELDS, value } from './fields/record.ts';
+import { formatListing, formatSelection } from './format/listing.ts';
+import { formatProgramBody, nodeName } from './format/name.ts';
+import { formatOperation, formatOutcome, formatWatchEvent } from './format/operation.ts';
+
+const ratio = object<Ratio>(
+  { numerator: uint, denominator: uint },
+  { toJson: ({ numerator, denominator }) => [numerator, denominator] },
+);
+const surveyedRecord = object<PlacedRecord>({ ...RECORD_FIELDS, replicas: list(node) });
+
+/**
+ * The code, fields and text of every `RareEvent`: all events but the far more frequent packets, timers and
+ * disk syncs. `event.ts` documents the fields. The hash and JSON form are derived from this table; `kind`,
+ * `tick` and `node` are handled separately. Digests depend on the codes, so a new kind takes one above the
+ * highest.
+ */
+export const RARE_EVENTS: VariantTable<RareEvent, 'kind' | 'tick' | 'node'> = {
+  'host-created': { code: 1, fields: {}, format: ({ node }) => `${nodeName(node)} is set up` },
+  'host-started': { code: 2, fields: {}, format: ({ node }) => `${nodeName(node)} starts` },
+  'node-copied': {
+    code: 29,
+    fields: { of: node },
+    format: (event) => `${nodeName(event.node)} runs a second process of ${nodeName(event.of)}`,
+  },
+  'host-crashed': { code: 3, fields: {}, format: ({ node }) => `${nodeName(node)} crashes` },
+  'host-paused': { code: 4, fields: {}, format: ({ node }) => `${nodeName(node)} is paused` },
+  'host-resumed': { code: 5, fields: {}, format: ({ node }) => `${nodeName(node)} resumes` },
+  'host-slowed': {
+    code: 19,
+    fields: { byTicks: uint },
+    format: ({ node, byTicks }) =>
+      byTicks === 0
+        ? `${nodeName(node)} is no longer slow`
+        : `${nodeName(node)} is slow: every input waits ${byTicks} ticks`,
+  },
+  'clock-changed': {
+    code: 6,
+    fields: { fault: text },
+    format: ({ node, fault }) => `${nodeName(node)} clock: ${fault}`,
+  },
+  'disk-changed': {
+    code: 7,
+    fields: { fault: text },
+    format: ({ node, fault }) => `${nodeName(node)} disk: ${fault}`,
+  },
+  'disk-damaged': {
+    code: 8,
+    fields: { torn: uint, rotten: uint },
+    format: ({ node, torn, rotten }) =>
+      `${nodeName(node)} disk: ${torn} entries half written, ${rotten} unreadable`,
+  },
+  'fault-installed': {
+    code: 9,
+    fields: { fault: uint, name: text, groups: optional(list(list(uint))) },
+    format: ({ fault, name }) => `fault ${fault} begins: ${name}`,
+  },
+  'fault-removed': { code: 10, fields: { fault: uint }, format: ({ fault }) => `fault ${fault} ends` },
+  healed: { code: 11, fields: {}, format: () => 'everything is healed' },
+  'loss-changed': {
+    code: 12,
+    fields: { loss: ratio },
+    format: ({ loss: { numerator, denominator } }) =>
+      numerator === 0 ? 'packet loss ends' : `every link loses ${numerator}/${denominator} of its packets`,
+  },
+  noted: {
+    code: 13,
+    fields: { note: noteField },
+    format: (event) => `${nodeName(event.node)} notes: ${formatByTable(NOTES, event.note)}`,
+  },
+  requested: {
+    code: 14,
+    fields: { client: optional(uint), request, operation, expected: value },
+    format: (event) => {
+      const sender = event.client === undefined ? 'the scenario' : `client ${event.client}`;
+      return `${sender} asks ${nodeName(event.node)}: ${formatOperation(event.operation)} (operation ${event.request})`;
+    },
+  },
+  'gave-up': {
+    code: 15,
+    fields: { client: uint, request },
+    format: (event) => `client ${event.client} gives up on operation ${event.request}`,
+  },
+  replied: {
+    code: 16,
+    fields: { request, outcome },
+    format: (event) =>
+      `${nodeName(event.node)} answers operation ${event.request}: ${formatOutcome(event.outcome)}`,
+  },
+  'act-skipped': {
+    code: 17,
+    fields: { act: text, reason: text },
+    format: ({ act, reason }) => `skipped: ${act}, because ${reason}`,
+  },
+  surveyed: {
+    code: 18,
+    fields: { members: list(uint), records: list(surveyedRecord) },
+    format: ({ node, members, records }) =>
+      `${nodeName(node)} is surveyed: members ${members.map(nodeName).join(', ')}; ${records.length} records`,
+  },
+  'keys-requested': {
+    code: 24,
+    fields: { client: uint, request, listing },
+    format: (event) =>
+      `client ${event.client} asks ${nodeName(event.node)}: ${formatListing(event.listing)} (listing ${event.request})`,
+  },
+  'keys-replied': {
+    code: 25,
+    fields: { request, page: keyPage },
+    format: (event) => {
+      const resultText = event.page.kind === 'ok' ? `${event.page.keys.length} keys` : event.page.reason;
+      return `${nodeName(event.node)} answers listing ${event.request}: ${resultText}`;
+    },
+  },
+  'watch-opened': {
+    code: 26,
+    fields: { client: uint, watch: request, selection, after: optional(watchPosition) },
+    format: (event) =>
+      `client ${event.client} watches ${formatSelection(event.selection)} at ${nodeName(event.node)} (watch ${event.watch})`,
+  },
+  'watch-told': {
+    code: 27,
+    fields: { watch: request, told: watchEvent },
+    format: ({ node, watch, told }) => `${nodeName(node)} sends to watch ${watch}: ${formatWatchEvent(told)}`,
+  },
+  'watch-closed': {
+    code: 28,
+    fields: { watch: request },
+    format: ({ node, watch }) => `watch ${watch} at ${nodeName(node)} has ended`,
+  },
+  called: {
+    code: 30,
+    fields: { client: uint, call: uint, text, isFinal: optional(trueIfPresent) },
+    format: (event) =>
+      `client ${event.client} calls ${nodeName(event.node)}: ${formatProgramBody(event.text)} (call ${event.call})`,
+  },
+  returned: {
+    code: 31,
+    fields: { client: uint, call: uint, text: optional(text) },
+    format: (event) =>
+      event.text === undefined
+        ? `client ${event.client} gives up on call ${event.call} to ${nodeName(event.node)}`
+        : `${nodeName(event.node)} replies to call ${event.call}: ${formatProgramBody(event.text)}`,
+  },
+};
+
+const rareEventField = unionFromTable(RARE_EVENTS);
+
+/** Returns a 32-bit hash of an event's fields other than `kind`, `tick` and `node`. */
+export const hashRareEvent = createUnionHasher(RARE_EVENTS, {
+  ...LEGACY_EVENT_HASHES,
+  noted: (event) => hashNote(event.note),
+});
+
+/** Converts an event to its form in `trace.ndjson`. */
+export function rareEventToJson(event: RareEvent): object {
+  const { kind, tick } = event;
+  const node = 'node' in event ? event.node : undefined;
+  return { kind, tick, node, ...(rareEventField.toJson(event) as object) };
+}

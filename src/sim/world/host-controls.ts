@@ -1,0 +1,120 @@
+import type { Tick } from '../../base/lib/numbers.ts';
+import type {
+  ClockFault,
+  DiskAtRestart,
+  DiskFault,
+  HostControls,
+  SignalName,
+} from '../scenario/faults/hosts/host-controls.ts';
+import type { LinkFault } from '../scenario/faults/link-faults.ts';
+import type { Recorder } from '../trace/recorder.ts';
+import type { Host } from './host.ts';
+import type { HostedNode } from './hosted-node.ts';
+import type { World } from './world.ts';
+
+/** The clock or disk "fault" that ends all others. */
+const HEALTHY = { kind: 'sound' } as const;
+/**
+ * Applies faults to simulated hosts and links, and records them in the trace. `ActRunner` decides which fault
+ * hits which host. An event's `fault` is the kind of a clock or disk fault, but the ID of a link fault.
+ */
+export class SimulatedHostControls<Node extends HostedNode> implements HostControls<Host<Node>, void> {
+  readonly #world: World<Node>;
+  readonly #recorder: Recorder;
+
+  constructor(world: World<Node>, recorder: Recorder) {
+    this.#world = world;
+    this.#recorder = recorder;
+  }
+
+  get #now(): Tick {
+    return this.#world.now;
+  }
+
+  crash(host: Host<Node>): void {
+    this.#world.crash(host);
+  }
+
+  restart(host: Host<Node>, disk: DiskAtRestart): void {
+    this.crash(host);
+    this.#world.start(host, disk);
+  }
+
+  pause(host: Host<Node>): void {
+    if (host.state !== 'up') return;
+    host.state = 'paused';
+    this.#recorder.recordRare({ kind: 'host-paused', tick: this.#now, node: host.nodeId });
+  }
+
+  resume(host: Host<Node>): void {
+    if (host.state !== 'paused') return;
+    host.state = 'up';
+    this.#recorder.recordRare({ kind: 'host-resumed', tick: this.#now, node: host.nodeId });
+    this.#world.requeueDeferredEvents(host);
+  }
+
+  /** Delays the host's packets, requests and timers by `byTicks` from now on. 0 ends the delay. */
+  slow(host: Host<Node>, byTicks: number): void {
+    host.slowByTicks = byTicks;
+    this.#recorder.recordRare({ kind: 'host-slowed', tick: this.#now, node: host.nodeId, byTicks });
+  }
+
+  signal(host: Host<Node>, name: SignalName): void {
+    this.#world.hosting.signal?.(host, name);
+  }
+
+  /** Asks the host's own node to leave the ring, handing over its data. */
+  leave(host: Host<Node>): void {
+    const isLost = false;
+    this.#world.hosting.removeNode?.(host.nodeId, host, isLost);
+  }
+
+  /** Asks another live node to remove the host's node. `isLost` declares its data permanently lost. */
+  dismiss(host: Host<Node>, isLost: boolean): void {
+    const operatorHost = this.#world.liveHosts().find((candidate) => candidate !== host);
+    if (operatorHost !== undefined)
+      return this.#world.hosting.removeNode?.(host.nodeId, operatorHost, isLost);
+    const reason = 'no other node is up';
+    this.#recorder.recordRare({ kind: 'act-skipped', tick: this.#now, act: 'dismiss', reason });
+  }
+
+  setClock(host: Host<Node>, fault: ClockFault): void {
+    host.clock.applyFault(fault, this.#now);
+    const { kind } = fault;
+    this.#recorder.recordRare({ kind: 'clock-changed', tick: this.#now, node: host.nodeId, fault: kind });
+    // The pending timers were queued for ticks that the old clock predicted.
+    for (const [timer, due] of host.timers.inOrder()) this.#world.effects.scheduleTimer(host, timer, due);
+  }
+
+  setDisk(host: Host<Node>, fault: DiskFault): void {
+    const { kind } = fault;
+    this.#recorder.recordRare({ kind: 'disk-changed', tick: this.#now, node: host.nodeId, fault: kind });
+    this.#world.effects.scheduleDiskEvents(host, host.disk.applyFault(fault, this.#now));
+  }
+
+  installFault(faultId: number, fault: LinkFault): void {
+    this.#world.network.installFault(faultId, fault);
+    const event = { kind: 'fault-installed', tick: this.#now, fault: faultId, name: fault.kind } as const;
+    this.#recorder.recordRare(fault.kind === 'partition' ? { ...event, groups: fault.groups } : event);
+  }
+
+  removeFault(faultId: number): void {
+    this.#recorder.recordRare({ kind: 'fault-removed', tick: this.#now, fault: faultId });
+    this.#world.network.removeFault(faultId, this.#now, this.#world.effects);
+  }
+
+  /** Ends all faults: repairs the network, clocks and disks, resumes paused hosts and restarts crashed ones. */
+  heal(): void {
+    this.#recorder.recordRare({ kind: 'healed', tick: this.#now });
+    this.#world.network.clearFaults(this.#now, this.#world.effects);
+    for (const host of this.#world.hosts) {
+      this.setClock(host, HEALTHY);
+      this.setDisk(host, HEALTHY);
+      host.slowByTicks = 0; // The `healed` event implies this, so no `host-slowed` is recorded.
+      this.resume(host);
+      // A host that runs from a copy of another's disk must not go on. A crash brings back its own disk.
+      if (host.copyOf !== undefined) this.crash(host);
+      if (host.state === 'crashed') this.#world.start(host);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
+import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/custom-protocol.ts';
+import type { PlacedRecord } from '../trace/event.ts';
+
+/**
+ * The interface through which the simulator drives the software on a host: a node of the store or of a custom
+ * protocol. All hosts in a simulation use the same implementation.
+ */
+export interface HostedNode {
+  /** Handles startup, a timer or a completed disk write. */
+  step(input: HostInput): void;
+  /** Handles a message from another node. */
+  receive(from: NodeId, message: AnyMessage, now: Tick): void;
+  /** Returns a timer's name for the trace, if the node names its timers. */
+  timerName?(timer: Timer): string;
+  /** Returns the node's members and records for observers and checkers. Must not have side effects. */
+  view?(): NodeView;
+  /** Returns the node's state as JSON, for display. */
+  getStateJson?(): string | undefined;
+}
+
+/** A local event for a node. `now` is read from the host's clock, which is monotonic. */
+export type HostInput =
+  | { readonly kind: 'started'; readonly now: Tick }
+  | { readonly kind: 'elapsed'; readonly now: Tick; readonly timer: Timer }
+  /** Every entry up to and including `index` is durable. */
+  | { readonly kind: 'appended'; readonly now: Tick; readonly index: number }
+  /** The snapshot that replaces all entries before index `upTo` is durable. */
+  | { readonly kind: 'snapshotted'; readonly now: Tick; readonly upTo: number };
+
+/** The side effects that a node can ask its host for while it handles an input. */
+export interface HostEffects {
+  /** Best effort: the message may be lost, delayed, duplicated or reordered. `to` must be another node. */
+  send(to: NodeId, message: AnyMessage): void;
+  /** Sends the message to several nodes, in this order. */
+  sendAll(to: readonly NodeId[], message: AnyMessage): void;
+  /** Sets a one-shot timer that fires after `after` ticks on the host's clock. */
+  setTimer(timer: Timer, after: Ticks): void;
+  cancelTimer(timer: Timer): void;
+  /** Appends a log entry. Indexes are consecutive, continuing from the log recovered at boot. */
+  append(index: number, entry: AnyLogEntry): void;
+  /** Writes a snapshot that replaces the log entries before `upTo`. Those entries must be durable. */
+  snapshot(upTo: number, entries: readonly AnyLogEntry[]): void;
+  /** Records a diagnostic event in the trace. Does not affect the run. */
+  note(note: AnyNote): void;
+}
+
+export interface NodeView {
+  /** The members that the node has not removed, including itself, in ascending order. */
+  readonly members: readonly number[];
+  /** The node's durable records, ordered by key. */
+  readonly records: readonly PlacedRecord[];
+  /** True if the node has permanently left the cluster. */
+  readonly hasLeft?: boolean;
+}

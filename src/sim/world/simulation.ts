@@ -1,0 +1,95 @@
+import type { Tick } from '../../base/lib/numbers.ts';
+import type { HostPlan, Scenario } from '../scenario/scenario.ts';
+import type { Recorder } from '../trace/recorder.ts';
+import { ActRunner } from './act-runner.ts';
+import type { HostedNode } from './hosted-node.ts';
+import type { Hosting } from './hosting.ts';
+import { firstNodeId } from './node-ids.ts';
+import { World } from './world.ts';
+
+/**
+ * Runs a scenario tick by tick and sends all events to the recorder. This is the simulator's entry point.
+ *
+ * Each tick has a fixed order: queued events (deliveries, timers, disk syncs) in FIFO order, then hosts that
+ * boot, then the scenario's acts (scheduled faults and requests), and finally any events that these queued
+ * for the same tick.
+ */
+export class Simulation<Node extends HostedNode> {
+  readonly world: World<Node>;
+  readonly #scenario: Scenario;
+  readonly #recorder: Recorder;
+  readonly #actRunner: ActRunner<Node>;
+  readonly #hostsByStartTick: readonly HostPlan[];
+  #nextHostIndex = 0;
+  #nextActIndex = 0;
+
+  /** @param createHosting creates the software that the hosts run; called once, before the first event */
+  constructor(scenario: Scenario, recorder: Recorder, createHosting: (world: World<Node>) => Hosting<Node>) {
+    this.#scenario = scenario;
+    this.#recorder = recorder;
+    this.world = new World(scenario, recorder, createHosting);
+    this.#actRunner = new ActRunner(this.world, recorder);
+    for (const { number } of scenario.hosts)
+      recorder.recordRare({ kind: 'host-created', tick: 0 as Tick, node: firstNodeId(number) });
+    this.#hostsByStartTick = [...scenario.hosts].sort(
+      (a, b) => a.startTick - b.startTick || a.number - b.number,
+    );
+  }
+
+  /** Whether the scenario's end tick has been reached. */
+  get isOver(): boolean {
+    return this.world.now >= this.#scenario.endTick;
+  }
+
+  /** Simulates the rest of the current tick, and moves to the next. */
+  playTick(): void {
+    const { world } = this;
+    world.processDueEvents();
+    this.#startHosts();
+    this.#playActs();
+    world.processDueEvents();
+    world.advance();
+  }
+
+  #startHosts(): void {
+    const { world } = this;
+    let plan = this.#hostsByStartTick[this.#nextHostIndex];
+    while (plan !== undefined && plan.startTick === world.now) {
+      world.start(world.host(plan.number));
+      this.#nextHostIndex += 1;
+      plan = this.#hostsByStartTick[this.#nextHostIndex];
+    }
+  }
+
+  #playActs(): void {
+    const { acts } = this.#scenario;
+    let act = acts[this.#nextActIndex];
+    while (act !== undefined && act.at === this.world.now) {
+      this.#actRunner.run(act);
+      this.#nextActIndex += 1;
+      act = acts[this.#nextActIndex];
+    }
+  }
+
+  /** Simulates all remaining ticks. */
+  run(): World<Node> {
+    while (!this.isOver) this.playTick();
+    return this.end();
+  }
+
+  /** Finishes the run. If the scenario has expectations to check, adds the nodes' final state to the trace. */
+  end(): World<Node> {
+    if (this.#scenario.expectations.length > 0) this.#recordFinalState();
+    return this.world;
+  }
+
+  /** Records each live node's member list and stored records, for the checkers. */
+  #recordFinalState(): void {
+    for (const { node, nodeId } of this.world.liveHosts()) {
+      const view = node?.view?.();
+      if (view === undefined || view.hasLeft === true) continue;
+      const { members, records } = view;
+      this.#recorder.recordRare({ kind: 'surveyed', tick: this.world.now, node: nodeId, members, records });
+    }
+  }
+}

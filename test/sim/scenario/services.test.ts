@@ -1,0 +1,60 @@
+import test from 'ava';
+import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
+import { formatScenario } from '../../../src/sim/scenario/format/format.ts';
+import { rewordForServices } from '../../../src/sim/scenario/services.ts';
+import { assertSame } from './assert-same.ts';
+
+const TEXT = `title: a
+services:
+  shop: { file: shop.js, port: 80, hosts: 2 }
+  redis: { use: redis, hosts: 2, start: 5 }
+end: 900
+`;
+
+test('services with a file and servers without one are read back as they were written', (t) => {
+  const scenario = buildScenario(parseScenario(TEXT, 'x.yaml'), 1);
+  t.deepEqual(scenario.hosts[2]?.process, { service: 'redis', use: 'redis', port: 6379 });
+  const written = formatScenario(scenario);
+  assertSame(t, buildScenario(parseScenario(written, 'written.yaml'), 1), scenario, written);
+});
+
+test('faults are written with the names of the hosts that they speak of, and texts of clients as they are', (t) => {
+  const faults = `faults:
+  - { at: 10, partition: [[shop1], [redis1, shop2, redis2]], until: 20 }
+  - { at: 30, crash: redis2 }
+  - { at: 40, loss: 50%, from: shop2 }
+  - { at: 50, operation: { put: n1, value: n2, by: shop2 } }
+`;
+  const scenario = buildScenario(parseScenario(TEXT + faults, 'x.yaml'), 1);
+  const written = formatScenario(scenario);
+  assertSame(t, buildScenario(parseScenario(written, 'written.yaml'), 1), scenario, written);
+  t.regex(written, /partition: \[ \[ shop1 \], \[ redis1, shop2, redis2 \] \]/);
+  t.regex(written, /crash: redis2 /);
+  t.regex(written, /from: shop2 /);
+  t.regex(written, /put: n1, value: n2, by: shop2 /);
+});
+
+test('faults of programs name nodes as these name each other', (t) => {
+  const text = `title: a
+protocol: { command: ./node, speaks: maelstrom, env: { LEVEL: debug } }
+cluster: { nodes: 3 }
+maelstrom: { workload: echo }
+faults: [{ at: 10, crash: n0 }]
+`;
+  const scenario = buildScenario(parseScenario(text, 'x.yaml'), 1);
+  t.like(
+    scenario.acts.find(({ kind }) => kind === 'crash'),
+    { hosts: { kind: 'numbers', numbers: [3] } },
+  );
+  t.is(scenario.protocol?.env?.['LEVEL'], 'debug');
+  t.regex(formatScenario(scenario), /crash: n0 /);
+});
+
+test('a line break in a message is not taken for the name of a host', (t) => {
+  const { hosts } = buildScenario(parseScenario(TEXT, 'x.yaml'), 1);
+  t.is(
+    rewordForServices(String.raw`n1 → n3  {"data":"$1\r\n3\r\n"}`, hosts),
+    String.raw`shop1 → redis1  {"data":"$1\r\n3\r\n"}`,
+  );
+});
