@@ -25,7 +25,7 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
 
 all: Application ## build ./Application (the default)
 
-test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint) Application dist/.tests ## run the tests that only compute, or some: FILE=test/core
+test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
 	@$(call run-tests,$(filter-out $(real),$(tests)))
 
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
@@ -61,8 +61,8 @@ node_modules/.package-lock.json: package-lock.json
 
 dist/.sources: node_modules/.package-lock.json tsconfig.json $(src)
 	@$(bin)/tsc -b src
-	@cp src/live/grpc/*.proto dist/src/live/grpc/
-	@cp src/live/grpc/*.proto dist/
+	@cp src/store/server/grpc/*.proto dist/src/store/server/grpc/
+	@cp src/store/server/grpc/*.proto dist/
 	@touch $@
 
 # The tracer for programs in virtual time, where there is a C compiler for its machine.

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../sim/trace/event.ts';
 import { RARE_EVENTS } from '../sim/trace/rare-event.ts';
-import { MESSAGES } from '../trace/message.ts';
-import { NOTES } from '../trace/note.ts';
+import { MESSAGES } from '../store/format/message.ts';
+import { NOTES } from '../store/format/note.ts';
 
 /** The high-volume kinds, emitted for every packet, timer and disk write. The rest are in `RARE_EVENTS`. */
 export const FREQUENT_EVENTS = [

@@ -1,9 +1,9 @@
 import type { StoredRecord } from '../base/model/record.ts';
 import type { Tick } from '../base/model/time.ts';
-import { timerInstance, timerPurpose } from '../core/timer.ts';
 import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { Recorder } from '../sim/trace/recorder.ts';
+import { timerInstance, timerPurpose } from '../store/node/timer.ts';
 
 /** A simulated host and its node at the end of a tick, as shown by `replay` and the dashboard. */
 export interface HostState {

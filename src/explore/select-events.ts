@@ -1,6 +1,6 @@
-import type { SingleMessage } from '../core/message.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
-import { listStoreMessages } from './split-message.ts';
+import type { SingleMessage } from '../store/node/message.ts';
+import { listStoreMessages } from '../store/simulated/split-message.ts';
 
 /** The event filter of the `replay` command. An undefined field matches every event. */
 export interface EventFilter {

@@ -6,13 +6,13 @@ import { Recorder } from '../sim/trace/recorder.ts';
 import type { Hosting } from '../sim/world/hosting.ts';
 import { Simulation } from '../sim/world/simulation.ts';
 import type { World } from '../sim/world/world.ts';
+import { StoreHosting } from '../store/simulated/store-hosting.ts';
+import type { StoreNode } from '../store/simulated/store-node.ts';
 import { MaelstromHosting } from './maelstrom/maelstrom-hosting.ts';
 import type { MaelstromNode } from './maelstrom/maelstrom-protocol.ts';
 import { ProtocolHosting } from './protocol/protocol-hosting.ts';
 import { ProtocolNode } from './protocol/protocol-node.ts';
 import { simulateWithTimeLimit } from './protocol/time-limit.ts';
-import { StoreHosting } from './store/store-hosting.ts';
-import type { StoreNode } from './store/store-node.ts';
 
 /**
  * Sets up a simulation that the caller advances tick by tick. Afterward, call `endSimulation` if the run went

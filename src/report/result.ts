@@ -1,9 +1,9 @@
 import type { CallMeasures } from '../check/calls/measure-calls.ts';
-import type { PointsTable } from '../check/points/points-table.ts';
 import type { JudgedRow } from '../explore/judge.ts';
 import type { Verdict } from '../explore/verdict.ts';
 import type { Digest } from '../sim/trace/digest.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
+import type { PointsTable } from '../store/course/points/points-table.ts';
 
 /** Incremented on each incompatible change to `result.json`. */
 const SCHEMA_VERSION = 1;

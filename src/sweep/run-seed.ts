@@ -2,15 +2,16 @@
  * Runs one seed of a sweep and reduces it to an outcome. Each failure becomes a fingerprint, a text that is
  * equal for runs that fail in the same way. A check is vacuous if the run gave it nothing to judge.
  */
-import { isMissed, type PointsRow } from '../check/points/points-table.ts';
+
 import { runAndJudge } from '../explore/explain/recording.ts';
 import { formatFingerprint } from '../explore/fingerprint.ts';
 import { fingerprint } from '../explore/judge.ts';
-import { RunGrader } from '../explore/run-grader.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { Recorder } from '../sim/trace/recorder.ts';
+import { isMissed, type PointsRow } from '../store/course/points/points-table.ts';
+import { RunGrader } from '../store/course/run-grader.ts';
 import { crashedOutcome, NO_DIGEST, type SeedOutcome } from './batch.ts';
 
 /** A classic testcase is graded by points; a scenario is judged by its expectations. */

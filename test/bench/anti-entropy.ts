@@ -1,7 +1,7 @@
 import { assert } from '../../src/base/lib/assert.ts';
-import { KEYS_PER_PLANNING_STEP } from '../../src/core/repair/stabilizer.ts';
-import { manyKeys, Pair, putAll } from '../core/repair/pair.ts';
-import { bytesOf } from '../core/repair/wire-size.ts';
+import { KEYS_PER_PLANNING_STEP } from '../../src/store/node/repair/stabilizer.ts';
+import { manyKeys, Pair, putAll } from '../store/node/repair/pair.ts';
+import { bytesOf } from '../store/node/repair/wire-size.ts';
 import { type Figure, millisOf } from './measure.ts';
 
 const KEYS = 1_000_000;

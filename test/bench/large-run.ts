@@ -4,10 +4,10 @@
  */
 
 import { simulate } from '../../src/hosted/simulate.ts';
-import { buildClassic } from '../../src/scenario/classic/build.ts';
-import { SWIM_SETTINGS } from '../../src/scenario/classic/settings.ts';
-import { parseClassic } from '../../src/scenario/classic/testcase.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { buildClassic } from '../../src/store/course/conf/build.ts';
+import { SWIM_SETTINGS } from '../../src/store/course/conf/settings.ts';
+import { parseClassic } from '../../src/store/course/conf/testcase.ts';
 
 const [, , detector, nodes, ticks] = process.argv;
 const conf = parseClassic(`MAX_NNB: ${nodes}\nCRUD_TEST: READ\n`, 'bench.conf');

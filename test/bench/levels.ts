@@ -1,4 +1,4 @@
-import { measureCosts } from '../core/replication/costs.ts';
+import { measureCosts } from '../store/node/replication/costs.ts';
 import type { Figure } from './measure.ts';
 
 /** What each level costs on a quiet network of three replicas; the simulated one, so these never vary. */

@@ -1,15 +1,15 @@
 import { key } from '../../src/base/model/ids.ts';
-import { DRILL } from '../../src/core/profiles.ts';
-import { Ring } from '../../src/core/ring/ring.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import type { Action } from '../../src/sim/scenario/act.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import type { AnyMessage } from '../../src/sim/trace/custom-protocol.ts';
 import type { TraceEvent } from '../../src/sim/trace/event.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
-import { plainMembers } from '../core/plain-members.ts';
-import { bytesOf } from '../core/repair/wire-size.ts';
+import { DRILL } from '../../src/store/node/profiles.ts';
+import { Ring } from '../../src/store/node/ring/ring.ts';
 import { plainScenario } from '../sim/world/plain-scenario.ts';
+import { plainMembers } from '../store/node/plain-members.ts';
+import { bytesOf } from '../store/node/repair/wire-size.ts';
 import type { Figure } from './measure.ts';
 
 const KEYS = Array.from({ length: 600 }, (_, nth) => key(`key${nth}`));

@@ -1,8 +1,8 @@
 import { simulate } from '../../src/hosted/simulate.ts';
-import { buildClassic } from '../../src/scenario/classic/build.ts';
-import { parseClassic } from '../../src/scenario/classic/testcase.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { buildClassic } from '../../src/store/course/conf/build.ts';
+import { parseClassic } from '../../src/store/course/conf/testcase.ts';
 import { cpuMillisOf, type Figure, median, mediansInTurn } from './measure.ts';
 
 const ROUNDS = 41;

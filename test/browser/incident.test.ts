@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { temporaryFolder } from '../cli/application.ts';
-import { TestCluster } from '../live/running.ts';
+import { TestCluster } from '../store/server/running.ts';
 import { inBrowser, openAt } from './page.ts';
 
 /** Far above what anything takes on a machine with much else to do. */

@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { Page } from 'playwright-core';
-import { send } from '../live/clients.ts';
-import { TestCluster, until } from '../live/running.ts';
+import { send } from '../store/server/clients.ts';
+import { TestCluster, until } from '../store/server/running.ts';
 import { axe, barriers } from './barriers.ts';
 import { browserPath, isRequired } from './chromium.ts';
 import { inBrowser, openAt } from './page.ts';

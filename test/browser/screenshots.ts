@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
-import { TestCluster } from '../live/running.ts';
+import { TestCluster } from '../store/server/running.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { launch } from './chromium.ts';
 import { serveSite } from './site-server.ts';

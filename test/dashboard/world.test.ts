@@ -2,8 +2,8 @@ import test from 'ava';
 import type { WorldState } from '../../src/dashboard/world/world-state.ts';
 import { WorldTimeline } from '../../src/dashboard/world/world-timeline.ts';
 import { openSimulation } from '../../src/hosted/simulate.ts';
-import { getStore } from '../../src/hosted/store/store-node.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { getStore } from '../../src/store/simulated/store-node.ts';
 import { playTestcase } from './play-testcase.ts';
 
 function createRingMembers(state: WorldState, rows: WorldTimeline['rows'], id: number): readonly number[] {

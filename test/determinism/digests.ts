@@ -6,9 +6,9 @@ import { simulateRun } from '../../src/cli/run/simulate-run.ts';
 import { findTestcases } from '../../src/cli/testcase/find.ts';
 import type { Testcase } from '../../src/cli/testcase/testcase.ts';
 import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
-import { buildClassic } from '../../src/scenario/classic/build.ts';
-import { parseClassic } from '../../src/scenario/classic/testcase.ts';
 import { CLASSIC_EXTENSIONS } from '../../src/sim/scenario/read.ts';
+import { buildClassic } from '../../src/store/course/conf/build.ts';
+import { parseClassic } from '../../src/store/course/conf/testcase.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** Digest of each run, by testcase and seed. */

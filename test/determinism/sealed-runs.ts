@@ -1,9 +1,9 @@
 import { must } from '../../src/base/lib/assert.ts';
-import type { PointsTable } from '../../src/check/points/points-table.ts';
-import { findTestcaseKind } from '../../src/check/points/subject.ts';
 import { simulateRun } from '../../src/cli/run/simulate-run.ts';
 import type { Testcase } from '../../src/cli/testcase/testcase.ts';
-import { LogGrader } from '../../src/explore/run-grader.ts';
+import type { PointsTable } from '../../src/store/course/points/points-table.ts';
+import { findTestcaseKind } from '../../src/store/course/points/subject.ts';
+import { LogGrader } from '../../src/store/course/run-grader.ts';
 import { inSealedWorld } from './sealed-world.ts';
 
 type Named = Pick<Testcase, 'name' | 'build'>;

@@ -5,7 +5,7 @@ import { pages, readPage } from './pages.ts';
 import { Reader } from './reader.ts';
 import { withTables } from './tables.ts';
 
-/** Pages that run a cluster are followed by `make test-real`, in test/live. */
+/** Pages that run a cluster are followed by `make test-real`, in test/store/server. */
 const quick = pages.filter((path) => !needsPorts(readPage(path)));
 
 for (const path of pages) {

@@ -27,7 +27,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'controller-routes': controllerTable,
   'node-door': () => memberTable('src/sim/scenario/protocol.ts', 'NodeContext'),
   'protocol-handlers': () => memberTable('src/sim/scenario/protocol.ts', 'Handlers'),
-  'client-options': () => memberTable('src/client/options.ts', 'ClientOptions'),
+  'client-options': () => memberTable('src/store/client/options.ts', 'ClientOptions'),
   'run-options': () => memberTable('src/api/run.ts', 'RunOptions'),
   'run-result': () => memberTable('src/api/result.ts', 'RunResult'),
   'run-check': () => memberTable('src/api/result.ts', 'Check'),

@@ -3,8 +3,8 @@ import type { HistoryEvent } from '../../src/check/history/event.ts';
 import { operationAt } from '../../src/check/history/history.ts';
 import { ClientHistory, chooseHistoryModel, type HistoryModel } from '../../src/explore/client-history.ts';
 import type { RareEvent } from '../../src/sim/trace/event.ts';
-import { decided, gaveUp, replied, requested, sloppy } from '../check/trace/operation-events.ts';
 import { atTick, parseOperation } from '../check/trace/trace-events.ts';
+import { decided, gaveUp, replied, requested, sloppy } from '../store/checks/operation-events.ts';
 import { createScenario } from './drills.ts';
 
 function translate(family: HistoryModel, ...events: readonly RareEvent[]): readonly string[] {

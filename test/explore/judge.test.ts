@@ -5,9 +5,9 @@ import { ticks } from '../../src/base/model/time.ts';
 import { fingerprint, Judge, type JudgedRun, judge } from '../../src/explore/judge.ts';
 import type { Expectation } from '../../src/sim/scenario/expectation.ts';
 import type { RareEvent } from '../../src/sim/trace/event.ts';
-import { acknowledgedWrite, decided, judged, replied, requested } from '../check/trace/operation-events.ts';
-import { surveyed, surveyedCopies } from '../check/trace/survey-events.ts';
 import { parseOperation } from '../check/trace/trace-events.ts';
+import { acknowledgedWrite, decided, judged, replied, requested } from '../store/checks/operation-events.ts';
+import { surveyed, surveyedCopies } from '../store/checks/survey-events.ts';
 import { createScenario, expectToHold } from './drills.ts';
 
 const KEPT_WRITE = [...acknowledgedWrite(0, 'put a', '5@n1'), ...surveyedCopies('a 5@n1')];

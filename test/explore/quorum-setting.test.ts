@@ -1,5 +1,4 @@
 import test from 'ava';
-import { resolveSettings } from '../../src/core/profiles.ts';
 import { formatSettings } from '../../src/explore/explain/format-settings.ts';
 import { recordRun } from '../../src/explore/explain/recording.ts';
 import { judge } from '../../src/explore/judge.ts';
@@ -9,6 +8,7 @@ import { parseScenario } from '../../src/sim/scenario/file/parse.ts';
 import { toFileFields } from '../../src/sim/scenario/format/scenario.ts';
 import type { RareEvent } from '../../src/sim/trace/event.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { resolveSettings } from '../../src/store/node/profiles.ts';
 
 /** A put at n1 after the given hosts have crashed. */
 function build(settings: string, crashed = 'n3', nodes = 3) {

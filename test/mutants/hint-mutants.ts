@@ -4,21 +4,21 @@ import type { Mutant } from './mutant.ts';
 export const HINT_MUTANTS: readonly Mutant[] = [
   {
     name: 'hint-counted',
-    file: 'src/core/replication/hint-sender.ts',
+    file: 'src/store/node/replication/hint-sender.ts',
     find: 'return this.#settings.countHints || operation.sloppy === true;',
     replace: 'return true;',
     breaks: 'a hint counts towards the quorum of every write',
   },
   {
     name: 'snapshot-without-hints',
-    file: 'src/core/durability/durable-state.ts',
+    file: 'src/store/node/durability/durable-state.ts',
     find: '        this.hints,\n',
     replace: '        [],\n',
     breaks: 'a snapshot drops the hints of the log that it replaces',
   },
   {
     name: 'hint-over-when-sent',
-    file: 'src/core/repair/hinted-handoff.ts',
+    file: 'src/store/node/repair/hinted-handoff.ts',
     find: "effects.send(owner, { kind: 'store', request: undefined, records });",
     replace:
       "effects.send(owner, { kind: 'store', request: undefined, records });\n    for (const { key, version } of records) this.#log.append({ kind: 'hint-over', owner, key, version }, effects);",
@@ -26,7 +26,7 @@ export const HINT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'older-hint-wins',
-    file: 'src/core/repair/hint-store.ts',
+    file: 'src/store/node/repair/hint-store.ts',
     find: 'if (previousHint !== undefined && compareVersion(previousHint.record.version, record.version) > 0) return;',
     replace: '',
     breaks: 'a hint that becomes durable late replaces a newer one',

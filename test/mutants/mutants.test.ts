@@ -33,7 +33,7 @@ test('a replacement that names a missing member, has a wrong type or is no progr
 
 test('each mutant has a name of its own, touches the core, and there are enough of them', (t) => {
   t.is(new Set(MUTANTS.map(({ name }) => name)).size, MUTANTS.length);
-  t.true(MUTANTS.every(({ file }) => file.startsWith('src/core/')));
+  t.true(MUTANTS.every(({ file }) => file.startsWith('src/store/node/')));
   t.true(MUTANTS.length >= 30);
 });
 

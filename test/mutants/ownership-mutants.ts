@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-const OWNERSHIP = 'src/core/ownership';
+const OWNERSHIP = 'src/store/node/ownership';
 
 /** Bugs in epoch consensus and in the ring leader. */
 const DECIDING: readonly Mutant[] = [
@@ -102,42 +102,42 @@ const ASKING: readonly Mutant[] = [
   },
   {
     name: 'pending-asks-only-the-next',
-    file: 'src/core/replication/key-quorum.ts',
+    file: 'src/store/node/replication/key-quorum.ts',
     find: 'replicaSets.map(',
     replace: 'replicaSets.slice(-1).map(',
     breaks: 'while a change is pending, a quorum of the next ring is enough',
   },
   {
     name: 'pending-asks-only-the-old',
-    file: 'src/core/replication/key-quorum.ts',
+    file: 'src/store/node/replication/key-quorum.ts',
     find: 'replicaSets.map(',
     replace: 'replicaSets.slice(0, 1).map(',
     breaks: 'while a change is pending a quorum of the ring in effect is enough',
   },
   {
     name: 'not-asked-again',
-    file: 'src/core/node.ts',
+    file: 'src/store/node/node.ts',
     find: 'parts.dispatcher.onRingChanged(now, effects);',
     replace: '',
     breaks: 'open requests are not sent again when a new epoch takes effect',
   },
   {
     name: 'ballot-outlives-its-epoch',
-    file: 'src/core/replication/consensus-register.ts',
+    file: 'src/store/node/replication/consensus-register.ts',
     find: 'proposal.resetQuorum();',
     replace: '',
     breaks: 'a proposal goes on with the replicas of the epoch in which it began',
   },
   {
     name: 'answers-not-fenced',
-    file: 'src/core/message.ts',
+    file: 'src/store/node/message.ts',
     find: "'replicate',\n  'replicated',\n  'fetch',\n  'fetched',",
     replace: "'replicate', 'fetch',",
     breaks: 'a reply of the previous epoch counts in a quorum of this one',
   },
   {
     name: 'ballots-not-fenced',
-    file: 'src/core/message.ts',
+    file: 'src/store/node/message.ts',
     find: "'prepare',\n  'promised',\n  'accept',\n  'accepted',",
     replace: '',
     breaks: 'a ballot of the epoch before gets the votes of replicas that have moved on',
@@ -177,14 +177,14 @@ const HANDING_OVER: readonly Mutant[] = [
   },
   {
     name: 'done-before-looking',
-    file: 'src/core/repair/stabilizer.ts',
+    file: 'src/store/node/repair/stabilizer.ts',
     find: 'if (this.#isScheduled && this.#plannedRing !== this.#view.ring) return false;',
     replace: '',
     breaks: 'an old owner reports its handover as done before it has planned it',
   },
   {
     name: 'done-without-quorum',
-    file: 'src/core/repair/stabilizer.ts',
+    file: 'src/store/node/repair/stabilizer.ts',
     find: 'if (holders.length < (nextReplicaSet?.quorum ?? 0)) return false;',
     replace: 'if (holders.length < 0) return false;',
     breaks: 'an old owner reports its handover as done although no quorum of the next replicas holds the key',
@@ -205,7 +205,7 @@ const HANDING_OVER: readonly Mutant[] = [
   },
   {
     name: 'nothing-handed-over',
-    file: 'src/core/repair/stabilizer.ts',
+    file: 'src/store/node/repair/stabilizer.ts',
     find: 'if (ring !== this.#plannedRing && !this.#store.isEmpty) {',
     replace:
       'if (this.#view.epoch?.target !== undefined) this.#plannedRing = ring;\n    if (ring !== this.#plannedRing && !this.#store.isEmpty) {',
@@ -213,14 +213,14 @@ const HANDING_OVER: readonly Mutant[] = [
   },
   {
     name: 'handed-over-to-newcomers-only',
-    file: 'src/core/repair/plan-offers.ts',
+    file: 'src/store/node/repair/plan-offers.ts',
     find: 'targets: isMoved ? newReplicas.filter((replica) => replica !== self) : [],',
     replace: 'targets: isMoved ? newReplicas.filter((replica) => replica === self && replica !== self) : [],',
     breaks: 'a replica that stays one is not asked whether it holds what a change hands over',
   },
   {
     name: 'promises-not-handed-over',
-    file: 'src/core/repair/stabilizer.ts',
+    file: 'src/store/node/repair/stabilizer.ts',
     find: 'return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise(key);',
     replace:
       "return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise('' as Key);",

@@ -1,19 +1,19 @@
 import type { Mutant } from './mutant.ts';
 
-const SWIM = 'src/core/membership/swim';
+const SWIM = 'src/store/node/membership/swim';
 
 /** Bugs in admission and in the failure detector `swim`. */
 export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'first-introducer-only',
-    file: 'src/core/membership/introducer-schedule.ts',
+    file: 'src/store/node/membership/introducer-schedule.ts',
     find: 'this.#contacts[(firstIndex + attempt) % length]',
     replace: 'this.#contacts[firstIndex]',
     breaks: 'a newcomer asks one and the same introducer for ever, dead or not',
   },
   {
     name: 'foreign-cluster-accepted',
-    file: 'src/core/membership/membership.ts',
+    file: 'src/store/node/membership/membership.ts',
     find: 'if (senderCluster !== cluster) {',
     replace: 'if (senderCluster !== cluster && false) {',
     breaks: 'two clusters that share an introducer become one',

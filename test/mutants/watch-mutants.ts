@@ -4,14 +4,14 @@ import type { Mutant } from './mutant.ts';
 export const WATCH_MUTANTS: readonly Mutant[] = [
   {
     name: 'watch-believes-one',
-    file: 'src/core/watch/quorum-poll.ts',
+    file: 'src/store/node/watch/quorum-poll.ts',
     find: '      if (!poll.keyQuorum.isReachedBy(agreeingReplicas)) continue;\n',
     replace: '',
     breaks: 'a watch reports what a single replica holds',
   },
   {
     name: 'watch-asks-once',
-    file: 'src/core/watch/watch.ts',
+    file: 'src/store/node/watch/watch.ts',
     find: 'for (const member of this.#view.members) this.#membersToFollow.add(member as NodeId);',
     replace:
       'for (const member of this.#view.members) if (!this.#cursors.has(member as NodeId)) this.#membersToFollow.add(member as NodeId);',
@@ -19,7 +19,7 @@ export const WATCH_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'watch-gives-up-on-keys',
-    file: 'src/core/watch/watch.ts',
+    file: 'src/store/node/watch/watch.ts',
     find: 'for (const key of this.#poll?.unconfirmedKeys ?? []) this.#unconfirmedKeys.add(key);',
     replace: '',
     breaks: 'a watch never polls a key again on which no quorum agreed',

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import test from 'ava';
-import { freePorts, Running } from '../live/running.ts';
+import { freePorts, Running } from '../store/server/running.ts';
 import { InstalledPackage } from './installed.ts';
 
 const MAX_PACKAGES = 30;

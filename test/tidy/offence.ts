@@ -1,6 +1,6 @@
 import ts from 'typescript';
 
-/** Says where: `src/core/node.ts:12 uses Date`. */
+/** Says where: `src/store/node/node.ts:12 uses Date`. */
 export function offence(node: ts.Node, what: string): string {
   const source = node.getSourceFile();
   const { line } = source.getLineAndCharacterOfPosition(node.getStart(source));

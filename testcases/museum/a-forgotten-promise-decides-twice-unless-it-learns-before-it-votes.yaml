@@ -1,7 +1,7 @@
 title: An acceptor that lost its promises decides nothing before it has learnt again
 why: >-
-  src/core/durability/relearning.ts: who lost durable entries neither promises nor accepts before enough owners have
-  told it what they hold; src/core/replication/acceptor.ts: what is below that is refused
+  src/store/node/durability/relearning.ts: who lost durable entries neither promises nor accepts before enough owners have
+  told it what they hold; src/store/node/replication/acceptor.ts: what is below that is refused
 source: Chandra, Griesemer, Redstone, Paxos made live, PODC 2007, §5.1, Handling disk corruption
 seed: 1
 cluster: { nodes: 3, consistency: cas }

@@ -1,6 +1,6 @@
 title: Who was no owner for a time begins with nothing
 why: >-
-  src/core/ownership/ownership.ts: n5 finds that it was no owner in between, and forgets all that it held before it asks
+  src/store/node/ownership/ownership.ts: n5 finds that it was no owner in between, and forgets all that it held before it asks
   to be one again
 source: >-
   After Scylla issue 23712

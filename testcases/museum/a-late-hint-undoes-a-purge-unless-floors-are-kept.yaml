@@ -1,6 +1,6 @@
 title: A hint that outlived the tombstone is refused by who has purged it
 why: >-
-  src/core/repair/purge-floors.ts: what was purged leaves a floor, and at or below it nothing is stored under a key that is not held
+  src/store/node/repair/purge-floors.ts: what was purged leaves a floor, and at or below it nothing is stored under a key that is not held
 source: Scylla issue 3560, Hinted handoff can resurrect deleted data; Scylla issue 23712, with tombstone_gc=repair and HH, 2025
 seed: 1
 cluster: { nodes: 5 }

@@ -1,6 +1,6 @@
 title: A write that was late for longer than its tombstone lived is refused
 why: >-
-  src/core/repair/purge-floors.ts: what was purged is remembered as a floor of its slice, and under a key that is not held
+  src/store/node/repair/purge-floors.ts: what was purged is remembered as a floor of its slice, and under a key that is not held
   nothing at or below it is stored
 source: Scylla issue 23712, Potential data resurrection with tombstone_gc=repair and HH, 2025
 seed: 41

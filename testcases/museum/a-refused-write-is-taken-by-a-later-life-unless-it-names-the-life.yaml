@@ -1,6 +1,6 @@
 title: A write that a replica refused is refused by its next life too, where it names the life that it is meant for
 why: >-
-  src/core/node.ts: a write names the life of each replica that it goes to, and no other one takes it
+  src/store/node/node.ts: a write names the life of each replica that it goes to, and no other one takes it
 source: >-
   Riak issue basho/riak_kv#679, Possible data loss on corruption of coordinating node replica, 2013; own, the same
   between two lives of a replica

@@ -1,6 +1,6 @@
 title: A compare-and-set whose answer was lost is tried again, and finds itself done
 why: >-
-  src/core/replication/lineage.ts: a record names the requests that led to it; a proposal that finds its own among
+  src/store/node/replication/lineage.ts: a record names the requests that led to it; a proposal that finds its own among
   them was chosen, and is not made again
 source: Kingsbury, Jepsen, jetcd 0.8.2, 2024 (it retried requests that are not idempotent)
 seed: 1

@@ -1,6 +1,6 @@
 title: After a restart of all, nobody answers for who is not back yet
 why: >-
-  src/core/node.ts: a node that starts again goes on from the ring it last knew, and who is in it is asked
+  src/store/node/node.ts: a node that starts again goes on from the ring it last knew, and who is in it is asked
 source: Michael, Ports, Sharma, Szekeres, Recovering shared objects without stable storage, DISC 2017
 seed: 1
 cluster: { nodes: 5 }

@@ -1,6 +1,6 @@
 title: A replica that slept for longer than tombstones must be kept brings nothing back
 why: >-
-  src/core/repair/tombstone-purge.ts: a tombstone goes when every owner is found alike with it, however old it is, and nobody
+  src/store/node/repair/tombstone-purge.ts: a tombstone goes when every owner is found alike with it, however old it is, and nobody
   whom this node ever met is missing
 source: >-
   Cassandra, gc_grace_seconds; Scylla issue 3560, Automatic protection against resurrection of deleted data, 2018

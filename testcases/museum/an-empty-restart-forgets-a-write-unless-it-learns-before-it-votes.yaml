@@ -1,6 +1,6 @@
 title: A replica that restarts empty is silent until others have told it what it may have acknowledged
 why: >-
-  src/core/durability/relearning.ts: who lost durable entries vouches for no key before N − W + 1 owners of it have
+  src/store/node/durability/relearning.ts: who lost durable entries vouches for no key before N − W + 1 owners of it have
   told all that they hold
 source: Michael, Ports, Sharma, Szekeres, Recovering shared objects without stable storage, DISC 2017
 seed: 1

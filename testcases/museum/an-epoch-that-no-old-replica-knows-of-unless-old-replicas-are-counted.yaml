@@ -1,6 +1,6 @@
 title: A change waits until enough replicas of each range know of it and have handed over
 why: >-
-  src/core/ownership/ring-leader.ts: a change is completed when N − W + 1 old replicas of each range have handed over; until then
+  src/store/node/ownership/ring-leader.ts: a change is completed when N − W + 1 old replicas of each range have handed over; until then
   each operation needs a quorum of both rings, and this one has none
 source: >-
   Lynch, Shvartsman, RAMBO, DISC 2002, §5 (configuration upgrade asks a quorum of the old configuration)

@@ -1,6 +1,6 @@
 title: Who was put out is told so by whomever it asks
 why: >-
-  src/core/ownership/epoch-fence.ts: what n5 asks names an epoch that is over; n2 refuses it and tells the ring that is in effect,
+  src/store/node/ownership/epoch-fence.ts: what n5 asks names an epoch that is over; n2 refuses it and tells the ring that is in effect,
   in which n5 alone is no quorum
 source: >-
   Lynch, Shvartsman, RAMBO, DISC 2002; Das et al., TiDB, VLDB 2020 (regions have epochs)

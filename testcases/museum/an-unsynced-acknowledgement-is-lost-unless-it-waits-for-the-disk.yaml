@@ -1,6 +1,6 @@
 title: No write that was acknowledged is lost when the power fails
 why: >-
-  src/core/durability/write-ahead-log.ts: no acknowledgement leaves before all entries appended before it are durable; the
+  src/store/node/durability/write-ahead-log.ts: no acknowledgement leaves before all entries appended before it are durable; the
   write that the power cut short is told to be unknown
 source: >-
   Kingsbury, Jepsen, Elasticsearch 1.5.0, 2015 (its log was flushed every 5 seconds); likewise Redis with

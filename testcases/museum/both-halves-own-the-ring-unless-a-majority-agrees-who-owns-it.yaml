@@ -1,6 +1,6 @@
 title: A ring that is agreed on goes on in the majority alone
 why: >-
-  src/core/ownership/epoch-consensus.ts: who owns the ring is decided by a majority of its owners, so the smaller part owns what it
+  src/store/node/ownership/epoch-consensus.ts: who owns the ring is decided by a majority of its owners, so the smaller part owns what it
   owned before, has no quorum of it, and does not answer
 source: >-
   Kingsbury, Jepsen: Redis, 2013; DeCandia et al., Dynamo, SOSP 2007, §4.8

@@ -2,7 +2,7 @@ import { get, type IncomingMessage } from 'node:http';
 import { get as httpsGet } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
-import { getLocalAddress, splitAddress } from '../../live/address.ts';
+import { getLocalAddress, splitAddress } from '../../store/server/address.ts';
 import { err } from '../output.ts';
 
 /** Shorter than the Docker image's health check timeout, so that there is time to print the reason. */

@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
-import type { Client } from '../../client/client.ts';
+import type { Client } from '../../store/client/client.ts';
 import { err, out } from '../output.ts';
 import { formatRing, hasField, type RingResponse } from './format-responses.ts';
 import { type ClientFlags, createClient, printResponse, withRequestErrors } from './request.ts';

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
-import type { Answer } from '../../client/answer.ts';
-import type { Client } from '../../client/client.ts';
+import type { Answer } from '../../store/client/answer.ts';
+import type { Client } from '../../store/client/client.ts';
 import { out } from '../output.ts';
 import { RESPONSE_FORMATS } from './format-responses.ts';
 import { findProblemMessage, formatResponse, parseValueArgument, withRequestErrors } from './request.ts';

@@ -1,8 +1,8 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import type { Client } from '../../client/client.ts';
-import type { Change } from '../../client/events.ts';
-import { type Watched, WatchRefusedError } from '../../client/watch.ts';
+import type { Client } from '../../store/client/client.ts';
+import type { Change } from '../../store/client/events.ts';
+import { type Watched, WatchRefusedError } from '../../store/client/watch.ts';
 import { err, out } from '../output.ts';
 import { formatProblem, withRequestErrors } from './request.ts';
 

@@ -3,7 +3,7 @@
  * data folder of stopped nodes.
  */
 import type { Argv } from 'yargs';
-import { DEFAULT_STORAGE, STORAGES } from '../../live/storage/engine.ts';
+import { DEFAULT_STORAGE, STORAGES } from '../../store/server/storage/engine.ts';
 import { declareNodeAddressFlags } from './client.ts';
 import { defineCommand, type GlobalFlags, textFlag } from './flags.ts';
 

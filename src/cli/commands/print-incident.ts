@@ -1,4 +1,4 @@
-import type { Incident } from '../../live/controller/incident.ts';
+import type { Incident } from '../../store/server/controller/incident.ts';
 import { defineCommand } from './flags.ts';
 
 /**

@@ -1,9 +1,9 @@
-/** Generates the flags of `serve` and `cluster` from the table of settings in `live/node-settings.ts`. */
+/** Generates the flags of `serve` and `cluster` from the table of settings in `store/server/node-settings.ts`. */
 import type { Argv, Options } from 'yargs';
 import { joinWithOr } from '../../base/lib/words.ts';
-import { toKebabCase } from '../../live/configuration.ts';
-import { NODE_SETTINGS, type NodeSetting } from '../../live/node-settings.ts';
-import { BOOLEAN_TYPE } from '../../live/value-types.ts';
+import { toKebabCase } from '../../store/server/configuration.ts';
+import { NODE_SETTINGS, type NodeSetting } from '../../store/server/node-settings.ts';
+import { BOOLEAN_TYPE } from '../../store/server/value-types.ts';
 import { type GlobalFlags, textFlag } from './flags.ts';
 
 /**

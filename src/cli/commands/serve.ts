@@ -1,7 +1,7 @@
 import { defineCommand, formatExamples } from './flags.ts';
 import { declareNodeFlags, declareServeFlags } from './serve-flags.ts';
 
-/** The `serve` command: runs one node of a real cluster. Its flags are defined in `live/node-settings.ts`. */
+/** The `serve` command: runs one node of a real cluster. Its flags are defined in `store/server/node-settings.ts`. */
 export const serveCommand = defineCommand({
   command: 'serve',
   describe: 'run one node of a real cluster',

@@ -1,6 +1,6 @@
 import { EXIT_BY_VERDICT } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { DEFAULT_STORAGE, STORAGES } from '../../live/storage/engine.ts';
+import { DEFAULT_STORAGE, STORAGES } from '../../store/server/storage/engine.ts';
 import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 import { locateTestcase } from '../testcase/examples.ts';
 import {

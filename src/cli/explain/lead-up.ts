@@ -1,5 +1,5 @@
 /** Formats the events that led up to an error, for `explain` and for the library's error messages. */
-import { TIMER_DECODERS } from '../../core/timer.ts';
+
 import { findEventsBeforeError } from '../../explore/explain/before-error.ts';
 import { formatFault } from '../../explore/explain/format-faults.ts';
 import { createRenamer } from '../../explore/program-names.ts';
@@ -7,6 +7,7 @@ import type { Paint } from '../../report/terminal/paint.ts';
 import { formatEventLine } from '../../report/terminal/replay.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import { formatHttpEvent, isDuplicateNote } from './http-events.ts';
 
 /** Events that only identify a fault. Their details have to be looked up in the scenario. */

@@ -1,10 +1,10 @@
 /** The table that `grade --log` prints for a course: one row per student, one result per testcase. */
 
 import { must } from '../../base/lib/assert.ts';
-import { CourseGrader } from '../../check/points/course/course-grader.ts';
-import { isMissed, type PointsTable } from '../../check/points/points-table.ts';
-import { findTestcaseKind } from '../../check/points/subject.ts';
 import type { Verdict } from '../../explore/verdict.ts';
+import { CourseGrader } from '../../store/course/points/course/course-grader.ts';
+import { isMissed, type PointsTable } from '../../store/course/points/points-table.ts';
+import { findTestcaseKind } from '../../store/course/points/subject.ts';
 import type { LogResult } from './grade-log.ts';
 import { withoutPosition } from './read-log-file.ts';
 

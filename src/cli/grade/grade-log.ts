@@ -6,15 +6,15 @@
 import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { UserError } from '../../base/os/user-error.ts';
-import { CourseGrader } from '../../check/points/course/course-grader.ts';
-import { Grader } from '../../check/points/grader.ts';
-import { isMissed, type PointsTable } from '../../check/points/points-table.ts';
-import { findTestcaseKind } from '../../check/points/subject.ts';
 import { getPointsVerdict, type Verdict } from '../../explore/verdict.ts';
-import { type LineRange, LineRangeFilter } from '../../trace/classic/line-range.ts';
-import type { LogRecord } from '../../trace/classic/log-record.ts';
-import { LogReader } from '../../trace/classic/read-log.ts';
-import type { LoggedRun } from '../../trace/classic/run-finder.ts';
+import { type LineRange, LineRangeFilter } from '../../store/course/logs/line-range.ts';
+import type { LogRecord } from '../../store/course/logs/log-record.ts';
+import { LogReader } from '../../store/course/logs/read-log.ts';
+import type { LoggedRun } from '../../store/course/logs/run-finder.ts';
+import { CourseGrader } from '../../store/course/points/course/course-grader.ts';
+import { Grader } from '../../store/course/points/grader.ts';
+import { isMissed, type PointsTable } from '../../store/course/points/points-table.ts';
+import { findTestcaseKind } from '../../store/course/points/subject.ts';
 import { mayBeOtherText, notALogError, readLogFile } from './read-log-file.ts';
 
 /** A log, and the name of the testcase that it is graded as. */

@@ -1,11 +1,11 @@
 import { must } from '../../base/lib/assert.ts';
-import { DEFAULT_SEAT } from '../../core/membership/seat.ts';
 import type { Recording } from '../../explore/explain/recording.ts';
 import { describeRecording } from '../../explore/recorded/describe-recording.ts';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
-import type { NodeFault } from '../../live/controller/fault-log.ts';
-import type { NodeRecording } from '../../live/flight/read-events.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
+import type { NodeFault } from '../../store/server/controller/fault-log.ts';
+import type { NodeRecording } from '../../store/server/flight/read-events.ts';
 import { mergeFlights } from './merge-flights.ts';
 
 /** What the nodes of a real cluster recorded around a fault. */

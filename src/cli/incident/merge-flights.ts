@@ -1,10 +1,10 @@
 import { must } from '../../base/lib/assert.ts';
 import { type RequestId, requestId } from '../../base/model/ids.ts';
 import { tick } from '../../base/model/time.ts';
-import type { NodeFault } from '../../live/controller/fault-log.ts';
-import type { FlightEvent, NodeRecording } from '../../live/flight/read-events.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { hashMessage } from '../../trace/message.ts';
+import { hashMessage } from '../../store/format/message.ts';
+import type { NodeFault } from '../../store/server/controller/fault-log.ts';
+import type { FlightEvent, NodeRecording } from '../../store/server/flight/read-events.ts';
 
 const MICROS_PER_MS = 1_000;
 /** Assumed upper bound on the clock skew between processes on one machine. */

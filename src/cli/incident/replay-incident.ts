@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
-import type { Incident } from '../../live/controller/incident.ts';
-import { Problem } from '../../live/rest/problem.ts';
+import type { Incident } from '../../store/server/controller/incident.ts';
+import { Problem } from '../../store/server/rest/problem.ts';
 
 /** Limit on the JSON that the child process may print. */
 const MAX_OUTPUT_BYTES = 500_000_000;

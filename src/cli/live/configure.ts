@@ -5,10 +5,10 @@ import { parseDocument } from 'yaml';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { explainFileError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import type { Configuration, ConfigurationSource } from '../../live/configuration.ts';
-import { readConfiguration, toKebabCase } from '../../live/configuration.ts';
-import { NODE_SETTINGS } from '../../live/node-settings.ts';
-import { ServeError } from '../../live/serve-error.ts';
+import type { Configuration, ConfigurationSource } from '../../store/server/configuration.ts';
+import { readConfiguration, toKebabCase } from '../../store/server/configuration.ts';
+import { NODE_SETTINGS } from '../../store/server/node-settings.ts';
+import { ServeError } from '../../store/server/serve-error.ts';
 import { readEnvironmentVariable } from '../environment.ts';
 import { parseInteger } from '../parse-number.ts';
 

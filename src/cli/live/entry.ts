@@ -1,4 +1,4 @@
-import { readFlights } from '../../live/flight/read-events.ts';
+import { readFlights } from '../../store/server/flight/read-events.ts';
 import { runCluster } from './cluster.ts';
 import { replayFlightFile } from './replay-flight-file.ts';
 import { serve } from './serve.ts';

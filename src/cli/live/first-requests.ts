@@ -1,5 +1,5 @@
 import { quote } from '../../base/os/quote.ts';
-import type { Configuration } from '../../live/configuration.ts';
+import type { Configuration } from '../../store/server/configuration.ts';
 
 /**
  * Returns the example `curl` commands that `cluster` prints at startup: write a key on one node, and read it

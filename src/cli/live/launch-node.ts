@@ -3,10 +3,10 @@ import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
-import { type Configuration, toKebabCase } from '../../live/configuration.ts';
-import type { ControllerOptions } from '../../live/controller/worker-pool.ts';
-import { getRecordPath } from '../../live/flight/record-files.ts';
-import { NODE_SETTINGS, type NodeSetting } from '../../live/node-settings.ts';
+import { type Configuration, toKebabCase } from '../../store/server/configuration.ts';
+import type { ControllerOptions } from '../../store/server/controller/worker-pool.ts';
+import { getRecordPath } from '../../store/server/flight/record-files.ts';
+import { NODE_SETTINGS, type NodeSetting } from '../../store/server/node-settings.ts';
 import { err } from '../output.ts';
 import { formatVariableName } from './configure.ts';
 

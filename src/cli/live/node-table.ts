@@ -1,4 +1,4 @@
-import type { WorkerPool } from '../../live/controller/worker-pool.ts';
+import type { WorkerPool } from '../../store/server/controller/worker-pool.ts';
 import { formatIndentedTable, formatPercent, type RingResponse } from '../client/format-responses.ts';
 import { out } from '../output.ts';
 

@@ -3,13 +3,13 @@ import type { NodeId } from '../../base/model/ids.ts';
 import { tick } from '../../base/model/time.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import type { Node } from '../../core/node.ts';
-import type { Note } from '../../core/note.ts';
-import { CorruptDataError } from '../../live/codec/reader.ts';
-import { replayFlight } from '../../live/flight/replay-flight.ts';
-import { ServeError } from '../../live/serve-error.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import type { ReplayedIncarnation } from '../../torture/replayed-incarnation.ts';
+import type { Node } from '../../store/node/node.ts';
+import type { Note } from '../../store/node/note.ts';
+import { CorruptDataError } from '../../store/server/codec/reader.ts';
+import { replayFlight } from '../../store/server/flight/replay-flight.ts';
+import { ServeError } from '../../store/server/serve-error.ts';
+import type { ReplayedIncarnation } from '../../store/torture/replayed-incarnation.ts';
 
 /**
  * Replays a flight record, the file of all inputs to one incarnation (boot) of a real node, and collects what

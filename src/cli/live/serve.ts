@@ -3,12 +3,12 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { makeDataFolder } from '../../base/os/make-folder.ts';
 import { isSystemError } from '../../base/os/system-error.ts';
 import { badInput, UserError } from '../../base/os/user-error.ts';
-import type { Configuration } from '../../live/configuration.ts';
-import type { FaultCommand } from '../../live/fault-injection/fault-injection.ts';
-import { createLogger, type Log } from '../../live/log.ts';
-import { ServeError } from '../../live/serve-error.ts';
-import { openServer, type RunningServer } from '../../live/server.ts';
-import { StorageError } from '../../live/storage/storage-error.ts';
+import type { Configuration } from '../../store/server/configuration.ts';
+import type { FaultCommand } from '../../store/server/fault-injection/fault-injection.ts';
+import { createLogger, type Log } from '../../store/server/log.ts';
+import { ServeError } from '../../store/server/serve-error.ts';
+import { openServer, type RunningServer } from '../../store/server/server.ts';
+import { StorageError } from '../../store/server/storage/storage-error.ts';
 import { type Flags, readNodeSettings } from './configure.ts';
 
 /** How long a failed node keeps answering health probes with the reason, before it exits. */

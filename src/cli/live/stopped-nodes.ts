@@ -5,9 +5,9 @@ import { makeFolder } from '../../base/os/make-folder.ts';
 import { quote } from '../../base/os/quote.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { readConfiguration } from '../../live/configuration.ts';
-import { ServeError } from '../../live/serve-error.ts';
-import { type InitialValue, readStoppedNodes, restoreFolder } from '../../live/storage/offline.ts';
+import { readConfiguration } from '../../store/server/configuration.ts';
+import { ServeError } from '../../store/server/serve-error.ts';
+import { type InitialValue, readStoppedNodes, restoreFolder } from '../../store/server/storage/offline.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
 import { out } from '../output.ts';
 

@@ -1,12 +1,12 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { TIMER_DECODERS } from '../../core/timer.ts';
 import { type EventFilter, EventSelection } from '../../explore/select-events.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../report/terminal/replay.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import type { ReplayedIncarnation } from '../../torture/replayed-incarnation.ts';
+import { TIMER_DECODERS } from '../../store/node/timer.ts';
+import type { ReplayedIncarnation } from '../../store/torture/replayed-incarnation.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { suggestFile } from '../testcase/find.ts';

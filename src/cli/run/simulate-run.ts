@@ -5,9 +5,9 @@ import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import { LineBuffer } from '../../sim/trace/line-buffer.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
-import { DbgLog } from '../../trace/classic/dbg-log.ts';
-import { MessageCount } from '../../trace/classic/message-count.ts';
-import { formatStatsLine } from '../../trace/classic/stats-log.ts';
+import { DbgLog } from '../../store/course/logs/dbg-log.ts';
+import { MessageCount } from '../../store/course/logs/message-count.ts';
+import { formatStatsLine } from '../../store/course/logs/stats-log.ts';
 
 /** Appends a chunk of text to a file. */
 export type WriteChunk = (chunk: string) => void;

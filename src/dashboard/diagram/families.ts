@@ -1,5 +1,5 @@
 import { getKindCode, NO_MESSAGE } from '../../explore/recorded/event-log.ts';
-import { MESSAGE_FAMILIES } from '../../trace/message.ts';
+import { MESSAGE_FAMILIES } from '../../store/format/message.ts';
 
 /**
  * Message families group the message kinds by subsystem, for coloring and filtering; `members` is gossip. The

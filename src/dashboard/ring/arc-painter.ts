@@ -1,6 +1,6 @@
-import { placeTokens } from '../../core/ring/tokens.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
+import { placeTokens } from '../../store/node/ring/tokens.ts';
 import { hostColorName, type Palette } from '../style/palette.ts';
 import { BAND_RADIUS, CENTER, positionToAngle } from './layout.ts';
 import { createRingMembers } from './views.ts';

@@ -3,7 +3,6 @@ import { nodeId } from '../../base/model/ids.ts';
 import { tick as tickOf } from '../../base/model/time.ts';
 import { EventReader } from '../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
-import { TIMER_DECODERS } from '../../core/timer.ts';
 import type { Story } from '../../explore/explain/story.ts';
 import { describeSurvival } from '../../explore/explain/survival.ts';
 import { simulateHostState } from '../../explore/host-state.ts';
@@ -20,6 +19,7 @@ import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatEvent } from '../../sim/trace/format/event.ts';
 import { formatVersion } from '../../sim/trace/format/name.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
+import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import { buildScenario } from './build-scenario.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 

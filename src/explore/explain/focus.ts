@@ -1,11 +1,11 @@
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import { isMembershipMessage } from '../../core/membership/membership-message.ts';
-import type { SingleMessage } from '../../core/message.ts';
-import { isOwnershipMessage } from '../../core/ownership/ownership-message.ts';
 import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { listStoreMessages, mentionsAnyKey } from '../split-message.ts';
+import { isMembershipMessage } from '../../store/node/membership/membership-message.ts';
+import type { SingleMessage } from '../../store/node/message.ts';
+import { isOwnershipMessage } from '../../store/node/ownership/ownership-message.ts';
+import { listStoreMessages, mentionsAnyKey } from '../../store/simulated/split-message.ts';
 
 /**
  * The keys, nodes and requests that a failure is about. It is derived from the witness (the events that prove

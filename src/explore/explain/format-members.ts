@@ -1,10 +1,10 @@
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import { type NodeId, nodeId } from '../../base/model/ids.ts';
-import type { HeartbeatList } from '../../core/membership/heartbeat-list.ts';
 import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
 import { formatDrop } from '../../sim/trace/format/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
-import { findNewestHeartbeat } from '../../trace/membership-json.ts';
+import { findNewestHeartbeat } from '../../store/format/membership-json.ts';
+import type { HeartbeatList } from '../../store/node/membership/heartbeat-list.ts';
 import { isMemberNote } from './focus.ts';
 import { draftLine, type LineDraft } from './line.ts';
 

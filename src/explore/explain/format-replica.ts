@@ -1,6 +1,6 @@
 import type { Version } from '../../base/model/version.ts';
-import type { Settings } from '../../core/settings.ts';
 import { formatValue, formatVersion, nodeName } from '../../sim/trace/format/name.ts';
+import type { Settings } from '../../store/node/settings.ts';
 import { draftMergeableLine, type LineDraft } from './line.ts';
 import { formatWrittenValue } from './operation-facts.ts';
 import type { OperationTrace, ReplicaResult } from './operation-trace.ts';

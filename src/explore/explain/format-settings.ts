@@ -1,13 +1,13 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Level } from '../../base/model/operation.ts';
-import { type Coherence, canServe } from '../../core/cache/cache-settings.ts';
-import { majorityOfReplicas } from '../../core/ownership/owner-count.ts';
-import { resolveSettings } from '../../core/profiles.ts';
-import type { Protections } from '../../core/protections.ts';
-import type { Settings } from '../../core/settings.ts';
 import { describeLatency } from '../../sim/scenario/faults/links/latency.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
+import { type Coherence, canServe } from '../../store/node/cache/cache-settings.ts';
+import { majorityOfReplicas } from '../../store/node/ownership/owner-count.ts';
+import { resolveSettings } from '../../store/node/profiles.ts';
+import type { Protections } from '../../store/node/protections.ts';
+import type { Settings } from '../../store/node/settings.ts';
 
 /** The consequence of disabling each protection of records, versions and acknowledgments. */
 const DISABLED_PROTECTION_NOTES: readonly (readonly [

@@ -1,12 +1,12 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import { addToList } from '../../check/collections.ts';
-import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
 import { cutsLink } from '../../sim/scenario/faults/links/partition.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatKey, nodeName } from '../../sim/trace/format/name.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
+import { type FaultInterval, FaultTimeline } from '../../store/checks/fault-timeline.ts';
 import { formatNodes } from './line.ts';
 
 /** A client operation that failed or timed out, with the faults that explain it. */

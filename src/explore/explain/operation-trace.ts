@@ -1,9 +1,9 @@
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
-import type { SingleMessage } from '../../core/message.ts';
-import type { Note } from '../../core/note.ts';
 import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
-import { listStoreMessages } from '../split-message.ts';
+import type { SingleMessage } from '../../store/node/message.ts';
+import type { Note } from '../../store/node/note.ts';
+import { listStoreMessages } from '../../store/simulated/split-message.ts';
 import type { CausalGraph } from './causal-graph.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { readonly kind: Kind }>;

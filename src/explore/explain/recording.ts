@@ -1,10 +1,10 @@
-import type { PointsTable } from '../../check/points/points-table.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
+import type { PointsTable } from '../../store/course/points/points-table.ts';
+import { RunGrader } from '../../store/course/run-grader.ts';
 import { Judge, type JudgedRow, type JudgedRun } from '../judge.ts';
-import { RunGrader } from '../run-grader.ts';
 
 /** A finished run with its full trace and its verdicts: the input for explaining a failure. */
 export interface Recording {

@@ -1,12 +1,12 @@
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Level } from '../../base/model/operation.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import { resolveSettings } from '../../core/profiles.ts';
-import type { Settings } from '../../core/settings.ts';
 import { CHECKER_MEANINGS } from '../../sim/scenario/expectation.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import { resolveSettings } from '../../store/node/profiles.ts';
+import type { Settings } from '../../store/node/settings.ts';
+import { mentionsAnyKey } from '../../store/simulated/split-message.ts';
 import type { JudgedRow } from '../judge.ts';
-import { mentionsAnyKey } from '../split-message.ts';
 import { CausalGraph } from './causal-graph.ts';
 import { createFocus, type Focus } from './focus.ts';
 import { draftCallLines } from './format-calls.ts';

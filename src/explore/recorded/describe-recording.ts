@@ -2,9 +2,10 @@
  * Turns a `Recording` (the events and verdicts of a run) into a `RecordedRun` (all text that a page shows for
  * it), by way of a `PlayedRun` (the data that the player animates).
  */
-import { TIMER_DECODERS } from '../../core/timer.ts';
+
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatEvent } from '../../sim/trace/format/event.ts';
+import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import type { Recording } from '../explain/recording.ts';
 import { formatSegment } from '../explain/segment.ts';
 import type { Story } from '../explain/story.ts';

@@ -1,6 +1,6 @@
-import type { PointsTable } from '../../check/points/points-table.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
+import type { PointsTable } from '../../store/course/points/points-table.ts';
 import type { JudgedRow } from '../judge.ts';
 import type { Verdict } from '../verdict.ts';
 import type { EventLog } from './event-log.ts';
@@ -47,7 +47,7 @@ export interface RingPlan {
   readonly tokensPerNode: number;
   /** Whether nodes agree on the ring by consensus, instead of each deriving it from its own members. */
   readonly isAgreed: boolean;
-  /** Each host's zone and weight, packed into one number (see `core/membership/seat.ts`). */
+  /** Each host's zone and weight, packed into one number (see `store/node/membership/seat.ts`). */
   readonly seats: readonly number[];
 }
 

@@ -1,9 +1,9 @@
 import type { Key } from '../../base/model/ids.ts';
 import { openSimulation } from '../../hosted/simulate.ts';
-import { getStore } from '../../hosted/store/store-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { formatVersion } from '../../sim/trace/format/name.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
+import { getStore } from '../../store/simulated/store-node.ts';
 
 /** The record that a node holds for a key from `tick` on. */
 export interface Holding {

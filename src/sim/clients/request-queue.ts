@@ -4,7 +4,7 @@ import { type RequestId, requestId } from '../../base/model/ids.ts';
 import type { KeyPage, Listing } from '../../base/model/listing.ts';
 import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
-import type { BatchedRequest } from '../../core/input.ts';
+import type { BatchedRequest } from '../../store/node/input.ts';
 import type { Act } from '../scenario/act.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { Host } from '../world/host.ts';

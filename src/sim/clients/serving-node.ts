@@ -1,5 +1,5 @@
 import type { Tick } from '../../base/lib/numbers.ts';
-import type { Input } from '../../core/input.ts';
+import type { Input } from '../../store/node/input.ts';
 import type { HostedNode } from '../world/hosted-node.ts';
 
 /** The inputs that come from clients. With `watch-wanted`, a watcher asks for more events. */

@@ -1,6 +1,6 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
-import { buildClassic } from '../../scenario/classic/build.ts';
-import { parseClassic } from '../../scenario/classic/testcase.ts';
+import { buildClassic } from '../../store/course/conf/build.ts';
+import { parseClassic } from '../../store/course/conf/testcase.ts';
 import type { Scenario } from './scenario.ts';
 import type { ProcessPlan } from './services.ts';
 

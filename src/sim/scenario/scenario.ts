@@ -1,5 +1,5 @@
-import type { Profile } from '../../core/profiles.ts';
-import type { Settings } from '../../core/settings.ts';
+import type { Profile } from '../../store/node/profiles.ts';
+import type { Settings } from '../../store/node/settings.ts';
 import type { Act } from './act.ts';
 import type { Expectation } from './expectation.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';

@@ -1,6 +1,6 @@
-import type { LogEntry } from '../../core/log-entry.ts';
-import type { Message } from '../../core/message.ts';
-import type { Note } from '../../core/note.ts';
+import type { LogEntry } from '../../store/node/log-entry.ts';
+import type { Message } from '../../store/node/message.ts';
+import type { Note } from '../../store/node/note.ts';
 
 /**
  * A message of a custom protocol (user code that runs instead of the store). `text` is arbitrary JSON. The

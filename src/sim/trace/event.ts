@@ -5,7 +5,7 @@ import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { Selection, WatchEvent, WatchPosition } from '../../base/model/watch-event.ts';
-import type { Timer } from '../../core/timer.ts';
+import type { Timer } from '../../store/node/timer.ts';
 import type { AnyMessage, AnyNote } from './custom-protocol.ts';
 
 /** Why a packet was dropped: random loss, a receiver that is down, a partition, a bad checksum or a full link queue. */

@@ -1,5 +1,5 @@
-import type { TimerDecoders } from '../../core/timer.ts';
-import { messageToJson } from '../../trace/message.ts';
+import { messageToJson } from '../../store/format/message.ts';
+import type { TimerDecoders } from '../../store/node/timer.ts';
 import type { TraceEvent } from './event.ts';
 import { rareEventToJson } from './rare-event.ts';
 

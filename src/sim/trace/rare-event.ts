@@ -8,8 +8,8 @@ import {
   type VariantTable,
 } from '../../base/codec/table.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
-import { LEGACY_EVENT_HASHES } from '../../trace/legacy-hashes.ts';
-import { hashNote, NOTES, noteField } from '../../trace/note.ts';
+import { LEGACY_EVENT_HASHES } from '../../store/format/legacy-hashes.ts';
+import { hashNote, NOTES, noteField } from '../../store/format/note.ts';
 import type { PlacedRecord, RareEvent } from './event.ts';
 import { node, request } from './fields/ids.ts';
 import { listing, selection, watchPosition } from './fields/listing.ts';

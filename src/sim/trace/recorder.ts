@@ -1,8 +1,8 @@
 import type { NodeId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
-import type { Timer } from '../../core/timer.ts';
-import { hashMessage } from '../../trace/message.ts';
-import { hashNote } from '../../trace/note.ts';
+import { hashMessage } from '../../store/format/message.ts';
+import { hashNote } from '../../store/format/note.ts';
+import type { Timer } from '../../store/node/timer.ts';
 import type { AnyMessage, AnyNote } from './custom-protocol.ts';
 import { Digest, type EventReader } from './digest.ts';
 import type { DropReason, RareEvent, TraceEvent } from './event.ts';

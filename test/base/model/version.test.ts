@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { nodeId } from '../../../src/base/model/ids.ts';
 import { tick } from '../../../src/base/model/time.ts';
 import { compareVersion, formatVersion, type Version } from '../../../src/base/model/version.ts';
-import { VersionClock } from '../../../src/core/replication/version-clock.ts';
+import { VersionClock } from '../../../src/store/node/replication/version-clock.ts';
 
 const version = fc.record({
   counter: fc.nat(3),

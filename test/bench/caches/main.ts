@@ -1,4 +1,4 @@
-import type { Settings } from '../../../src/core/settings.ts';
+import type { Settings } from '../../../src/store/node/settings.ts';
 import { LOADS, type Trial, trial } from './trial.ts';
 
 const COHERENCE: readonly Settings['cacheCoherence'][] = ['ttl', 'validate', 'invalidate', 'update', 'lease'];

@@ -1,5 +1,5 @@
-import { LAN } from '../../../src/core/profiles.ts';
-import type { DetectorName } from '../../../src/core/settings.ts';
+import { LAN } from '../../../src/store/node/profiles.ts';
+import type { DetectorName } from '../../../src/store/node/settings.ts';
 
 /** What the papers expect of a group at profile lan. Times in seconds, rates per node and hour. */
 export interface Expected {

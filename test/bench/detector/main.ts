@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DetectorName } from '../../../src/core/settings.ts';
+import type { DetectorName } from '../../../src/store/node/settings.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { chart } from './chart.ts';
 import { expected } from './formulas.ts';

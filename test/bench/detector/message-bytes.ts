@@ -1,8 +1,8 @@
 import { assert } from '../../../src/base/lib/assert.ts';
-import { NO_NEWS } from '../../../src/core/membership/heartbeat-list.ts';
-import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
-import { RECORD_WORDS } from '../../../src/core/membership/swim/record.ts';
-import type { Message } from '../../../src/core/message.ts';
+import { NO_NEWS } from '../../../src/store/node/membership/heartbeat-list.ts';
+import { DEFAULT_SEAT } from '../../../src/store/node/membership/seat.ts';
+import { RECORD_WORDS } from '../../../src/store/node/membership/swim/record.ts';
+import type { Message } from '../../../src/store/node/message.ts';
 
 /** Kind, length and sender. */
 const HEAD = 4;

@@ -1,8 +1,8 @@
-import type { DetectorName } from '../../../src/core/settings.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
 import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import type { DetectorName } from '../../../src/store/node/settings.ts';
 import { messageBytes } from './message-bytes.ts';
 
 /** Nobody is measured before, so that all have joined. */

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../../src/base/model/ids.ts';
 import type { Tick } from '../../../src/base/model/time.ts';
-import type { Message } from '../../../src/core/message.ts';
 import type { DropReason } from '../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { EventQueue } from '../../../src/sim/world/event-queue.ts';
 import { Network, type PacketSink } from '../../../src/sim/world/network/network.ts';
 import { RandomStreams } from '../../../src/sim/world/random-streams.ts';
+import type { Message } from '../../../src/store/node/message.ts';
 import { type Done, LOSS, type Load, MAX_DELAY, sum } from './load.ts';
 import { peerOf, Xorshift } from './peers.ts';
 

@@ -1,5 +1,5 @@
 import { checkAgreement } from '../../../src/check/trace/agreement.ts';
-import { testChecker } from './checker-cases.ts';
+import { testChecker } from '../../store/checks/checker-cases.ts';
 import { atTick, noted } from './trace-events.ts';
 
 const decides = (node: number, matter: string, outcome: string) =>

@@ -1,5 +1,5 @@
 import { checkAlways } from '../../../src/check/trace/always.ts';
-import { testChecker } from './checker-cases.ts';
+import { testChecker } from '../../store/checks/checker-cases.ts';
 import { noted } from './trace-events.ts';
 
 const passedAssertion = noted(1, { kind: 'claim-held', claim: 'one is one' });

@@ -2,10 +2,10 @@ import test from 'ava';
 import { key, type NodeId, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { tick } from '../../../src/base/model/time.ts';
 import { mergeFlights } from '../../../src/cli/incident/merge-flights.ts';
-import { DEFAULT_SEAT } from '../../../src/core/membership/seat.ts';
-import { LAN } from '../../../src/core/profiles.ts';
-import type { FlightEvent, NodeRecording } from '../../../src/live/flight/read-events.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import { DEFAULT_SEAT } from '../../../src/store/node/membership/seat.ts';
+import { LAN } from '../../../src/store/node/profiles.ts';
+import type { FlightEvent, NodeRecording } from '../../../src/store/server/flight/read-events.ts';
 
 const [ONE, TWO] = [nodeId(1), nodeId(2)];
 /** The time of tick 0, in microseconds. */

@@ -1,9 +1,9 @@
 import { MAX_CHARACTERS } from '../../../src/base/os/read-text.ts';
 import { MAX_NODES } from '../../../src/cli/live/configure.ts';
-import { toKebabCase } from '../../../src/live/configuration.ts';
-import { LIMITS } from '../../../src/live/limits.ts';
-import { NODE_SETTINGS, type NodeSetting } from '../../../src/live/node-settings.ts';
 import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts';
+import { toKebabCase } from '../../../src/store/server/configuration.ts';
+import { LIMITS } from '../../../src/store/server/limits.ts';
+import { NODE_SETTINGS, type NodeSetting } from '../../../src/store/server/node-settings.ts';
 import { code, plain, table } from './table.ts';
 
 const number = (value: number): string => value.toLocaleString('en').replaceAll(',', ' ');

@@ -1,5 +1,5 @@
-import { CONTROLLER_ROUTES } from '../../../src/live/controller/routes.ts';
-import { NODE_ROUTES } from '../../../src/live/rest/node-routes.ts';
+import { CONTROLLER_ROUTES } from '../../../src/store/server/controller/routes.ts';
+import { NODE_ROUTES } from '../../../src/store/server/rest/node-routes.ts';
 import { code, plain, table } from './table.ts';
 
 /** What can be asked of a node, as `/openapi.json` has it. */

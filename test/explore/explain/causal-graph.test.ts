@@ -1,11 +1,11 @@
 import test from 'ava';
 import type { Key, NodeId, RequestId } from '../../../src/base/model/ids.ts';
 import type { Tick } from '../../../src/base/model/time.ts';
-import type { Message } from '../../../src/core/message.ts';
 import { CausalGraph } from '../../../src/explore/explain/causal-graph.ts';
 import { createFocus } from '../../../src/explore/explain/focus.ts';
 import { findWitnessIndexes, selectRelevantEvents } from '../../../src/explore/explain/slice.ts';
 import type { RareEvent, TraceEvent } from '../../../src/sim/trace/event.ts';
+import type { Message } from '../../../src/store/node/message.ts';
 
 const K = 'k' as Key;
 const [N1, N2, N3] = [1, 2, 3].map((id) => id as NodeId) as [NodeId, NodeId, NodeId];

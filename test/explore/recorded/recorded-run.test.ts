@@ -1,9 +1,9 @@
 import test from 'ava';
-import { timerInstance, timerPurpose } from '../../../src/core/timer.ts';
 import { recordRun } from '../../../src/explore/explain/recording.ts';
 import { describeRecording } from '../../../src/explore/recorded/describe-recording.ts';
 import { formatRecordedRun, parseRecordedRun } from '../../../src/explore/recorded/recorded-run.ts';
 import { formatEvent } from '../../../src/sim/trace/format/event.ts';
+import { timerInstance, timerPurpose } from '../../../src/store/node/timer.ts';
 import { staleRead } from '../explain/counterexample.ts';
 
 const recording = recordRun(staleRead());

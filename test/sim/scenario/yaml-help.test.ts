@@ -1,10 +1,10 @@
 import test from 'ava';
-import { CLASSIC, DRILL, LAN } from '../../../src/core/profiles.ts';
 import { CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../../../src/sim/scenario/expectation.ts';
 import { EXAMPLE } from '../../../src/sim/scenario/file/guide.ts';
 import { formatScenarioHelp, scenarioJsonSchema } from '../../../src/sim/scenario/file/help.ts';
 import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
 import { LEVELS } from '../../../src/sim/scenario/file/scalars.ts';
+import { CLASSIC, DRILL, LAN } from '../../../src/store/node/profiles.ts';
 
 test('the help names every field, every fault and every default', (t) => {
   const help = formatScenarioHelp();

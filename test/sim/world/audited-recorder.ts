@@ -2,7 +2,7 @@ import { assert } from '../../../src/base/lib/assert.ts';
 import type { AnyMessage } from '../../../src/sim/trace/custom-protocol.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
-import { freezeDeep, hashArrays } from '../../core/freeze.ts';
+import { freezeDeep, hashArrays } from '../../store/node/freeze.ts';
 
 /** The events of a run, and the recorder that collects them. */
 export interface Audit {

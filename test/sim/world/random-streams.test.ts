@@ -2,9 +2,9 @@ import test from 'ava';
 import { ratio } from '../../../src/base/lib/ratio.ts';
 import { key } from '../../../src/base/model/ids.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import { buildClassic } from '../../../src/scenario/classic/build.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import { buildClassic } from '../../../src/store/course/conf/build.ts';
 import { createAuditedRecorder } from './audited-recorder.ts';
 import { type Draft, plainScenario, testcaseWith } from './plain-scenario.ts';
 

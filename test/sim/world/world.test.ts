@@ -2,9 +2,9 @@ import test from 'ava';
 import { ratio } from '../../../src/base/lib/ratio.ts';
 import { key } from '../../../src/base/model/ids.ts';
 import { simulate } from '../../../src/hosted/simulate.ts';
-import { getStore } from '../../../src/hosted/store/store-node.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import { getStore } from '../../../src/store/simulated/store-node.ts';
 import { createAuditedRecorder } from './audited-recorder.ts';
 import { type Draft, plainScenario } from './plain-scenario.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { MAX_SEED } from '../../../base/lib/random.ts';
-import { settingsField } from '../../../scenario/file/settings-fields.ts';
+import { settingsField } from '../../../store/simulated/settings-fields.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
 import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';

@@ -9,7 +9,7 @@ import type { Field } from '../../../base/codec/field.ts';
 import { hashText, mixHash } from '../../../base/lib/hash.ts';
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
-import type { Seat } from '../../../core/membership/seat.ts';
+import type { Seat } from '../../../store/node/membership/seat.ts';
 
 const MAX_NODE_ID = 0x7fff_ffff;
 /** A seat packs a node's zone (below 2^20) and weight as `zone * WEIGHT_LIMIT + weight`. */

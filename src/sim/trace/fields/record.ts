@@ -7,7 +7,7 @@ import { type Fields, object } from '../../../base/codec/object.ts';
 import { hashText, mixHash } from '../../../base/lib/hash.ts';
 import type { Lineage, StoredRecord } from '../../../base/model/record.ts';
 import type { KeyVersion, Version } from '../../../base/model/version.ts';
-import type { NodeIncarnation } from '../../../core/replication/target-incarnations.ts';
+import type { NodeIncarnation } from '../../../store/node/replication/target-incarnations.ts';
 import { key, node, tick } from './ids.ts';
 
 export const version = object<Version>(

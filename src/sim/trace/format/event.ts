@@ -1,7 +1,7 @@
 import { formatByTable } from '../../../base/codec/table.ts';
-import type { Timer, TimerDecoders } from '../../../core/timer.ts';
-import { formatMessage } from '../../../trace/message.ts';
-import { NOTES } from '../../../trace/note.ts';
+import { formatMessage } from '../../../store/format/message.ts';
+import { NOTES } from '../../../store/format/note.ts';
+import type { Timer, TimerDecoders } from '../../../store/node/timer.ts';
 import type { AnyNote } from '../custom-protocol.ts';
 import type { DropReason, RareEvent, TraceEvent } from '../event.ts';
 import { RARE_EVENTS } from '../rare-event.ts';

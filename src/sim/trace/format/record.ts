@@ -1,7 +1,7 @@
 /** Formats the contents of messages for people: stored records, and the member records of SWIM. */
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { KeyVersion } from '../../../base/model/version.ts';
-import { memberRecordsToJson } from '../../../trace/membership-json.ts';
+import { memberRecordsToJson } from '../../../store/format/membership-json.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from './name.ts';
 
 const NO_ACCUSER = 0;

@@ -1,4 +1,4 @@
-import type { Client } from '../../../../src/client/client.ts';
+import type { Client } from '../../../../src/store/client/client.ts';
 
 /** What clients saw in an interval of time. */
 export interface Interval {

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '../../../live/running.ts';
-import { unpackReleased } from '../../../live/unpack-released.ts';
+import { freePorts } from '../../../store/server/running.ts';
+import { unpackReleased } from '../../../store/server/unpack-released.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { computeGrowth } from '../soak.ts';
 import { Certificates } from './certificates.ts';

@@ -1,8 +1,8 @@
 import { key } from '../../../../src/base/model/ids.ts';
-import type { LogEntry } from '../../../../src/core/log-entry.ts';
 import type { DiskFault } from '../../../../src/sim/scenario/faults/hosts/host-controls.ts';
 import type { Recovery } from '../../../../src/sim/world/disk/disk-content.ts';
 import type { DueWrite, HostDisk } from '../../../../src/sim/world/disk/host-disk.ts';
+import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 
 export function entry(name: string): LogEntry {
   return { kind: 'drop', key: key(name) };

@@ -1,6 +1,6 @@
-import type { Message } from '../../../../src/core/message.ts';
 import type { DropReason } from '../../../../src/sim/trace/event.ts';
 import type { PacketSink } from '../../../../src/sim/world/network/network.ts';
+import type { Message } from '../../../../src/store/node/message.ts';
 
 /** The fate of one packet, or of one copy of it. `label` is its name in the test. */
 export type Fate =

@@ -1,0 +1,96 @@
+import { formatCount } from '../../base/lib/words.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
+import { broken, holds, vacuous } from '../../check/verdict.ts';
+import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import { PurgedTombstones } from './purged-tombstones.ts';
+import { checkRingAgreement } from './ring-agreement.ts';
+import { compareVersions, formatVersion } from './writes.ts';
+
+/**
+ * Checks that the store has converged at the end of the run: all live nodes see the same ring, the live
+ * replicas of each key have the same version and value, and no other node has the key. A replica may lack a
+ * tombstone that it has already purged. `checkExactReplicas` also checks the number of replicas.
+ */
+export function checkConvergence(trace: TraceIndex): Judgement {
+  const liveNodes = new Set(trace.finalStates.map(({ node }) => node));
+  return checkEachFinalKey(trace, (key, copies, tombstones) => {
+    // Each copy lists the nodes that its holder takes for the key's replicas.
+    const liveReplicas = copies
+      .flatMap(({ record }) => record.replicas)
+      .filter((node) => liveNodes.has(node));
+    return (
+      findSurplusCopy(key, copies) ??
+      findMissingCopy(key, copies, liveReplicas, tombstones) ??
+      findDifferingCopies(key, copies)
+    );
+  });
+}
+
+/** Checks that the live nodes agree on the ring at the end, and then their copies of each key. */
+export function checkEachFinalKey(
+  trace: TraceIndex,
+  findViolation: (
+    key: Key,
+    copies: readonly FinalCopy[],
+    tombstones: PurgedTombstones,
+  ) => TraceWitness | undefined,
+): Judgement {
+  const copiesByKey = findCopiesByKey(trace);
+  const seen = formatCount(copiesByKey.size, 'key');
+  const ringVerdict = checkRingAgreement(trace).verdict;
+  if (ringVerdict.kind !== 'holds') return { verdict: ringVerdict, seen };
+  if (copiesByKey.size === 0) return { verdict: vacuous('no live node holds any key'), seen };
+  const tombstones = new PurgedTombstones(trace);
+  for (const [key, copies] of copiesByKey) {
+    const witness = findViolation(key, copies, tombstones);
+    if (witness !== undefined) return { verdict: broken(witness), seen };
+  }
+  return { verdict: holds, seen };
+}
+
+/** Returns a witness if a node stores the key without being one of its replicas. */
+export function findSurplusCopy(key: Key, copies: readonly FinalCopy[]): TraceWitness | undefined {
+  const surplusCopy = copies.find(({ isReplica }) => !isReplica);
+  if (surplusCopy === undefined) return undefined;
+  const why = `node ${surplusCopy.node} holds ${key} but is not one of its replicas`;
+  return createCopyWitness('a surplus copy', why, copies);
+}
+
+/** Returns a witness if one of `replicas` lacks the key, and a purged tombstone does not explain that. */
+export function findMissingCopy(
+  key: Key,
+  copies: readonly FinalCopy[],
+  replicas: readonly NodeId[],
+  tombstones: PurgedTombstones,
+): TraceWitness | undefined {
+  const replica = replicas.find(
+    (node) => !copies.some((copy) => copy.node === node) && !tombstones.explainsMissingKey(key, node, copies),
+  );
+  if (replica === undefined) return undefined;
+  const why = `node ${replica} is a replica of ${key} and does not hold it`;
+  return createCopyWitness('a missing copy', why, copies);
+}
+
+/** Returns a witness if two copies differ in version or value. */
+export function findDifferingCopies(key: Key, copies: readonly FinalCopy[]): TraceWitness | undefined {
+  const [firstCopy] = copies;
+  if (firstCopy === undefined) return undefined;
+  const otherCopy = copies.find(({ record }) => !isSameRecord(firstCopy.record, record));
+  if (otherCopy === undefined) return undefined;
+  const texts = [firstCopy, otherCopy].map(
+    ({ node, record }) => `node ${node} holds ${formatVersion(record.version)}`,
+  );
+  const order = compareVersions(firstCopy.record.version, otherCopy.record.version);
+  const kind = order === 0 ? 'one version with different values' : 'replicas with different versions';
+  return createCopyWitness(kind, `for key ${key}, ${texts.join(' and ')}`, [firstCopy, otherCopy]);
+}
+
+export function createCopyWitness(kind: string, why: string, copies: readonly FinalCopy[]): TraceWitness {
+  return { kind, why, events: copies.map(toFinalStateEvent) };
+}
+
+function isSameRecord(a: FinalCopy['record'], b: FinalCopy['record']): boolean {
+  return compareVersions(a.version, b.version) === 0 && a.value === b.value;
+}

@@ -1,0 +1,148 @@
+import { formatCount } from '../../base/lib/words.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { Version } from '../../base/model/version.ts';
+import { addToList, findMax } from '../../check/collections.ts';
+import {
+  type Decision,
+  getReadValue,
+  type RequestEvents,
+  type TraceIndex,
+} from '../../check/trace/trace-index.ts';
+import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
+import { broken, holds, undecided } from '../../check/verdict.ts';
+import { compareVersions } from './writes.ts';
+
+export interface StalenessOptions {
+  /** How many ticks out of date a value may be when its read is requested. 0 forbids all stale reads. */
+  readonly maxAgeTicks: number;
+}
+
+/** An acknowledged write. Unlike `AcknowledgedWrite`, this includes sloppy-quorum writes. */
+interface CompletedWrite {
+  readonly request: RequestEvents;
+  readonly version: Version;
+  readonly value: string | null;
+  readonly replyPosition: number;
+  readonly replyTick: number;
+  /** True if the write has a TTL. */
+  readonly expires: boolean;
+}
+
+/** A read that returned a value that was already out of date when the read was requested. */
+interface StaleRead {
+  readonly read: RequestEvents;
+  /** The first acknowledged write that superseded the returned value. */
+  readonly write: CompletedWrite;
+  readonly ageTicks: number;
+}
+
+/**
+ * Checks bounded staleness. A read is stale if it returns an older version than a write that was acknowledged
+ * before the read was requested. Its age is the time from the first such acknowledgment to the request.
+ * Finding no value is not stale if the key may have been deleted or may have expired.
+ *
+ * Needs the versions that coordinators record with their decisions.
+ */
+export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOptions): Judgement {
+  const { reads: readCount, stale: staleReads } = measureStaleness(trace);
+  if (readCount === 0) return { verdict: undecided('no read was answered'), seen: '' };
+  const stalestRead = findMax(staleReads, (a, b) => a.ageTicks - b.ageTicks);
+  const oldestText =
+    stalestRead === undefined ? '' : `, the oldest by ${formatCount(stalestRead.ageTicks, 'tick')}`;
+  const seen = `${formatCount(readCount, 'read')}, ${staleReads.length} stale${oldestText}`;
+  // A read requested in the tick of the write's acknowledgment has age 0, so the limit 0 is a special case.
+  const isTooOld = stalestRead !== undefined && (maxAgeTicks === 0 || stalestRead.ageTicks > maxAgeTicks);
+  return { verdict: isTooOld ? broken(createWitness(stalestRead)) : holds, seen };
+}
+
+/** Returns the number of answered reads, and the stale reads among them. */
+export function measureStaleness(trace: TraceIndex): {
+  readonly reads: number;
+  readonly stale: readonly StaleRead[];
+} {
+  const writes = collectWrites(trace);
+  let reads = 0;
+  const stale: StaleRead[] = [];
+  for (const read of trace.requests.values()) {
+    if (read.requested[0]?.event.operation.kind !== 'read') continue;
+    const outcome = read.replied[0]?.event.outcome;
+    if (outcome === undefined || getReadValue(outcome) === undefined) continue;
+    reads += 1;
+    const staleRead = measureRead(read, writes, trace);
+    if (staleRead !== undefined) stale.push(staleRead);
+  }
+  return { reads, stale };
+}
+
+function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly CompletedWrite[]> {
+  const writes = new Map<Key, CompletedWrite[]>();
+  for (const request of trace.requests.values()) {
+    const operation = request.requested[0]?.event.operation;
+    const replied = request.replied[0];
+    const writeNote = request.decided.find(({ note }) => note.success)?.note;
+    if (operation === undefined || operation.kind === 'read') continue;
+    if (replied?.event.outcome.kind !== 'ok' || writeNote?.version === undefined) continue;
+    const expires = 'ttl' in operation && operation.ttl !== undefined;
+    const { version, value } = writeNote;
+    const { position, event } = replied;
+    addToList(writes, operation.key, {
+      request,
+      version,
+      value,
+      replyPosition: position,
+      replyTick: event.tick,
+      expires,
+    });
+  }
+  return writes;
+}
+
+/** Returns the details if `read` is stale, and undefined if it is fresh or the trace cannot tell. */
+function measureRead(
+  read: RequestEvents,
+  writes: ReadonlyMap<Key, readonly CompletedWrite[]>,
+  trace: TraceIndex,
+): StaleRead | undefined {
+  const [requested] = read.requested;
+  // The coordinator's last decision says which value and version the read returned.
+  const decision = read.decided.at(-1);
+  if (requested === undefined || decision === undefined) return undefined;
+  const readNote = decision.note;
+  const keyWrites = writes.get(readNote.key) ?? [];
+  // If the note has no version, identify the write by its value.
+  const version = readNote.version ?? keyWrites.find(({ value }) => value === readNote.value)?.version;
+  // Without a version, there is no telling which write the read saw.
+  if (version === undefined && readNote.value !== null) return undefined;
+  const newerWrites = keyWrites.filter(
+    (write) =>
+      write.replyPosition < requested.position &&
+      (version === undefined || compareVersions(write.version, version) > 0),
+  );
+  const newestWrite = findMax(newerWrites, (a, b) => compareVersions(a.version, b.version));
+  const firstAcknowledged = findMax(newerWrites, (a, b) => b.replyPosition - a.replyPosition);
+  if (newestWrite === undefined || firstAcknowledged === undefined) return undefined;
+  if (readNote.value === null && mayBeMissing(trace, newestWrite, decision)) return undefined;
+  return { read, write: firstAcknowledged, ageTicks: requested.event.tick - firstAcknowledged.replyTick };
+}
+
+/** A read may find nothing after a delete, an expiry, or the purge of a tombstone newer than `write`. */
+function mayBeMissing({ purgedTombstones }: TraceIndex, write: CompletedWrite, read: Decision): boolean {
+  if (write.value === null || write.expires) return true;
+  return purgedTombstones.some(
+    ({ position, note }) =>
+      position < read.position &&
+      note.key === read.note.key &&
+      compareVersions(note.version, write.version) > 0,
+  );
+}
+
+function createWitness({ read, write, ageTicks }: StaleRead): TraceWitness {
+  const readNote = read.decided.at(-1)?.note;
+  return {
+    kind: 'a stale read',
+    why: `operation ${read.id} (read of ${readNote?.key}) answered '${readNote?.value}', which was outdated for ${formatCount(ageTicks, 'tick')} by operation ${write.request.id}`,
+    events: [...write.request.replied, ...read.requested, ...read.decided, ...read.replied].map(
+      ({ event }) => event,
+    ),
+  };
+}

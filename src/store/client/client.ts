@@ -1,0 +1,317 @@
+import { randomUUID } from 'node:crypto';
+import type { Level } from '../../base/model/operation.ts';
+import type { Answer } from './answer.ts';
+import { Cache, type CacheOptions, type CacheStats } from './cache.ts';
+import { keepCacheCurrent } from './cache-updates.ts';
+import { type Attempt, type AttemptResult, Connections } from './connections.ts';
+import { createUnansweredError, createUnreachableError, mayBeTlsMismatch } from './errors.ts';
+import type { Change } from './events.ts';
+import { type ClientOptions, checkOptions } from './options.ts';
+import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind } from './retry.ts';
+import { RingMap } from './ring-map.ts';
+import { type Watched, watchKeys } from './watch.ts';
+
+export type { Answer } from './answer.ts';
+export type { ClientOptions } from './options.ts';
+
+/** The response to `get`. `Value` is the type that the caller expects; it is not checked at runtime. */
+export interface ReadAnswer<Value> extends Answer {
+  /** May be undefined if the response came from something other than a node, such as a proxy. */
+  readonly body:
+    | { readonly found: true; readonly value: Value }
+    | { readonly found?: false; readonly value?: undefined; readonly detail?: string }
+    | undefined;
+}
+
+export interface ReadOptions {
+  /** The consistency level. Defaults to the client's `level` option. */
+  readonly level?: Level | undefined;
+}
+
+/** @deprecated Use `ReadOptions`. */
+export type Asking = ReadOptions;
+
+export interface WriteOptions extends ReadOptions {
+  /** The value expires after this many milliseconds. By default it never does. */
+  readonly ttlMs?: number | undefined;
+  /** Makes the write succeed only if the current value has this ETag. `*` matches any existing value. */
+  readonly etag?: string | undefined;
+}
+
+/** @deprecated Use `WriteOptions`. */
+export type Writing = WriteOptions;
+
+interface KeyRequest {
+  readonly method: string;
+  readonly query: Readonly<Record<string, string | number | undefined>>;
+  readonly etag?: string | undefined;
+  /** The ETag of the cached value, sent as If-None-Match. */
+  readonly cachedEtag?: string | undefined;
+  readonly body?: unknown;
+  readonly kind: RequestKind;
+}
+
+/** A failed attempt, with its rank from `RETRY_RULES`. */
+interface RankedFailure {
+  readonly result: AttemptResult;
+  readonly rank: number;
+}
+
+const DEFAULT_TIMEOUT_MS = 5_000;
+/**
+ * If a node has not answered a retryable request after this long, the client moves on to the next node. This
+ * happens at most once per node and only in the first half of the timeout, which leaves the second half for a
+ * slow response.
+ */
+const FAILOVER_AFTER_MS = 1_000;
+const DEFAULT_CONNECTIONS_PER_NODE = 64;
+
+/**
+ * A client for an Orrery cluster. It sends each request over HTTP to the key's primary replica, if known, and
+ * fails over to the other nodes. A request that may have reached a node is retried only if repeating it is
+ * harmless.
+ *
+ * Methods resolve with the node's response, whatever its status. They reject with `UnreachableError` if the
+ * request could not be sent, and with `UnansweredError` if it was sent but not answered.
+ */
+export class Client {
+  readonly #options: ClientOptions;
+  readonly #connections: Connections;
+  readonly #ring: RingMap;
+  readonly #cache: Cache | undefined;
+  /** Counts watches, in order to spread them over the nodes round-robin. */
+  #watchCount = 0;
+
+  /** Throws `OptionsError` if the options are invalid. */
+  constructor(options: ClientOptions) {
+    checkOptions(options);
+    const { nodes, token, ca, connections = DEFAULT_CONNECTIONS_PER_NODE } = options;
+    this.#options = options;
+    this.#connections = new Connections({ token, ca, connections });
+    this.#ring = new RingMap(nodes, (address) =>
+      this.#connections.send({
+        ...RING_MAP_REQUEST,
+        address,
+        deadline: performance.now() + FAILOVER_AFTER_MS,
+      }),
+    );
+    if (options.cache !== undefined) this.#cache = this.#openCache(options.cache);
+  }
+
+  /** Undefined if the cache is off. */
+  get cacheStats(): CacheStats | undefined {
+    return this.#cache?.stats;
+  }
+
+  /** Reads a key. The status is 404 if it does not exist. */
+  get<Value = unknown>(key: string, { level }: ReadOptions = {}): Promise<ReadAnswer<Value>> {
+    const effectiveLevel = this.#resolveLevel(level);
+    const sendRead = (cachedEtag?: string) =>
+      this.#sendKeyRequest(key, {
+        method: 'GET',
+        query: { level: effectiveLevel },
+        cachedEtag,
+        kind: 'read',
+      });
+    const answer = this.#cache?.read(key, effectiveLevel ?? 'quorum', sendRead) ?? sendRead();
+    return answer as Promise<ReadAnswer<Value>>;
+  }
+
+  /** Creates or overwrites a key. `value` can be anything that is serializable as JSON. */
+  put(key: string, value: unknown, { level, ttlMs, etag }: WriteOptions = {}): Promise<Answer> {
+    const effectiveLevel = this.#resolveLevel(level);
+    return this.#write(key, {
+      method: 'PUT',
+      query: { level: effectiveLevel, ttl_ms: ttlMs },
+      etag,
+      body: { value },
+      kind: getWriteKind(effectiveLevel, etag),
+    });
+  }
+
+  /** Creates a key. The status is 409 if it already exists. */
+  create(key: string, value: unknown, { ttlMs }: Pick<WriteOptions, 'ttlMs'> = {}): Promise<Answer> {
+    return this.#write(key, {
+      method: 'POST',
+      query: { ttl_ms: ttlMs },
+      body: { value },
+      kind: 'idempotent-write',
+    });
+  }
+
+  /** Deletes a key. */
+  delete(key: string, { level, etag }: Omit<WriteOptions, 'ttlMs'> = {}): Promise<Answer> {
+    const effectiveLevel = this.#resolveLevel(level);
+    return this.#write(key, {
+      method: 'DELETE',
+      query: { level: effectiveLevel },
+      etag,
+      kind: getWriteKind(effectiveLevel, etag),
+    });
+  }
+
+  /** Sends an arbitrary API request to the first reachable node, bypassing the cache. */
+  ask(method: string, path: string, body?: unknown): Promise<Answer> {
+    return this.#sendWithRetries(
+      { method, path, body, headers: {} },
+      this.#ring.addresses(),
+      method === 'GET' ? 'read' : 'plain-write',
+    );
+  }
+
+  /**
+   * Watches a key or prefix: yields the current values and then every change, until the client is closed. If
+   * a node goes away, the watch resumes on another. A slow consumer skips intermediate versions but always
+   * gets the latest.
+   * @param after the `position` of an earlier change, to resume from there
+   * @throws WatchRefusedError if a node rejects the watch
+   * @throws UnreachableError if no node can be reached within the timeout
+   */
+  watch<Value = unknown>(
+    target: Watched,
+    { after }: { readonly after?: string | undefined } = {},
+  ): AsyncGenerator<Change<Value>> {
+    return watchKeys<Value>({
+      target,
+      after,
+      timeoutMs: this.#timeoutMs,
+      firstNodeIndex: this.#watchCount++,
+      addresses: () => {
+        // Not awaited: this attempt uses the known nodes, and later ones benefit from the new map.
+        void this.#ring.refresh();
+        return this.#ring.addresses();
+      },
+      open: (address, path) => this.#connections.open(address, path),
+      isClosed: () => this.#connections.isClosed,
+      mayNeedTls: () => this.#connections.mayNeedTls,
+    });
+  }
+
+  /** Ends all watches and closes the connections. */
+  close(): Promise<void> {
+    return this.#connections.close();
+  }
+
+  get #timeoutMs(): number {
+    return this.#options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+  }
+
+  #resolveLevel(level: Level | undefined): Level | undefined {
+    return level ?? this.#options.level;
+  }
+
+  #openCache(options: CacheOptions): Cache {
+    const cache = new Cache(options);
+    const { coherence, prefix = '' } = options;
+    if (coherence === 'invalidate' || coherence === 'update')
+      void keepCacheCurrent(cache, {
+        prefix,
+        addresses: () => this.#ring.addresses(),
+        open: (address, path) => this.#connections.open(address, path),
+        isClosed: () => this.#connections.isClosed,
+      });
+    return cache;
+  }
+
+  #write(key: string, request: KeyRequest): Promise<Answer> {
+    const write = () => this.#sendKeyRequest(key, request);
+    return this.#cache?.write(key, write) ?? write();
+  }
+
+  async #sendKeyRequest(key: string, request: KeyRequest): Promise<Answer> {
+    const { method, query, etag, cachedEtag, body, kind } = request;
+    const parameters = new URLSearchParams();
+    for (const [name, value] of Object.entries(query))
+      if (value !== undefined) parameters.set(name, String(value));
+    const path = `/kv/${encodeURIComponent(key)}${parameters.size === 0 ? '' : `?${parameters}`}`;
+    const traceparent = this.#options.traceparent?.();
+    const headers: Record<string, string> = {};
+    if (traceparent !== undefined) headers['traceparent'] = traceparent;
+    if (etag !== undefined) headers['if-match'] = etag;
+    if (cachedEtag !== undefined) headers['if-none-match'] = cachedEtag;
+    if (kind === 'idempotent-write') {
+      // Each call needs a fresh key, because a node rejects a different write under a used one (422).
+      headers['idempotency-key'] = randomUUID();
+      headers['idempotency-repeated'] = 'false';
+    }
+    const startedAt = performance.now();
+    // Spend at most a quarter of the timeout on finding the primary, since any node can serve the request.
+    const addresses = await this.#ring.addressesFor(key, this.#timeoutMs / 4);
+    return this.#sendWithRetries({ method, path, body, headers }, addresses, kind, startedAt);
+  }
+
+  /** Tries the nodes in rotation until a response is final, `RETRY_RULES` forbids a retry, or time is up. */
+  async #sendWithRetries(
+    request: Omit<Attempt, 'address' | 'deadline'>,
+    addresses: readonly string[],
+    kind: RequestKind,
+    startedAt = performance.now(),
+  ): Promise<Answer> {
+    const rules = RETRY_RULES[kind];
+    // Failing over abandons an unanswered attempt, so it is only allowed if the request may be sent twice.
+    const mayFailOver = rules.unanswered.mayRepeat && addresses.length > 1;
+    const deadline = startedAt + this.#timeoutMs;
+    const halfway = (performance.now() + deadline) / 2;
+    let headers = request.headers;
+    // The failure that the caller gets if no attempt succeeds.
+    let mostInformative: RankedFailure | undefined;
+    for (let attempt = 0; ; attempt += 1) {
+      const address = addresses[attempt % addresses.length] ?? '';
+      const isFirstRound = attempt < addresses.length;
+      const isFailoverArmed = mayFailOver && isFirstRound && performance.now() < halfway;
+      const attemptDeadline = isFailoverArmed
+        ? Math.min(performance.now() + FAILOVER_AFTER_MS, halfway)
+        : deadline;
+      const result = await this.#connections.send({
+        ...request,
+        headers,
+        address,
+        deadline: attemptDeadline,
+      });
+      const failure = findFailure(result);
+      if (failure === undefined) return this.#getAnswerOrThrow(result, addresses, kind);
+
+      const { mayRepeat, rank } = rules[failure];
+      if (mostInformative === undefined || outranks(rank, mostInformative))
+        mostInformative = { result, rank };
+      // A 503 suggests that the ring has changed; no response, that the node is down.
+      if (result.kind === 'answered') this.#ring.markOutdated();
+      else this.#ring.markUnresponsive(address);
+      // From now on, the node must check whether an earlier attempt has already taken effect.
+      if (result.kind !== 'not-sent' && 'idempotency-key' in headers)
+        headers = { ...headers, 'idempotency-repeated': 'true' };
+
+      const isRoundOver = (attempt + 1) % addresses.length === 0;
+      const areAllUnreachable = isRoundOver && mostInformative.result.kind === 'not-sent';
+      if (!mayRepeat || areAllUnreachable || isTooLateToRetry(deadline, attempt)) break;
+      // After a connection failure, the next node is tried at once, unless all have just been tried.
+      if (result.kind === 'answered' || isRoundOver) await backOff(attempt);
+    }
+    return this.#getAnswerOrThrow(mostInformative.result, addresses, kind);
+  }
+
+  /** Returns the response of an attempt, or throws `UnreachableError` or `UnansweredError`. */
+  #getAnswerOrThrow(result: AttemptResult, addresses: readonly string[], kind: RequestKind): Answer {
+    if (result.kind === 'answered') return result.answer;
+    const { mayNeedTls } = this.#connections;
+    if (result.kind === 'not-sent') throw createUnreachableError(addresses, result.error, mayNeedTls);
+    throw createUnansweredError(result.error, { isWrite: kind !== 'read', mayNeedTls });
+  }
+}
+
+const RING_MAP_REQUEST = { method: 'GET', path: '/ring/arcs', headers: {}, body: undefined } as const;
+
+/** Only conditional and `cas` writes go through consensus, where an Idempotency-Key prevents repeats. */
+function getWriteKind(level: Level | undefined, etag: string | undefined): RequestKind {
+  return etag !== undefined || level === 'cas' ? 'idempotent-write' : 'plain-write';
+}
+
+/** Whether a failure replaces the best one so far. On a tie it does, unless that suggests a TLS mismatch. */
+function outranks(rank: number, best: RankedFailure): boolean {
+  if (rank !== best.rank) return rank > best.rank;
+  return best.result.kind === 'answered' || !mayBeTlsMismatch(best.result.error);
+}
+
+function isTooLateToRetry(deadline: number, attempt: number): boolean {
+  return performance.now() + maxBackoffMs(attempt) >= deadline;
+}

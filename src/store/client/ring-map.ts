@@ -1,0 +1,145 @@
+import { hashText } from '../../base/lib/hash.ts';
+import { lowerBound } from '../../base/lib/lower-bound.ts';
+import type { AttemptResult } from './connections.ts';
+
+/** The body of `GET /ring/arcs`, which describes the consistent-hashing ring. */
+interface RingLayout {
+  /** The seed with which keys are hashed to ring positions. */
+  readonly hash_seed: number;
+  /** The `host:port` of each owner; null if the responding node does not know it. */
+  readonly addresses: readonly (string | null)[];
+  /** The nodes that are down or suspected, as indexes into `addresses`. */
+  readonly away: readonly number[];
+  /** Positions on the ring, in ascending order. */
+  readonly tokens: readonly number[];
+  /** The owner of each token, as an index into `addresses`. */
+  readonly owners: readonly number[];
+}
+
+/** How long a fetched layout is used before it is refreshed. */
+const LAYOUT_TTL_MS = 10_000;
+/** How long to wait before trying again if no node returned a layout. */
+const FETCH_RETRY_DELAY_MS = 1_000;
+/** Within this time the cluster itself notices an unresponsive node, and lists it in the layout. */
+const FAILURE_DETECTION_MS = 5_000;
+
+/**
+ * The client's cached copy of the ring's layout, used to send each request straight to the key's primary
+ * replica. A stale layout only costs latency, because any node can serve any key.
+ */
+export class RingMap {
+  readonly #configuredAddresses: readonly string[];
+  readonly #fetchArcs: (address: string) => Promise<AttemptResult>;
+  /** The nodes to try last, each with the `performance.now()` time at which it was marked. */
+  readonly #unresponsiveSince = new Map<string, number>();
+  #layout: RingLayout | undefined;
+  #pendingRefresh: Promise<void> | undefined;
+  #freshUntil = 0;
+  #fetchCount = 0;
+
+  constructor(
+    configuredAddresses: readonly string[],
+    fetchArcs: (address: string) => Promise<AttemptResult>,
+  ) {
+    this.#configuredAddresses = configuredAddresses;
+    this.#fetchArcs = fetchArcs;
+  }
+
+  /**
+   * Returns the nodes to try for a key, in order: the first responsive owner on the ring, then all others.
+   * @param timeoutMs how long to wait if no layout has been fetched yet
+   */
+  async addressesFor(key: string, timeoutMs: number): Promise<readonly string[]> {
+    const refreshed = this.refresh();
+    if (this.#layout === undefined) await waitAtMost(timeoutMs, refreshed);
+    const owner = this.#findResponsiveOwner(key);
+    const allAddresses = this.addresses();
+    return owner === undefined
+      ? allAddresses
+      : [owner, ...allAddresses.filter((address) => address !== owner)];
+  }
+
+  /** Returns all known nodes: the configured ones, then the discovered ones, with unresponsive ones last. */
+  addresses(): readonly string[] {
+    const { addresses = [] } = this.#layout ?? {};
+    const ringAddresses = addresses.filter((address) => address !== null);
+    const allAddresses = [...new Set([...this.#configuredAddresses, ...ringAddresses])];
+    const isUnresponsive = (address: string) => this.#unresponsiveSince.has(address);
+    return [
+      ...allAddresses.filter((address) => !isUnresponsive(address)),
+      ...allAddresses.filter(isUnresponsive),
+    ];
+  }
+
+  /** Fetches a new layout if the current one has expired. Concurrent calls share one fetch. */
+  async refresh(): Promise<void> {
+    if (performance.now() < this.#freshUntil) return;
+    this.#pendingRefresh ??= this.#fetchLayout().finally(() => {
+      this.#pendingRefresh = undefined;
+    });
+    await this.#pendingRefresh;
+  }
+
+  /** Makes the next `refresh` fetch a new layout. */
+  markOutdated(): void {
+    this.#freshUntil = 0;
+  }
+
+  /** Moves a node to the back of the line, until a later layout shows that it is up. */
+  markUnresponsive(address: string): void {
+    this.#unresponsiveSince.set(address, performance.now());
+    this.markOutdated();
+  }
+
+  #findResponsiveOwner(key: string): string | undefined {
+    if (this.#layout === undefined || this.#layout.tokens.length === 0) return undefined;
+    const { hash_seed: seed, tokens, owners, addresses } = this.#layout;
+    // Tokens are unsigned, so convert the signed hash.
+    const position = hashText(key, seed) >>> 0;
+    const firstTokenIndex = lowerBound(tokens, position);
+    // Walk clockwise from the key's position to the first owner that is not known to be unresponsive.
+    for (let offset = 0; offset < tokens.length; offset += 1) {
+      const address = addresses[owners[(firstTokenIndex + offset) % tokens.length] ?? 0];
+      if (typeof address === 'string' && !this.#unresponsiveSince.has(address)) return address;
+    }
+    return undefined;
+  }
+
+  async #fetchLayout(): Promise<void> {
+    const allAddresses = this.addresses();
+    // Start at a different node each time.
+    this.#fetchCount += 1;
+    for (let offset = 0; offset < allAddresses.length; offset += 1) {
+      const result = await this.#fetchArcs(
+        allAddresses[(this.#fetchCount + offset) % allAddresses.length] ?? '',
+      );
+      if (result.kind !== 'answered' || result.answer.status !== 200) continue;
+      this.#layout = result.answer.body as RingLayout;
+      this.#updateUnresponsive(this.#layout);
+      this.#freshUntil = performance.now() + LAYOUT_TTL_MS;
+      return;
+    }
+    this.#freshUntil = performance.now() + FETCH_RETRY_DELAY_MS;
+  }
+
+  /** Adopts the cluster's view of which nodes are down, but keeps the marks that it cannot know of yet. */
+  #updateUnresponsive({ addresses, away: downIndexes }: RingLayout): void {
+    const now = performance.now();
+    for (const [address, markedAt] of this.#unresponsiveSince)
+      if (now - markedAt > FAILURE_DETECTION_MS) this.#unresponsiveSince.delete(address);
+    // These marks are infinitely old, so that the next layout replaces them.
+    for (const address of downIndexes.map((index) => addresses[index]))
+      if (typeof address === 'string' && !this.#unresponsiveSince.has(address))
+        this.#unresponsiveSince.set(address, Number.NEGATIVE_INFINITY);
+  }
+}
+
+/** Waits for `promise`, but no longer than `timeoutMs`. */
+async function waitAtMost(timeoutMs: number, promise: Promise<void>): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<void>((resolve) => {
+    timer = setTimeout(resolve, timeoutMs);
+  });
+  await Promise.race([promise, timeout]);
+  clearTimeout(timer);
+}

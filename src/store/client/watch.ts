@@ -1,0 +1,90 @@
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { tryParseJson } from '../../base/lib/json.ts';
+import type { StreamResult } from './connections.ts';
+import { createUnreachableError, mayBeTlsMismatch, UnreachableError } from './errors.ts';
+import { type Change, parseChange, parseEvents } from './events.ts';
+import { backOff } from './retry.ts';
+
+// Re-exported because programs written for version 0.1.0 import the type from this file.
+export type { Change } from './events.ts';
+
+/** What to watch: a single key, or all keys with a prefix. */
+export type Watched = { readonly key: string } | { readonly prefix: string };
+
+/** Statuses that are worth retrying: the node is not ready (503), or a proxy cannot reach it (502, 504). */
+const TEMPORARY_STATUSES = [502, 503, 504];
+
+/** Thrown when a node rejects a watch. Status 410: the position is too old, or from another cluster. */
+export class WatchRefusedError extends Error {
+  override readonly name = 'WatchRefusedError';
+  readonly status: number;
+
+  constructor(status: number, message: string) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** Implements `Client.watch`: streams changes from one node, and resumes on the next if the stream ends. */
+export async function* watchKeys<Value>(options: {
+  readonly target: Watched;
+  /** The position to resume from, if any: the ID of the last server-sent event that was handled. */
+  readonly after: string | undefined;
+  /** The index of the address to start with. */
+  readonly firstNodeIndex: number;
+  /** The watch fails once all nodes have been unreachable for this long. */
+  readonly timeoutMs: number;
+  /** Returns the nodes that are known now. */
+  readonly addresses: () => readonly string[];
+  readonly open: (address: string, path: string) => Promise<StreamResult>;
+  readonly isClosed: () => boolean;
+  /** Whether the client uses no TLS, and no node has ever responded to it. */
+  readonly mayNeedTls: () => boolean;
+}): AsyncGenerator<Change<Value>> {
+  let position = options.after;
+  let failureCount = 0;
+  let failingSince = 0;
+  let connectionError: unknown;
+  for (let nodeIndex = options.firstNodeIndex; ; nodeIndex += 1) {
+    const addresses = options.addresses();
+    const query = new URLSearchParams(options.target);
+    if (position !== undefined) query.set('after', position);
+    const stream = await options.open(addresses[nodeIndex % addresses.length] ?? '', `/watch?${query}`);
+    let refusal: WatchRefusedError | undefined;
+    if (stream.kind === 'opened' && stream.status === 200) {
+      failureCount = 0;
+      connectionError = undefined;
+      for await (const event of parseEvents(stream.body)) {
+        position = event.get('id') ?? position;
+        if (event.get('event') === 'changed') yield parseChange<Value>(event, position);
+      }
+    } else if (stream.kind === 'opened') {
+      refusal = await readRefusal(stream.status, stream.body);
+      if (!TEMPORARY_STATUSES.includes(refusal.status)) throw refusal;
+    } else if (!mayBeTlsMismatch(connectionError)) {
+      // An earlier error that suggests a TLS mismatch is kept, because it explains the most.
+      connectionError = stream.error;
+    }
+    if (options.isClosed()) return;
+    // A stream that has ended counts as a failure too, so that reconnecting always backs off.
+    if (failureCount === 0) failingSince = performance.now();
+    failureCount += 1;
+    const wereAllTried = failureCount >= addresses.length;
+    if (wereAllTried && performance.now() - failingSince > options.timeoutMs) {
+      if (refusal !== undefined)
+        throw new UnreachableError(`${addresses.join(', ')} accepted no watch: ${refusal.message}`, {
+          cause: refusal,
+        });
+      throw createUnreachableError(addresses, connectionError, options.mayNeedTls());
+    }
+    await backOff(failureCount - 1);
+  }
+}
+
+/** Turns an error response into an error. The body may be truncated, or not JSON if a proxy sent it. */
+async function readRefusal(status: number, body: Readable): Promise<WatchRefusedError> {
+  const problem = tryParseJson(await text(body).catch(() => ''));
+  const hasDetail = typeof problem === 'object' && problem !== null && 'detail' in problem;
+  return new WatchRefusedError(status, hasDetail ? String(problem.detail) : `the reply has status ${status}`);
+}

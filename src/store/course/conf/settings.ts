@@ -1,0 +1,59 @@
+import type { Ticks } from '../../../base/model/time.ts';
+import type { Settings } from '../../node/settings.ts';
+import type { ClassicTestcase } from './testcase.ts';
+
+/** Clusters up to this size use the default `heartbeat` failure detector, like the original course program. */
+const MAX_HEARTBEAT_NODES = 25;
+/**
+ * Clusters up to this size use `waves`, a heartbeat detector that relies on synchronized clocks. Its messages
+ * grow with the cluster, so larger ones use SWIM.
+ */
+const MAX_WAVES_NODES = 1000;
+
+/**
+ * Picks and tunes the failure detector for a classic (`.conf`) testcase, based on the cluster size. The
+ * tuning assumes what classic testcases guarantee: clocks agree and nodes never restart.
+ */
+export function chooseDetectorSettings({
+  nodeCount,
+  crud,
+  dropMessages,
+}: Pick<ClassicTestcase, 'nodeCount' | 'crud' | 'dropMessages'>): Partial<Settings> {
+  if (nodeCount <= MAX_HEARTBEAT_NODES) return {};
+  // Only the membership test drops messages. A key-value (`crud`) test ignores `dropMessages`.
+  const isMembershipTest = crud === undefined;
+  const isLossy = isMembershipTest && dropMessages;
+  // Lossy clusters of any size use waves: with SWIM, each lost reply would trigger thousands of messages to
+  // spread and then refute a suspicion.
+  return nodeCount <= MAX_WAVES_NODES || isLossy ? getWavesSettings(nodeCount) : SWIM_SETTINGS;
+}
+
+/**
+ * A heartbeat needs about 3 + log₂ N ticks to reach nearly all nodes. With the default timeout of 5 ticks,
+ * healthy members would be suspected constantly.
+ */
+function getWavesSettings(nodeCount: number): Partial<Settings> {
+  // `Math.log2` may round differently between JavaScript engines.
+  const ceilLog2 = 32 - Math.clz32(nodeCount - 1);
+  return { detector: 'waves', suspectAfterTicks: (3 + ceilLog2) as Ticks };
+}
+
+/** SWIM, tuned to remove failed members as fast as a small cluster does, even if half of them fail at once. */
+export const SWIM_SETTINGS: Partial<Settings> = {
+  detector: 'swim',
+  // All nodes probe in lockstep, so that every member is probed exactly once per round.
+  probeInStep: true,
+  // A round trip takes two ticks, and small clusters remove a failed node within 35.
+  probeIntervalTicks: 5 as Ticks,
+  suspicionMultiplier: 0.5,
+  suspicionMaxMultiplier: 1,
+  // No confirmations are needed, so nodes need not spread their own suspicions.
+  suspicionConfirmations: 0,
+  // Hosts are never slow here. When half of the cluster fails, a node must not conclude that it is itself
+  // unhealthy.
+  healthLimit: 0,
+  // Leaves room for gossip about thousands of simultaneous failures.
+  rumoursPerMessage: 1_000,
+  // In `TIMELINE`, the first write comes 51 ticks after the last start. All nodes must have met by then.
+  introductionTicks: 40 as Ticks,
+};

@@ -1,0 +1,88 @@
+import type { ResultRecord } from '../logs/log-record.ts';
+import { RESULT_TICKS } from './deadlines.ts';
+import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
+import type { LoggedOperation } from './operation-log.ts';
+import type { ClaimResult } from './points-table.ts';
+
+/** The result lines that a `dbg.log` must contain for one operation. The log calls a replica a "server". */
+export interface ExpectedResults {
+  readonly replicaResult: 'success' | 'fail';
+  /** The acceptable numbers of replicas that log a result. */
+  readonly replicaCounts: readonly number[];
+  /** The coordinator must log exactly one result. */
+  readonly coordinatorResult: 'success' | 'fail';
+}
+
+/**
+ * Grades one operation by the strict rules. It must have exactly the expected results, logged by distinct
+ * live nodes, within the deadline, and with the right value.
+ */
+export function judgeOperation(
+  operation: LoggedOperation,
+  expected: ExpectedResults,
+  cluster: LoggedCluster,
+): ClaimResult {
+  const { serverResults, coordinatorResults, request } = operation;
+  for (const result of [...serverResults, ...coordinatorResults]) {
+    const violation = findResultViolation(result, operation, cluster);
+    if (violation !== undefined) return { violation };
+  }
+  const seen = `${formatCounts(serverResults, 'server')} + ${formatCounts(coordinatorResults, 'coordinator')}`;
+  const { replicaCounts, replicaResult, coordinatorResult } = expected;
+  const expectedText = `${replicaCounts.join(' or ')} server ${replicaResult} + 1 coordinator ${coordinatorResult}`;
+  const hasExpectedResults =
+    replicaCounts.includes(serverResults.length) &&
+    serverResults.every(({ success }) => success === (replicaResult === 'success')) &&
+    coordinatorResults.length === 1 &&
+    coordinatorResults.every(({ success }) => success === (coordinatorResult === 'success'));
+  if (!hasExpectedResults) return { violation: `${seen} instead of ${expectedText}` };
+  const duplicateResult = serverResults.find(
+    ({ node }, i) => serverResults.findIndex((result) => result.node === node) !== i,
+  );
+  if (duplicateResult !== undefined)
+    return { violation: `${formatAddress(duplicateResult.node)} answered twice` };
+  const wrongCoordinator = coordinatorResults.find(({ node }) => node !== request.node);
+  if (wrongCoordinator !== undefined)
+    return {
+      violation: `${formatAddress(wrongCoordinator.node)} answered as coordinator but did not get the request`,
+    };
+  return { seen };
+}
+
+/** Summarizes results as, for example, `2 server success + 1 server fail`. */
+function formatCounts(results: readonly ResultRecord[], role: string): string {
+  const successCount = results.filter(({ success }) => success).length;
+  const failureCount = results.length - successCount;
+  if (failureCount === 0) return successCount === 0 ? `no ${role}` : `${successCount} ${role} success`;
+  return successCount === 0
+    ? `${failureCount} ${role} fail`
+    : `${successCount} ${role} success + ${failureCount} ${role} fail`;
+}
+
+function findResultViolation(
+  result: ResultRecord,
+  { request }: LoggedOperation,
+  cluster: LoggedCluster,
+): string | undefined {
+  const { node, tick, kind } = result;
+  const author = `${kind} ${formatAddress(node)}`;
+  if (!cluster.nodes.has(node)) return `${author} is not a member of the group`;
+  const failedAt = cluster.failedAt(node);
+  if (failedAt !== undefined && tick > failedAt)
+    return `${author} answered at ${tick}, having failed at ${failedAt}`;
+  if (tick < request.tick || tick > request.tick + RESULT_TICKS)
+    return `${author} answered at ${tick}, not within ${RESULT_TICKS} ticks after the request at ${request.tick}`;
+  const expectedValue = findExpectedValue(result, request.value);
+  if (result.value !== expectedValue)
+    return `${author} said ${formatValue(result.value)} instead of ${formatValue(expectedValue)}`;
+  return undefined;
+}
+
+/** Returns the value that a result line must show. Deletes and failed reads show none. */
+function findExpectedValue({ verb, success }: ResultRecord, value: string | null): string | null {
+  return verb === 'delete' || (verb === 'read' && !success) ? null : value;
+}
+
+function formatValue(value: string | null): string {
+  return value === null ? 'no value' : `value ${value}`;
+}

@@ -1,0 +1,62 @@
+/**
+ * Grades a classic (`*.conf`) testcase by points. The grader sees only the text of the run's `dbg.log`, so it
+ * treats a simulated run exactly like the log of an external program.
+ */
+
+import { simulate } from '../../hosted/simulate.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
+import { DbgLog } from './logs/dbg-log.ts';
+import { LogReader } from './logs/read-log.ts';
+import { Grader } from './points/grader.ts';
+import type { PointsTable } from './points/points-table.ts';
+import type { ClassicTestcaseKind } from './points/subject.ts';
+
+/** Grades the text of a `dbg.log`, which is fed in chunks. */
+export class LogGrader {
+  readonly #grader: Grader;
+  readonly #reader = new LogReader((record) => this.#grader.addRecord(record));
+
+  /** @param subject which testcase the log belongs to, and so which points can be earned */
+  constructor(subject: ClassicTestcaseKind) {
+    this.#grader = new Grader(subject);
+  }
+
+  feed(chunk: string): void {
+    this.#reader.feed(chunk);
+  }
+
+  /** Returns the points. Call it after the last chunk. */
+  end(): PointsTable {
+    this.#reader.end();
+    return this.#grader.grade();
+  }
+}
+
+/** Grades a run as it executes. Call `add` in order with every event but packets, timers and disk writes. */
+export class RunGrader {
+  readonly #logGrader: LogGrader;
+  readonly #log = new DbgLog((chunk) => this.#logGrader.feed(chunk));
+
+  constructor(subject: ClassicTestcaseKind) {
+    this.#logGrader = new LogGrader(subject);
+  }
+
+  add(event: RareEvent): void {
+    this.#log.add(event);
+  }
+
+  end(): PointsTable {
+    this.#log.end();
+    return this.#logGrader.end();
+  }
+}
+
+/** Simulates a scenario and returns its points, or undefined if the scenario is not graded. */
+export function gradeRun(scenario: Scenario): PointsTable | undefined {
+  if (scenario.grading === undefined) return undefined;
+  const grader = new RunGrader(scenario.grading);
+  simulate(scenario, new Recorder({ onRareEvent: (event) => grader.add(event) }));
+  return grader.end();
+}

@@ -1,0 +1,108 @@
+import { flag, uint } from '../../base/codec/basic.ts';
+import { list, maybe } from '../../base/codec/compound.ts';
+import type { Field } from '../../base/codec/field.ts';
+import {
+  createUnionHasher,
+  formatByTable,
+  unionFromTable,
+  type VariantTable,
+} from '../../base/codec/table.ts';
+import { hashText, mixHash } from '../../base/lib/hash.ts';
+import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import { formatShortList } from '../../sim/trace/format/record.ts';
+import type { Message, SingleMessage } from '../node/message.ts';
+import { LEGACY_MESSAGE_HASHES } from './legacy-hashes.ts';
+import { MEMBERSHIP_MESSAGES } from './messages/membership.ts';
+import { OWNERSHIP_MESSAGES } from './messages/ownership.ts';
+import { REPAIR_MESSAGES } from './messages/repair.ts';
+import { REQUEST_MESSAGES } from './messages/requests.ts';
+import { WATCH_AND_CACHE_MESSAGES } from './messages/watch-and-cache.ts';
+
+/** The definitions of the store's messages, in the four groups that the dashboard's diagram can filter by. */
+export const MESSAGE_FAMILIES = {
+  members: MEMBERSHIP_MESSAGES,
+  operations: { ...REQUEST_MESSAGES, ...WATCH_AND_CACHE_MESSAGES },
+  repair: REPAIR_MESSAGES,
+  ownership: OWNERSHIP_MESSAGES,
+};
+
+/**
+ * The definition (code, fields and text) of every message between nodes of the store. All nodes must agree on
+ * the codes and fields, so they compare `MESSAGE_FORMAT` (`store/server/grpc/frame.ts`) when they connect.
+ */
+export const MESSAGES: VariantTable<SingleMessage> = {
+  ...MESSAGE_FAMILIES.members,
+  ...MESSAGE_FAMILIES.operations,
+  ...MESSAGE_FAMILIES.repair,
+  ...MESSAGE_FAMILIES.ownership,
+};
+
+type Bundle = Extract<Message, { readonly kind: 'bundle' }>;
+
+const singleMessageField = unionFromTable(MESSAGES);
+const bundleField = list(singleMessageField);
+const epochField = maybe(uint);
+
+/**
+ * The wire encoding of a message: a flag (0 for a single message, 1 for a bundle), the optional epoch that the
+ * message is addressed to, then the content.
+ */
+export const messageField: Field<Message> = {
+  write: (writer, message) => {
+    const isBundle = message.kind === 'bundle';
+    flag.write(writer, isBundle);
+    epochField.write(writer, message.inEpoch);
+    if (isBundle) bundleField.write(writer, message.messages);
+    else singleMessageField.write(writer, message);
+  },
+  read: (reader) => {
+    const isBundle = flag.read(reader);
+    const epoch = epochField.read(reader);
+    const content: { inEpoch?: number } & (SingleMessage | Bundle) = isBundle
+      ? { kind: 'bundle', messages: bundleField.read(reader) }
+      : singleMessageField.read(reader);
+    if (epoch !== undefined) content.inEpoch = epoch;
+    return content;
+  },
+  digest: (hash, message) => mixHash(hash, hashMessage(message)),
+  toJson: (message) => {
+    const { kind, inEpoch: epoch } = message;
+    const content =
+      kind === 'bundle'
+        ? // The name `letters` is part of the released trace format.
+          { kind, letters: message.messages.map(messageField.toJson) }
+        : singleMessageField.toJson(message);
+    return epoch === undefined ? content : { ...(content as object), inEpoch: epoch };
+  },
+};
+
+// Arbitrary hash seeds. Recorded digests depend on them.
+const MESSAGE_SEED_OFFSET = 0x100;
+const CUSTOM_MESSAGE_SEED = 90;
+const BUNDLE_SEED = 43;
+
+const hashSingleMessage = createUnionHasher(MESSAGES, LEGACY_MESSAGE_HASHES, MESSAGE_SEED_OFFSET);
+
+/** Returns a 32-bit hash of a message, for the run's digest. Kind `guest` is a message of a custom protocol. */
+export function hashMessage(message: AnyMessage): number {
+  if (message.kind === 'guest') return hashText(message.text, CUSTOM_MESSAGE_SEED);
+  const hash =
+    message.kind === 'bundle'
+      ? message.messages.reduce((seed, part) => mixHash(seed, hashMessage(part)), BUNDLE_SEED)
+      : hashSingleMessage(message);
+  return message.inEpoch === undefined ? hash : mixHash(hash, message.inEpoch);
+}
+
+/** Returns a short description of a message. That of a custom protocol (`guest`) is its JSON. */
+export function formatMessage(message: AnyMessage): string {
+  if (message.kind === 'guest') return message.text;
+  if (message.kind !== 'bundle') return formatByTable(MESSAGES, message);
+  return `${message.messages.length} messages: ${formatShortList(message.messages.map(formatMessage))}`;
+}
+
+/** Converts a message to its form in `trace.ndjson`. */
+export function messageToJson(message: AnyMessage): unknown {
+  return message.kind === 'guest'
+    ? { kind: message.kind, body: JSON.parse(message.text) }
+    : messageField.toJson(message);
+}

@@ -1,0 +1,118 @@
+import { oneOf, trueIfPresent, uint } from '../../../base/codec/basic.ts';
+import { optional } from '../../../base/codec/compound.ts';
+import { object } from '../../../base/codec/object.ts';
+import type { VariantTable } from '../../../base/codec/table.ts';
+import { version } from '../../../sim/trace/fields/record.ts';
+import { formatVersion, nodeName } from '../../../sim/trace/format/name.ts';
+import type { ProcessIdentity } from '../../node/identity/identity-message.ts';
+import type { SingleMessage } from '../../node/message.ts';
+import type { Epoch, Owner } from '../../node/ownership/epoch.ts';
+import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
+import { accepted, epoch, ringChangeRequest } from '../ring.ts';
+
+/** In a Paxos rejection: the higher ballot that the sender has already promised. */
+const higher = optional(version);
+const processIdentity = object<ProcessIdentity>({ incarnation: uint, nonce: { ...uint, jsonName: 'name' } });
+
+/**
+ * Wire codes, fields and trace texts for the messages by which nodes agree on the ring's owners, one numbered
+ * epoch at a time, using Paxos. `claim` and `claimed` decide which process may run as a given node. See
+ * `OwnershipMessage` and `IdentityMessage` in `core`. `jsonName` keeps a name of the released trace format.
+ */
+export const OWNERSHIP_MESSAGES = {
+  epoch: { code: 12, fields: { number: uint }, format: ({ number }) => `knows epoch ${number}` },
+  ring: { code: 13, fields: { epoch }, format: (message) => `ring of ${formatEpoch(message.epoch)}` },
+  'ring-wanted': { code: 14, fields: {}, format: () => 'ring wanted' },
+  // A ring change request. The kind name is part of the released trace format.
+  wish: {
+    code: 15,
+    fields: { wish: ringChangeRequest },
+    format: (message) => `ring change request: ${formatRingChangeRequest(message.wish)}`,
+  },
+  // `slot` is the number of the epoch being decided.
+  'prepare-epoch': {
+    code: 16,
+    fields: { slot: uint, ballot: version },
+    format: ({ slot, ballot }) => `prepare epoch ${slot} under ${formatVersion(ballot)}`,
+  },
+  'epoch-promised': {
+    code: 17,
+    fields: { slot: uint, ballot: version, accepted: optional(accepted), higher },
+    format: (message) => {
+      const { slot, ballot } = message;
+      if (message.higher !== undefined)
+        return `no promise for epoch ${slot}: ${formatVersion(message.higher)} is higher`;
+      const acceptedText =
+        message.accepted === undefined ? '' : `, has accepted ${formatEpoch(message.accepted.epoch)}`;
+      return `promised epoch ${slot} to ${formatVersion(ballot)}${acceptedText}`;
+    },
+  },
+  'accept-epoch': {
+    code: 18,
+    fields: { ballot: version, epoch },
+    format: (message) => `accept ${formatEpoch(message.epoch)} under ${formatVersion(message.ballot)}`,
+  },
+  'epoch-accepted': {
+    code: 19,
+    fields: { slot: uint, ballot: version, higher },
+    format: (message) =>
+      message.higher === undefined
+        ? `accepted epoch ${message.slot}`
+        : `not accepted epoch ${message.slot}: ${formatVersion(message.higher)} is higher`,
+  },
+  // The ring leader asks an owner whether it has handed over its records, and the owner confirms it.
+  report: {
+    code: 20,
+    fields: { epoch: uint },
+    format: (message) => `report: have you sent all records that move in epoch ${message.epoch}?`,
+  },
+  reported: {
+    code: 21,
+    fields: { epoch: uint },
+    format: (message) => `reported: has sent all records that move in epoch ${message.epoch}`,
+  },
+  claim: {
+    code: 53,
+    fields: {
+      claimant: { ...processIdentity, jsonName: 'own' },
+      predecessor: optional({ ...processIdentity, jsonName: 'before' }),
+      relearns: optional(trueIfPresent), // The claimant will recover its data from the other owners.
+      logLength: uint,
+    },
+    format: ({ claimant, logLength }) =>
+      `claim: the node is incarnation ${claimant.incarnation}, its log has ${logLength} entries`,
+  },
+  claimed: {
+    code: 54,
+    fields: {
+      claimant: { ...processIdentity, jsonName: 'own' },
+      // `taken`: another process runs as this node. `outdated`: the claimant's disk is an old copy.
+      verdict: oneOf(['granted', 'taken', 'outdated']),
+      newestIncarnation: { ...uint, jsonName: 'newest' },
+    },
+    format: ({ claimant, verdict }) => `claim of incarnation ${claimant.incarnation}: ${verdict}`,
+  },
+} satisfies Partial<VariantTable<SingleMessage>>;
+
+function formatRingChangeRequest(request: RingChangeRequest): string {
+  switch (request.kind) {
+    case 'join':
+      return `${nodeName(request.node)} joins the ring`;
+    case 'leave':
+      return `${nodeName(request.node)} leaves the ring`;
+    case 'cancel':
+      return `the change of epoch ${request.epoch} is undone`;
+    case 'halt':
+      return `the change of epoch ${request.epoch} ${request.halt ? 'is paused' : 'is resumed'}`;
+  }
+}
+
+function formatEpoch({ number, owners, target, paused }: Epoch): string {
+  const targetText = target === undefined ? '' : `, soon ${formatOwners(target)}`;
+  const pausedText = paused === true ? ', paused' : '';
+  return `epoch ${number}: ${formatOwners(owners)}${targetText}${pausedText}`;
+}
+
+function formatOwners(owners: readonly Owner[]): string {
+  return owners.map(({ id }) => nodeName(id)).join(' ');
+}

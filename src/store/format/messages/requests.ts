@@ -1,0 +1,121 @@
+import { flag, oneOf, trueIfPresent, uint } from '../../../base/codec/basic.ts';
+import { list, optional, orNull } from '../../../base/codec/compound.ts';
+import type { VariantTable } from '../../../base/codec/table.ts';
+import { key, maybeRequest, node, request } from '../../../sim/trace/fields/ids.ts';
+import { listedKey, listing } from '../../../sim/trace/fields/listing.ts';
+import { verb } from '../../../sim/trace/fields/operation.ts';
+import { storedRecord, targetIncarnations, version } from '../../../sim/trace/fields/record.ts';
+import { formatListing } from '../../../sim/trace/format/listing.ts';
+import { formatKey, formatVersion } from '../../../sim/trace/format/name.ts';
+import { formatRecord, formatShortList } from '../../../sim/trace/format/record.ts';
+import type { SingleMessage } from '../../node/message.ts';
+
+/**
+ * What a replica did with a write: applied it, or refused it because the key is `absent` or `exists`, or
+ * because it has a newer record (`superseded`) or has `promised` a higher ballot.
+ */
+const judgement = oneOf(['applied', 'absent', 'exists', 'superseded', 'promised']);
+
+const writeVerb = oneOf(['create', 'update', 'put', 'delete']);
+const replicas = list(node);
+/** In a Paxos rejection: the higher ballot that the replica has already promised. */
+const higher = optional(version);
+
+/**
+ * Wire codes, fields and trace texts for the messages between a coordinator and the replicas of a key: writes
+ * (`replicate`), reads (`fetch`), repair (`store`), Paxos for compare-and-set (`prepare`, `accept`) and key
+ * listings (`scan`). Each is followed by its reply. `store/node/message.ts` documents them. Codes are unique across
+ * all tables of messages, so a gap here is a code of another table.
+ */
+export const REQUEST_MESSAGES = {
+  replicate: {
+    code: 22,
+    fields: {
+      request,
+      verb: writeVerb,
+      record: storedRecord,
+      replicas,
+      atomic: optional(trueIfPresent),
+      incarnations: targetIncarnations,
+    },
+    format: (message) => `${message.verb} ${formatRecord(message.record)} (operation ${message.request})`,
+  },
+  replicated: {
+    code: 23,
+    fields: { request, judgement, version: orNull(version) },
+    format: (message) => `${message.judgement} (operation ${message.request})`,
+  },
+  // The reply to a `replicate` whose coordinator did not know the replica's incarnation.
+  unheard: {
+    code: 24,
+    fields: { request, incarnation: uint },
+    format: (message) => `send again to incarnation ${message.incarnation} (operation ${message.request})`,
+  },
+  fetch: {
+    code: 25,
+    fields: { request, key, incarnations: targetIncarnations },
+    format: (message) => `fetch ${formatKey(message.key)} (operation ${message.request})`,
+  },
+  fetched: {
+    code: 26,
+    fields: { request, record: orNull(storedRecord), promised: optional(version) },
+    format: ({ record, request }) => `fetched ${formatRecord(record)} (operation ${request})`,
+  },
+  store: {
+    code: 27,
+    // `request` is absent if the records come from rebalancing (stabilization) instead of a read repair.
+    fields: { request: maybeRequest, records: list(storedRecord), incarnations: targetIncarnations },
+    format: ({ records, request }) => {
+      const purpose = request === undefined ? 'stabilization' : `read repair, operation ${request}`;
+      return `store ${formatShortList(records.map(formatRecord))} (${purpose})`;
+    },
+  },
+  stored: {
+    code: 28,
+    fields: { request, promised: optional(version) },
+    format: ({ promised, request }) => {
+      const result = promised === undefined ? 'stored' : 'not stored, a higher ballot is promised';
+      return `${result} (read repair, operation ${request})`;
+    },
+  },
+  prepare: {
+    code: 29,
+    fields: { request: maybeRequest, key, ballot: version, incarnations: targetIncarnations },
+    format: (message) => `prepare ${formatKey(message.key)} under ${formatVersion(message.ballot)}`,
+  },
+  promised: {
+    code: 30,
+    fields: { request: maybeRequest, ballot: version, record: orNull(storedRecord), higher },
+    format: ({ ballot, record, higher }) =>
+      higher === undefined
+        ? `promised ${formatVersion(ballot)}, holds ${formatRecord(record)}`
+        : `no promise of ${formatVersion(ballot)}: ${formatVersion(higher)} is higher`,
+  },
+  accept: {
+    code: 31,
+    fields: { request: maybeRequest, verb, record: storedRecord, replicas, incarnations: targetIncarnations },
+    format: ({ record, request }) =>
+      `accept ${formatRecord(record)}${request === undefined ? '' : ` (operation ${request})`}`,
+  },
+  accepted: {
+    code: 32,
+    fields: { request: maybeRequest, ballot: version, higher },
+    format: ({ ballot, higher }) =>
+      higher === undefined
+        ? `accepted ${formatVersion(ballot)}`
+        : `not accepted ${formatVersion(ballot)}: ${formatVersion(higher)} is higher`,
+  },
+  scan: {
+    code: 35,
+    fields: { request, listing },
+    format: (message) => `scan for ${formatListing(message.listing)} (listing ${message.request})`,
+  },
+  scanned: {
+    code: 36,
+    fields: { request, keys: list(listedKey), done: flag },
+    format: ({ request, keys, done }) => {
+      const names = keys.map(({ key, live }) => `${formatKey(key)}${live ? '' : ' deleted'}`);
+      return `scanned: ${formatShortList(names)}${done ? ', no more' : ''} (listing ${request})`;
+    },
+  },
+} satisfies Partial<VariantTable<SingleMessage>>;

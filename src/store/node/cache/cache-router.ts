@@ -1,0 +1,94 @@
+import { unreachable } from '../../../base/lib/assert.ts';
+import type { NodeId, RequestId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import { compareVersion } from '../../../base/model/version.ts';
+import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
+import type { Effects } from '../effect.ts';
+import type { CacheMessage, Message } from '../message.ts';
+import { createReadNote } from '../note.ts';
+import type { RecordStore } from '../replication/record-store.ts';
+import type { RingView } from '../ring/ring-view.ts';
+import { Cache, type CacheParts } from './cache.ts';
+import { CopyDirectory } from './copy-directory.ts';
+
+interface CacheRouterParts extends CacheParts {
+  readonly store: RecordStore;
+  readonly log: WriteAheadLog;
+  /** Forwards to the effects of the current step. */
+  readonly effects: Effects;
+  readonly now: () => Tick;
+}
+
+/**
+ * Wires up both sides of caching on one node, and routes their messages: the `Cache` of records for its own
+ * clients, and the `CopyDirectory` that tracks which nodes have cached its records. A cache asks a replica
+ * for a record with `borrow`, gets it in `lent`, and is told to drop it with `revoke`.
+ */
+export class CacheRouter {
+  readonly cache: Cache;
+  readonly directory: CopyDirectory;
+  readonly #view: RingView;
+  readonly #store: RecordStore;
+
+  constructor(parts: CacheRouterParts) {
+    const { settings, incarnation, store, log, view, effects, now } = parts;
+    this.cache = new Cache(parts);
+    this.directory = new CopyDirectory({
+      settings,
+      incarnation,
+      now: now(),
+      send: (acknowledgement, sendEffects) => log.sendWithoutSync(acknowledgement, sendEffects),
+    });
+    // The directory must see every change of a record, and be able to delay replies about a leased key.
+    log.interceptAcknowledgement = (acknowledgement) => this.directory.delayIfRevoking(acknowledgement);
+    store.onAppended = (record) => this.directory.onRecordAppended(record, now(), effects);
+    store.addListener((_key, _previousRecord, record) => {
+      if (record !== undefined) this.directory.onRecordDurable(record, now(), effects);
+    });
+    this.#view = view;
+    this.#store = store;
+  }
+
+  receive(from: NodeId, message: CacheMessage, now: Tick, effects: Effects): void {
+    switch (message.kind) {
+      case 'borrow':
+        return this.#lendCopy(from, message, now, effects);
+      case 'lent':
+        return this.cache.onLent(from, message, now, effects);
+      case 'revoke':
+        return this.cache.onRevoke(from, message, effects);
+      case 'revoked':
+        return this.directory.onRevoked(from, message, effects);
+      case 'hot-keys-wanted':
+        return this.cache.sendHotKeys(from, effects);
+      case 'hot-keys':
+        return this.cache.prefetchAll(message.keys, now, effects);
+      default:
+        return unreachable(message);
+    }
+  }
+
+  /** Called for every `operation` timer. Each side ignores the request IDs that are not its own. */
+  onTimer(request: RequestId, now: Tick, effects: Effects): void {
+    this.directory.onTimer(request, now, effects);
+    this.cache.onQueryTimeout(request, now, effects);
+  }
+
+  /** Answers `borrow` with the durable record, and registers the sender for change notifications. */
+  #lendCopy(from: NodeId, message: Extract<Message, { kind: 'borrow' }>, now: Tick, effects: Effects): void {
+    const { queryNumber, incarnation, key, known: cachedVersion, isRead: isClientRead } = message;
+    const record = this.#store.getDurable(key);
+    // A record is stable unless a newer one is being written, or a ring change (`target`) is pending.
+    const isRecordStable = this.#store.getNewest(key) === record && this.#view.epoch?.target === undefined;
+    const willNotify = this.directory.addHolder(from, key, isRecordStable, now);
+    const isUnchanged =
+      record !== undefined &&
+      cachedVersion !== undefined &&
+      compareVersion(record.version, cachedVersion) === 0;
+    const reply: Message = isUnchanged
+      ? { kind: 'lent', queryNumber, incarnation, record: undefined, isUnchanged, willNotify }
+      : { kind: 'lent', queryNumber, incarnation, record, willNotify };
+    const notes = isClientRead === true ? [createReadNote(queryNumber, key, record)] : [];
+    this.#store.log.sendWithoutSync({ to: from, message: reply, keys: [key], notes }, effects);
+  }
+}

@@ -1,0 +1,233 @@
+import { unreachable } from '../../../base/lib/assert.ts';
+import type { Key, NodeId } from '../../../base/model/ids.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import type { Version } from '../../../base/model/version.ts';
+import type { ProcessIdentity } from '../identity/identity-message.ts';
+import { fromProcessEntry, toProcessEntry } from '../identity/process-entry.ts';
+import type { LogEntry } from '../log-entry.ts';
+import type { Seat } from '../membership/seat.ts';
+import type { Epoch } from '../ownership/epoch.ts';
+import type { EpochVote } from '../ownership/epoch-proposal.ts';
+import { type RingChangeRequest, requestKey } from '../ownership/ring-change-request.ts';
+import { HintStore } from '../repair/hint-store.ts';
+
+/** Called after a durable record was added, replaced or removed. */
+export type RecordListener = (
+  key: Key,
+  previousRecord: StoredRecord | undefined,
+  newRecord: StoredRecord | undefined,
+) => void;
+
+/**
+ * Everything that a node has persisted: the result of applying its durable log entries in order.
+ * `WriteAheadLog` rebuilds it at startup and keeps it current. `LogEntry` explains each kind of entry.
+ *
+ * Invariant: applying `toEntries()` to an empty state reproduces this state, so a snapshot is just a shorter
+ * log.
+ */
+export class DurableState {
+  readonly records = new Map<Key, StoredRecord>();
+  /** The highest consensus ballot promised for each key. Promises outlive the key's record. */
+  readonly promises = new Map<Key, Version>();
+  /** The other members of the ring, with their zones and weights. */
+  readonly members = new Map<NodeId, Seat>();
+  hints = new HintStore();
+  /** The keys of unreadable log entries. Includes `undefined` if `hasUnidentifiedLoss`. */
+  readonly lostKeys = new Set<Key | undefined>();
+  /** One `lost` placeholder per unreadable entry. Several may have the same key. */
+  readonly #lostEntries: LogEntry[] = [];
+
+  /** The agreed set of ring owners. Undefined if there is none yet, or if nodes use no agreed ring. */
+  epoch: Epoch | undefined;
+  /** This node's latest Paxos vote on an epoch. */
+  epochVote: EpochVote | undefined;
+  /** The node must not vote on epochs up to this number, because it may have lost earlier votes on them. */
+  abstainUpTo = 0;
+  /** The open ring change requests from operators, by `requestKey`. */
+  readonly changeRequests = new Map<string, RingChangeRequest>();
+  /** Every node that this node has ever seen as a member. Only kept if nodes use no agreed ring. */
+  readonly everSeenNodes = new Set<NodeId>();
+  /** The highest version of a purged tombstone in each slice (hash bucket) of the key space. */
+  readonly #purgeFloors = new Map<number, Version>();
+  /** The peers that this node has helped recover from a damaged disk, with their incarnation at the time. */
+  readonly relearnedIncarnations = new Map<NodeId, number>();
+  /** The latest process known to run as each node, including this one. */
+  readonly processes = new Map<NodeId, ProcessIdentity>();
+  /** The highest counter of any version or ballot ever logged, even if its record has since been deleted. */
+  maxVersionCounter = 0;
+  /** Called after each change of a record. */
+  readonly listeners: RecordListener[] = [];
+
+  /** The number of unreadable entries that have not been recovered yet. */
+  get lostEntryCount(): number {
+    return this.#lostEntries.length;
+  }
+
+  /** The number of entries that `toEntries()` would return. */
+  get entryCount(): number {
+    let count = this.records.size + this.promises.size + this.hints.size + this.#purgeFloors.size;
+    count +=
+      this.members.size + this.everSeenNodes.size + this.relearnedIncarnations.size + this.processes.size;
+    count += this.changeRequests.size + this.lostEntryCount;
+    // These take one entry each, if they are set.
+    count += Number(this.epoch !== undefined) + Number(this.epochVote !== undefined);
+    return count + Number(this.abstainUpTo > 0) + Number(this.maxVersionCounter > 0);
+  }
+
+  /** Whether the disk has lost an entry whose key is unknown. It could have been anything, even a vote. */
+  get hasUnidentifiedLoss(): boolean {
+    return this.lostKeys.has(undefined);
+  }
+
+  apply(entry: LogEntry): void {
+    switch (entry.kind) {
+      case 'put':
+        this.#observeCounter(entry.record.version.counter);
+        return this.#setRecord(entry.record.key, entry.record);
+      case 'drop':
+        return this.#setRecord(entry.key, undefined);
+      case 'promise':
+        this.#observeCounter(entry.ballot.counter);
+        this.promises.set(entry.key, entry.ballot);
+        return;
+      case 'member':
+        if (entry.present) this.members.set(entry.member, entry.seat);
+        else this.members.delete(entry.member);
+        return;
+      case 'epoch':
+        return this.#adoptEpoch(entry);
+      case 'vote':
+        this.epochVote = entry.vote;
+        return;
+      case 'abstain':
+        this.abstainUpTo = entry.upTo;
+        return;
+      case 'ring-change-request':
+        if (entry.isOver) this.changeRequests.delete(requestKey(entry.request));
+        else this.changeRequests.set(requestKey(entry.request), entry.request);
+        return;
+      case 'hint':
+        return this.hints.put(entry);
+      case 'hint-over': {
+        // Process identities are stored in this kind too, because version 0.1.0 would reject a new kind.
+        const process = fromProcessEntry(entry);
+        if (process !== undefined) this.processes.set(entry.owner, process);
+        else this.hints.remove(entry.owner, entry.key, entry.version);
+        return;
+      }
+      case 'lost':
+        this.lostKeys.add(entry.key);
+        this.#lostEntries.push(entry);
+        return;
+      case 'peer-relearned':
+        this.relearnedIncarnations.set(entry.node, entry.incarnation);
+        return;
+      case 'counter':
+        return this.#observeCounter(entry.counter);
+      case 'met':
+        this.everSeenNodes.add(entry.node);
+        // A new node takes over some keys, and does not know their purge floors.
+        this.#purgeFloors.clear();
+        return;
+      case 'purge':
+        this.#observeCounter(entry.floor.counter);
+        this.#purgeFloors.set(entry.slice, entry.floor);
+        for (const key of entry.keys) this.#setRecord(key, undefined);
+        return;
+      case 'relearned':
+        // `losses` is the count of recovered entries. If more were lost since, recovery is not over.
+        if (entry.losses === this.lostEntryCount) this.#finishRecovery();
+        return;
+      default:
+        unreachable(entry);
+    }
+  }
+
+  /**
+   * Clears the purge floors, because the new owners of the keys do not know them. A node that lost ownership
+   * at some point also discards its records, promises and hints.
+   */
+  #adoptEpoch({ epoch, anew: mustDiscardData }: Extract<LogEntry, { kind: 'epoch' }>): void {
+    this.epoch = epoch;
+    this.#purgeFloors.clear();
+    if (!mustDiscardData) return;
+    this.#finishRecovery();
+    this.promises.clear();
+    this.hints = new HintStore();
+    for (const key of [...this.records.keys()]) this.#setRecord(key, undefined);
+  }
+
+  /**
+   * Marks all losses as recovered. Votes cannot be recovered, so after a loss of unknown content the node
+   * abstains from the next two epochs: it may have adopted the first and voted on the second.
+   */
+  #finishRecovery(): void {
+    if (this.hasUnidentifiedLoss) this.abstainUpTo = (this.epoch?.number ?? 0) + 2;
+    this.lostKeys.clear();
+    this.#lostEntries.length = 0;
+    // The lost entries may have raised the floors, so the remaining ones cannot be trusted.
+    this.#purgeFloors.clear();
+  }
+
+  /**
+   * Returns the highest purged version in a slice. Returns undefined while entries are lost, because recovery
+   * may have to store older records again.
+   */
+  getPurgeFloor(slice: number): Version | undefined {
+    return this.lostKeys.size > 0 ? undefined : this.#purgeFloors.get(slice);
+  }
+
+  get hasPurgeFloors(): boolean {
+    return this.#purgeFloors.size > 0;
+  }
+
+  #observeCounter(counter: number): void {
+    if (counter > this.maxVersionCounter) this.maxVersionCounter = counter;
+  }
+
+  #setRecord(key: Key, newRecord: StoredRecord | undefined): void {
+    const previousRecord = this.records.get(key);
+    if (newRecord === undefined) this.records.delete(key);
+    else this.records.set(key, newRecord);
+    for (const listener of this.listeners) listener(key, previousRecord, newRecord);
+  }
+
+  /** Returns the entries of a snapshot of this state. */
+  toEntries(): readonly LogEntry[] {
+    const { epoch, epochVote: vote, abstainUpTo, maxVersionCounter: counter } = this;
+    const entries: LogEntry[] = [
+      // The order matters: `epoch` and `met` entries clear the purge floors, so `purge` entries follow them.
+      ...this.#lostEntries,
+      ...(epoch === undefined ? [] : [{ kind: 'epoch', epoch, anew: false } as const]),
+      ...(vote === undefined ? [] : [{ kind: 'vote', vote } as const]),
+      ...(abstainUpTo === 0 ? [] : [{ kind: 'abstain', upTo: abstainUpTo } as const]),
+      ...Array.from(
+        this.changeRequests.values(),
+        (request): LogEntry => ({ kind: 'ring-change-request', request, isOver: false }),
+      ),
+      ...Array.from(this.everSeenNodes, (node): LogEntry => ({ kind: 'met', node })),
+      ...Array.from(
+        this.relearnedIncarnations,
+        ([node, incarnation]): LogEntry => ({ kind: 'peer-relearned', node, incarnation }),
+      ),
+      ...Array.from(this.processes, ([node, process]) => toProcessEntry(node, process)),
+      ...Array.from(
+        this.#purgeFloors,
+        ([slice, floor]): LogEntry => ({ kind: 'purge', slice, floor, keys: [] }),
+      ),
+      ...Array.from(
+        this.members,
+        ([member, seat]): LogEntry => ({ kind: 'member', member, present: true, seat }),
+      ),
+      ...Array.from(
+        this.hints,
+        ({ owner, record, until }): LogEntry => ({ kind: 'hint', owner, record, until }),
+      ),
+      ...Array.from(this.promises, ([key, ballot]): LogEntry => ({ kind: 'promise', key, ballot })),
+    ];
+    // Records make up nearly all entries, so push them directly instead of copying them through a spread.
+    for (const record of this.records.values()) entries.push({ kind: 'put', record });
+    if (counter > 0) entries.push({ kind: 'counter', counter });
+    return entries;
+  }
+}

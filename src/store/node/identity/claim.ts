@@ -1,0 +1,202 @@
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
+import type { Effects } from '../effect.ts';
+import type { NodeOptions } from '../node-options.ts';
+import type { Epoch, Owner } from '../ownership/epoch.ts';
+import { createFirstEpoch, isSameCluster, presentAndFutureOwners } from '../ownership/epoch.ts';
+import type { ClaimVerdict, IdentityMessage, ProcessIdentity } from './identity-message.ts';
+import { isSameProcess } from './identity-message.ts';
+import { toProcessEntry } from './process-entry.ts';
+
+type ClaimedMessage = Extract<IdentityMessage, { readonly kind: 'claimed' }>;
+
+/** What a claim says about the claimant's disk. */
+interface DiskState {
+  readonly predecessor: ProcessIdentity | undefined;
+  readonly isOutdated: boolean;
+  readonly logLength: number;
+}
+
+/**
+ * A starting process's claim to the node ID on its disk. Claims keep two processes from running as the same
+ * node after a data directory has been copied or restored from a backup.
+ *
+ * 1. The process logs its identity, and sends `claim` to the other ring owners.
+ * 2. Each owner's `Registrar` replies `granted`, `taken` or `outdated`.
+ * 3. On `outdated`, the process marks its disk as damaged and claims again as a later incarnation (boot).
+ * 4. The claim is granted once a majority of the other owners agree.
+ *
+ * After `suspectAfterTicks` without a refusal, the process may count its own vote toward a majority of all
+ * owners. Otherwise one dead machine plus one restart would halt a three-node ring.
+ */
+export class Claim {
+  readonly #options: NodeOptions;
+  readonly #log: WriteAheadLog;
+  /** The previous process that used this disk, if the disk records one. */
+  readonly #predecessor: ProcessIdentity | undefined;
+  /** The length of the log at startup. */
+  readonly #initialLogLength: number;
+  readonly #startedAt: Tick;
+  /** The identity that this process claims. */
+  #process: ProcessIdentity;
+  #isDiskOutdated = false;
+  #epoch: Epoch | undefined;
+  /** The latest reply from each owner. */
+  readonly #verdicts = new Map<NodeId, { readonly verdict: ClaimVerdict; readonly receivedAt: Tick }>();
+
+  /** @param processNonce a random number that tells this process from others with a copy of the same disk */
+  constructor(options: NodeOptions, processNonce: number, log: WriteAheadLog, now: Tick) {
+    const { id, incarnation, founders = [], settings } = options;
+    this.#options = options;
+    this.#log = log;
+    this.#predecessor = log.state.processes.get(id);
+    this.#initialLogLength = log.durableLength;
+    this.#startedAt = now;
+    this.#process = {
+      // The boot count in `options` may be behind what the log records, so stay above the predecessor's.
+      incarnation: Math.max(incarnation, (this.#predecessor?.incarnation ?? 0) + 1),
+      nonce: processNonce,
+    };
+    const isFounder = founders.some((founder) => founder.id === id);
+    this.#epoch = log.state.epoch ?? (isFounder ? createFirstEpoch(founders, settings.cluster) : undefined);
+  }
+
+  /** The newest epoch that the process has heard of. */
+  get epoch(): Epoch | undefined {
+    return this.#epoch;
+  }
+
+  get incarnation(): number {
+    return this.#process.incarnation;
+  }
+
+  /** Whether the disk turned out to be outdated, so that the node must recover from the other owners. */
+  get isDiskOutdated(): boolean {
+    return this.#isDiskOutdated;
+  }
+
+  /** Returns whether an owner has recently refused the claim because another process runs as this node. */
+  isTaken(now: Tick): boolean {
+    return this.#registrars.some((id) => this.#isRefusedBy(id, now));
+  }
+
+  /** Logs this process's identity, so that the next one on this disk can prove to be its successor. */
+  logIdentity(effects: Effects): void {
+    this.#log.append(toProcessEntry(this.#options.id, this.#process), effects);
+  }
+
+  /**
+   * Sends the claim to every owner that has not granted it yet, once the identity is durable. Also gossips
+   * the epoch number, in order to learn of newer owners.
+   */
+  sendClaim(effects: Effects): void {
+    const disk = {
+      predecessor: this.#predecessor,
+      isOutdated: this.#isDiskOutdated,
+      logLength: this.#initialLogLength,
+    };
+    for (const to of this.#registrars) {
+      effects.send(to, { kind: 'epoch', number: this.#epoch?.number ?? 0 });
+      if (this.#verdicts.get(to)?.verdict === 'granted') continue;
+      this.#sendClaimTo(to, disk, effects);
+    }
+  }
+
+  /**
+   * Called periodically after the grant. Reports the current log length, which lets the owners recognize an
+   * older copy of this disk, and introduces this process to new owners.
+   */
+  reportLogLength(effects: Effects): void {
+    // This process is now the last one to have used the disk, so it names itself as the predecessor.
+    const disk = { predecessor: this.#process, isOutdated: false, logLength: this.#log.durableLength };
+    for (const to of this.#registrars) this.#sendClaimTo(to, disk, effects);
+  }
+
+  /** Adopts `epoch` if it is newer and belongs to this cluster. */
+  updateEpoch(epoch: Epoch): void {
+    const isNewer = epoch.number > (this.#epoch?.number ?? 0);
+    if (isNewer && isSameCluster(epoch, this.#options.settings.cluster, this.#epoch)) this.#epoch = epoch;
+  }
+
+  /** Records an owner's reply. Returns whether it differs from that owner's previous verdict. */
+  receive(from: NodeId, { claimant, verdict }: ClaimedMessage, now: Tick): boolean {
+    if (!isSameProcess(this.#process, claimant)) return false;
+    const previousVerdict = this.#verdicts.get(from)?.verdict;
+    this.#verdicts.set(from, { verdict, receivedAt: now });
+    return previousVerdict !== verdict;
+  }
+
+  /**
+   * Called when an owner knows of a newer disk for this node. Marks the log as damaged, which triggers
+   * recovery, and restarts the claim with a higher incarnation.
+   */
+  reclaimAsOutdated(newestIncarnation: number, effects: Effects): void {
+    // A lost entry without a key means that any key may be affected.
+    if (!this.#isDiskOutdated) this.#log.append({ kind: 'lost', key: undefined }, effects);
+    this.#isDiskOutdated = true;
+    const incarnation = Math.max(newestIncarnation, this.#process.incarnation) + 1;
+    this.#process = { ...this.#process, incarnation };
+    this.#verdicts.clear();
+    this.logIdentity(effects);
+  }
+
+  /** Returns whether the current owners and, during a ring change, the target owners grant the claim. */
+  isGranted(now: Tick): boolean {
+    if (this.#epoch === undefined) return false;
+    const { owners, target = owners } = this.#epoch;
+    return this.#isGrantedBy(owners, now) && this.#isGrantedBy(target, now);
+  }
+
+  /** Whether a majority of the other owners have accepted a later process as this node. */
+  get isSuperseded(): boolean {
+    const otherOwners = this.#excludeSelf(this.#epoch?.owners ?? []);
+    return 2 * this.#countVerdicts(otherOwners, 'outdated') > otherOwners.length;
+  }
+
+  /** Returns whether a majority of the other `owners` agree or, after a wait, a majority with this node. */
+  #isGrantedBy(owners: readonly Owner[], now: Tick): boolean {
+    const otherOwners = this.#excludeSelf(owners);
+    const grantCount = this.#countVerdicts(otherOwners, 'granted');
+    if (otherOwners.length === 0 || 2 * grantCount > otherOwners.length) return true;
+    // 1 if this node is one of `owners`, and otherwise 0.
+    const ownVotes = owners.length - otherOwners.length;
+    const hasWaited = now - this.#startedAt >= this.#options.settings.suspectAfterTicks;
+    return (
+      hasWaited &&
+      2 * (grantCount + ownVotes) > owners.length &&
+      !otherOwners.some((id) => this.#isRefusedBy(id, now))
+    );
+  }
+
+  /** A refusal expires after a while, because the other process may have died. */
+  #isRefusedBy(id: NodeId, now: Tick): boolean {
+    const reply = this.#verdicts.get(id);
+    return reply?.verdict === 'taken' && now - reply.receivedAt < this.#options.settings.suspectAfterTicks;
+  }
+
+  #countVerdicts(nodes: readonly NodeId[], verdict: ClaimVerdict): number {
+    return nodes.filter((id) => this.#verdicts.get(id)?.verdict === verdict).length;
+  }
+
+  #excludeSelf(owners: readonly Owner[]): readonly NodeId[] {
+    return owners.map(({ id }) => id).filter((id) => id !== this.#options.id);
+  }
+
+  /** The nodes to ask: the other owners of the newest known epoch, or else the introducers. */
+  get #registrars(): readonly NodeId[] {
+    if (this.#epoch !== undefined) return this.#excludeSelf(presentAndFutureOwners(this.#epoch));
+    return this.#options.introducers.filter((id) => id !== this.#options.id);
+  }
+
+  #sendClaimTo(to: NodeId, { predecessor, isOutdated, logLength }: DiskState, effects: Effects): void {
+    const message: IdentityMessage = {
+      kind: 'claim',
+      claimant: this.#process,
+      ...(predecessor === undefined ? {} : { predecessor }),
+      ...(isOutdated ? { relearns: true } : {}),
+      logLength,
+    };
+    this.#log.sendWhenDurable({ to, message }, effects);
+  }
+}

@@ -1,0 +1,95 @@
+import { compareText } from '../../../base/lib/order.ts';
+import type { Key, NodeId } from '../../../base/model/ids.ts';
+import type { KeyPage, ListedKey, Listing } from '../../../base/model/listing.ts';
+import { UNAVAILABLE } from '../../../base/model/operation.ts';
+import { compareVersion, type Version } from '../../../base/model/version.ts';
+import type { Ring } from '../ring/ring.ts';
+import type { Settings } from '../settings.ts';
+import type { ScannedKeys } from './scan-keys.ts';
+
+/**
+ * The coordinator's state for one request to list keys. It is complete once a quorum of replicas has replied
+ * for every arc (key range) of the ring. A key is accepted only from its own replicas, and its newest version
+ * decides whether it exists, so the result matches a quorum read of each key.
+ */
+export class PendingListing {
+  readonly listing: Listing;
+  readonly #ring: Ring;
+  readonly #settings: Pick<Settings, 'replicas' | 'quorum'>;
+  readonly #repliedMembers = new Set<NodeId>();
+  readonly #awaitedMembers: Set<NodeId>;
+  readonly #newestByKey = new Map<Key, ListedKey>();
+  /** The smallest key at which a reply was truncated, if any. Results are complete only up to it. */
+  #completeUpTo: Key | undefined;
+  /** How many leading arcs of the ring already have a quorum of replies. */
+  #coveredArcCount = 0;
+
+  constructor(
+    listing: Listing,
+    ring: Ring,
+    settings: Pick<Settings, 'replicas' | 'quorum'>,
+    members: Iterable<NodeId>,
+  ) {
+    this.listing = listing;
+    this.#ring = ring;
+    this.#settings = settings;
+    this.#awaitedMembers = new Set(members);
+  }
+
+  /** Merges in a member's reply. Duplicate replies are ignored. */
+  addScan(from: NodeId, { keys, done }: ScannedKeys): void {
+    if (!this.#awaitedMembers.delete(from)) return;
+    this.#repliedMembers.add(from);
+    for (const listedKey of keys) this.#addKey(from, listedKey);
+    const lastKey = keys.at(-1)?.key;
+    if (done || lastKey === undefined) return;
+    if (this.#completeUpTo === undefined || compareText(lastKey, this.#completeUpTo) < 0)
+      this.#completeUpTo = lastKey;
+  }
+
+  /** Stops waiting for a member that was removed. */
+  removeMember(member: NodeId): void {
+    this.#awaitedMembers.delete(member);
+  }
+
+  getVersion(key: Key): Version | undefined {
+    return this.#newestByKey.get(key)?.version;
+  }
+
+  /** Returns the page if it is complete, a failure if it never can be, and otherwise undefined. */
+  page(): KeyPage | undefined {
+    if (this.#hasQuorumForAllArcs()) return this.#buildPage();
+    return this.#awaitedMembers.size === 0 ? UNAVAILABLE : undefined;
+  }
+
+  #addKey(from: NodeId, listedKey: ListedKey): void {
+    const newestSoFar = this.#newestByKey.get(listedKey.key);
+    if (newestSoFar !== undefined && compareVersion(newestSoFar.version, listedKey.version) >= 0) return;
+    if (this.#ring.preferenceList(listedKey.key, this.#settings.replicas).includes(from))
+      this.#newestByKey.set(listedKey.key, listedKey);
+  }
+
+  /** Resumes at the first arc that lacked a quorum, since an arc never loses its quorum. */
+  #hasQuorumForAllArcs(): boolean {
+    const { replicas, quorum } = this.#settings;
+    for (; this.#coveredArcCount < this.#ring.arcCount; this.#coveredArcCount += 1) {
+      const repliedReplicas = this.#ring
+        .preferenceListOfArc(this.#coveredArcCount, replicas)
+        .filter((node) => this.#repliedMembers.has(node));
+      if (repliedReplicas.length < quorum) return false;
+    }
+    return true;
+  }
+
+  /** Deleted keys count toward the limit, so that the page ends alike whichever replicas have replied. */
+  #buildPage(): KeyPage {
+    const completeUpTo = this.#completeUpTo;
+    const completeKeys = [...this.#newestByKey.values()]
+      .filter(({ key }) => completeUpTo === undefined || compareText(key, completeUpTo) <= 0)
+      .sort((a, b) => compareText(a.key, b.key));
+    const page = completeKeys.slice(0, this.listing.limit);
+    const isLastPage = completeUpTo === undefined && page.length === completeKeys.length;
+    const keys = page.filter(({ live }) => live).map(({ key }) => key);
+    return { kind: 'ok', keys, next: isLastPage ? undefined : (page.at(-1)?.key ?? completeUpTo) };
+  }
+}

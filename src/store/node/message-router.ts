@@ -1,0 +1,168 @@
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
+import type { Effects } from './effect.ts';
+import { scanKeys } from './listing/scan-keys.ts';
+import type { MembershipMessage } from './membership/membership-message.ts';
+import type { CacheMessage, Message, SingleMessage } from './message.ts';
+import type { NodeParts } from './node-parts.ts';
+import type { OwnershipMessage } from './ownership/ownership-message.ts';
+import type { TargetIncarnations } from './replication/target-incarnations.ts';
+import { findTargetIncarnation, UNKNOWN_INCARNATION } from './replication/target-incarnations.ts';
+
+/** All messages about records, as opposed to membership and ring ownership. */
+type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage>;
+
+/**
+ * Dispatches messages about records to the components of a `Node`. It also guards the replica: a request is
+ * dropped without a reply if it is addressed to another incarnation (boot) of this node, or if a damaged disk
+ * may have lost its key. `message.ts` explains each kind of message, and `node-parts.ts` each component.
+ */
+export class MessageRouter {
+  readonly #id: NodeId;
+  readonly #incarnation: number;
+  readonly #parts: NodeParts;
+  readonly #canAnswerFor = (key: Key): boolean => this.#parts.relearning.canAnswerFor(key);
+
+  constructor(id: NodeId, incarnation: number, parts: NodeParts) {
+    this.#id = id;
+    this.#incarnation = incarnation;
+    this.#parts = parts;
+  }
+
+  receive(from: NodeId, message: ReplicaMessage, now: Tick, effects: Effects): void {
+    const parts = this.#parts;
+    switch (message.kind) {
+      // Client operations: requests to this replica, and the replies to this coordinator.
+      case 'replicate':
+        parts.clock.observe(message.record.version);
+        if (!this.#isAddressedToThisIncarnation(message))
+          return this.#sendIncarnationIfUnknown(from, message, effects);
+        if (!this.#mayReply(message, message.record.key, now)) return;
+        parts.replica.onReplicate(from, message, effects);
+        return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
+      case 'replicated':
+      case 'unheard':
+      case 'fetched':
+      case 'stored':
+      case 'promised':
+      case 'accepted':
+        return parts.dispatcher.receiveReply(from, message, now, effects);
+      case 'fetch':
+        if (!this.#mayReply(message, message.key, now)) return;
+        parts.capacity?.recordUse(message.key);
+        return parts.replica.onFetch(from, message, effects);
+      case 'prepare':
+        parts.clock.observe(message.ballot);
+        if (!this.#mayReply(message, message.key, now)) return;
+        return parts.acceptor.onPrepare(from, message, effects);
+      case 'accept':
+        parts.clock.observe(message.record.version);
+        if (!this.#mayReply(message, message.record.key, now)) return;
+        parts.acceptor.onAccept(from, message, effects);
+        return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
+      case 'store':
+        return this.#handleStore(from, message, now, effects);
+      // Key listings.
+      case 'scan':
+        return this.#handleScan(from, message, now, effects);
+      case 'scanned':
+        return parts.lister.onScanned(from, message, effects);
+      // Watches.
+      case 'follow':
+      case 'followed':
+      case 'peek':
+      case 'peeked':
+        return parts.watches.receive(from, message, this.#canAnswerFor, now, effects);
+      // Background repair: rebalancing, hinted handoff, recovery from a damaged disk, and anti-entropy.
+      case 'offer':
+        return parts.replica.onOffer(from, message, now, effects);
+      case 'offered':
+        // Hints are delivered by `store`, so the same reply confirms both hints and offers.
+        parts.hintedHandoff.confirmHints(from, message.held, effects);
+        return parts.stabilizer.onOffered(from, message, effects);
+      case 'hint':
+        return parts.hintedHandoff.storeHint(from, message, now, effects);
+      case 'hinted':
+        return parts.dispatcher.coordinator.onHinted(message.request, message.owner, effects);
+      case 'recall':
+        return parts.relearningSource.onRecall(from, message, effects);
+      case 'recalled':
+        for (const { version } of message.promises) parts.clock.observe(version);
+        return parts.relearning.onRecalled(from, message, effects);
+      case 'compare':
+        return parts.antiEntropy?.onCompare(from, message, effects);
+      case 'compared':
+        return parts.antiEntropy?.onCompared(from, message, now, effects);
+      default:
+        return this.#handleCacheMessage(from, message, now, effects);
+    }
+  }
+
+  #handleScan(
+    from: NodeId,
+    { request, listing }: Extract<Message, { kind: 'scan' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
+    const { relearning, store } = this.#parts;
+    // A listing covers all keys, so a replica that may have lost any of them must stay silent.
+    if (!relearning.canAnswerForAll) return;
+    effects.send(from, { kind: 'scanned', request, ...scanKeys(store, listing, now) });
+  }
+
+  #handleCacheMessage(from: NodeId, message: CacheMessage, now: Tick, effects: Effects): void {
+    if (message.kind === 'borrow') {
+      if (!this.#mayReply(message, message.key, now)) return;
+      this.#parts.capacity?.recordUse(message.key);
+    }
+    this.#parts.caching?.receive(from, message, now, effects);
+  }
+
+  #handleStore(
+    from: NodeId,
+    message: Extract<Message, { kind: 'store' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
+    const { clock, replica, dispatcher, stabilizer, view } = this.#parts;
+    for (const { version } of message.records) clock.observe(version);
+    const mayReply = message.records.every(({ key }) => this.#mayReply(message, key, now));
+    // Always store the records. If this node may not reply, drop the request ID so that the acknowledgement
+    // does not count toward a read quorum.
+    const messageToStore = mayReply ? message : { ...message, request: undefined };
+    const blockedKeys = replica.onStore(from, messageToStore, effects);
+    // A replica that has promised a Paxos ballot refuses older records, so only a consensus round can repair
+    // it. After a read repair, the coordinator of the read runs that round itself.
+    if (message.request === undefined)
+      for (const key of blockedKeys) dispatcher.consensus.repropose(key, now, effects);
+    for (const { key } of message.records)
+      stabilizer.onRecordArrived(key, view.getReplicas(key), now, effects);
+  }
+
+  #isAddressedToThisIncarnation(targets: TargetIncarnations): boolean {
+    return (findTargetIncarnation(targets, this.#id) ?? this.#incarnation) === this.#incarnation;
+  }
+
+  /**
+   * Tells a coordinator that does not know this node's incarnation to resend the write. A write addressed to
+   * an earlier incarnation gets no reply, because that incarnation may already have answered it.
+   */
+  #sendIncarnationIfUnknown(
+    from: NodeId,
+    message: Extract<Message, { kind: 'replicate' }>,
+    effects: Effects,
+  ): void {
+    if (findTargetIncarnation(message, this.#id) === UNKNOWN_INCARNATION)
+      effects.send(from, { kind: 'unheard', request: message.request, incarnation: this.#incarnation });
+  }
+
+  /**
+   * Returns false if cache leases granted by an earlier incarnation may still be active, if the request
+   * targets some other replica as it was before it lost data, or if this node's disk may have lost the key.
+   */
+  #mayReply(request: TargetIncarnations, key: Key, now: Tick): boolean {
+    const { relearningSource, relearning, caching } = this.#parts;
+    if (caching?.directory.mayReply(now) === false) return false;
+    return relearningSource.acceptsTargets(request) && relearning.canAnswerFor(key);
+  }
+}

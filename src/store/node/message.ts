@@ -1,0 +1,358 @@
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import type { ListedKey, Listing } from '../../base/model/listing.ts';
+import type { OperationKind } from '../../base/model/operation.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { KeyVersion, Version } from '../../base/model/version.ts';
+import type { Selection } from '../../base/model/watch-event.ts';
+import type { MembershipMessage } from './membership/membership-message.ts';
+import type { OwnershipMessage } from './ownership/ownership-message.ts';
+import type { TargetIncarnations } from './replication/target-incarnations.ts';
+
+/**
+ * A replica's verdict on a client write. Only `applied` counts as an acknowledgement.
+ *
+ * - `absent`, `exists`: the precondition of an update, delete or create failed.
+ * - `superseded`: the replica has a newer version.
+ * - `promised`: the replica has promised a consensus ballot for the key that rules out this version.
+ */
+export type WriteJudgement = 'applied' | 'absent' | 'exists' | 'superseded' | 'promised';
+
+/**
+ * A message between two nodes of the store. Messages are deeply immutable, because the simulator passes the
+ * same object to every receiver. `src/store/format/messages` defines how each kind is serialized. The names of kinds
+ * and fields are those of the trace format; a reply is usually named by the past tense of its request.
+ */
+export type Message = (
+  | SingleMessage
+  /** Messages for one receiver that result from a batch of client operations. Processed in order. */
+  | { readonly kind: 'bundle'; readonly messages: readonly SingleMessage[] }
+) & {
+  /**
+   * The epoch (numbered ring configuration) that the message was sent in. A receiver in a later epoch rejects
+   * the message; a receiver in an earlier epoch buffers it until it has caught up.
+   */
+  readonly inEpoch?: number;
+};
+
+/** Any message other than a bundle. */
+export type SingleMessage =
+  | MembershipMessage
+  | OwnershipMessage
+  | RequestMessage
+  | WatchMessage
+  | CacheMessage
+  | RepairMessage;
+
+/**
+ * Messages between the coordinator of a client request and the replicas of its key. Requests carry
+ * `TargetIncarnations`, which address one specific boot of each replica.
+ */
+type RequestMessage =
+  /**
+   * Asks a replica to apply a client write. `replicas` is the coordinator's preference list for the key.
+   *
+   * Only the targeted incarnation may apply the write: if it refused, the client may already have been told
+   * that the write failed, so a delayed duplicate must not be applied after a restart.
+   */
+  | ({
+      readonly kind: 'replicate';
+      readonly request: RequestId;
+      readonly verb: Exclude<OperationKind, 'read' | 'cas'>;
+      readonly record: StoredRecord;
+      readonly replicas: readonly NodeId[];
+      /**
+       * Set at level `linearizable`: a replica with a newer version still acknowledges the write, which then
+       * counts as applied and immediately overwritten.
+       */
+      readonly atomic?: true;
+    } & TargetIncarnations)
+  /** The reply to `replicate`. */
+  | {
+      readonly kind: 'replicated';
+      readonly request: RequestId;
+      readonly judgement: WriteJudgement;
+      /** The applied version or, after a refusal, the newest version of the key that the replica knows. */
+      readonly version: Version | undefined;
+    }
+  /**
+   * The reply to a `replicate` whose coordinator did not know this replica's incarnation. The coordinator
+   * resends the write, addressed to `incarnation`.
+   */
+  | { readonly kind: 'unheard'; readonly request: RequestId; readonly incarnation: number }
+  /** Asks a replica for its record of a key. */
+  | ({ readonly kind: 'fetch'; readonly request: RequestId; readonly key: Key } & TargetIncarnations)
+  /** The reply to `fetch`. */
+  | {
+      readonly kind: 'fetched';
+      readonly request: RequestId;
+      readonly record: StoredRecord | undefined;
+      /** The highest ballot that the replica has promised for the key. */
+      readonly promised?: Version;
+    }
+  /**
+   * Sends records to a replica, which stores any that are newer than its own. With `request` this is a read
+   * repair and the reply is `stored`. Without it this is a background repair and the reply is `offered`.
+   */
+  | ({
+      readonly kind: 'store';
+      readonly request: RequestId | undefined;
+      readonly records: readonly StoredRecord[];
+    } & TargetIncarnations)
+  /** The reply to the `store` of a read repair. */
+  | {
+      readonly kind: 'stored';
+      readonly request: RequestId;
+      /** Set if the record was refused: the promised ballot that blocks it. */
+      readonly promised?: Version;
+    }
+  /**
+   * CASPaxos phase 1: asks a replica to promise to store nothing below `ballot`, and to return its record.
+   * `request` is undefined for a repair, which has no client.
+   */
+  | ({
+      readonly kind: 'prepare';
+      readonly request: RequestId | undefined;
+      readonly key: Key;
+      readonly ballot: Version;
+    } & TargetIncarnations)
+  /** The reply to `prepare`. */
+  | {
+      readonly kind: 'promised';
+      readonly request: RequestId | undefined;
+      readonly ballot: Version;
+      readonly record: StoredRecord | undefined;
+      /** Set if the promise was refused: the higher ballot that the replica has promised or stored. */
+      readonly higher?: Version;
+    }
+  /**
+   * CASPaxos phase 2: asks a replica to store `record`, whose version is the ballot. `verb` is `read` if the
+   * record only rewrites the value found in phase 1.
+   */
+  | ({
+      readonly kind: 'accept';
+      readonly request: RequestId | undefined;
+      readonly verb: OperationKind;
+      readonly record: StoredRecord;
+      readonly replicas: readonly NodeId[];
+    } & TargetIncarnations)
+  /** The reply to `accept`. */
+  | {
+      readonly kind: 'accepted';
+      readonly request: RequestId | undefined;
+      readonly ballot: Version;
+      /** Set if the record was refused: the higher ballot that the replica has promised or stored. */
+      readonly higher?: Version;
+    }
+  /**
+   * Hinted handoff: asks the receiver to keep `record` for `owner`, a replica that is unreachable. `request`
+   * is set only for sloppy writes, which wait for the reply `hinted`.
+   */
+  | {
+      readonly kind: 'hint';
+      readonly request: RequestId | undefined;
+      readonly owner: NodeId;
+      readonly record: StoredRecord;
+    }
+  /** Confirms that the hint of a sloppy write is durable. */
+  | { readonly kind: 'hinted'; readonly request: RequestId; readonly owner: NodeId }
+  /** Asks a member for its first keys in the range of `listing`. Sent to all members. */
+  | { readonly kind: 'scan'; readonly request: RequestId; readonly listing: Listing }
+  /** The reply to `scan`: sorted keys, with tombstones, up to the limit. `done`: no more follow. */
+  | {
+      readonly kind: 'scanned';
+      readonly request: RequestId;
+      readonly keys: readonly ListedKey[];
+      readonly done: boolean;
+    };
+
+/** Messages between the coordinator of a watch and the members that report changes to it. */
+export type WatchMessage =
+  /**
+   * A long poll for keys that changed after change number `after`. The receiver replies at once if there are
+   * any, and otherwise at the next change.
+   */
+  | {
+      readonly kind: 'follow';
+      readonly watch: RequestId;
+      readonly selection: Selection;
+      /** The receiver's incarnation that `after` refers to. Change numbers restart with each incarnation. */
+      readonly incarnation: number;
+      readonly after: number;
+      /**
+       * The maximum number of keys to return. A limit of 0 with an unknown incarnation asks only for the
+       * latest change number.
+       */
+      readonly limit: number;
+    }
+  /** The reply to `follow`: the keys whose change numbers are in (`after`, `upTo`], without duplicates. */
+  | {
+      readonly kind: 'followed';
+      readonly watch: RequestId;
+      readonly incarnation: number;
+      readonly after: number;
+      readonly upTo: number;
+      readonly changed: readonly KeyVersion[];
+    }
+  /** Asks a replica for its durable records of `keys`, on behalf of a watch. */
+  | {
+      readonly kind: 'peek';
+      readonly watch: RequestId;
+      /** Numbers the watch's `peek` rounds. The reply echoes it. */
+      readonly poll: number;
+      readonly keys: readonly Key[];
+    }
+  /** The reply to `peek`. Keys that the sender may have lost to disk damage are in neither list. */
+  | {
+      readonly kind: 'peeked';
+      readonly watch: RequestId;
+      readonly poll: number;
+      readonly records: readonly StoredRecord[];
+      /** The keys for which the sender has no record. */
+      readonly absentKeys: readonly Key[];
+    };
+
+/** Messages between a coordinator's cache and the replicas. A "copy" is a cached record. */
+export type CacheMessage =
+  /** Asks a replica for its durable record of `key`, and to notify the cache when the record changes. */
+  | ({
+      readonly kind: 'borrow';
+      /** The client's request ID, or a negative number for a prefetch. */
+      readonly queryNumber: RequestId;
+      /** The incarnation of the sender. */
+      readonly incarnation: number;
+      readonly key: Key;
+      /** Set if a client is waiting for the result. */
+      readonly isRead?: true;
+      /** The version that is already cached. The replica omits the record if it still has this version. */
+      readonly known?: Version;
+    } & TargetIncarnations)
+  /** The reply to `borrow`. */
+  | {
+      readonly kind: 'lent';
+      readonly queryNumber: RequestId;
+      /** The incarnation from the `borrow`, so that a restarted cache can ignore old replies. */
+      readonly incarnation: number;
+      readonly record: StoredRecord | undefined;
+      /** Set if the replica still has the `known` version. */
+      readonly isUnchanged?: true;
+      /** Whether the sender will send `revoke` when the record next changes. */
+      readonly willNotify: boolean;
+    }
+  /** Tells a cache that the key has a newer version. With coherence `update`, the new record is included. */
+  | { readonly kind: 'revoke'; readonly key: Key; readonly version: Version; readonly record?: StoredRecord }
+  /** The reply to `revoke`: the cache will not use a copy older than `version`, even one still in flight. */
+  | { readonly kind: 'revoked'; readonly key: Key; readonly version: Version }
+  /** Asks another cache which keys its clients read, in order to prefetch them. */
+  | { readonly kind: 'hot-keys-wanted' }
+  /** The reply to `hot-keys-wanted`, most recently read key first. */
+  | { readonly kind: 'hot-keys'; readonly keys: readonly Key[] };
+
+/**
+ * Background repair between replicas: stabilization (rebalancing after a ring change), relearning (recovery
+ * from a damaged disk) and anti-entropy.
+ */
+type RepairMessage =
+  /** Lists keys and versions that the receiver should have. The reply `offered` requests the missing ones. */
+  | {
+      readonly kind: 'offer';
+      readonly entries: readonly KeyVersion[];
+      /** The highest promised ballots, which the keys' new owners must honor. A key may have no record. */
+      readonly promises?: readonly KeyVersion[];
+    }
+  /** Sent by a replica that lost log entries: asks for the next page of keys that it should have. */
+  | { readonly kind: 'recall'; readonly after: Key | undefined; readonly incarnation: number }
+  /**
+   * The reply to `recall`: one page of keys in ascending order. A replica replies only if it knows which keys
+   * it has lost itself. `members` is the sender's view of the ring.
+   */
+  | {
+      readonly kind: 'recalled';
+      readonly after: Key | undefined;
+      readonly entries: readonly KeyVersion[];
+      /** The highest promised ballots for the keys in this page. A key may have no record. */
+      readonly promises: readonly KeyVersion[];
+      /** The last key of the page, if there are more pages. */
+      readonly upTo: Key | undefined;
+      /**
+       * Set if the sender has also lost entries: its lost keys within this page. Such a sender has lost its
+       * purge floors too.
+       */
+      readonly lostKeys?: readonly Key[];
+      readonly members: readonly NodeId[];
+    }
+  /** The reply to `offer` or to a background `store`: the records that the sender has, and those it wants. */
+  | { readonly kind: 'offered'; readonly held: readonly KeyVersion[]; readonly wanted: readonly KeyVersion[] }
+  /**
+   * Anti-entropy: hashes from the sender's hash tree over the keys that both nodes own. `round` matches the
+   * reply to this request.
+   */
+  | {
+      readonly kind: 'compare';
+      readonly round: number;
+      /** A fingerprint of the sender's view of the ring. */
+      readonly ring: number;
+      /** The sender promises not to start a write with a lower version counter. */
+      readonly counter: number;
+      readonly nodes: readonly TreeHash[];
+    }
+  /** The reply to `compare`: for each differing tree node, its children's hashes or, for a leaf, its keys. */
+  | {
+      readonly kind: 'compared';
+      readonly round: number;
+      readonly ring: number;
+      readonly counter: number;
+      /** True if the sender sees all nodes, has no records left to send, and has no unrecovered losses. */
+      readonly settled: boolean;
+      readonly nodes: readonly TreeHash[];
+      readonly slices: readonly SliceList[];
+      /** The tree nodes of differing slices that did not fit. The receiver asks for them again. */
+      readonly omittedSlices: readonly number[];
+    };
+
+/** The kinds of messages that are stamped with `inEpoch`, because their meaning depends on who owns a key. */
+export const KINDS_WITH_EPOCH: ReadonlySet<Message['kind']> = new Set<Message['kind']>([
+  'bundle',
+  'replicate',
+  'replicated',
+  'fetch',
+  'fetched',
+  'store',
+  'stored',
+  'unheard',
+  'prepare',
+  'promised',
+  'accept',
+  'accepted',
+  'hint',
+  'hinted',
+  'scan',
+  'scanned',
+  'offer',
+  'offered',
+  'recall',
+  'recalled',
+  'compare',
+  'compared',
+  'peek',
+  'peeked',
+  'borrow',
+  'lent',
+]);
+
+/** One node of a hash tree: its breadth-first index, and the 64-bit hash of its subtree in two halves. */
+export interface TreeHash {
+  readonly treeNode: number;
+  readonly high: number;
+  readonly low: number;
+}
+
+/** The keys and versions that a node stores in one slice (one of the 1,024 hash buckets of the key space). */
+export interface SliceList {
+  readonly slice: number;
+  /**
+   * The purge floor: the highest version of a tombstone that the sender has purged from this slice. A record
+   * at or below it that is missing from `entries` has been deleted.
+   */
+  readonly floor?: Version;
+  readonly entries: readonly KeyVersion[];
+}

@@ -1,0 +1,207 @@
+import type { Tick } from '../../base/model/time.ts';
+import { CacheRouter } from './cache/cache-router.ts';
+import { CapacityLimit } from './cache/capacity-limit.ts';
+import { Relearning } from './durability/relearning.ts';
+import { RelearningSource } from './durability/relearning-source.ts';
+import { WriteAheadLog } from './durability/write-ahead-log.ts';
+import type { Effects } from './effect.ts';
+import type { Identity } from './identity/identity.ts';
+import { KeyLister } from './listing/key-lister.ts';
+import type { MembershipListener } from './membership/detector.ts';
+import { Membership } from './membership/membership.ts';
+import { DEFAULT_SEAT } from './membership/seat.ts';
+import type { NodeOptions } from './node-options.ts';
+import { Ownership } from './ownership/ownership.ts';
+import { AntiEntropy } from './repair/anti-entropy.ts';
+import { HintedHandoff } from './repair/hinted-handoff.ts';
+import { Stabilizer } from './repair/stabilizer.ts';
+import { Acceptor } from './replication/acceptor.ts';
+import type { Repropose } from './replication/consensus-register.ts';
+import { RecordStore } from './replication/record-store.ts';
+import { Replica } from './replication/replica.ts';
+import { RequestDispatcher } from './replication/request-dispatcher.ts';
+import { NO_PURGE_GUARD } from './replication/version-check.ts';
+import { VersionClock } from './replication/version-clock.ts';
+import { RingCache } from './ring/ring-cache.ts';
+import { RingView } from './ring/ring-view.ts';
+import { Watches } from './watch/watches.ts';
+
+/** The components of a `Node`, in four layers. Each layer is constructed from the layers before it. */
+export type NodeParts = StorageParts & ClusterParts & CoordinatorParts & ReplicaParts;
+
+/** Durable storage. */
+interface StorageParts {
+  readonly log: WriteAheadLog;
+  readonly store: RecordStore;
+  /** Undefined if replicas have no size limit. */
+  readonly capacity: CapacityLimit | undefined;
+}
+
+/** Cluster state: which nodes are up, which own the ring, and which store a given key. */
+interface ClusterParts {
+  readonly membership: Membership;
+  /** Undefined if `agreedRing` is off, so that the ring follows the failure detector. */
+  readonly ownership: Ownership | undefined;
+  readonly view: RingView;
+}
+
+/** The coordinator role: handles client requests. */
+interface CoordinatorParts {
+  readonly clock: VersionClock;
+  readonly dispatcher: RequestDispatcher;
+  readonly lister: KeyLister;
+  readonly watches: Watches;
+  /** Undefined if caches are off. */
+  readonly caching: CacheRouter | undefined;
+}
+
+/** The replica role: serves coordinators, and keeps the other replicas of its records in sync. */
+interface ReplicaParts {
+  readonly replica: Replica;
+  /** Answers the Paxos rounds of compare-and-set. */
+  readonly acceptor: Acceptor;
+  /** Moves records to their new replicas after a ring change. */
+  readonly stabilizer: Stabilizer;
+  readonly hintedHandoff: HintedHandoff;
+  /** Recovers this node's records after disk damage. `relearningSource` helps other nodes do so. */
+  readonly relearning: Relearning;
+  readonly relearningSource: RelearningSource;
+  /** Undefined if anti-entropy is off. */
+  readonly antiEntropy: AntiEntropy | undefined;
+}
+
+/** Callbacks from the components into the `Node` that contains them. */
+interface NodeCallbacks {
+  /** Forwards to the effects of the current step. */
+  readonly effects: Effects;
+  readonly now: () => Tick;
+  readonly onMemberChanged: MembershipListener;
+  readonly onEpochAdopted: (mustDiscardData: boolean) => void;
+  /** Whether this node has handed over its records for the pending ring change. */
+  readonly hasHandedOver: () => boolean;
+}
+
+/**
+ * Constructs the components of a node and wires them together.
+ * @param identity set if the process has claimed its node ID from the other owners. Its open log is reused.
+ */
+export function createNodeParts(
+  options: NodeOptions,
+  identity: Identity | undefined,
+  callbacks: NodeCallbacks,
+): NodeParts {
+  const storage = createStorageParts(options, identity);
+  const cluster = createClusterParts(options, identity, storage, callbacks);
+  const coordinator = createCoordinatorParts(options, storage, cluster, callbacks);
+  const replica = createReplicaParts(options, storage, cluster, coordinator);
+  return { ...storage, ...cluster, ...coordinator, ...replica };
+}
+
+function createStorageParts(
+  { recovered, settings }: NodeOptions,
+  identity: Identity | undefined,
+): StorageParts {
+  const log = identity?.log ?? new WriteAheadLog(recovered, settings);
+  const store = new RecordStore(log);
+  const isLimited = settings.capacityEntries + settings.capacityBytes > 0;
+  return { log, store, capacity: isLimited ? new CapacityLimit(settings, store) : undefined };
+}
+
+function createClusterParts(
+  options: NodeOptions,
+  identity: Identity | undefined,
+  { log }: StorageParts,
+  callbacks: NodeCallbacks,
+): ClusterParts {
+  const { id, incarnation, seat = DEFAULT_SEAT, introducers, settings, openStream } = options;
+  const knownMembers = settings.rememberMembers ? log.state.members : [];
+  const membersBeforeRestart = new Map([...knownMembers].sort(([a], [b]) => a - b));
+  const membership = new Membership(
+    { id, incarnation, seat, introducers, settings, membersBeforeRestart, random: openStream('gossip') },
+    callbacks.now(),
+    callbacks.onMemberChanged,
+  );
+  const view = new RingView({
+    detector: membership.view,
+    settings,
+    relearnedIncarnations: log.state.relearnedIncarnations,
+    rings: options.rings ?? new RingCache(settings.tokensPerNode),
+    getEpoch: settings.agreedRing ? () => log.state.epoch : undefined,
+  });
+  if (!settings.agreedRing) return { membership, view, ownership: undefined };
+  const ownership = new Ownership({
+    id,
+    incarnation,
+    seat,
+    introducers,
+    settings,
+    identity,
+    log,
+    founders: options.founders ?? [],
+    replaces: options.replaces ?? [],
+    random: openStream('ring'),
+    isUp: (member) => view.isUp(member),
+    knownNodes: () => membership.view.others(),
+    requestMembers: (...args) => membership.requestMembers(...args),
+    getCurrentRing: () => view.currentRing,
+    hasHandedOver: callbacks.hasHandedOver,
+    onEpochAdopted: callbacks.onEpochAdopted,
+  });
+  return { membership, view, ownership };
+}
+
+function createCoordinatorParts(
+  { id, incarnation, settings, openStream }: NodeOptions,
+  { log, store }: StorageParts,
+  { view }: ClusterParts,
+  { effects, now }: NodeCallbacks,
+): CoordinatorParts {
+  // A restarted node may reuse a counter, so versions include its incarnation. Scenarios turn
+  // `versionNamesLife` off to reproduce that bug: every boot then writes as incarnation 1.
+  const writerIncarnation = settings.versionNamesLife ? incarnation : 1;
+  const observesVersions = !settings.versionsByClock;
+  const clock = new VersionClock(id, writerIncarnation, observesVersions);
+  clock.observeCounter(log.state.maxVersionCounter);
+  const openRandom = () => openStream('register');
+  const dispatcher = new RequestDispatcher({ id, incarnation, settings, view, clock, openRandom }, store);
+  const readUncached = dispatcher.start.bind(dispatcher);
+  const caching =
+    settings.cacheCoherence === 'off'
+      ? undefined
+      : new CacheRouter({ id, incarnation, settings, view, store, log, effects, now, readUncached });
+  const lister = new KeyLister(settings, view);
+  const watches = new Watches({ incarnation, settings, view, store });
+  return { clock, dispatcher, lister, watches, caching };
+}
+
+function createReplicaParts(
+  { id, incarnation, settings }: NodeOptions,
+  { log, store }: StorageParts,
+  { view }: ClusterParts,
+  { clock, dispatcher }: CoordinatorParts,
+): ReplicaParts {
+  const repropose: Repropose = (...args) => dispatcher.consensus.repropose(...args);
+  // Anti-entropy needs the replica, which needs anti-entropy's purge guard, so `replica` is bound late.
+  const takeUnrequested: Replica['takeUnrequested'] = (entries, now) => replica.takeUnrequested(entries, now);
+  const stabilizer = new Stabilizer(id, settings, view, store);
+  const antiEntropy =
+    settings.antiEntropyIntervalTicks > 0
+      ? new AntiEntropy(id, settings, { view, log, store, clock, stabilizer, takeUnrequested, repropose })
+      : undefined;
+  const purgeGuard = antiEntropy?.purgeGuard ?? NO_PURGE_GUARD;
+  const acceptor = new Acceptor(store, purgeGuard, settings.keepPromises);
+  const replica = new Replica(store, settings.offerRetryTicks, purgeGuard, acceptor.getPromisedBallot);
+  const hintedHandoff = new HintedHandoff({ settings, view, log });
+  const relearning = new Relearning({
+    id,
+    incarnation,
+    settings,
+    view,
+    store,
+    log,
+    repropose,
+    hasFinishedAntiEntropy: (member) => antiEntropy?.hasCompared(member) ?? true,
+  });
+  const relearningSource = new RelearningSource({ id, view, store, log });
+  return { replica, acceptor, stabilizer, hintedHandoff, relearning, relearningSource, antiEntropy };
+}

@@ -1,0 +1,345 @@
+import { must, unreachable } from '../../base/lib/assert.ts';
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import type { Tick, Ticks } from '../../base/model/time.ts';
+import type { Effects } from './effect.ts';
+import type { Identity } from './identity/identity.ts';
+import type { Input } from './input.ts';
+import { Loopback } from './loopback.ts';
+import { isMembershipMessage } from './membership/membership-message.ts';
+import type { Message } from './message.ts';
+import { MessageRouter } from './message-router.ts';
+import type { NodeOptions } from './node-options.ts';
+import { createNodeParts, type NodeParts } from './node-parts.ts';
+import { MEMBER_NOTE_KINDS, type MemberChange } from './note.ts';
+import type { Epoch } from './ownership/epoch.ts';
+import { stampEpoch } from './ownership/epoch-fence.ts';
+import type { Ownership } from './ownership/ownership.ts';
+import { isOwnershipMessage } from './ownership/ownership-message.ts';
+import type { StorageSize } from './replication/record-store.ts';
+import type { Settings } from './settings.ts';
+import { type Timer, timerInstance, timerPurpose } from './timer.ts';
+
+/**
+ * One node of the replicated store: a deterministic, synchronous state machine with no I/O.
+ *
+ * A driver (the simulator or the live server) passes one input at a time to `step`, and the node requests
+ * sends, timers and disk writes through `Effects`. The same inputs in the same order always produce the same
+ * effects. This class only routes inputs; the protocols live in the components listed in `NodeParts`.
+ */
+export class Node {
+  readonly id: NodeId;
+  readonly #settings: Settings;
+  readonly #effects: Loopback;
+  readonly #parts: NodeParts;
+  readonly #router: MessageRouter;
+  /** The time of the input being processed. */
+  #now: Tick;
+
+  /**
+   * @param identity set if the process has claimed its node ID from the other owners. Its open log is reused.
+   */
+  constructor(options: NodeOptions, now: Tick, identity?: Identity) {
+    const { id, incarnation, settings } = options;
+    this.id = id;
+    this.#now = now;
+    this.#settings = settings;
+    // Fencing stamps messages with the sender's epoch, so that nodes with another ring do not act on them.
+    const isFenced = settings.agreedRing && settings.fenceEpochs;
+    const addEpoch = (message: Message): Message => stampEpoch(this.#parts.ownership?.epochNumber, message);
+    this.#effects = new Loopback(id, isFenced ? addEpoch : undefined);
+    this.#parts = createNodeParts(options, identity, {
+      effects: this.#effects,
+      now: () => this.#now,
+      onMemberChanged: (change, member) => this.#onMemberChanged(change, member),
+      onEpochAdopted: (mustDiscardData) => this.#onEpochAdopted(mustDiscardData),
+      hasHandedOver: () => this.#hasHandedOver(),
+    });
+    this.#router = new MessageRouter(id, incarnation, this.#parts);
+  }
+
+  /** Processes one input, including any messages that the node sends to itself along the way. */
+  step(input: Input, driverEffects: Effects): void {
+    if (input.kind === 'received') return this.receive(input.from, input.message, input.now, driverEffects);
+    this.#now = input.now;
+    this.#effects.driverEffects = driverEffects;
+    this.#apply(input);
+    this.#finishStep();
+  }
+
+  /** A fast path for `step` with a `received` input: it avoids allocating an input object per message. */
+  receive(from: NodeId, message: Message, now: Tick, driverEffects: Effects): void {
+    this.#now = now;
+    this.#effects.driverEffects = driverEffects;
+    this.#dispatch(from, message, now);
+    this.#finishStep();
+  }
+
+  // Read-only state for observers such as checkers and status pages.
+
+  /** The current epoch: the latest agreed set of ring owners that this node knows. */
+  get epoch(): Epoch | undefined {
+    return this.#parts.ownership?.epoch;
+  }
+
+  /** This node's view of the ring leader, and of the owners that the leader is waiting for. */
+  get ringLeader(): ReturnType<Ownership['leaderStatus']> {
+    return this.#parts.ownership?.leaderStatus();
+  }
+
+  /** Whether the node owns a part of the ring. */
+  get isOwner(): boolean {
+    if (this.#parts.ownership === undefined) return this.#parts.view.isMember(this.id);
+    return this.epoch?.owners.some(({ id }) => id === this.id) === true;
+  }
+
+  /** Whether the node was asked to leave the ring and no longer owns any part of it. */
+  get hasLeft(): boolean {
+    return this.#parts.ownership?.wasAskedToLeave === true && !this.#parts.view.isMember(this.id);
+  }
+
+  /** Returns the IDs of the ring members in this node's view, in ascending order. */
+  members(): Int32Array {
+    return this.#parts.view.members;
+  }
+
+  /** Returns the replicas of a key in this node's view, in preference order. */
+  getReplicas(key: Key): readonly NodeId[] {
+    return this.#parts.view.getReplicas(key);
+  }
+
+  /** Returns whether this node has heard from a quorum of the key's replicas since it started. */
+  knowsReplicas(key: Key): boolean {
+    const { view } = this.#parts;
+    for (const { replicas, quorum } of view.getReplicaSets(key)) {
+      let knownCount = 0;
+      // Incarnations start at 1, so 0 means that this node has not heard from the replica.
+      for (const node of replicas) if (view.getIncarnation(node) > 0) knownCount += 1;
+      if (knownCount < quorum) return false;
+    }
+    return true;
+  }
+
+  /** Returns the extra time that an operation gets for transferring a large value. */
+  getTransferTicks(operation: Operation): Ticks {
+    return this.#parts.dispatcher.getTransferTicks(operation);
+  }
+
+  /** Returns the durable record of a key. */
+  getRecord(key: Key): StoredRecord | undefined {
+    return this.#parts.store.getDurable(key);
+  }
+
+  /** Returns the keys of all records, including tombstones, in code-unit order. */
+  allKeys(): readonly Key[] {
+    return this.#parts.store.keys();
+  }
+
+  /** Returns the first `limit` keys of durable records, including tombstones, without listing all keys. */
+  firstKeys(limit: number): readonly Key[] {
+    const keys: Key[] = [];
+    for (const { key } of this.#parts.store.recordsFrom('')) {
+      if (keys.length >= limit) break;
+      keys.push(key);
+    }
+    return keys;
+  }
+
+  /** The number of records in the node's cache. */
+  get cachedRecordCount(): number {
+    return this.#parts.caching?.cache.size ?? 0;
+  }
+
+  get storageSize(): StorageSize {
+    return this.#parts.store;
+  }
+
+  // Routing of inputs to the components.
+
+  /** Ends a step by draining the messages that the node has sent to itself. */
+  #finishStep(): void {
+    const { messagesToSelf } = this.#effects;
+    while (messagesToSelf.length > 0)
+      this.#dispatch(this.id, must(messagesToSelf.shift(), 'own message'), this.#now);
+    this.#effects.driverEffects = undefined;
+  }
+
+  #apply(input: Exclude<Input, { kind: 'received' }>): void {
+    const parts = this.#parts;
+    const effects = this.#effects;
+    switch (input.kind) {
+      case 'started':
+        parts.stabilizer.start(input.now, effects);
+        parts.relearning.start(effects);
+        parts.hintedHandoff.start(effects);
+        parts.antiEntropy?.start(effects);
+        parts.ownership?.start(input.now, effects);
+        return parts.membership.start(input.now, effects);
+      case 'elapsed':
+        return this.#handleTimer(input.timer, input.now);
+      case 'requested':
+        return this.#handleRequest(input.request, input.operation, input.now);
+      case 'requested-keys':
+        // After disk damage, the node may not know who owns which keys.
+        if (!parts.relearning.knowsRing) return effects.replyKeys(input.request, UNAVAILABLE);
+        return parts.lister.start(input.request, input.listing, effects);
+      case 'requested-many':
+        this.#beginBatch();
+        for (const { request, operation } of input.requests)
+          this.#handleRequest(request, operation, input.now);
+        return this.#sendBatch();
+      case 'watched':
+      case 'watch-wanted':
+      case 'unwatched':
+        return parts.watches.handle(input, effects);
+      case 'ring-change-requested':
+        return parts.ownership?.requestChange(input.change, input.now, effects);
+      case 'appended':
+        parts.log.markDurable(input.index, effects);
+        parts.capacity?.evict(effects);
+        return parts.watches.onRecordsDurable(input.now, effects);
+      case 'snapshotted':
+        return parts.log.markSnapshotDurable(input.upTo, effects);
+      default:
+        return unreachable(input);
+    }
+  }
+
+  #handleRequest(request: RequestId, operation: Operation, now: Tick): void {
+    const { relearning, caching, dispatcher } = this.#parts;
+    const effects = this.#effects;
+    if (!relearning.knowsRing || this.#lacksOwners(operation, now))
+      return effects.reply(request, UNAVAILABLE);
+    if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);
+    else if (caching?.cache.read(request, operation, now, effects) === true) return;
+    dispatcher.start(request, operation, now, effects);
+  }
+
+  /** Whether to reject a write because the ring has too few owners. Reads and level `one` are exempt. */
+  #lacksOwners({ kind, level = this.#settings.level }: Operation, now: Tick): boolean {
+    return kind !== 'read' && level !== 'one' && this.#parts.ownership?.awaitsOwners(now) === true;
+  }
+
+  /** Buffers outgoing messages until `#sendBatch`, which sends one bundle per receiver. */
+  #beginBatch(): void {
+    this.#effects.beginBatch();
+    this.#parts.log.beginBatch();
+  }
+
+  /** Flushes the log's batch first, because its acknowledgements join the outgoing bundles. */
+  #sendBatch(): void {
+    this.#parts.log.endBatch(this.#effects);
+    this.#effects.sendBatch();
+  }
+
+  #handleTimer(timer: Timer, now: Tick): void {
+    const parts = this.#parts;
+    const effects = this.#effects;
+    const instance = timerInstance(timer);
+    const purpose = must(timerPurpose(timer), 'purpose of timer', timer);
+    switch (purpose) {
+      case 'join':
+        return parts.membership.retryJoin(now, effects);
+      case 'gossip':
+        return parts.membership.onTimer(instance, now, effects);
+      case 'stabilize':
+        return parts.stabilizer.onTimer(now, effects);
+      case 'anti-entropy':
+        return parts.antiEntropy?.onTimer(instance, now, effects);
+      case 'hand-off':
+        return parts.hintedHandoff.onTimer(now, effects);
+      case 'relearn':
+        return parts.relearning.onTimer(now, effects);
+      case 'ring':
+        return parts.ownership?.onTimer(now, effects);
+      case 'operation': {
+        // Several components share this kind of timer. Each ignores requests that it does not own.
+        const request = instance as RequestId;
+        parts.caching?.onTimer(request, now, effects);
+        parts.watches.onTimer(request, effects);
+        parts.lister.onTimeout(request, effects);
+        return parts.dispatcher.onTimer(request, now, effects);
+      }
+      case 'register':
+        return parts.dispatcher.consensus.onTimer(instance, now, effects);
+      default:
+        return unreachable(purpose);
+    }
+  }
+
+  #dispatch(from: NodeId, message: Message, now: Tick): void {
+    const parts = this.#parts;
+    const effects = this.#effects;
+    // Fast path: most messages are gossip, which needs no epoch check.
+    if (message.kind === 'gossip' || isMembershipMessage(message))
+      return parts.membership.receive(from, message, now, effects);
+    // A message from another epoch is rejected or buffered instead of admitted.
+    if (message.inEpoch !== undefined && parts.ownership?.admitMessage(from, message, effects) === false)
+      return;
+    if (message.kind === 'bundle') {
+      this.#beginBatch();
+      for (const bundled of message.messages) this.#dispatch(from, bundled, now);
+      return this.#sendBatch();
+    }
+    if (isOwnershipMessage(message)) return parts.ownership?.receive(from, message, now, effects);
+    return this.#router.receive(from, message, now, effects);
+  }
+
+  // Propagation of membership and epoch changes to the other components.
+
+  #onMemberChanged(change: MemberChange, member: NodeId): void {
+    const effects = this.#effects;
+    effects.note({ kind: MEMBER_NOTE_KINDS[change], member });
+    if (change !== 'joined' && change !== 'removed') return;
+    const { membership, log, ownership, dispatcher, lister } = this.#parts;
+    const present = change === 'joined';
+    const seat = membership.view.getSeat(member);
+    if (this.#settings.rememberMembers) log.append({ kind: 'member', member, present, seat }, effects);
+    if (ownership === undefined) this.#rebuildRingFromMembers(change, member);
+    else if (present) ownership.onMemberJoined(member, seat, this.#now);
+    if (present) return;
+    dispatcher.coordinator.onMemberRemoved(member, effects);
+    lister.onMemberRemoved(member, effects);
+  }
+
+  /** Used when `agreedRing` is off: every membership change is then a ring change. */
+  #rebuildRingFromMembers(change: MemberChange, member: NodeId): void {
+    const { view, stabilizer, antiEntropy, caching } = this.#parts;
+    view.invalidate();
+    stabilizer.onRingChanged(this.#effects);
+    antiEntropy?.onRingChanged();
+    caching?.cache.onRingChanged(this.#now, this.#effects);
+    if (change === 'joined') antiEntropy?.onMemberJoined(member, this.#effects);
+  }
+
+  /**
+   * Called when a new epoch takes effect. Resends pending requests to the new replicas, and processes the
+   * messages that were buffered for this epoch.
+   * @param mustDiscardData true if this node lost ownership at some point, so that its records may be stale
+   */
+  #onEpochAdopted(mustDiscardData: boolean): void {
+    const parts = this.#parts;
+    const effects = this.#effects;
+    const now = this.#now;
+    if (mustDiscardData) {
+      parts.store.clear();
+      parts.stabilizer.reset();
+    }
+    parts.view.invalidate();
+    parts.stabilizer.onRingChanged(effects);
+    parts.antiEntropy?.onEpochChanged();
+    parts.caching?.cache.onRingChanged(now, effects);
+    parts.dispatcher.onRingChanged(now, effects);
+    parts.lister.onRingChanged(effects);
+    parts.watches.onRingChanged(effects);
+    for (const { from, message } of parts.ownership?.takeEarlyMessages() ?? [])
+      this.#dispatch(from, message, now);
+  }
+
+  /** Whether this node has sent its records to their new replicas, and all cache leases have ended. */
+  #hasHandedOver(): boolean {
+    const { stabilizer, caching } = this.#parts;
+    return stabilizer.hasHandedOver && caching?.directory.mayHaveLeases(this.#now) !== true;
+  }
+}

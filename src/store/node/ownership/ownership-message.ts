@@ -1,0 +1,70 @@
+import type { Version } from '../../../base/model/version.ts';
+import type { IdentityMessage } from '../identity/identity-message.ts';
+import type { Epoch } from './epoch.ts';
+import type { EpochVote } from './epoch-proposal.ts';
+import type { RingChangeRequest } from './ring-change-request.ts';
+
+/**
+ * The messages by which nodes agree on the epoch, the numbered set of ring owners. Handled by `Ownership`.
+ *
+ * The fields `number`, `slot` and (where it is a number) `epoch` all hold an epoch number. Their names are
+ * part of the trace format.
+ */
+export type OwnershipMessage =
+  | IdentityMessage
+  /** Gossip: the sender's current epoch number, or 0 if it has none. */
+  | { readonly kind: 'epoch'; readonly number: number }
+  /** Sends an epoch to a node that is behind. */
+  | { readonly kind: 'ring'; readonly epoch: Epoch }
+  /** Asks a node that has a newer epoch to send it. */
+  | { readonly kind: 'ring-wanted' }
+  /** Sends a ring change request to the ring leader. The name `wish` is part of the released trace format. */
+  | { readonly kind: 'wish'; readonly wish: RingChangeRequest }
+  /** Paxos phase 1 for epoch `slot`: asks a voter to reject lower ballots, and say what it has accepted. */
+  | { readonly kind: 'prepare-epoch'; readonly slot: number; readonly ballot: Version }
+  /** The reply to `prepare-epoch`. */
+  | {
+      readonly kind: 'epoch-promised';
+      readonly slot: number;
+      readonly ballot: Version;
+      readonly accepted?: NonNullable<EpochVote['accepted']>;
+      /** Set if the voter refuses: the higher ballot that it has promised. */
+      readonly higher?: Version;
+    }
+  /** Paxos phase 2: asks a voter to accept `epoch`. */
+  | { readonly kind: 'accept-epoch'; readonly ballot: Version; readonly epoch: Epoch }
+  /** The reply to `accept-epoch`. */
+  | {
+      readonly kind: 'epoch-accepted';
+      readonly slot: number;
+      readonly ballot: Version;
+      /** Set if the voter refuses: the higher ballot that it has promised. */
+      readonly higher?: Version;
+    }
+  /** The ring leader asks an owner whether it has handed over all records that the pending change moves. */
+  | { readonly kind: 'report'; readonly epoch: number }
+  /** The reply to `report`. Sent only if the handover is complete. */
+  | { readonly kind: 'reported'; readonly epoch: number };
+
+/** A record rather than a list, so that the compiler checks that no kind is missing. */
+const KINDS: Readonly<Record<OwnershipMessage['kind'], true>> = {
+  epoch: true,
+  ring: true,
+  'ring-wanted': true,
+  wish: true,
+  report: true,
+  reported: true,
+  'prepare-epoch': true,
+  'epoch-promised': true,
+  'accept-epoch': true,
+  'epoch-accepted': true,
+  // From `IdentityMessage`.
+  claim: true,
+  claimed: true,
+};
+
+const KIND_SET: ReadonlySet<string> = new Set(Object.keys(KINDS));
+
+export function isOwnershipMessage(message: { readonly kind: string }): message is OwnershipMessage {
+  return KIND_SET.has(message.kind);
+}

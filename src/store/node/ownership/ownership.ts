@@ -1,0 +1,384 @@
+import { draw, type RandomStream, scale } from '../../../base/lib/random.ts';
+import { type NodeId, nodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
+import type { Effects } from '../effect.ts';
+import type { Identity } from '../identity/identity.ts';
+import type { Seat } from '../membership/seat.ts';
+import type { Message } from '../message.ts';
+import type { Ring } from '../ring/ring.ts';
+import type { Settings } from '../settings.ts';
+import { createTimerId } from '../timer.ts';
+import type { Epoch, Owner } from './epoch.ts';
+import { createFirstEpoch, findOwner, isSameCluster, presentAndFutureOwners } from './epoch.ts';
+import { EpochConsensus, type EpochConsensusMessage } from './epoch-consensus.ts';
+import { EarlyMessages, handleEpochGossip } from './epoch-fence.ts';
+import { OperatorRequests } from './operator-requests.ts';
+import { hasTooFewOwnersForQuorum, lacksExpectedOwners } from './owner-count.ts';
+import type { OwnershipMessage } from './ownership-message.ts';
+import { isInPendingChange, type RingChangeRequest } from './ring-change-request.ts';
+import { RingLeader } from './ring-leader.ts';
+
+const RING_TIMER = createTimerId('ring');
+/** Keeps the choice of a gossip peer independent of the random timeouts of `EpochConsensus`. */
+const GOSSIP_PEER_DRAW = 1;
+
+/** The configuration of `Ownership`, and its callbacks into other components of the node. */
+interface OwnershipOptions {
+  readonly id: NodeId;
+  readonly incarnation: number;
+  /** This node's zone and weight. */
+  readonly seat: Seat;
+  readonly settings: Settings;
+  /** Undefined if processes do not have to claim their node ID. */
+  readonly identity: Identity | undefined;
+  /** The owners in the first epoch. */
+  readonly founders: readonly Pick<Owner, 'id' | 'seat'>[];
+  /** Permanently lost nodes that this node replaces, in ascending order. */
+  readonly replaces: readonly NodeId[];
+  /** The seed nodes to ask for the ring while this node knows no others. */
+  readonly introducers: readonly NodeId[];
+  readonly log: WriteAheadLog;
+  readonly random: RandomStream;
+  /** Returns whether the local failure detector considers a node to be up. */
+  readonly isUp: (node: NodeId) => boolean;
+  /** Returns the other nodes that the failure detector knows, sorted: the same array until they change. */
+  readonly knownNodes: () => Int32Array;
+  /** Asks a node for its member list. */
+  readonly requestMembers: (node: NodeId, now: Tick, effects: Effects) => void;
+  /** Returns the ring of the current owners, ignoring any pending change. */
+  readonly getCurrentRing: () => Ring;
+  /** Returns whether all records that this node had when the epoch began have reached their new replicas. */
+  readonly hasHandedOver: () => boolean;
+  /** Called when a new epoch takes effect. `mustDiscardData`: the node lost ownership in between. */
+  readonly onEpochAdopted: (mustDiscardData: boolean) => void;
+}
+
+/**
+ * One node's part in agreeing on who owns the ring. An epoch is a numbered set of owners, and a ring change
+ * takes two epochs:
+ *
+ * 1. A node or operator sends a join or leave request to the ring leader (`RingLeader`).
+ * 2. The leader proposes an epoch that lists both the current and the target owners. The current owners
+ *    decide on it by Paxos (`EpochConsensus`).
+ * 3. The old owners hand over their records. Meanwhile, operations need quorums in both rings.
+ * 4. The leader proposes an epoch with only the target owners, or rolls the change back.
+ *
+ * Nodes gossip their epoch numbers, so that a node that missed a decision catches up.
+ *
+ * Invariant: there is only one epoch with each number, and it takes effect on a node once it is durable
+ * there. From then on the node rejects messages from earlier epochs, and buffers messages from later ones.
+ */
+export class Ownership {
+  readonly #options: OwnershipOptions;
+  readonly #consensus: EpochConsensus;
+  readonly #leader: RingLeader;
+  readonly #earlyMessages = new EarlyMessages();
+  readonly #operatorRequests: OperatorRequests;
+  /** An epoch that has been appended to the log but is not durable yet. */
+  #epochBeingAdopted: Epoch | undefined;
+  #wasAskedToLeave = false;
+  /** After its join was rolled back, this node does not ask to join again before this tick. */
+  #joinNotBefore = 0;
+  /** The cached result of `#findPeers`, with the inputs that it was computed from. */
+  #peerCache: {
+    readonly epoch: Epoch | undefined;
+    readonly detectedNodes: Int32Array | undefined;
+    readonly peers: readonly NodeId[];
+  } = { epoch: undefined, detectedNodes: undefined, peers: [] };
+  /** The number of gossip rounds so far. Indexes the random stream that picks a peer. */
+  #gossipRoundCount = 0;
+
+  constructor(options: OwnershipOptions) {
+    const { id, incarnation, settings, log, random, isUp } = options;
+    this.#options = options;
+    this.#leader = new RingLeader(settings, (node) => node === id || isUp(node));
+    this.#consensus = new EpochConsensus({
+      id,
+      incarnation,
+      log,
+      random,
+      intervalTicks: settings.ringIntervalTicks,
+    });
+    this.#operatorRequests = new OperatorRequests(log);
+    this.#updateWasAskedToLeave();
+  }
+
+  /** The epoch in effect on this node; undefined until the node learns of one. */
+  get epoch(): Epoch | undefined {
+    return this.#options.log.state.epoch;
+  }
+
+  /** The number of the epoch in effect; 0 if there is none. */
+  get epochNumber(): number {
+    return this.epoch?.number ?? 0;
+  }
+
+  /** Whether an operator has asked this node to leave the ring. It then does not rejoin until it restarts. */
+  get wasAskedToLeave(): boolean {
+    return this.#wasAskedToLeave;
+  }
+
+  /**
+   * Returns the ring leader (`holder`) for status displays. If this node is leading a pending change,
+   * `missing` lists the owners that have not finished their handover.
+   */
+  leaderStatus(): { readonly holder: NodeId; readonly missing: readonly NodeId[] | undefined } | undefined {
+    const { epoch } = this;
+    const leader = epoch === undefined ? undefined : this.#leader.findLeader(epoch);
+    if (epoch === undefined || leader === undefined) return undefined;
+    const isLeadingChange = leader === this.#options.id && epoch.target !== undefined;
+    return { holder: leader, missing: isLeadingChange ? this.#leader.ownersHandingOver(epoch) : undefined };
+  }
+
+  /** Starts the periodic timer. A founder with a fresh disk also creates the first epoch. */
+  start(now: Tick, effects: Effects): void {
+    const { founders, id, log, settings } = this.#options;
+    const isFounder = founders.some((founder) => founder.id === id);
+    // After disk damage, a missing epoch may just have been lost, so the node must learn it from the others.
+    if (this.epoch === undefined && isFounder && log.state.lostKeys.size === 0)
+      this.#adopt(createFirstEpoch(founders, settings.cluster), now, effects);
+    effects.setTimer(RING_TIMER, settings.ringIntervalTicks);
+  }
+
+  /**
+   * Returns whether writes must wait for more owners: either a new ring has fewer than `expectedOwners`, or
+   * the ring is too small for a full quorum and a node is about to join. A small ring that nobody is joining
+   * accepts writes.
+   */
+  awaitsOwners(now: Tick): boolean {
+    const { epoch } = this;
+    const { replicas, expectedOwners } = this.#options.settings;
+    if (epoch === undefined) return false;
+    if (lacksExpectedOwners(epoch, expectedOwners)) return true;
+    if (!hasTooFewOwnersForQuorum(epoch, replicas)) return false;
+    // A node outside the ring waits for its own join. An owner waits only if it can vote a joining node in.
+    if (findOwner(epoch, this.#options.id) === undefined) return this.#wantsToJoin(epoch, now);
+    return this.#consensus.mayVote(epoch.number + 1) && this.#leader.hasOpenJoinRequest(epoch);
+  }
+
+  /**
+   * Called when the failure detector sees a new member. While the first epoch is too small for a quorum, this
+   * counts as a join request. That is safe because no node can have been removed from the ring yet.
+   */
+  onMemberJoined(node: NodeId, seat: Seat, now: Tick): void {
+    const { epoch } = this;
+    if (epoch?.number !== 1 || !hasTooFewOwnersForQuorum(epoch, this.#options.settings.replicas)) return;
+    if (findOwner(epoch, node) === undefined) this.#leader.addRequest({ kind: 'join', node, seat }, now);
+  }
+
+  /** Accepts a ring change request from an operator. */
+  requestChange(request: RingChangeRequest, now: Tick, effects: Effects): void {
+    if (request.kind === 'leave' && request.node === this.#options.id) this.#wasAskedToLeave = true;
+    this.#operatorRequests.add(request, effects);
+    this.#sendChangeRequests(now, effects);
+  }
+
+  /** Runs the periodic work, once per `ringIntervalTicks`. */
+  onTimer(now: Tick, effects: Effects): void {
+    const { settings, identity } = this.#options;
+    this.#gossipRoundCount += 1;
+    const { epoch } = this;
+    if (epoch !== undefined) {
+      this.#leader.updateAbsences(epoch, now);
+      this.#leader.pruneRequests(epoch, now);
+    }
+    identity?.onTimer(epoch, effects);
+    this.#gossip(now, effects);
+    this.#sendChangeRequests(now, effects);
+    if (epoch !== undefined && this.#leader.findLeader(epoch) === this.#options.id)
+      this.#advanceChange(epoch, now, effects);
+    effects.setTimer(RING_TIMER, settings.ringIntervalTicks);
+  }
+
+  /**
+   * Returns true if the message belongs to the current epoch and can be processed now. Otherwise it has side
+   * effects: the sender of an outdated message is sent the current epoch, and an early message is buffered
+   * while this node asks for the newer epoch.
+   */
+  admitMessage(from: NodeId, message: Message, effects: Effects): boolean {
+    const { epoch, epochNumber } = this;
+    const { inEpoch = epochNumber } = message;
+    // While a newer epoch is waiting for the disk, even messages of the current one are held back.
+    if (inEpoch === epochNumber && this.#epochBeingAdopted === undefined) return true;
+    if (epoch !== undefined && inEpoch < epochNumber) {
+      effects.send(from, { kind: 'ring', epoch });
+      return false;
+    }
+    this.#earlyMessages.add(from, message);
+    if (inEpoch > (this.#epochBeingAdopted?.number ?? epochNumber))
+      effects.send(from, { kind: 'ring-wanted' });
+    return false;
+  }
+
+  /** Removes and returns the buffered messages, unless yet another epoch is about to take effect. */
+  takeEarlyMessages(): readonly { readonly from: NodeId; readonly message: Message }[] {
+    return this.#epochBeingAdopted === undefined ? this.#earlyMessages.takeAll() : [];
+  }
+
+  receive(from: NodeId, message: OwnershipMessage, now: Tick, effects: Effects): void {
+    const { epoch, epochNumber } = this;
+    const { identity, isUp } = this.#options;
+    switch (message.kind) {
+      case 'epoch': // Gossip of the sender's epoch number.
+      case 'ring-wanted':
+        return handleEpochGossip(from, message, epoch, effects);
+      case 'ring': // A whole epoch.
+        return this.#adopt(message.epoch, now, effects);
+      case 'wish': // A ring change request.
+        return this.#leader.addRequest(message.wish, now);
+      case 'report': {
+        // The leader asks whether this node has handed over its records. `reported` says yes.
+        const isCurrentEpoch = message.epoch === epochNumber && this.#epochBeingAdopted === undefined;
+        if (isCurrentEpoch && this.#options.hasHandedOver())
+          effects.send(from, { kind: 'reported', epoch: epochNumber });
+        return;
+      }
+      case 'reported':
+        if (message.epoch === epochNumber) this.#leader.recordHandOver(from, epochNumber);
+        return;
+      case 'claim':
+      case 'claimed':
+        return identity?.receive(from, message, isUp(from), now, effects);
+      default:
+        return this.#receiveConsensus(from, message, now, effects);
+    }
+  }
+
+  #receiveConsensus(from: NodeId, message: EpochConsensusMessage, now: Tick, effects: Effects): void {
+    const { epoch, epochNumber } = this;
+    const votedNumber = message.kind === 'accept-epoch' ? message.epoch.number : message.slot;
+    // That epoch is already decided, so the sender only needs to catch up.
+    if (epoch !== undefined && votedNumber <= epochNumber) return effects.send(from, { kind: 'ring', epoch });
+    // A node may vote only on the epoch that directly follows its own.
+    if (votedNumber > epochNumber + 1) return effects.send(from, { kind: 'ring-wanted' });
+    const decidedEpoch = this.#consensus.receive(from, message, effects);
+    if (decidedEpoch === undefined || epoch === undefined) return;
+    const recipients = new Set(
+      [...presentAndFutureOwners(epoch), ...presentAndFutureOwners(decidedEpoch)].map(({ id }) => id),
+    );
+    for (const id of recipients) effects.send(id, { kind: 'ring', epoch: decidedEpoch });
+    this.#adopt(decidedEpoch, now, effects);
+  }
+
+  /** Appends a newer epoch to the log. The epoch takes effect once the entry is durable. */
+  #adopt(epoch: Epoch, now: Tick, effects: Effects): void {
+    const { id, log, onEpochAdopted, settings } = this.#options;
+    const previousEpoch = this.epoch;
+    if (!isSameCluster(epoch, settings.cluster, previousEpoch)) return;
+    if (epoch.number <= (this.#epochBeingAdopted?.number ?? this.epochNumber)) return;
+    const mustDiscardData =
+      previousEpoch !== undefined && settings.discardWhenOut && !hasBeenOwnerSince(previousEpoch, epoch, id);
+    this.#epochBeingAdopted = epoch;
+    log.append({ kind: 'epoch', epoch, anew: mustDiscardData }, effects, () => {
+      this.#consensus.abandonProposal();
+      const wasInTarget = previousEpoch?.target?.some((owner) => owner.id === id) === true;
+      const wasJoinRolledBack = wasInTarget && findOwner(epoch, id) === undefined;
+      if (wasJoinRolledBack) this.#joinNotBefore = now + settings.joinPatienceTicks;
+      // An even newer epoch may have been appended in the meantime.
+      if (this.#epochBeingAdopted === epoch) this.#epochBeingAdopted = undefined;
+      effects.note({
+        kind: 'epoch-adopted',
+        epoch: epoch.number,
+        owners: epoch.owners.map((owner) => owner.id),
+        ...(epoch.target === undefined ? {} : { target: epoch.target.map((owner) => owner.id) }),
+      });
+      onEpochAdopted(mustDiscardData);
+    });
+  }
+
+  /**
+   * Sends this node's epoch number to a random peer, so that whichever is behind catches up. If the peer is
+   * an owner unknown to the failure detector, also asks for its member list. Otherwise two late nodes that
+   * joined through each other might never learn of the rest.
+   */
+  #gossip(now: Tick, effects: Effects): void {
+    const { random, knownNodes, requestMembers } = this.#options;
+    const { epoch } = this;
+    const detectedNodes = knownNodes();
+    const peers = this.#findPeers(epoch, detectedNodes);
+    // The arguments of `draw` only select a number from the stream. The zeros are unused coordinates.
+    const randomValue = draw(random, 0, this.#gossipRoundCount, GOSSIP_PEER_DRAW, 0);
+    const peer = peers[scale(randomValue, peers.length)];
+    if (peer === undefined) return;
+    effects.send(peer, { kind: 'epoch', number: this.epochNumber });
+    if (!detectedNodes.includes(peer) && findOwner(epoch, peer) !== undefined)
+      requestMembers(peer, now, effects);
+  }
+
+  /** Returns the other nodes known from the epoch, the failure detector or the configuration, sorted. */
+  #findPeers(epoch: Epoch | undefined, detectedNodes: Int32Array): readonly NodeId[] {
+    const cache = this.#peerCache;
+    if (cache.epoch === epoch && cache.detectedNodes === detectedNodes) return cache.peers;
+    const { id, introducers } = this.#options;
+    const owners = epoch === undefined ? [] : presentAndFutureOwners(epoch).map((owner) => owner.id);
+    const peerIds = new Set<number>([...owners, ...detectedNodes, ...introducers]);
+    peerIds.delete(id);
+    const peers = Array.from(peerIds, nodeId).sort((a, b) => a - b);
+    this.#peerCache = { epoch, detectedNodes, peers };
+    return peers;
+  }
+
+  /** Sends the open ring change requests to the leader, except those that the pending change covers. */
+  #sendChangeRequests(now: Tick, effects: Effects): void {
+    const { epoch } = this;
+    if (epoch === undefined) return;
+    const { id, seat, replaces } = this.#options;
+    const requests = [...this.#operatorRequests.removeFulfilled(epoch, effects)];
+    this.#updateWasAskedToLeave();
+    if (this.#wantsToJoin(epoch, now))
+      requests.push({ kind: 'join', node: id, seat, ...(replaces.length === 0 ? {} : { replaces }) });
+    const leader = this.#leader.findLeader(epoch);
+    for (const request of requests) {
+      if (isInPendingChange(request, epoch) || leader === undefined) continue;
+      if (leader === id) this.#leader.addRequest(request, now);
+      else effects.send(leader, { kind: 'wish', wish: request });
+    }
+  }
+
+  /**
+   * While this node is an owner, derives the flag from the durable leave request. That way it survives a
+   * restart, and is cleared if an operator cancels the request.
+   */
+  #updateWasAskedToLeave(): void {
+    const { id } = this.#options;
+    if (findOwner(this.epoch, id) !== undefined)
+      this.#wasAskedToLeave = this.#operatorRequests.hasLeaveRequest(id);
+  }
+
+  #wantsToJoin(epoch: Epoch, now: Tick): boolean {
+    const isOwnerOrJoining = findOwner(epoch, this.#options.id) !== undefined;
+    return !isOwnerOrJoining && !this.#wasAskedToLeave && now >= this.#joinNotBefore;
+  }
+
+  /** Runs on the leader: proposes the next epoch if one is due, or else polls the owners' handovers. */
+  #advanceChange(epoch: Epoch, now: Tick, effects: Effects): void {
+    if (this.#epochBeingAdopted !== undefined || this.#consensus.isProposing(now)) return;
+    const ring = this.#options.getCurrentRing();
+    const nextEpoch = this.#leader.planNextEpoch(epoch, ring, now);
+    if (nextEpoch !== undefined) {
+      const lostOwners = this.#leader.lostOwners(epoch);
+      const endangeredArcCount = this.#leader.countEndangeredArcs(epoch, ring);
+      if (lostOwners.length > 0)
+        effects.note({
+          kind: 'owners-given-up',
+          owners: lostOwners,
+          arcs: endangeredArcCount,
+          of: ring.arcCount,
+        });
+      const voters = epoch.owners.map((owner) => owner.id);
+      return this.#consensus.propose(nextEpoch, voters, lostOwners, now, effects);
+    }
+    if (epoch.target === undefined || epoch.paused === true) return;
+    for (const node of this.#leader.ownersHandingOver(epoch))
+      effects.send(node, { kind: 'report', epoch: epoch.number });
+  }
+}
+
+/** Returns whether a node was continuously an owner, or a joining owner, from `previousEpoch` to `epoch`. */
+function hasBeenOwnerSince(previousEpoch: Epoch, epoch: Epoch, id: NodeId): boolean {
+  const owner = findOwner(epoch, id);
+  const previousOwner = findOwner(previousEpoch, id);
+  // `since` is the epoch in which the node began to join, so it changes if the node left and came back.
+  return owner !== undefined && previousOwner !== undefined && owner.since === previousOwner.since;
+}

@@ -1,0 +1,207 @@
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import type { Ring } from '../ring/ring.ts';
+import type { Settings } from '../settings.ts';
+import { type Epoch, presentAndFutureOwners } from './epoch.ts';
+import {
+  beginChange,
+  cancelChange,
+  completeChange,
+  pauseOrResumeChange,
+  rollBackChange,
+} from './next-epoch.ts';
+import { majorityOfReplicas } from './owner-count.ts';
+import type { RingChangeRequest } from './ring-change-request.ts';
+import {
+  combineRequests,
+  isInPendingChange,
+  isLossReport,
+  isResolved,
+  requestKey,
+} from './ring-change-request.ts';
+
+type RingLeaderSettings = Pick<
+  Settings,
+  'replicas' | 'ringIntervalTicks' | 'evictAfterTicks' | 'joinPatienceTicks' | 'countOldOwners'
+>;
+
+/** Senders repeat their requests every ring interval. One expires after this many without a repeat. */
+const REQUEST_LIFETIME_INTERVALS = 8;
+
+/**
+ * Decides which epoch (numbered set of ring owners) to propose next. Every node has an instance, but
+ * `Ownership` acts on its plans only on the leader: the live owner with the lowest ID.
+ *
+ * The leader makes one change at a time. It:
+ * - begins a change, by naming the future owners as the epoch's `target`, when a node or operator requests
+ *   one, or when an owner has been down for too long;
+ * - completes the change once enough old owners have handed over their records;
+ * - rolls the change back if a joining node fails or an operator cancels it.
+ *
+ * Two nodes may both believe that they are the leader. That can slow a change down but is safe, because the
+ * owners decide every epoch by Paxos.
+ */
+export class RingLeader {
+  readonly #settings: RingLeaderSettings;
+  readonly #isUp: (node: NodeId) => boolean;
+  readonly #requests = new Map<string, { readonly request: RingChangeRequest; readonly receivedAt: Tick }>();
+  /** When each absent owner was first seen down. The wait restarts if an operator cancels the owner's removal. */
+  readonly #absences = new Map<
+    NodeId,
+    { readonly noticedAt: Tick; readonly removalCancelledInEpoch: number | undefined }
+  >();
+  /** The owners that have finished their handover in the epoch `#handoverEpoch`. */
+  readonly #finishedOwners = new Set<NodeId>();
+  #handoverEpoch = 0;
+
+  constructor(settings: RingLeaderSettings, isUp: (node: NodeId) => boolean) {
+    this.#settings = settings;
+    this.#isUp = isUp;
+  }
+
+  addRequest(request: RingChangeRequest, now: Tick): void {
+    this.#requests.set(requestKey(request), { request, receivedAt: now });
+  }
+
+  /** Returns whether there is an open join request from a node that is not an owner yet. */
+  hasOpenJoinRequest(epoch: Epoch): boolean {
+    return this.#openRequests.some((request) => request.kind === 'join' && !isResolved(request, epoch));
+  }
+
+  get #openRequests(): readonly RingChangeRequest[] {
+    return Array.from(this.#requests.values(), ({ request }) => request);
+  }
+
+  updateAbsences(epoch: Epoch, now: Tick): void {
+    const owners = presentAndFutureOwners(epoch);
+    for (const { id, stays: removalCancelledInEpoch } of owners) {
+      const absence = this.#absences.get(id);
+      if (this.#isUp(id)) this.#absences.delete(id);
+      else if (absence === undefined || absence.removalCancelledInEpoch !== removalCancelledInEpoch)
+        this.#absences.set(id, { noticedAt: now, removalCancelledInEpoch });
+    }
+    for (const id of this.#absences.keys())
+      if (!owners.some((owner) => owner.id === id)) this.#absences.delete(id);
+  }
+
+  /** Drops the requests that are resolved, in progress or expired. */
+  pruneRequests(epoch: Epoch, now: Tick): void {
+    const expiredBefore = now - REQUEST_LIFETIME_INTERVALS * this.#settings.ringIntervalTicks;
+    for (const [key, { request, receivedAt }] of this.#requests)
+      if (receivedAt < expiredBefore || isResolved(request, epoch) || isInPendingChange(request, epoch))
+        this.#requests.delete(key);
+  }
+
+  /** Returns the live owner with the lowest ID. */
+  findLeader({ owners }: Epoch): NodeId | undefined {
+    return owners.find(({ id }) => this.#isUp(id))?.id;
+  }
+
+  /** Records that an owner has sent all of its records to their new replicas. */
+  recordHandOver(from: NodeId, epochNumber: number): void {
+    if (this.#handoverEpoch !== epochNumber) this.#finishedOwners.clear();
+    this.#handoverEpoch = epochNumber;
+    this.#finishedOwners.add(from);
+  }
+
+  /** Returns the owners that have not finished their handover. */
+  ownersHandingOver({ number, owners }: Epoch): readonly NodeId[] {
+    return owners
+      .map(({ id }) => id)
+      .filter((id) => this.#handoverEpoch !== number || !this.#finishedOwners.has(id));
+  }
+
+  /** Returns the owners that are down and that an operator has declared permanently lost. */
+  lostOwners({ owners }: Epoch): readonly NodeId[] {
+    const requests = this.#openRequests.filter(isLossReport);
+    return owners
+      .map(({ id }) => id)
+      .filter((id) => !this.#isUp(id) && requests.some(({ node }) => node === id));
+  }
+
+  /**
+   * Counts the arcs (key ranges) that may have lost writes, as too many replicas were declared lost.
+   * @param ring the ring of the current owners
+   */
+  countEndangeredArcs(epoch: Epoch, ring: Ring): number {
+    const lostOwners = this.lostOwners(epoch);
+    if (lostOwners.length === 0) return 0;
+    const requiredCount = this.#requiredReplicas(epoch);
+    return [...this.#listRemainingReplicas(ring, lostOwners)].filter(({ length }) => length < requiredCount)
+      .length;
+  }
+
+  /** Yields the replicas of each arc, without the lost ones. */
+  *#listRemainingReplicas(ring: Ring, lostOwners: readonly NodeId[]): Iterable<readonly NodeId[]> {
+    for (let arc = 0; arc < ring.arcCount; arc += 1)
+      yield ring
+        .preferenceListOfArc(arc, this.#settings.replicas)
+        .filter((node) => !lostOwners.includes(node));
+  }
+
+  /**
+   * Returns the epoch to propose now, or undefined if there is nothing to do.
+   * @param ring the ring of the current owners
+   */
+  planNextEpoch(epoch: Epoch, ring: Ring, now: Tick): Epoch | undefined {
+    const requests = this.#openRequests;
+    const { join, leave } = combineRequests(requests);
+    if (epoch.target === undefined) {
+      return beginChange(epoch, { join, leave: [...leave, ...this.#ownersToRemove(epoch, now)] });
+    }
+    // A change is pending. In order of precedence: cancel it, roll it back, pause or resume it, complete it.
+    if (requests.some(({ kind }) => kind === 'cancel')) return cancelChange(epoch);
+    if (this.#hasJoinFailed(epoch, leave, now)) return rollBackChange(epoch);
+    // A `halt` request pauses or resumes. One from a later epoch must wait until this node has caught up.
+    const pauseRequest = requests.find((request) => request.kind === 'halt' && request.epoch <= epoch.number);
+    if (pauseRequest?.kind === 'halt') return pauseOrResumeChange(epoch, pauseRequest.halt);
+    return epoch.paused !== true && this.#isHandoverComplete(epoch, ring) ? completeChange(epoch) : undefined;
+  }
+
+  /** Returns the owners that have been down for `evictAfterTicks`, or none if that setting is 0. */
+  #ownersToRemove({ owners }: Epoch, now: Tick): readonly NodeId[] {
+    const { evictAfterTicks } = this.#settings;
+    if (evictAfterTicks === 0) return [];
+    return owners.map(({ id }) => id).filter((id) => this.#absentTicks(id, now) >= evictAfterTicks);
+  }
+
+  /** Returns whether a joining node has been asked to leave or has been down for too long. */
+  #hasJoinFailed({ owners, target = [] }: Epoch, leaving: readonly NodeId[], now: Tick): boolean {
+    return target.some(
+      ({ id }) =>
+        !owners.some((owner) => owner.id === id) &&
+        (leaving.includes(id) || this.#absentTicks(id, now) >= this.#settings.joinPatienceTicks),
+    );
+  }
+
+  /** Returns how long a node has been down, or -1 if it is up. */
+  #absentTicks(node: NodeId, now: Tick): number {
+    const absence = this.#absences.get(node);
+    return absence === undefined ? -1 : now - absence.noticedAt;
+  }
+
+  /**
+   * Returns whether enough old replicas of every arc have finished their handover.
+   *
+   * N − W + 1 replicas are enough, because every write quorum includes one of them. Together they have every
+   * acknowledged write, and because they reject the old epoch, no further write can succeed in it. If fewer
+   * replicas survive, all of them are required.
+   */
+  #isHandoverComplete(epoch: Epoch, ring: Ring): boolean {
+    // This protection is off only to reproduce the loss of writes that it prevents.
+    if (!this.#settings.countOldOwners) return true;
+    if (this.#handoverEpoch !== epoch.number) return false;
+    for (const remainingReplicas of this.#listRemainingReplicas(ring, this.lostOwners(epoch))) {
+      const finishedReplicas = remainingReplicas.filter((node) => this.#finishedOwners.has(node));
+      if (finishedReplicas.length < Math.min(this.#requiredReplicas(epoch), remainingReplicas.length))
+        return false;
+    }
+    return true;
+  }
+
+  /** Returns N − W + 1, where N is capped at the number of owners. */
+  #requiredReplicas({ owners }: Epoch): number {
+    const { replicas } = this.#settings;
+    return Math.min(replicas, owners.length) - majorityOfReplicas(replicas, owners.length) + 1;
+  }
+}

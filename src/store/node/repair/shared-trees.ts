@@ -1,0 +1,103 @@
+import { compareText } from '../../../base/lib/order.ts';
+import type { Key, NodeId } from '../../../base/model/ids.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import { type KeyVersion, listVersions, type Version } from '../../../base/model/version.ts';
+import type { RecordStore } from '../replication/record-store.ts';
+import type { ReplicaPlacement } from '../ring/joint-ring.ts';
+import type { RingView } from '../ring/ring-view.ts';
+import { computeChange, HashTree } from './hash-tree.ts';
+import { SliceIndex } from './slice-index.ts';
+
+/** Pending changes are flushed to the trees at this count, even if no comparison needs them yet. */
+const MAX_PENDING_CHANGES = 8_192;
+
+/** The version of a key that the trees reflect (`before`), and its current durable version (`after`). */
+interface VersionChange {
+  readonly before: Version | undefined;
+  after: Version | undefined;
+}
+
+/**
+ * Maintains the hash trees for `AntiEntropy`: one per peer, over the durable records that both nodes own.
+ * Updates are applied lazily, so a frequently written key is hashed once per comparison. The trees are
+ * rebuilt after a ring change.
+ */
+export class SharedTrees {
+  readonly #self: NodeId;
+  readonly #view: RingView;
+  readonly #store: RecordStore;
+  readonly #trees = new Map<NodeId, HashTree>();
+  readonly #slices: SliceIndex;
+  /** The changes that have not been applied to the trees yet. */
+  readonly #pendingChanges = new Map<Key, VersionChange>();
+  /** The ring for which the trees were built. */
+  #ring: ReplicaPlacement | undefined;
+
+  constructor(self: NodeId, view: RingView, store: RecordStore) {
+    this.#self = self;
+    this.#view = view;
+    this.#store = store;
+    this.#slices = new SliceIndex((key) => store.getDurable(key) !== undefined);
+  }
+
+  /** Called when the durable record of a key is added, replaced or removed. */
+  onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
+    if (after === undefined) this.#slices.remove(key);
+    else if (before === undefined) this.#slices.add(key);
+    // The trees are outdated and will be rebuilt from the store, so there is no need to track the change.
+    if (this.#ring !== this.#view.ring) return;
+    const pendingChange = this.#pendingChanges.get(key);
+    if (pendingChange === undefined)
+      this.#pendingChanges.set(key, { before: before?.version, after: after?.version });
+    else pendingChange.after = after?.version;
+    if (this.#pendingChanges.size >= MAX_PENDING_CHANGES) this.#applyPendingChanges();
+  }
+
+  /** Returns the up-to-date tree over the keys shared with `peer`. */
+  treeWith(peer: NodeId): HashTree {
+    if (this.#ring !== this.#view.ring) this.#rebuild();
+    this.#applyPendingChanges();
+    return this.#getOrCreateTree(peer);
+  }
+
+  /** Returns the keys and versions in a slice that this node shares with `peer`, sorted by key. */
+  entries(slice: number, peer: NodeId): readonly KeyVersion[] {
+    const sharedKeys = this.#slices.getKeys(slice).filter((key) => this.#isShared(key, peer));
+    return listVersions(sharedKeys.sort(compareText), (key) => this.#store.getDurable(key)?.version);
+  }
+
+  #rebuild(): void {
+    this.#ring = this.#view.ring;
+    this.#trees.clear();
+    this.#pendingChanges.clear();
+    for (const key of this.#slices.allKeys())
+      this.#applyChange(key, { before: undefined, after: this.#store.getDurable(key)?.version });
+  }
+
+  #applyPendingChanges(): void {
+    for (const [key, change] of this.#pendingChanges) this.#applyChange(key, change);
+    this.#pendingChanges.clear();
+  }
+
+  #applyChange(key: Key, { before, after }: VersionChange): void {
+    const replicas = this.#view.getReplicas(key);
+    if (!replicas.includes(this.#self)) return;
+    const change = computeChange(key, before, after);
+    for (const peer of replicas) if (peer !== this.#self) this.#getOrCreateTree(peer).apply(change);
+  }
+
+  /** Returns whether both this node and `peer` are replicas of the key. */
+  #isShared(key: Key, peer: NodeId): boolean {
+    const replicas = this.#view.getReplicas(key);
+    return replicas.includes(this.#self) && replicas.includes(peer);
+  }
+
+  #getOrCreateTree(peer: NodeId): HashTree {
+    let tree = this.#trees.get(peer);
+    if (tree === undefined) {
+      tree = new HashTree();
+      this.#trees.set(peer, tree);
+    }
+    return tree;
+  }
+}

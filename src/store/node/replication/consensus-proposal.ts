@@ -1,0 +1,231 @@
+import type { NodeId, RequestId } from '../../../base/model/ids.ts';
+import {
+  type Operation,
+  type OperationResult,
+  UNAVAILABLE,
+  writtenValue,
+} from '../../../base/model/operation.ts';
+import { createRecord, recordAt, type StoredRecord } from '../../../base/model/record.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import { compareVersion, type Version } from '../../../base/model/version.ts';
+import { toReadResult } from './client-reply.ts';
+import { KeyQuorum } from './key-quorum.ts';
+import {
+  computeFingerprint,
+  extendLineage,
+  findAppliedVersion,
+  forgottenUpTo,
+  hasOtherFingerprint,
+  mayHaveForgotten,
+} from './lineage.ts';
+import type { ReadReply } from './quorum.ts';
+import type { TargetIncarnations } from './target-incarnations.ts';
+
+/** The record to propose in phase 2, and the result to return once a majority has accepted it. */
+export interface ProposalPlan {
+  /** Undefined if phase 2 can be skipped. */
+  readonly record: StoredRecord | undefined;
+  /** True if `record` is the client's write, and false if it only rewrites the value found in phase 1. */
+  readonly isClientChange: boolean;
+  readonly result: OperationResult;
+  /** The version that the operation wrote or read. */
+  readonly version: Version | undefined;
+}
+
+const OUTCOME_UNKNOWN: OperationResult = { kind: 'unknown', reason: 'timeout' };
+const NO_QUORUM = new KeyQuorum([]);
+
+/**
+ * The state of one operation in `ConsensusRegister` (CASPaxos), across all of its ballots.
+ *
+ * The stages are querying (reads only) → preparing → accepting. A ballot that times out goes back to
+ * preparing, and a rejected ballot does so after `backing-off`. An operation is `queued` while this node runs
+ * another one on the same key.
+ */
+export class ConsensusProposal {
+  /** Unique within this node. Also identifies the proposal's timer. */
+  readonly id: number;
+  /** Undefined for a repair, which has no client. */
+  readonly request: RequestId | undefined;
+  readonly operation: Operation;
+  /** Identifies the write in the record's lineage (list of recent writes), so that retries are detected. */
+  readonly writeId: string;
+  readonly deadline: Tick;
+  /** A new proposal sends nothing until `begin` is called. */
+  stage: 'querying' | 'queued' | 'preparing' | 'accepting' | 'backing-off' = 'backing-off';
+  ballot: Version | undefined;
+  /** Empty before the first ballot. */
+  keyQuorum = NO_QUORUM;
+  /** The replica incarnations that both phases of the current ballot are addressed to. */
+  targets: TargetIncarnations = {};
+  rejectedBallotCount = 0;
+  timedOutBallotCount = 0;
+  /** The first ballot in which the client's write was sent. From then on, the write may have been applied. */
+  firstSentBallot: Version | undefined;
+  plan: ProposalPlan | undefined;
+  /** The records returned by the query or by phase 1. */
+  readonly replies: ReadReply[] = [];
+  readonly acceptedBy: NodeId[] = [];
+  readonly refusedBy: NodeId[] = [];
+
+  constructor(options: Pick<ConsensusProposal, 'id' | 'request' | 'operation' | 'writeId' | 'deadline'>) {
+    this.id = options.id;
+    this.request = options.request;
+    this.operation = options.operation;
+    this.writeId = options.writeId;
+    this.deadline = options.deadline;
+  }
+
+  /** Starts a new ballot, discarding the replies to the previous one. */
+  begin(
+    stage: 'querying' | 'preparing',
+    ballot: Version,
+    keyQuorum: KeyQuorum,
+    targets: TargetIncarnations,
+  ): void {
+    this.stage = stage;
+    this.ballot = ballot;
+    this.keyQuorum = keyQuorum;
+    this.targets = targets;
+    this.plan = undefined;
+    for (const list of [this.replies, this.acceptedBy, this.refusedBy]) list.length = 0;
+  }
+
+  /** Called after a ring change, so that the next ballot looks up the key's replicas again. */
+  resetQuorum(): void {
+    this.keyQuorum = NO_QUORUM;
+  }
+
+  /** A repair only rewrites the current value under a new ballot. */
+  get isRepair(): boolean {
+    return this.request === undefined;
+  }
+
+  /** Whether a request to the replicas is in flight. */
+  get isInFlight(): boolean {
+    return this.stage !== 'queued' && this.stage !== 'backing-off';
+  }
+
+  /** Whether so many replicas have refused that a majority is no longer possible. */
+  get isRejected(): boolean {
+    return this.keyQuorum.isImpossibleWithout(this.refusedBy);
+  }
+
+  /** Whether a majority has returned its records. */
+  get hasMajority(): boolean {
+    return this.keyQuorum.isReachedBy(this.replies.map(({ from }) => from));
+  }
+
+  /** The result if the operation cannot finish. Indefinite once the client's write has been sent. */
+  get failureResult(): OperationResult {
+    return this.firstSentBallot === undefined ? UNAVAILABLE : OUTCOME_UNKNOWN;
+  }
+}
+
+/**
+ * Decides what to propose once a majority has promised the ballot, based on the newest record in their
+ * replies.
+ *
+ * A read or a failed precondition may only report a value that is known to be decided. Unless all replies
+ * agree, the value is therefore rewritten under the new ballot first. It is also rewritten if an earlier
+ * ballot may have stored the client's write (to override that write), and for a repair (so that a replica
+ * with a higher promise stores it).
+ * @param maxLineageWrites how many recent writes a record lists; 0 turns the detection of retries off
+ */
+export function planProposal(
+  proposal: ConsensusProposal,
+  ballot: Version,
+  maxLineageWrites: number,
+  now: Tick,
+): ProposalPlan {
+  const { operation, writeId, replies, firstSentBallot } = proposal;
+  const { newest, isUnanimous } = findNewestRecord(replies, now);
+  const isDecided = isUnanimous && firstSentBallot === undefined && !proposal.isRepair;
+  const rewrittenRecord = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
+  const withoutWrite = { record: rewrittenRecord, isClientChange: false };
+  if (operation.kind === 'read')
+    return { ...withoutWrite, result: toReadResult(newest), version: (rewrittenRecord ?? newest)?.version };
+
+  // A retry of a write that has already been applied.
+  const appliedVersion = findAppliedVersion(newest, writeId);
+  const fingerprint = computeFingerprint(operation);
+  if (appliedVersion !== undefined && newest !== undefined) {
+    // The client has sent a different write under the same idempotency token.
+    if (hasOtherFingerprint(newest, appliedVersion, fingerprint))
+      return { ...withoutWrite, result: { kind: 'failed', reason: 'token-reused' }, version: undefined };
+    // Always rewrite the record, so that a majority stores the write before it is reported as done.
+    const result: OperationResult = { kind: 'ok', value: writtenValue(operation) };
+    return { record: { ...newest, version: ballot }, isClientChange: false, result, version: appliedVersion };
+  }
+
+  // The lineage no longer shows whether this write was applied, and applying it twice would be wrong.
+  if (maxLineageWrites > 0 && mayHaveBeenApplied(proposal, newest))
+    return { record: undefined, isClientChange: false, result: OUTCOME_UNKNOWN, version: undefined };
+
+  const reason = checkPrecondition(operation, newest?.value ?? null);
+  if (reason !== undefined) {
+    // An earlier ballot may have stored the write, and there is no record to override it with.
+    const mayBeApplied = firstSentBallot !== undefined && newest === undefined;
+    const result: OperationResult = mayBeApplied ? OUTCOME_UNKNOWN : { kind: 'failed', reason };
+    return { ...withoutWrite, result, version: undefined };
+  }
+
+  const lineage = extendLineage(newest, writeId, ballot, maxLineageWrites, fingerprint);
+  const plainRecord = createRecord(operation, ballot, now);
+  const record = lineage === undefined ? plainRecord : { ...plainRecord, lineage };
+  return { record, isClientChange: true, result: { kind: 'ok', value: record.value }, version: ballot };
+}
+
+/**
+ * Returns the newest record among the replies, and whether all replies agree on it. An expired value is
+ * returned as its tombstone, which no replica has yet, so it is never unanimous.
+ */
+export function findNewestRecord(
+  replies: readonly ReadReply[],
+  now: Tick,
+): { readonly newest: StoredRecord | undefined; readonly isUnanimous: boolean } {
+  let newest: StoredRecord | undefined;
+  let isUnanimous = true;
+  for (const [index, { record }] of replies.entries()) {
+    const order = compareRecords(record, newest);
+    if (index > 0 && order !== 0) isUnanimous = false;
+    if (order > 0) newest = record;
+  }
+  const current = recordAt(newest, now);
+  return { newest: current, isUnanimous: isUnanimous && current === newest };
+}
+
+/** Compares records by version. A missing record sorts first. */
+function compareRecords(a: StoredRecord | undefined, b: StoredRecord | undefined): number {
+  if (a === undefined || b === undefined) return (a === undefined ? 0 : 1) - (b === undefined ? 0 : 1);
+  return compareVersion(a.version, b.version);
+}
+
+/** Returns whether the write may have been applied earlier and since dropped from the record's lineage. */
+function mayHaveBeenApplied(
+  { operation, firstSentBallot }: ConsensusProposal,
+  newest: StoredRecord | undefined,
+): boolean {
+  if (firstSentBallot !== undefined && mayHaveForgotten(newest, firstSentBallot)) return true;
+  // The client may have sent this write to another coordinator at any time, so any forgotten write may be it.
+  return operation.token?.repeated === true && forgottenUpTo(newest) !== undefined;
+}
+
+/** Returns why the operation cannot be applied to `value` (null if absent), or undefined if it can. */
+function checkPrecondition(
+  operation: Operation,
+  value: string | null,
+): 'not-found' | 'exists' | 'mismatch' | undefined {
+  switch (operation.kind) {
+    case 'create':
+      return value === null ? undefined : 'exists';
+    case 'update':
+    case 'delete':
+      return value === null ? 'not-found' : undefined;
+    case 'cas':
+      return value === operation.expected ? undefined : 'mismatch';
+    case 'read':
+    case 'put':
+      return undefined;
+  }
+}

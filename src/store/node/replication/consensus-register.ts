@@ -1,0 +1,314 @@
+import { must } from '../../../base/lib/assert.ts';
+import { draw, type RandomStream, scale } from '../../../base/lib/random.ts';
+import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
+import type { Operation } from '../../../base/model/operation.ts';
+import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
+import { compareVersion, type Version } from '../../../base/model/version.ts';
+import type { Effects } from '../effect.ts';
+import type { Message } from '../message.ts';
+import type { RingView } from '../ring/ring-view.ts';
+import type { Settings } from '../settings.ts';
+import { createTimerId } from '../timer.ts';
+import { replyToClient } from './client-reply.ts';
+import { type ClientRequest, getTransferTicks } from './client-request.ts';
+import type { ProposalPlan } from './consensus-proposal.ts';
+import { ConsensusProposal, findNewestRecord, planProposal } from './consensus-proposal.ts';
+import { KeyQueue } from './key-queue.ts';
+import { buildQuorum } from './key-quorum.ts';
+import { targetIncarnations } from './target-incarnations.ts';
+import type { VersionClock } from './version-clock.ts';
+
+/** The dependencies shared by the protocols of all consistency levels. */
+export interface RegisterOptions {
+  readonly id: NodeId;
+  readonly incarnation: number;
+  readonly settings: Settings;
+  readonly view: RingView;
+  readonly clock: VersionClock;
+  /** Opens the random stream for backoff delays. Called lazily, when a ballot is first rejected. */
+  readonly openRandom: () => RandomStream;
+}
+
+/**
+ * Starts a repair: rewrites the current value of a key under a new ballot, which supersedes all earlier
+ * ballots. Calls `onDecided` once a majority has accepted the value.
+ */
+export type Repropose = (key: Key, now: Tick, effects: Effects, onDecided: () => void) => void;
+
+/** The result for the client, and the version that it read or wrote. */
+type ProposalOutcome = Pick<ProposalPlan, 'result' | 'version'>;
+
+/** Backoff delays and ballot timeouts double at most this many times. */
+const MAX_DOUBLINGS = 4;
+/** The write ID of a repair, which writes nothing new. */
+const NO_WRITE_ID = '';
+/** A read never extends a record's lineage (its list of recent writes). */
+const NO_LINEAGE = 0;
+
+/**
+ * The proposer side of CASPaxos, which runs consensus separately for each key. `RequestDispatcher` uses it
+ * for compare-and-set and other conditional operations; `Acceptor` is the replica side.
+ *
+ * 1. Prepare: pick a new ballot, and ask the replicas to promise it and return their records.
+ * 2. Once a majority has promised, apply the operation to the newest record (`planProposal`).
+ * 3. Accept: ask the replicas to store the result, with the ballot as its version.
+ * 4. Once a majority has accepted, reply to the client.
+ *
+ * A ballot that times out or is rejected is retried with a higher ballot until the operation's deadline. A
+ * read first tries a plain query, which is enough if a majority returns the same version.
+ *
+ * Invariant: any two majorities overlap, so each accepted value builds on every value decided before it.
+ * Source: Rystsov, "CASPaxos: Replicated State Machines without logs", 2018.
+ */
+export class ConsensusRegister {
+  readonly #options: RegisterOptions;
+  readonly #proposals = new Map<number, ConsensusProposal>();
+  /** Serializes this node's operations on each key, as concurrent ballots would only reject each other. */
+  readonly #queue = new KeyQueue<ConsensusProposal>();
+  /** The `onDecided` callback of each key that is being reproposed. */
+  readonly #reproposeCallbacks = new Map<Key, () => void>();
+  #random: RandomStream | undefined;
+  #proposalCount = 0;
+
+  constructor(options: RegisterOptions) {
+    this.#options = options;
+  }
+
+  /** Starts a client operation. */
+  start({ request, operation, deadline }: ClientRequest, now: Tick, effects: Effects): void {
+    const { id, incarnation } = this.#options;
+    // Without an idempotency token, the ID only has to identify the write across this node's own ballots.
+    const writeId = operation.token?.id ?? `n${id}.${incarnation}/${request}`;
+    const proposal = this.#createProposal(request, operation, writeId, deadline);
+    if (operation.kind === 'read') this.#query(proposal, now, effects);
+    else this.#prepare(proposal, now, effects);
+  }
+
+  /** Restarts all in-flight ballots with the replicas of the new ring. */
+  onRingChanged(now: Tick, effects: Effects): void {
+    for (const proposal of [...this.#proposals.values()]) {
+      const { stage, isInFlight } = proposal;
+      proposal.resetQuorum();
+      if (stage === 'querying') this.#query(proposal, now, effects);
+      else if (isInFlight) this.#prepare(proposal, now, effects);
+    }
+  }
+
+  /** See `Repropose`. Used when a promise blocks a replica's repair. A no-op if one is under way. */
+  repropose(key: Key, now: Tick, effects: Effects, onDecided: () => void = () => {}): void {
+    if (this.#reproposeCallbacks.has(key)) return;
+    this.#reproposeCallbacks.set(key, onDecided);
+    const deadline = (now + this.#options.settings.operationTimeoutTicks) as Tick;
+    const repair = this.#createProposal(
+      /* request */ undefined,
+      { kind: 'read', key },
+      NO_WRITE_ID,
+      deadline,
+    );
+    this.#prepare(repair, now, effects);
+  }
+
+  /** Handles a replica's reply to the initial query of a read. */
+  onFetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
+    const proposal = this.#findByRequest(message.request);
+    if (proposal?.stage !== 'querying' || !this.#isExpectedReply(proposal, from)) return;
+    proposal.replies.push({ from, record: message.record });
+    if (!proposal.hasMajority) return;
+    if (!findNewestRecord(proposal.replies, now).isUnanimous) return this.#prepare(proposal, now, effects);
+    proposal.plan = planProposal(proposal, must(proposal.ballot, 'ballot'), NO_LINEAGE, now);
+    this.#finishDecided(proposal, now, effects);
+  }
+
+  /** Handles a replica's reply to `prepare` (phase 1). */
+  onPromised(
+    from: NodeId,
+    message: Extract<Message, { kind: 'promised' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
+    const proposal = this.#findByBallot(message.ballot, 'preparing');
+    if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
+    if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
+    proposal.replies.push({ from, record: message.record });
+    if (proposal.hasMajority) this.#propose(proposal, now, effects);
+  }
+
+  /** Handles a replica's reply to `accept` (phase 2). */
+  onAccepted(
+    from: NodeId,
+    message: Extract<Message, { kind: 'accepted' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
+    const proposal = this.#findByBallot(message.ballot, 'accepting');
+    if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
+    if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
+    proposal.acceptedBy.push(from);
+    if (proposal.keyQuorum.isReachedBy(proposal.acceptedBy)) this.#finishDecided(proposal, now, effects);
+  }
+
+  /**
+   * Called when a proposal's timer fires: its ballot timed out, its backoff ended, or it was queued for too
+   * long. Starts the next ballot, or fails the operation if its deadline has passed.
+   */
+  onTimer(proposalId: number, now: Tick, effects: Effects): void {
+    const proposal = this.#proposals.get(proposalId);
+    if (proposal === undefined) return;
+    if (now >= proposal.deadline)
+      return this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
+    if (proposal.isInFlight) proposal.timedOutBallotCount += 1;
+    this.#prepare(proposal, now, effects);
+  }
+
+  #createProposal(
+    request: RequestId | undefined,
+    operation: Operation,
+    writeId: string,
+    deadline: Tick,
+  ): ConsensusProposal {
+    const id = this.#proposalCount;
+    this.#proposalCount += 1;
+    const proposal = new ConsensusProposal({ id, request, operation, writeId, deadline });
+    this.#proposals.set(id, proposal);
+    return proposal;
+  }
+
+  /** The fast path for reads: a version that a majority returns is decided, so nothing need be promised. */
+  #query(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
+    if (!this.#startAttempt(proposal, 'querying', now, effects)) return;
+    const request = must(proposal.request, 'request of a query');
+    const { operation, keyQuorum, targets } = proposal;
+    const { incarnations } = targets;
+    const message: Message = { kind: 'fetch', request, key: operation.key, incarnations };
+    for (const replica of keyQuorum.replicas) effects.send(replica, message);
+  }
+
+  /** Starts phase 1, or queues the proposal if another operation on its key is in progress. */
+  #prepare(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
+    if (!this.#queue.enter(proposal.operation.key, proposal)) {
+      proposal.stage = 'queued';
+      return this.#setTimer(proposal, this.#options.settings.operationTimeoutTicks, now, effects);
+    }
+    if (!this.#startAttempt(proposal, 'preparing', now, effects)) return;
+    const ballot = must(proposal.ballot, 'ballot');
+    const { request, operation, keyQuorum, targets } = proposal;
+    const { incarnations } = targets;
+    const message: Message = { kind: 'prepare', request, key: operation.key, ballot, incarnations };
+    for (const replica of keyQuorum.replicas) effects.send(replica, message);
+  }
+
+  /** Picks a ballot and sets the timeout. Fails the operation and returns false if no quorum is possible. */
+  #startAttempt(
+    proposal: ConsensusProposal,
+    stage: 'querying' | 'preparing',
+    now: Tick,
+    effects: Effects,
+  ): boolean {
+    const { settings, view, clock } = this.#options;
+    // Keep the replica set across ballots, because votes from different sets must not be combined.
+    const keyQuorum =
+      proposal.keyQuorum.replicas.length > 0
+        ? proposal.keyQuorum
+        : buildQuorum(view, proposal.operation.key, 'majority');
+    if (keyQuorum.isImpossible) {
+      this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
+      return false;
+    }
+    const targets = targetIncarnations(keyQuorum.replicas, view, settings);
+    proposal.begin(stage, clock.next(now), keyQuorum, targets);
+    // Double the timeout after each timed-out ballot, so that even a slow majority finally replies in time.
+    const timeout = settings.ballotPatienceTicks << Math.min(proposal.timedOutBallotCount, MAX_DOUBLINGS);
+    const transferTicks = getTransferTicks(proposal.operation, /* storedValue */ null);
+    this.#setTimer(proposal, ticks(timeout + transferTicks), now, effects);
+    return true;
+  }
+
+  /** Starts phase 2, or finishes early if the result needs no write. */
+  #propose(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
+    const ballot = must(proposal.ballot, 'ballot');
+    const plan = planProposal(proposal, ballot, this.#options.settings.lineageLength, now);
+    proposal.plan = plan;
+    const { record, isClientChange } = plan;
+    if (record === undefined) return this.#finishDecided(proposal, now, effects);
+    const { request, operation, keyQuorum, targets } = proposal;
+    const { replicas } = keyQuorum;
+    if (isClientChange) proposal.firstSentBallot ??= ballot;
+    proposal.stage = 'accepting';
+    proposal.refusedBy.length = 0;
+    const verb = isClientChange ? operation.kind : 'read';
+    const { incarnations } = targets;
+    const message: Message = { kind: 'accept', request, verb, record, replicas, incarnations };
+    for (const replica of replicas) effects.send(replica, message);
+  }
+
+  /** Counts a refusal. Once no majority is possible, backs off for a random delay before the next ballot. */
+  #addRefusal(proposal: ConsensusProposal, from: NodeId, now: Tick, effects: Effects): void {
+    proposal.refusedBy.push(from);
+    if (!proposal.isRejected) return;
+    const { settings, openRandom } = this.#options;
+    this.#random ??= openRandom();
+    const maxBackoff = settings.ballotBackoffTicks << Math.min(proposal.rejectedBallotCount, MAX_DOUBLINGS);
+    const randomValue = draw(this.#random, proposal.id, proposal.rejectedBallotCount, 0, 0);
+    const backoff = 1 + scale(randomValue, maxBackoff);
+    proposal.rejectedBallotCount += 1;
+    proposal.stage = 'backing-off';
+    this.#setTimer(proposal, ticks(backoff), now, effects);
+  }
+
+  /** Sets the proposal's timer, but no later than its deadline. */
+  #setTimer(proposal: ConsensusProposal, ticksToWait: Ticks, now: Tick, effects: Effects): void {
+    const remainingTicks = Math.max(0, proposal.deadline - now);
+    effects.setTimer(createTimerId('register', proposal.id), ticks(Math.min(ticksToWait, remainingTicks)));
+  }
+
+  /** Finishes a proposal whose plan has been decided. */
+  #finishDecided(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
+    const plan = must(proposal.plan, 'plan');
+    if (proposal.isRepair) this.#reproposeCallbacks.get(proposal.operation.key)?.();
+    this.#finish(proposal, plan, now, effects);
+  }
+
+  /** Forgets the proposal, replies to its client, and starts the operations that are queued for the key. */
+  #finish(proposal: ConsensusProposal, outcome: ProposalOutcome, now: Tick, effects: Effects): void {
+    const { key } = proposal.operation;
+    this.#proposals.delete(proposal.id);
+    effects.cancelTimer(createTimerId('register', proposal.id));
+    if (proposal.isRepair) this.#reproposeCallbacks.delete(key);
+    else this.#replyToClient(proposal, outcome, effects);
+    let next = this.#queue.leave(key, proposal);
+    // Client reads only need a query, which does not occupy the queue, so start all reads at the front.
+    while (next?.operation.kind === 'read' && !next.isRepair) {
+      this.#query(next, now, effects);
+      next = this.#queue.leave(key, next);
+    }
+    if (next !== undefined) this.#prepare(next, now, effects);
+  }
+
+  #replyToClient(proposal: ConsensusProposal, { result, version }: ProposalOutcome, effects: Effects): void {
+    const { operation, keyQuorum } = proposal;
+    const request = must(proposal.request, 'request of a client');
+    const copies = operation.kind === 'read' ? undefined : proposal.acceptedBy.length;
+    const decided = { request, operation, replicas: keyQuorum.replicas, copies };
+    replyToClient(decided, result, result.kind === 'ok' ? version : undefined, effects);
+  }
+
+  /** Returns false for a duplicate reply, or a reply from a node that was not asked. */
+  #isExpectedReply(proposal: ConsensusProposal, from: NodeId): boolean {
+    const { keyQuorum, replies, acceptedBy, refusedBy, stage } = proposal;
+    if (!keyQuorum.replicas.includes(from) || refusedBy.includes(from)) return false;
+    return stage === 'accepting' ? !acceptedBy.includes(from) : !replies.some((reply) => reply.from === from);
+  }
+
+  #findByRequest(request: RequestId): ConsensusProposal | undefined {
+    for (const proposal of this.#proposals.values()) if (proposal.request === request) return proposal;
+    return undefined;
+  }
+
+  #findByBallot(ballot: Version, stage: ConsensusProposal['stage']): ConsensusProposal | undefined {
+    for (const proposal of this.#proposals.values()) {
+      if (proposal.stage !== stage || proposal.ballot === undefined) continue;
+      if (compareVersion(proposal.ballot, ballot) === 0) return proposal;
+    }
+    return undefined;
+  }
+}

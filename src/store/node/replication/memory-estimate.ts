@@ -1,0 +1,47 @@
+import type { StoredRecord } from '../../../base/model/record.ts';
+import type { DurableState, RecordListener } from '../durability/durable-state.ts';
+
+/**
+ * The memory overhead of a record, excluding the characters of its key and value: two objects, two string
+ * headers and its map entries. Measured with `make bench BENCH=memory`.
+ */
+const RECORD_BYTES = 220;
+/** Memory for one write in a record's lineage, in bytes. */
+const LINEAGE_ENTRY_BYTES = 180;
+/** Memory for a promise with its key, in bytes. */
+const PROMISE_BYTES = 220;
+
+/** A running estimate of the heap used by a node's records, promises and hints. Backs `RecordStore.bytes`. */
+export class MemoryEstimate {
+  readonly #state: DurableState;
+  #recordBytes = 0;
+
+  constructor(
+    store: { durableRecords(): Iterable<StoredRecord>; addListener(listener: RecordListener): void },
+    state: DurableState,
+  ) {
+    this.#state = state;
+    for (const record of store.durableRecords()) this.#recordBytes += estimateBytes(record);
+    store.addListener((_, before, after) => {
+      this.#recordBytes += estimateBytes(after) - estimateBytes(before);
+    });
+  }
+
+  /** The estimate in bytes. */
+  get total(): number {
+    const { hints, promises } = this.#state;
+    return this.#recordBytes + hints.size * RECORD_BYTES + hints.bytes + promises.size * PROMISE_BYTES;
+  }
+}
+
+function estimateBytes(record: StoredRecord | undefined): number {
+  if (record === undefined) return 0;
+  const { key, value, lineage } = record;
+  const lineageBytes = (lineage?.recent.length ?? 0) * LINEAGE_ENTRY_BYTES;
+  return RECORD_BYTES + textBytes(key) + textBytes(value ?? '') + lineageBytes;
+}
+
+/** V8 uses one byte per character for Latin-1 strings, and two for all others. */
+function textBytes(text: string): number {
+  return /[^\0-\xff]/.test(text) ? 2 * text.length : text.length;
+}

@@ -1,0 +1,202 @@
+import { ChurnMap } from '../../../base/lib/churn-map.ts';
+import { compareText } from '../../../base/lib/order.ts';
+import { SortedTexts } from '../../../base/lib/sorted-texts.ts';
+import type { Key } from '../../../base/model/ids.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import type { Version } from '../../../base/model/version.ts';
+import type { RecordListener } from '../durability/durable-state.ts';
+import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
+import type { Effects } from '../effect.ts';
+import type { LogEntry } from '../log-entry.ts';
+import { MemoryEstimate } from './memory-estimate.ts';
+
+/** Storage statistics of a node. */
+export interface StorageSize {
+  /** The number of records, including tombstones and records that are not durable yet. */
+  readonly keyCount: number;
+  /** The number of hints kept for unreachable replicas. */
+  readonly hintCount: number;
+  /** The estimated memory used by records, promises and hints. */
+  readonly bytes: number;
+  /** The estimated additional memory used by log entries that are not durable yet. */
+  readonly unsyncedBytes: number;
+}
+
+/**
+ * Above this many keys, the sorted index is built eagerly. Building it at the first listing would block the
+ * node for too long.
+ */
+const MAX_UNSORTED_KEYS = 200_000;
+
+/**
+ * The key-value state of one replica, backed by its write-ahead log.
+ *
+ * It offers two views. `getDurable` returns only records that are safe to show to other nodes. `getNewest` also
+ * includes records that are appended but not yet synced, and is used to check incoming writes.
+ */
+export class RecordStore implements StorageSize {
+  /** Replies about records are sent through the log, which holds them back as long as necessary. */
+  readonly log: WriteAheadLog;
+  /** The newest record of each key that is appended but not durable yet. */
+  readonly #unsyncedRecords = new ChurnMap<Key, StoredRecord>();
+  /** The highest promised consensus ballot of each key, including promises that are not durable yet. */
+  readonly #promises: Map<Key, Version>;
+  /** Keys whose removal is not durable yet. */
+  readonly #droppingKeys = new Set<Key>();
+  /** The number of records removed by `drop` and `purge`. Tells `Stabilizer` when to prune its offers. */
+  removedCount = 0;
+  /** Created lazily by `bytes`. */
+  #memoryEstimate: MemoryEstimate | undefined;
+  /** A sorted index of the durable keys. Created at the first listing, or above `MAX_UNSORTED_KEYS`. */
+  #sortedKeys: SortedTexts<Key> | undefined;
+  /** Called when a record is appended, before it is durable. */
+  onAppended: ((record: StoredRecord) => void) | undefined;
+
+  constructor(log: WriteAheadLog) {
+    this.log = log;
+    this.#promises = new Map(log.state.promises);
+    this.addListener((key, _, durableRecord) => {
+      // Compare by identity: if a newer record of the key is still unsynced, it must stay in the map.
+      if (durableRecord !== undefined && this.#unsyncedRecords.get(key) === durableRecord)
+        this.#unsyncedRecords.delete(key);
+      this.#buildIndexIfLarge();
+    });
+    this.#buildIndexIfLarge();
+  }
+
+  /** Registers a listener that is called after each change to a durable record. */
+  addListener(listener: RecordListener): void {
+    this.log.state.listeners.push(listener);
+  }
+
+  /** Returns the durable record of a key, which may be a tombstone. */
+  getDurable(key: Key): StoredRecord | undefined {
+    const isDropped = this.#droppingKeys.size > 0 && this.#droppingKeys.has(key);
+    return isDropped ? undefined : this.log.state.records.get(key);
+  }
+
+  /** Returns the newest record of a key, even if it is not durable yet. */
+  getNewest(key: Key): StoredRecord | undefined {
+    return this.#unsyncedRecords.get(key) ?? this.getDurable(key);
+  }
+
+  /** Returns the highest ballot promised for a key, even if the promise is not durable yet. */
+  getPromise(key: Key): Version | undefined {
+    return this.#promises.get(key);
+  }
+
+  get keyCount(): number {
+    const { records } = this.log.state;
+    let count = records.size;
+    // Discount the keys that are being dropped, and add those whose first record is not durable yet.
+    for (const key of this.#droppingKeys)
+      if (records.has(key) && this.#unsyncedRecords.get(key) === undefined) count -= 1;
+    for (const key of this.#unsyncedRecords.keys()) if (!records.has(key)) count += 1;
+    return count;
+  }
+
+  get hintCount(): number {
+    return this.log.state.hints.size;
+  }
+
+  get bytes(): number {
+    this.#memoryEstimate ??= new MemoryEstimate(this, this.log.state);
+    return this.#memoryEstimate.total;
+  }
+
+  get unsyncedBytes(): number {
+    return this.log.unsyncedBytes;
+  }
+
+  /** Returns all keys in code-unit order, including tombstones and records that are not durable yet. */
+  keys(): readonly Key[] {
+    const { records } = this.log.state;
+    const durableKeys = [...(this.#sortedKeys?.from('') ?? records.keys())].filter(
+      (key) => !this.#droppingKeys.has(key),
+    );
+    const unsyncedKeys = [...this.#unsyncedRecords.keys()].filter(
+      (key) => this.getDurable(key) === undefined,
+    );
+    // If the index exists, the keys are nearly sorted already and this sort takes linear time.
+    return durableKeys.concat(unsyncedKeys).sort(compareText);
+  }
+
+  /** Like `keys`, but also includes the keys that have a Paxos promise and no record. */
+  keysWithRecordOrPromise(): readonly Key[] {
+    const promiseOnlyKeys = [...this.#promises.keys()].filter((key) => this.getNewest(key) === undefined);
+    return this.keys().concat(promiseOnlyKeys).sort(compareText);
+  }
+
+  /** Yields all durable records, including tombstones, in no particular order. */
+  *durableRecords(): Iterable<StoredRecord> {
+    for (const [key, record] of this.log.state.records) if (!this.#droppingKeys.has(key)) yield record;
+  }
+
+  /** Yields the durable records from key `start` on, including tombstones, in code-unit order. */
+  *recordsFrom(start: string): Iterable<StoredRecord> {
+    this.#sortedKeys ??= this.#createSortedKeys();
+    for (const key of this.#sortedKeys.from(start)) {
+      const record = this.getDurable(key);
+      if (record !== undefined) yield record;
+    }
+  }
+
+  #buildIndexIfLarge(): void {
+    if (this.#sortedKeys === undefined && this.log.state.records.size > MAX_UNSORTED_KEYS)
+      this.#sortedKeys = this.#createSortedKeys();
+  }
+
+  #createSortedKeys(): SortedTexts<Key> {
+    const sortedKeys = new SortedTexts(this.log.state.records.keys());
+    this.addListener((key, previousRecord, newRecord) => {
+      if (newRecord === undefined) sortedKeys.delete(key);
+      else if (previousRecord === undefined) sortedKeys.add(key);
+    });
+    return sortedKeys;
+  }
+
+  /** Whether there are neither records nor promises. */
+  get isEmpty(): boolean {
+    return this.log.state.records.size === 0 && this.#unsyncedRecords.size === 0 && this.#promises.size === 0;
+  }
+
+  put(record: StoredRecord, effects: Effects): void {
+    this.#unsyncedRecords.set(record.key, record);
+    this.log.append({ kind: 'put', record }, effects);
+    this.onAppended?.(record);
+  }
+
+  promise(key: Key, ballot: Version, effects: Effects): void {
+    this.#promises.set(key, ballot);
+    this.log.append({ kind: 'promise', key, ballot }, effects);
+  }
+
+  /**
+   * Removes a record without leaving a tombstone. Reads stop seeing it immediately, but it reappears if the
+   * node crashes before the removal is durable.
+   */
+  drop(key: Key, effects: Effects): void {
+    this.#droppingKeys.add(key);
+    this.removedCount += 1;
+    this.log.append({ kind: 'drop', key }, effects, () => this.#droppingKeys.delete(key));
+  }
+
+  /** Removes tombstones. As with `drop`, reads stop seeing them immediately. */
+  purge(purge: Extract<LogEntry, { kind: 'purge' }>, effects: Effects): void {
+    for (const key of purge.keys) this.#droppingKeys.add(key);
+    this.removedCount += purge.keys.length;
+    this.log.append(purge, effects, () => {
+      for (const key of purge.keys) this.#droppingKeys.delete(key);
+    });
+  }
+
+  /**
+   * Resets the in-memory state. Called when a new epoch requires this node to discard its data; the epoch's
+   * log entry clears the durable records.
+   */
+  clear(): void {
+    this.#unsyncedRecords.clear();
+    this.#promises.clear();
+    this.#droppingKeys.clear();
+  }
+}

@@ -1,0 +1,160 @@
+import { unreachable } from '../../../base/lib/assert.ts';
+import type { NodeId, RequestId } from '../../../base/model/ids.ts';
+import type { Operation } from '../../../base/model/operation.ts';
+import type { Tick, Ticks } from '../../../base/model/time.ts';
+import type { Effects } from '../effect.ts';
+import type { Message } from '../message.ts';
+import { AtomicRegister } from './atomic-register.ts';
+import { type ClientRequest, getTransferTicks } from './client-request.ts';
+import { ConsensusRegister, type RegisterOptions } from './consensus-register.ts';
+import { Coordinator } from './coordinator.ts';
+import { chooseProtocol } from './level.ts';
+import type { RecordStore } from './record-store.ts';
+import { SingleReads } from './single-read.ts';
+
+/**
+ * A replica's reply to a write (`replicated`), a read (`fetched`) or a read repair (`stored`). `unheard`
+ * means that the write lacked the replica's incarnation, and must be resent.
+ */
+type QuorumReplyMessage = Extract<
+  Message,
+  { readonly kind: 'replicated' | 'unheard' | 'fetched' | 'stored' }
+>;
+
+/** Any reply of a replica to a coordinator, including the two phases of consensus. */
+type ReplicaReplyMessage = QuorumReplyMessage | Extract<Message, { readonly kind: 'promised' | 'accepted' }>;
+
+/**
+ * The entry point for client operations at a node. Starts each operation in the protocol for its consistency
+ * level (see `chooseProtocol`), and routes replicas' replies and timeouts to the protocol that is handling it.
+ */
+export class RequestDispatcher {
+  readonly #options: RegisterOptions;
+  readonly #store: RecordStore;
+  /** Reads at level `one`. */
+  readonly #singleReads: SingleReads;
+  /** Reads and puts at level `linearizable`. */
+  readonly #atomicRegister: AtomicRegister;
+  /** Reads at level `quorum`, and writes at levels `one` and `quorum`. */
+  readonly coordinator: Coordinator;
+  /** Compare-and-set, and whatever else needs Paxos. */
+  readonly consensus: ConsensusRegister;
+
+  constructor(options: RegisterOptions, store: RecordStore) {
+    const { id, settings, view, clock } = options;
+    this.#options = options;
+    this.#store = store;
+    this.#singleReads = new SingleReads(id, settings, view);
+    this.coordinator = new Coordinator(settings, view, clock);
+    this.consensus = new ConsensusRegister(options);
+    this.#atomicRegister = new AtomicRegister(settings, view, clock, (...args) =>
+      this.consensus.start(...args),
+    );
+  }
+
+  /** The extra time that an operation gets for transferring a large value. */
+  getTransferTicks(operation: Operation): Ticks {
+    return getTransferTicks(operation, this.#store.getDurable(operation.key)?.value);
+  }
+
+  start(request: RequestId, operation: Operation, now: Tick, effects: Effects): void {
+    const { settings } = this.#options;
+    const deadline = (now + settings.operationTimeoutTicks + this.getTransferTicks(operation)) as Tick;
+    const clientRequest: ClientRequest = { request, operation, receivedAt: now, deadline };
+    const protocol = chooseProtocol(operation, settings);
+    switch (protocol) {
+      case 'single':
+        return this.#singleReads.start(clientRequest, now, effects);
+      case 'quorum':
+        return this.coordinator.start(clientRequest, now, effects);
+      case 'atomic':
+        return this.#atomicRegister.start(clientRequest, effects);
+      case 'consensus':
+        return this.consensus.start(clientRequest, now, effects);
+      default:
+        return unreachable(protocol);
+    }
+  }
+
+  /** Advances the version clock past the versions in a replica's reply, and passes the reply to its protocol. */
+  receiveReply(from: NodeId, message: ReplicaReplyMessage, now: Tick, effects: Effects): void {
+    this.#observeVersions(message);
+    // Consensus replies are matched by ballot, since a proposal may have no client request.
+    if (message.kind === 'promised') return this.consensus.onPromised(from, message, now, effects);
+    if (message.kind === 'accepted') return this.consensus.onAccepted(from, message, now, effects);
+    const { request } = message;
+    if (this.coordinator.isHandling(request)) return this.#passToCoordinator(from, message, now, effects);
+    if (this.#atomicRegister.isHandling(request))
+      return this.#passToAtomicRegister(from, message, now, effects);
+    // The remaining protocols only fetch. The consensus register ignores replies to requests that have ended.
+    if (message.kind !== 'fetched') return;
+    if (this.#singleReads.isHandling(request)) this.#singleReads.onFetched(message, now, effects);
+    else this.consensus.onFetched(from, message, now, effects);
+  }
+
+  /** Resends all open requests after a ring change. */
+  onRingChanged(now: Tick, effects: Effects): void {
+    this.coordinator.onRingChanged(effects);
+    this.#singleReads.onRingChanged(now, effects);
+    this.#atomicRegister.onRingChanged(effects);
+    this.consensus.onRingChanged(now, effects);
+  }
+
+  /** Called when a request's timer fires. The consensus register uses separate timers, one per proposal. */
+  onTimer(request: RequestId, now: Tick, effects: Effects): void {
+    if (this.coordinator.isHandling(request)) this.coordinator.onTimer(request, effects);
+    else if (this.#atomicRegister.isHandling(request)) this.#atomicRegister.onTimeout(request, effects);
+    else this.#singleReads.askNextReplica(request, now, effects);
+  }
+
+  #observeVersions(message: ReplicaReplyMessage): void {
+    const { clock } = this.#options;
+    if (message.kind === 'replicated') clock.observe(message.version);
+    if (message.kind === 'fetched' || message.kind === 'stored') clock.observe(message.promised);
+    if (message.kind === 'promised' || message.kind === 'accepted') clock.observe(message.higher);
+    if (message.kind === 'fetched' || message.kind === 'promised') clock.observe(message.record?.version);
+  }
+
+  #passToCoordinator(from: NodeId, message: QuorumReplyMessage, now: Tick, effects: Effects): void {
+    switch (message.kind) {
+      case 'replicated':
+        return this.coordinator.onReplicated(from, message, now, effects);
+      case 'unheard':
+        return this.coordinator.onIncarnationReported(from, message, effects);
+      case 'fetched':
+        if (message.promised === undefined || !this.coordinator.isOutdatedBy(message))
+          return this.coordinator.onFetched(from, message, now, effects);
+        // The replica has a newer record under a consensus ballot, so only consensus can tell the current value.
+        // This reply also counts as the first reply to the query there.
+        this.#continueInConsensus(message.request, now, effects);
+        return this.consensus.onFetched(from, message, now, effects);
+      case 'stored':
+        if (message.promised === undefined) return this.coordinator.onStored(from, message.request, effects);
+        // A promised ballot blocks the read repair, so only consensus can finish the read.
+        return this.#continueInConsensus(message.request, now, effects);
+      default:
+        return unreachable(message);
+    }
+  }
+
+  #passToAtomicRegister(from: NodeId, message: QuorumReplyMessage, now: Tick, effects: Effects): void {
+    switch (message.kind) {
+      case 'replicated':
+        return this.#atomicRegister.onReplicated(from, message, now, effects);
+      case 'unheard':
+        return this.#atomicRegister.onIncarnationReported(from, message, effects);
+      case 'fetched':
+        return this.#atomicRegister.onFetched(from, message, now, effects);
+      case 'stored':
+        return this.#atomicRegister.onStored(from, message, now, effects);
+      default:
+        return unreachable(message);
+    }
+  }
+
+  /** Hands a read that has met a ballot over to consensus, which can find out whether it was decided. */
+  #continueInConsensus(request: RequestId, now: Tick, effects: Effects): void {
+    const clientRequest = this.coordinator.release(request, effects);
+    if (clientRequest !== undefined) this.consensus.start(clientRequest, now, effects);
+  }
+}

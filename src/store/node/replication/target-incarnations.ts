@@ -1,0 +1,62 @@
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Settings } from '../settings.ts';
+
+/** One incarnation (boot) of a node. The number increases with each restart. */
+export interface NodeIncarnation {
+  readonly node: NodeId;
+  readonly incarnation: number;
+}
+
+/**
+ * Addresses a request to one specific incarnation of each replica, so that a replica that has restarted in
+ * the meantime does not act on it. If `incarnations` is absent, any incarnation may handle the request.
+ */
+export interface TargetIncarnations {
+  readonly incarnations?: readonly NodeIncarnation[] | undefined;
+}
+
+/** Stands for a replica that this node has not heard from since startup. Real incarnations start at 1. */
+export const UNKNOWN_INCARNATION = 0;
+
+const ANY_INCARNATION: TargetIncarnations = {};
+
+/**
+ * Returns targets for the latest known incarnations of `replicas`. A replica does not apply a write addressed
+ * to `UNKNOWN_INCARNATION`; it reports its incarnation instead.
+ */
+export function targetIncarnations(
+  replicas: readonly NodeId[],
+  view: { getLatestIncarnation(node: NodeId): number },
+  settings: Settings,
+): TargetIncarnations {
+  if (!settings.fenceRestarts) return ANY_INCARNATION;
+  return { incarnations: replicas.map((node) => ({ node, incarnation: view.getLatestIncarnation(node) })) };
+}
+
+/** Returns the incarnation of `replica` that a request is addressed to, or undefined if any will do. */
+export function findTargetIncarnation(
+  { incarnations }: TargetIncarnations,
+  replica: NodeId,
+): number | undefined {
+  if (incarnations !== undefined)
+    for (const { node, incarnation } of incarnations) if (node === replica) return incarnation;
+  return undefined;
+}
+
+/**
+ * Replaces the `UNKNOWN_INCARNATION` of a replica in `request.targets`. This is safe because no incarnation
+ * of the replica can have applied the request yet.
+ * @returns false, without a change, if the replica's incarnation was not unknown
+ */
+export function addTargetIncarnation(
+  request: { targets: TargetIncarnations },
+  replica: NodeId,
+  incarnation: number,
+): boolean {
+  const { incarnations } = request.targets;
+  if (incarnations === undefined || findTargetIncarnation(request.targets, replica) !== UNKNOWN_INCARNATION)
+    return false;
+  const others = incarnations.filter(({ node }) => node !== replica);
+  request.targets = { incarnations: [...others, { node: replica, incarnation }] };
+  return true;
+}

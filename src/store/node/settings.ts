@@ -1,0 +1,170 @@
+import type { Level } from '../../base/model/operation.ts';
+import type { Ticks } from '../../base/model/time.ts';
+import type { CacheSettings } from './cache/cache-settings.ts';
+import type { Protections } from './protections.ts';
+
+/** The available failure detectors. */
+export type DetectorName = 'heartbeat' | 'waves' | 'swim';
+
+/**
+ * The tunable parameters of a store node. `profiles.ts` has the default values and the reasons for them;
+ * scenarios and server flags override individual settings by these names. An "owner" is a node that stores a
+ * share of the keys, and n is the number of members.
+ */
+export interface Settings extends CacheSettings, Protections {
+  // Failure detection. A prefix such as "SWIM:" marks a setting that only that detector uses.
+
+  /** `heartbeat` and `waves` gossip heartbeats. `swim` probes members, at a constant load per node. */
+  readonly detector: DetectorName;
+  /** The cluster name. Nodes with a different name cannot join, and their messages are ignored. */
+  readonly cluster: string;
+  /** Heartbeat: the interval between gossip rounds. */
+  readonly gossipIntervalTicks: Ticks;
+  /** The peers to gossip to per round. An update reaches all in about log(n) / log(fanout + 1) rounds. */
+  readonly gossipFanout: number;
+  /** Heartbeat: how long a member may be silent before it is suspected and left out of gossip (TFAIL). */
+  readonly suspectAfterTicks: Ticks;
+  /**
+   * If true, `suspectAfterTicks` counts from when the latest known heartbeat was sent, as `removeAfterTicks`
+   * does. If false, it counts from when that heartbeat was received.
+   */
+  readonly suspectBySending: boolean;
+  /** Heartbeat: a member is removed once its latest known heartbeat was sent this long ago (TREMOVE). */
+  readonly removeAfterTicks: Ticks;
+  /** The retry interval for join requests. */
+  readonly joinRetryTicks: Ticks;
+  /**
+   * Gossip to one removed member every this many rounds, so that the sides of a healed partition find each
+   * other again. 0 disables this.
+   */
+  readonly knockEveryRounds: number;
+  /** SWIM: the protocol period T. A healthy node probes one member per period. */
+  readonly probeIntervalTicks: Ticks;
+  /**
+   * SWIM: how long to wait for a direct reply before probing indirectly. Must be at most half of
+   * `probeIntervalTicks`, or indirect replies arrive too late.
+   */
+  readonly probeTimeoutTicks: Ticks;
+  /** SWIM: coordinates probes so that each member is probed once per period. Needs synchronized clocks. */
+  readonly probeInStep: boolean;
+  /** SWIM: k, the number of nodes asked to probe a member that did not reply. */
+  readonly indirectProbes: number;
+  /** SWIM: α in the minimum suspicion timeout, α · T · max(1, log₁₀ n). */
+  readonly suspicionMultiplier: number;
+  /** SWIM: β, the ratio of the maximum suspicion timeout (no confirmations) to the minimum. */
+  readonly suspicionMaxMultiplier: number;
+  /** SWIM: K, the number of independent confirmations that reduce the suspicion timeout to its minimum. */
+  readonly suspicionConfirmations: number;
+  /** SWIM: the cap on the local health score. A node that seems slow scales its timeouts by score + 1. */
+  readonly healthLimit: number;
+  /** SWIM: λ. A node transmits each rumour (membership update) λ · ⌈log₂(n + 1)⌉ times. */
+  readonly rumourMultiplier: number;
+  /** SWIM: the interval between dedicated gossip messages while rumours are queued. */
+  readonly rumourIntervalTicks: Ticks;
+  /** SWIM: the maximum number of rumours per message. */
+  readonly rumoursPerMessage: number;
+  /**
+   * SWIM: the interval between full member list exchanges with one peer, for up to 63 members. Each doubling
+   * of the cluster adds another interval.
+   */
+  readonly exchangeIntervalTicks: Ticks;
+  /**
+   * SWIM: the interval at which a new member asks its introducer for more members, when the cluster is too
+   * large for a full exchange. 0 disables this.
+   */
+  readonly introductionTicks: Ticks;
+  /** SWIM: how long a removed member is still probed, and stale rumours that it is alive are ignored. */
+  readonly forgetAfterTicks: Ticks;
+
+  // The ring and its owners.
+
+  /**
+   * If true, the owners agree on each ring configuration (epoch) by Paxos. If false, each node builds its own
+   * ring from the members that its failure detector knows.
+   */
+  readonly agreedRing: boolean;
+  /** With `agreedRing`: the interval at which a node gossips its epoch and advances ring changes. */
+  readonly ringIntervalTicks: Ticks;
+  /** How long an owner may be down before it is removed from the ring. 0 leaves removal to operators. */
+  readonly evictAfterTicks: Ticks;
+  /** How long a joining node may be down before its ring change is rolled back. */
+  readonly joinPatienceTicks: Ticks;
+  /**
+   * The number of owners, including joining ones, that a new ring needs before it accepts writes above level
+   * `one`. With 1, writes are accepted immediately.
+   */
+  readonly expectedOwners: number;
+  /** The number of ring tokens (virtual nodes) per unit of a node's weight. */
+  readonly tokensPerNode: number;
+
+  // Client operations and watches.
+
+  /** The replication factor N. */
+  readonly replicas: number;
+  /**
+   * The quorum size for writes (W) and reads (R) at level `quorum`, if `agreedRing` is off. With an agreed
+   * ring it is a majority of a key's replicas. Atomic and consensus registers never use less than a majority.
+   */
+  readonly quorum: number;
+  /** How long a coordinator waits for an operation to complete. */
+  readonly operationTimeoutTicks: Ticks;
+  /** If true, every reply counts toward a read quorum. If false, "not found" replies do not count. */
+  readonly readCountsAnswers: boolean;
+  /**
+   * If true, create, update and delete first check with a quorum read whether the key exists. If false, each
+   * replica checks its own record, and a failure is definite only after all replicas have replied.
+   */
+  readonly judgeByQuorum: boolean;
+  /** The default consistency level. */
+  readonly level: Level;
+  /**
+   * If true, a read goes to all replicas at once. If false, it goes to a quorum first, and to the remaining
+   * replicas after `nextReplicaTicks`.
+   */
+  readonly readAsksAll: boolean;
+  /** How long a read waits before it tries more replicas. Should exceed a local round trip. */
+  readonly nextReplicaTicks: Ticks;
+  /**
+   * The timeout of a consensus ballot, which doubles after each timeout. Should exceed two round trips plus
+   * two disk writes, or ballots that would have succeeded are retried.
+   */
+  readonly ballotPatienceTicks: Ticks;
+  /**
+   * The base of the randomized exponential backoff after a rejected ballot. The maximum delay doubles with
+   * each rejection, up to 16 times this value.
+   */
+  readonly ballotBackoffTicks: Ticks;
+  /** The interval at which a watch polls an idle member again. Bounds the delay after a lost message. */
+  readonly watchIntervalTicks: Ticks;
+  /** For how many keys a watch remembers the last version delivered. Other keys may get duplicates. */
+  readonly watchMemoryKeys: number;
+
+  // Background repair, and the log.
+
+  /** The maximum number of records offered to one node at a time while rebalancing. */
+  readonly offersAtOnce: number;
+  /** The delay between a ring change and rebalancing ("stabilization"), which batches quick changes. */
+  readonly stabilizeDelayTicks: Ticks;
+  /**
+   * Staggers rebalancing: each surviving replica waits this much longer than the previous one, so that
+   * normally only the first sends records and the others just verify.
+   */
+  readonly stabilizeStaggerTicks: Ticks;
+  /** The retry interval for unanswered offers of records. */
+  readonly offerRetryTicks: Ticks;
+  /** The time in which a node compares its records once with every other member. 0 disables anti-entropy. */
+  readonly antiEntropyIntervalTicks: Ticks;
+  /**
+   * The maximum lifetime of a hint and the minimum lifetime of a tombstone. 0 disables hinted handoff and the
+   * purging of tombstones.
+   */
+  readonly hintLifeTicks: Ticks;
+  /** The maximum total size of the keys and values in a node's hints, in bytes. */
+  readonly hintBytes: number;
+  /** The interval between batches of hints replayed to one owner, and the timeout of a batch. */
+  readonly hintReplayTicks: Ticks;
+  /** The log is compacted into a snapshot only if it has more entries than this. 0 disables snapshots. */
+  readonly snapshotAfterEntries: number;
+  /** The log is compacted when it has this many times as many entries as its snapshot would have. */
+  readonly snapshotGrowth: number;
+}

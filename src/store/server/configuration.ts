@@ -1,0 +1,81 @@
+import * as v from 'valibot';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { NODE_SETTINGS, type NodeSetting } from './node-settings.ts';
+import { ServeError } from './serve-error.ts';
+
+type Settings = typeof NODE_SETTINGS;
+
+/** A node's validated settings, with defaults applied. Those without a default may be undefined. */
+export type Configuration = {
+  readonly [Name in keyof Settings]:
+    | v.InferOutput<Settings[Name]['type']['schema']>
+    | (Settings[Name] extends { readonly defaultValue: unknown } ? never : undefined);
+};
+
+type RawValues = Readonly<Record<string, unknown>>;
+
+const definitions = new Map<string, NodeSetting>(Object.entries(NODE_SETTINGS));
+
+const configurationSchema = v.strictObject(
+  Object.fromEntries(
+    [...definitions].map(([name, { type, defaultValue }]) => [name, v.optional(type.schema, defaultValue)]),
+  ),
+);
+
+/** One source of settings: command-line flags, environment variables or a configuration file. */
+export interface ConfigurationSource {
+  /** Spells a setting's name the way this source does, for error messages. */
+  readonly formatName: (name: string) => string;
+  readonly values: RawValues;
+}
+
+/**
+ * Merges and validates settings. Earlier sources take precedence over later ones.
+ * @throws ServeError with one line per invalid setting, giving its name, its value and the allowed values
+ */
+export function readConfiguration(sources: readonly ConfigurationSource[]): Configuration {
+  const merged = Object.assign({}, ...sources.toReversed().map(({ values }) => values)) as RawValues;
+  const result = v.safeParse(configurationSchema, merged);
+  // The schema is built at runtime from `NODE_SETTINGS`, so the compiler cannot infer its output.
+  if (result.success) return result.output as Configuration;
+  const invalidNames = result.issues.map(({ path }) => String(path?.[0]?.key));
+  // The schema reports only the first unknown name.
+  const unknownNames = Object.keys(merged).filter((name) => !definitions.has(name));
+  const problems = [...new Set([...invalidNames, ...unknownNames])].map((name) => {
+    const source = sources.find(({ values }) => name in values);
+    return formatProblem(name, merged[name], source?.formatName(name) ?? name);
+  });
+  throw new ServeError(problems.join('\n'));
+}
+
+function formatProblem(name: string, value: unknown, nameInSource: string): string {
+  const definition = definitions.get(name);
+  if (definition === undefined) {
+    const names = [...definitions.keys()].map(toKebabCase);
+    const suggestion = findSimilarName(name, names);
+    const hint =
+      suggestion === undefined ? `; allowed: ${names.join(', ')}` : ` (did you mean ${suggestion}?)`;
+    return `unknown setting ${nameInSource}${hint}`;
+  }
+  // Never print a secret.
+  const shownValue = definition.isSecret === true ? 'not usable' : JSON.stringify(value);
+  return `${nameInSource} is ${shownValue}; allowed: ${definition.type.allowed}`;
+}
+
+/** Converts `maxValueBytes` to `max-value-bytes`. */
+export function toKebabCase(name: string): string {
+  return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+/** Throws `ServeError` if the tokens are inconsistent, or other machines would have access without one. */
+export function checkAccessSettings(configuration: Configuration, isLoopback: boolean): void {
+  const { listen, token, readToken, insecure } = configuration;
+  if (readToken !== undefined && token === undefined)
+    throw new ServeError('--read-token needs a --token for clients that may write: give both');
+  if (readToken !== undefined && readToken === token)
+    throw new ServeError('--read-token equals --token, so readers could write: choose another one');
+  if (isLoopback || token !== undefined || insecure) return;
+  throw new ServeError(
+    `other machines can reach ${listen}: give a --token for clients and nodes, or --insecure to allow access without one`,
+  );
+}

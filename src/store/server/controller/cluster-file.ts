@@ -1,0 +1,82 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { tryParseJson } from '../../../base/lib/json.ts';
+import { replaceFileSync } from '../storage/replace-file.ts';
+import { StorageError } from '../storage/storage-error.ts';
+
+const FORMAT_VERSION = 1;
+
+const clusterStateSchema = v.strictObject({
+  format: v.literal(FORMAT_VERSION),
+  /** Whether the first node has founded the cluster. From then on, every new node joins it. */
+  begun: v.boolean(),
+  /** The ID for the next new node. IDs are never reused. */
+  nextNode: v.pipe(v.number(), v.integer(), v.minValue(1)),
+  /** The numbers of the current workers (process slots). A number determines a port and a folder. */
+  workers: v.array(v.pipe(v.number(), v.integer(), v.minValue(1))),
+  nextWorker: v.pipe(v.number(), v.integer(), v.minValue(1)),
+});
+
+type ClusterState = v.InferOutput<typeof clusterStateSchema>;
+
+/** The state that a cluster controller keeps across restarts, in `cluster.json` if it has a data folder. */
+export class ClusterFile {
+  readonly #path: string | undefined;
+  #state: ClusterState = {
+    format: FORMAT_VERSION,
+    begun: false,
+    nextNode: 1,
+    workers: [],
+    nextWorker: 1,
+  };
+
+  /** Loads the file if it exists. Throws `StorageError` if it is invalid. */
+  constructor(folder: string | undefined) {
+    this.#path = folder === undefined ? undefined : join(folder, 'cluster.json');
+    if (this.#path === undefined || !existsSync(this.#path)) return;
+    const parsed = v.safeParse(clusterStateSchema, tryParseJson(readFileSync(this.#path, 'utf8')));
+    if (!parsed.success)
+      throw new StorageError(
+        'corrupt',
+        `${this.#path} cannot be read: restore it, or name another folder with --data`,
+      );
+    this.#state = parsed.output;
+  }
+
+  get hasFounded(): boolean {
+    return this.#state.begun;
+  }
+
+  markFounded(): void {
+    this.#update({ begun: true });
+  }
+
+  /** Allocates a node ID that has never been used. */
+  allocateNodeId(): number {
+    const { nextNode } = this.#state;
+    this.#update({ nextNode: nextNode + 1 });
+    return nextNode;
+  }
+
+  /** The numbers of the current workers. */
+  get workers(): readonly number[] {
+    return this.#state.workers;
+  }
+
+  /** Adds a worker and returns its number, which has never been used. */
+  addWorker(): number {
+    const { nextWorker, workers } = this.#state;
+    this.#update({ nextWorker: nextWorker + 1, workers: [...workers, nextWorker] });
+    return nextWorker;
+  }
+
+  removeWorker(workerNumber: number): void {
+    this.#update({ workers: this.#state.workers.filter((worker) => worker !== workerNumber) });
+  }
+
+  #update(change: Partial<ClusterState>): void {
+    this.#state = { ...this.#state, ...change };
+    if (this.#path !== undefined) replaceFileSync(this.#path, `${JSON.stringify(this.#state)}\n`);
+  }
+}

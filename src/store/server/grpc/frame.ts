@@ -1,0 +1,121 @@
+import { fileURLToPath } from 'node:url';
+import type { MethodDefinition } from '@grpc/grpc-js';
+import { loadSync } from '@grpc/proto-loader';
+import { Reader } from '../codec/reader.ts';
+import { Writer } from '../codec/writer.ts';
+import type { TraceContext } from '../tracing/tracing.ts';
+import type { Address } from './address-book.ts';
+
+/** Version of the encoding in `src/store/format/messages`. Nodes with different versions refuse each other. */
+export const MESSAGE_FORMAT = 3;
+
+/**
+ * The handshake: the first frame that each side sends on a peer stream. Mirrors `Hello` in `peers.proto`; see
+ * `toProtoFrame` for the names that differ.
+ */
+export interface Hello extends RingIdentity {
+  /** The sender's `MESSAGE_FORMAT`. */
+  readonly format: number;
+  /** The name of the sender's cluster (`--cluster`). */
+  readonly cluster: string;
+  /** The sender's own node ID, incarnation and address. */
+  readonly self: Address;
+  /** The replication factor, or `NOT_ADMITTING`. */
+  readonly replicas: number;
+  /** Offers a pipe, a faster plain socket for this stream's messages. The dialing node presents it there. */
+  readonly pipeSecret?: Buffer | null | undefined;
+  /** A random nonce that identifies the sending process. Older versions do not send it. */
+  readonly nonce?: number | undefined;
+}
+
+/** The value of `Hello.replicas` while the sender is in no cluster yet, and so cannot admit other nodes. */
+export const NOT_ADMITTING = 0;
+
+/** Identifies the ring that a node belongs to. Both fields are absent until the node has joined one. */
+export interface RingIdentity {
+  /** The ring's unique ID. Clusters that were founded separately differ in it, even if they share a name. */
+  readonly ring?: string;
+  /** The number of the ring's current version. */
+  readonly epoch?: number;
+}
+
+/** One frame of a peer stream. Mirrors `Frame` in `peers.proto`; exactly one field is set. */
+export interface Frame {
+  readonly hello?: Hello | null;
+  /** Addresses of nodes that the sender knows, which the receiver dials and passes on. */
+  readonly addresses?: { readonly known: readonly Address[] } | null;
+  /** A batch of encoded messages of the core, back to back. */
+  readonly messages?: Buffer | null;
+  /** The trace context of the messages that follow, if tracing is on. */
+  readonly mark?: TraceContext | null;
+  /** The sender's memory state: whether it has no room left for new data. */
+  readonly room?: { readonly isFull?: boolean } | null;
+}
+
+/**
+ * Loads `Peers.Talk`, the bidirectional streaming RPC between nodes, with a fast path for frames that carry
+ * messages. `peers.proto` must be next to this file, or next to the bundle that contains it.
+ */
+export function loadTalkMethod(): MethodDefinition<Frame, Frame> {
+  const definitions = loadSync(fileURLToPath(new URL('./peers.proto', import.meta.url)), { longs: Number });
+  // The loader's types do not describe the methods of a particular service.
+  const { Talk } = definitions['orrery.v1.Peers'] as unknown as {
+    readonly Talk: MethodDefinition<ProtoFrame, ProtoFrame>;
+  };
+  const serialize = (frame: Frame): Buffer =>
+    trySerializeMessagesFrame(frame) ?? Talk.requestSerialize(toProtoFrame(frame));
+  const deserialize = (bytes: Buffer): Frame =>
+    tryParseMessagesFrame(bytes) ?? fromProtoFrame(Talk.requestDeserialize(bytes));
+  return {
+    ...Talk,
+    requestSerialize: serialize,
+    responseSerialize: serialize,
+    requestDeserialize: deserialize,
+    responseDeserialize: deserialize,
+  };
+}
+
+/** A `Frame` with the field names of `peers.proto`, where `pipeSecret` is `pass` and `nonce` is `name`. */
+interface ProtoFrame extends Omit<Frame, 'hello'> {
+  readonly hello?:
+    | (Omit<Hello, 'pipeSecret' | 'nonce'> & { pass?: Hello['pipeSecret']; name?: Hello['nonce'] })
+    | null;
+}
+
+function toProtoFrame(frame: Frame): ProtoFrame {
+  if (!frame.hello) return frame;
+  const { pipeSecret, nonce, ...rest } = frame.hello;
+  return { hello: { ...rest, pass: pipeSecret, name: nonce } };
+}
+
+function fromProtoFrame(frame: ProtoFrame): Frame {
+  if (!frame.hello) return frame;
+  const { pass, name, ...rest } = frame.hello;
+  return { hello: { ...rest, pipeSecret: pass, nonce: name } };
+}
+
+/** Protobuf tag of `Frame.messages`: field number 3, wire type 2 (length-delimited). */
+const MESSAGES_TAG = (3 << 3) | 2;
+
+const writer = new Writer();
+
+/**
+ * Serializes a `messages` frame by hand, which is faster than the protobuf library. Nearly all frames are of
+ * this kind. Returns undefined for any other frame.
+ */
+function trySerializeMessagesFrame({ messages }: Frame): Buffer | undefined {
+  if (messages === undefined || messages === null) return undefined;
+  writer.byte(MESSAGES_TAG);
+  writer.uint(messages.length);
+  writer.raw(messages);
+  return writer.take();
+}
+
+/** Parses a frame that holds only `messages`, without copying. Returns undefined for any other frame. */
+function tryParseMessagesFrame(bytes: Buffer): Frame | undefined {
+  if (bytes[0] !== MESSAGES_TAG) return undefined;
+  const reader = new Reader(bytes);
+  reader.byte(); // Skip the tag.
+  const length = reader.uint();
+  return length === reader.remainingBytes ? { messages: bytes.subarray(bytes.length - length) } : undefined;
+}

@@ -1,0 +1,345 @@
+import { randomBytes } from 'node:crypto';
+import type { Socket } from 'node:net';
+import { type MethodDefinition, type ServerDuplexStream, status } from '@grpc/grpc-js';
+import type { NodeId } from '../../../base/model/ids.ts';
+import { messageField } from '../../format/message.ts';
+import type { Message } from '../../node/message.ts';
+import { Writer } from '../codec/writer.ts';
+import type { Log } from '../log.ts';
+import type { Tls } from '../tls.ts';
+import type { Tracing } from '../tracing/tracing.ts';
+import type { Address, AddressBook } from './address-book.ts';
+import { Dialer } from './dialer.ts';
+import { DuplicateNodes, type IsKnownProcess } from './duplicate-nodes.ts';
+import { type Frame, type Hello, MESSAGE_FORMAT, NOT_ADMITTING, type RingIdentity } from './frame.ts';
+import { Pipe, SECRET_BYTES } from './pipe.ts';
+import { PeerStream, type StreamListener } from './stream.ts';
+
+const HOST_AND_PORT = /^[^\s/]+:\d{1,5}$/;
+
+export interface MeshOptions {
+  readonly self: Pick<Address, 'node' | 'address'>;
+  /** Returns this node's incarnation, the number of its current boot. */
+  readonly incarnation: () => number;
+  /** A random number that identifies this process. */
+  readonly nonce: number;
+  readonly isKnownProcess: IsKnownProcess;
+  readonly cluster: string;
+  readonly token: string | undefined;
+  /** The streaming RPC between nodes, from `loadTalkMethod`. */
+  readonly talkMethod: MethodDefinition<Frame, Frame>;
+  /** Returns the TLS certificates for new connections, or undefined if TLS is off. */
+  readonly tls: () => Tls | undefined;
+  readonly addressBook: AddressBook;
+  /** Maps the advertised address of a peer to the address to dial. */
+  readonly route: (address: string) => string;
+  /** Returns the replication factor if this node can admit joining nodes; undefined until then. */
+  readonly replicasIfAdmitting: () => number | undefined;
+  /** Returns the ID and the epoch of this node's ring, which the handshake announces. */
+  readonly ringIdentity: () => RingIdentity;
+  readonly receive: (from: NodeId, message: Message) => void;
+  /** Judges a peer with the same cluster name. Returns the reason to refuse it, or undefined to accept it. */
+  readonly onHello: (hello: Hello) => string | undefined;
+  /** Called when a connection to a dialed address ends before the handshake completes. */
+  readonly onRefused: (address: string, reason: string) => void;
+  /** Called when the address book has changed. */
+  readonly onAddressesChanged: () => void;
+  /** Undefined if tracing is off. */
+  readonly tracing: Tracing | undefined;
+  readonly log: Log;
+}
+
+/**
+ * A full mesh with one gRPC stream per pair of nodes. Every node dials all known addresses; if that yields two
+ * streams to a peer, the one dialed by the lower node ID is kept. New addresses are flooded to all peers. Messages
+ * to a disconnected peer are dropped.
+ *
+ * A stream may be paired with a pipe: a plain TCP or TLS connection that carries the messages with less overhead.
+ * The accepting node sends a secret in its Hello, and the dialing node presents it to open the pipe.
+ */
+export class Mesh {
+  readonly #options: MeshOptions;
+  readonly #streams = new Map<NodeId, PeerStream>();
+  /** One dialer per peer address. */
+  readonly #dialers = new Map<string, Dialer>();
+  /** Addresses that turned out to lead to this node. */
+  readonly #ownAddresses = new Set<string>();
+  /** Streams for which the peer may open a pipe, keyed by the pipe secret in hex. */
+  readonly #pipeOffers = new Map<string, PeerStream>();
+  readonly #duplicates: DuplicateNodes;
+  readonly #writer = new Writer();
+  /** The last message and its encoding: the same message often goes to several nodes. */
+  #lastMessage: Message | undefined;
+  #lastBytes: Uint8Array = new Uint8Array(0);
+  #isStopped = false;
+  /** The memory state that was last announced to the peers. */
+  #isOutOfMemory = false;
+  /** Hook for incoming messages, set by `MemoryLimit`. Returns what to deliver, or undefined to drop it. */
+  filterMessage: (message: Message) => Message | undefined = (message) => message;
+  /** When a peer last disconnected, as `performance.now()`; -Infinity if none has. */
+  lastDisconnectAt = Number.NEGATIVE_INFINITY;
+  /** A different address that peers advertise for this node's ID, if any. */
+  duplicateAddress: string | undefined;
+
+  constructor(options: MeshOptions) {
+    this.#options = options;
+    this.#duplicates = new DuplicateNodes(options.isKnownProcess);
+    this.#ownAddresses.add(options.self.address);
+  }
+
+  /** Dials all known addresses. */
+  start(): void {
+    for (const { address } of this.#options.addressBook.all()) this.dial(address);
+  }
+
+  /** The IDs of the connected nodes, in ascending order. */
+  connected(): readonly NodeId[] {
+    return [...this.#streams.keys()].sort((a, b) => a - b);
+  }
+
+  send(to: NodeId, message: Message): void {
+    const stream = this.#streams.get(to);
+    if (stream === undefined) return;
+    const { tracing } = this.#options;
+    if (tracing !== undefined)
+      for (const context of tracing.onSend(to, message)) stream.sendTraceContext(context);
+    if (message !== this.#lastMessage) {
+      // Returns early, because a message that is not encoded must not become `#lastMessage`.
+      if (message.kind === 'claim' && stream.receivedHello?.nonce === undefined)
+        return this.#grantClaimForOldVersion(to, message);
+      this.#lastMessage = message;
+      messageField.write(this.#writer, message);
+      this.#lastBytes = this.#writer.take();
+    }
+    stream.send(this.#lastBytes);
+  }
+
+  /** Tells all peers whether this node has run out of memory for new data, if that has changed. */
+  sendMemoryState(isOutOfMemory: boolean): void {
+    if (isOutOfMemory === this.#isOutOfMemory) return;
+    this.#isOutOfMemory = isOutOfMemory;
+    for (const stream of this.#streams.values()) stream.sendMemoryState(isOutOfMemory);
+  }
+
+  isPeerOutOfMemory(peerId: NodeId): boolean {
+    return this.#streams.get(peerId)?.isPeerOutOfMemory === true;
+  }
+
+  /** Connects to an address, and reconnects whenever the stream is lost. */
+  dial(address: string): void {
+    if (this.#isStopped || this.#dialers.has(address) || this.#ownAddresses.has(address)) return;
+    const { talkMethod, tls, token, route, onRefused } = this.#options;
+    const dialer = new Dialer(route(address), {
+      talkMethod,
+      tls,
+      token,
+      onOpened: (stream) => stream.sendHello(this.#createHello()),
+      onRefused: (reason) => onRefused(address, reason),
+      listener: this.#createListener(address),
+    });
+    this.#dialers.set(address, dialer);
+  }
+
+  /** Accepts a stream that a peer has opened. */
+  accept(call: ServerDuplexStream<Frame, Frame>): void {
+    const { token } = this.#options;
+    // grpc-js ends the call with the status of an emitted error.
+    const refuse = (code: status, details: string) =>
+      call.emit('error', Object.assign(new Error(details), { code, details }));
+    if (token !== undefined && call.metadata.get('authorization')[0] !== `Bearer ${token}`)
+      return void refuse(status.UNAUTHENTICATED, 'the cluster has another token: give the same --token');
+    const stream = new PeerStream(call, {
+      isOutbound: false,
+      abortCall: (reason) => refuse(status.FAILED_PRECONDITION, reason),
+      listener: this.#createListener(undefined),
+    });
+    const pipeSecret = randomBytes(SECRET_BYTES);
+    this.#pipeOffers.set(pipeSecret.toString('hex'), stream);
+    call.once('close', () => this.#pipeOffers.delete(pipeSecret.toString('hex')));
+    stream.sendHello({ ...this.#createHello(), pipeSecret });
+  }
+
+  /** Accepts a pipe. Its first frame is the secret that identifies the stream it belongs to. */
+  acceptPipe(socket: Socket): void {
+    let stream: PeerStream | undefined;
+    const pipe = new Pipe(socket, (frame) => {
+      if (stream !== undefined) return stream.receiveMessages(frame);
+      stream = this.#pipeOffers.get(frame.toString('hex'));
+      if (stream === undefined) return pipe.destroy();
+      pipe.markAuthenticated();
+      stream.attachPipe(pipe);
+    });
+  }
+
+  /** Closes all streams, which forces a new Hello exchange with every peer. */
+  reconnect(): void {
+    for (const stream of [...this.#streams.values()]) stream.end();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const dialer of this.#dialers.values()) dialer.stop();
+    for (const stream of this.#streams.values()) stream.end();
+  }
+
+  /**
+   * Answers a claim (a starting process's request to run under its node ID) on behalf of a peer whose version
+   * sends no nonce. It would not understand the claim, so its accepted connection counts as a grant.
+   */
+  #grantClaimForOldVersion(peerId: NodeId, { claimant }: Extract<Message, { kind: 'claim' }>): void {
+    const newestIncarnation = claimant.incarnation;
+    const grant: Message = { kind: 'claimed', claimant, verdict: 'granted', newestIncarnation };
+    // Deferred: `send` runs inside a step of the node, which is not reentrant.
+    setImmediate(() => this.#options.receive(peerId, grant));
+  }
+
+  #createHello(): Hello {
+    const { cluster, self, incarnation, replicasIfAdmitting, ringIdentity, nonce } = this.#options;
+    return {
+      format: MESSAGE_FORMAT,
+      cluster,
+      self: { ...self, incarnation: incarnation() },
+      replicas: replicasIfAdmitting() ?? NOT_ADMITTING,
+      ...ringIdentity(),
+      nonce,
+    };
+  }
+
+  /** @param dialedAddress undefined for a stream that a peer has opened */
+  #createListener(dialedAddress: string | undefined): StreamListener {
+    const { tracing, receive } = this.#options;
+    return {
+      onHello: (stream, hello) => this.#handleHello(stream, hello, dialedAddress),
+      onAddresses: (stream, addresses) => {
+        this.#learnAddresses(addresses);
+        this.#endRedundantStream(stream);
+      },
+      onTraceContext: ({ peerId }, context) => {
+        if (peerId !== undefined) tracing?.onTraceContext(peerId, context);
+      },
+      onMessage: (stream, message) => {
+        const { peerId } = stream;
+        if (peerId === undefined) return;
+        if (this.#duplicates.has(stream)) return this.#duplicates.handleMessage(stream, message);
+        tracing?.onReceive(peerId, message);
+        const filteredMessage = this.filterMessage(message);
+        if (filteredMessage !== undefined) receive(peerId, filteredMessage);
+      },
+      onClosed: (stream, reason) => this.#handleClosed(stream, reason, dialedAddress),
+    };
+  }
+
+  /** Registers the sender of a Hello as a peer, or returns the reason to refuse it. */
+  #handleHello(stream: PeerStream, hello: Hello, dialedAddress: string | undefined): string | undefined {
+    const { cluster, self, addressBook, onHello } = this.#options;
+    const { node: peerId, incarnation } = hello.self;
+    if (hello.cluster !== cluster)
+      return `it belongs to the cluster '${hello.cluster}', and this node to '${cluster}': give the same --cluster`;
+    if (peerId === self.node) return this.#handleOwnNodeId(hello, dialedAddress);
+    // Older versions send no nonce, so only the incarnation number can reveal a stale process.
+    const isStale = hello.nonce === undefined && incarnation < (addressBook.get(peerId)?.incarnation ?? 0);
+    if (isStale) return `node ${peerId} has restarted since: this is an earlier incarnation of it`;
+    const reason = onHello(hello);
+    if (reason !== undefined) return reason;
+    const currentStream = this.#streams.get(peerId);
+    if (currentStream !== undefined) this.#duplicates.arbitrate(stream, hello, currentStream);
+    // The addresses tell a duplicate where the other process with its node ID is running.
+    if (this.#duplicates.has(stream)) stream.sendAddresses(addressBook.all());
+    else this.#addPeer(stream, hello);
+    return undefined;
+  }
+
+  /** Registers the stream, so that its messages are delivered as coming from the node in the Hello. */
+  #addPeer(stream: PeerStream, hello: Hello): void {
+    const { addressBook, replicasIfAdmitting } = this.#options;
+    const sender = hello.self;
+    this.#chooseStream(stream, hello);
+    // The peer has taken over its address from any other node that is listed there.
+    for (const { node, address } of addressBook.all())
+      if (address === sender.address && node !== sender.node) addressBook.forget(node);
+    this.#learnAddresses([sender]);
+    stream.sendAddresses(addressBook.all());
+    if (this.#isOutOfMemory) stream.sendMemoryState(true);
+    // If the peer waits to join, and this node has entered a cluster since it sent its own Hello, reconnect:
+    // only a new Hello can tell the peer that it may join.
+    const isPeerWaiting = hello.replicas === NOT_ADMITTING;
+    const couldAdmitAtHello = (stream.sentHello?.replicas ?? NOT_ADMITTING) !== NOT_ADMITTING;
+    if (isPeerWaiting && !couldAdmitAtHello && replicasIfAdmitting() !== undefined) stream.end();
+  }
+
+  /** Handles a Hello with this node's ID: either this node has dialed itself, or the peer is a duplicate. */
+  #handleOwnNodeId({ self: sender, nonce }: Hello, dialedAddress: string | undefined): string | undefined {
+    const isThisProcess =
+      nonce === undefined
+        ? sender.incarnation === this.#options.incarnation()
+        : nonce === this.#options.nonce;
+    if (!isThisProcess || dialedAddress === undefined)
+      return `two nodes have the number ${sender.node}: one of them uses a copy of the other's data folder`;
+    this.#ownAddresses.add(dialedAddress);
+    this.#stopDialing(dialedAddress);
+    return undefined;
+  }
+
+  /** Prefers the stream dialed by the lower node ID, and uses any other until that one exists. */
+  #chooseStream(stream: PeerStream, { self: sender, nonce }: Hello): void {
+    const currentStream = this.#streams.get(sender.node);
+    const currentHello = currentStream?.receivedHello;
+    const isSameProcess =
+      currentHello?.self.incarnation === sender.incarnation && currentHello.nonce === nonce;
+    const shouldBeOutbound = this.#options.self.node < sender.node;
+    const isPreferred = stream.isOutbound === shouldBeOutbound;
+    // A stream also replaces one of another process, and an earlier one in the same direction.
+    if (!isSameProcess || isPreferred || currentStream?.isOutbound === stream.isOutbound)
+      this.#streams.set(sender.node, stream);
+  }
+
+  /**
+   * Closes the redundant stream that this node dialed, once the peer has sent addresses on the preferred stream.
+   * From then on the peer uses only that stream; closing earlier would lose messages.
+   */
+  #endRedundantStream({ isOutbound, receivedHello }: PeerStream): void {
+    if (!isOutbound && receivedHello !== undefined && receivedHello.self.node < this.#options.self.node)
+      this.#stopDialing(receivedHello.self.address);
+  }
+
+  #stopDialing(address: string): void {
+    this.#dialers.get(address)?.stop();
+    this.#dialers.delete(address);
+  }
+
+  /** Records announced addresses, then dials the new ones and forwards them to all peers. */
+  #learnAddresses(addresses: readonly Address[]): void {
+    const { addressBook, self, onAddressesChanged } = this.#options;
+    const newAddresses: Address[] = [];
+    for (const announced of addresses) {
+      const { node, incarnation, address } = announced;
+      if (node === self.node && address !== self.address) this.duplicateAddress = address;
+      // Addresses come from peers, so validate them.
+      const isValid = node >= 1 && HOST_AND_PORT.test(address);
+      if (node !== self.node && isValid && addressBook.add({ node, incarnation, address }))
+        newAddresses.push(announced);
+    }
+    if (newAddresses.length === 0) return;
+    for (const { address } of newAddresses) this.dial(address);
+    for (const stream of this.#streams.values()) stream.sendAddresses(newAddresses);
+    onAddressesChanged();
+  }
+
+  #handleClosed(stream: PeerStream, reason: string | undefined, dialedAddress: string | undefined): void {
+    const { peerId } = stream;
+    this.#duplicates.forget(stream);
+    if (peerId !== undefined && this.#streams.get(peerId) === stream) {
+      this.#streams.delete(peerId);
+      this.lastDisconnectAt = performance.now();
+    }
+    if (this.#isStopped) return;
+    const { log, addressBook } = this.#options;
+    log.debug({ peer: peerId, address: dialedAddress, why: reason }, 'stream to a peer has ended');
+    if (peerId === undefined || this.#streams.has(peerId)) return;
+    const successor = this.#duplicates.takeSuccessor(peerId);
+    if (successor?.receivedHello !== undefined) return this.#addPeer(successor, successor.receivedHello);
+    // This node may have stopped dialing the peer in favor of the stream that has just ended.
+    const peerAddress = addressBook.get(peerId)?.address;
+    if (peerAddress !== undefined) this.dial(peerAddress);
+  }
+}

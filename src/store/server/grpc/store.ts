@@ -1,0 +1,295 @@
+import { fileURLToPath } from 'node:url';
+import type {
+  ServerUnaryCall,
+  ServerWritableStream,
+  ServiceDefinition,
+  sendUnaryData,
+  UntypedServiceImplementation,
+} from '@grpc/grpc-js';
+import { status as grpcStatus } from '@grpc/grpc-js';
+import { loadSync } from '@grpc/proto-loader';
+import type { Selection, WatchEvent } from '../../../base/model/watch-event.ts';
+import type { AccessControl } from '../rest/access-control.ts';
+import { computeEtag } from '../rest/etag.ts';
+import type { KvRoutes } from '../rest/kv.ts';
+import { parseKey } from '../rest/parameters.ts';
+import { Problem } from '../rest/problem.ts';
+import type { ResponseWriter } from '../rest/reply.ts';
+import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
+import type { WatchRegistry } from '../runtime/watchers.ts';
+import type { ServerSpan, SpanResult, Tracing } from '../tracing/tracing.ts';
+
+export interface StoreOptions {
+  readonly kv: KvRoutes;
+  readonly accessControl: AccessControl;
+  readonly watchers: WatchRegistry;
+  /** Undefined if tracing is off. */
+  readonly tracing: Tracing | undefined;
+  readonly reportError: (error: unknown) => void;
+}
+
+/** A single-key request, as defined in `store.proto`. Unset fields hold their proto3 defaults. */
+interface KeyRequest {
+  readonly key: string;
+  readonly level: string;
+  readonly timeoutMs: number;
+  readonly value?: string;
+  readonly ttlMs?: number;
+  readonly ifEtag?: string;
+  readonly ifAbsent?: boolean;
+  readonly idempotencyKey?: string;
+  readonly idempotencyRepeated?: boolean;
+}
+
+interface WatchRequest {
+  readonly key?: string;
+  readonly prefix?: string;
+  readonly after: string;
+}
+
+/** The HTTP response that the REST handler produced for a gRPC call. */
+interface HttpResult {
+  readonly httpStatus: number;
+  readonly etag: string;
+  /** When the value expires, in Unix milliseconds; 0 if it never does. */
+  readonly expires: number;
+  readonly body: Readonly<Record<string, unknown>>;
+}
+
+type Method = 'GET' | 'PUT' | 'DELETE';
+type UnaryCall = ServerUnaryCall<KeyRequest, object>;
+type WatchCall = ServerWritableStream<WatchRequest, object>;
+
+/** Loads the `Store` service for clients. `store.proto` must be next to this file, or to its bundle. */
+export function loadStoreService(): ServiceDefinition {
+  const path = fileURLToPath(new URL('./store.proto', import.meta.url));
+  const definitions = loadSync(path, { enums: String, longs: Number, defaults: true });
+  return definitions['orrery.v1.Store'] as ServiceDefinition;
+}
+
+/**
+ * Implements the gRPC `Store` service for clients. Each unary call is translated into an HTTP-style request
+ * and passed to the REST handler, so that both APIs behave the same.
+ */
+export function createStoreHandlers(options: StoreOptions): UntypedServiceImplementation {
+  return {
+    Get: createUnaryHandler(options, 'GET', createReadReply),
+    Put: createUnaryHandler(options, 'PUT', createWriteReply),
+    Delete: createUnaryHandler(options, 'DELETE', createWriteReply),
+    Watch: (call: WatchCall) => handleWatch(options, call),
+  };
+}
+
+/** @param toMessage builds the reply message, or returns undefined if the HTTP result is an error */
+function createUnaryHandler(
+  options: StoreOptions,
+  method: Method,
+  toMessage: (result: HttpResult) => object | undefined,
+) {
+  const { tracing, reportError } = options;
+  return (call: UnaryCall, callback: sendUnaryData<object>): void => {
+    const finish: sendUnaryData<object> = (error, message) => {
+      endSpan?.(describeSpanResult(call.cancelled ? grpcStatus.CANCELLED : (error?.code ?? grpcStatus.OK)));
+      callback(error, message);
+    };
+    const response = new ResponseCollector(call, (result) => {
+      const message = toMessage(result);
+      finish(message === undefined ? errorFromHttpResult(result) : null, message);
+    });
+    const onError = (error: unknown): void => finish(errorFromThrown(error, reportError));
+    const run = (): void => {
+      try {
+        const pending = forwardToRest(options, method, call, response);
+        if (pending !== undefined) pending.catch(onError);
+      } catch (error) {
+        onError(error);
+      }
+    };
+    // With tracing, `run` is deferred, so that `endSpan` is assigned before a synchronous reply needs it.
+    const endSpan = tracing?.runInServerSpan(describeSpan(call), () => queueMicrotask(run));
+    if (tracing === undefined) run();
+  };
+}
+
+/** Passes a call to the REST handler, which replies to `response`. Throws or rejects on a refusal. */
+function forwardToRest(
+  { kv, accessControl }: StoreOptions,
+  method: Method,
+  call: UnaryCall,
+  response: ResponseWriter,
+) {
+  accessControl.check(method, getHeader(call, 'authorization'));
+  const { request } = call;
+  // `value` is JSON text. The REST handler validates it along with the rest of the body.
+  const kvRequest = { method, headers: createHeaders(request), readText: () => `{"value":${request.value}}` };
+  return kv.handle(kvRequest, response, encodeURIComponent(request.key), createQuery(request));
+}
+
+function handleWatch({ accessControl, watchers, tracing, reportError }: StoreOptions, call: WatchCall): void {
+  // The span only covers the lifetime of the call, so nothing runs inside it.
+  const endSpan = tracing?.runInServerSpan(describeSpan(call), () => {});
+  let finalStatus = grpcStatus.OK;
+  call.once('close', () => endSpan?.(describeSpanResult(finalStatus)));
+  try {
+    accessControl.check('GET', getHeader(call, 'authorization'));
+    streamChanges(watchers, call);
+  } catch (error) {
+    const statusError = errorFromThrown(error, reportError);
+    finalStatus = statusError.code;
+    // grpc-js ends the call with the status of an emitted error.
+    call.emit('error', statusError);
+  }
+}
+
+function createReadReply({ httpStatus, etag, expires, body }: HttpResult): object | undefined {
+  if (httpStatus === 404) return { found: false };
+  if (httpStatus !== 200) return undefined;
+  return { found: true, value: JSON.stringify(body['value']), etag, nodeId: body['node_id'], expires };
+}
+
+function createWriteReply({ httpStatus, etag, body }: HttpResult): object | undefined {
+  if (httpStatus !== 200 && httpStatus !== 201) return undefined;
+  // `replicas` counts those that have stored the write, and `note` is present while some have not.
+  return { replicas: body['replicas'], inBackground: 'note' in body, etag };
+}
+
+/** Streams the changes of a key or prefix to the client. Throws `Problem` if the request is refused. */
+function streamChanges(watchers: WatchRegistry, call: WatchCall): void {
+  const { key, prefix = '', after } = call.request;
+  const selection: Selection = key === undefined ? { prefix } : { prefix: parseKey(key), isSingleKey: true };
+  const ring = requireRingForWatch(watchers);
+  const watchRequest = { selection, ...parseWatchStart(after === '' ? undefined : after, ring, Date.now()) };
+  const watcher = watchers.open(watchRequest, {
+    // `map` writes all events, even after one of them has signaled backpressure.
+    send: (events) => events.map((event) => call.write(toWatchMessage(event, ring.clusterId))).every(Boolean),
+    end: () => call.end(),
+  });
+  call.on('drain', () => watcher.resume());
+  call.on('cancelled', () => watcher.close());
+  call.on('error', () => watcher.close());
+}
+
+function toWatchMessage(event: WatchEvent, clusterId: string): object {
+  // `reached` is a checkpoint, from which the client can resume the watch.
+  if (event.kind === 'reached')
+    return { reached: encodePositionToken(event.position, clusterId, Date.now()) };
+  const { key, value } = event;
+  return { changed: value === null ? { key, deleted: true } : { key, value, etag: computeEtag(value) } };
+}
+
+/** Source: OpenTelemetry semantic conventions for gRPC. */
+function describeSpan(call: UnaryCall | WatchCall): ServerSpan {
+  // Strip the leading slash from a path such as `/orrery.v1.Store/Get`.
+  const path = call.getPath().slice(1);
+  const [service = '', method = ''] = path.split('/');
+  return {
+    name: path,
+    traceparent: getHeader(call, 'traceparent'),
+    attributes: { 'rpc.system': 'grpc', 'rpc.service': service, 'rpc.method': method },
+  };
+}
+
+function describeSpanResult(code: grpcStatus): SpanResult {
+  return { attributes: { 'rpc.grpc.status_code': code }, isError: SERVER_ERRORS.has(code) };
+}
+
+/** The status codes that mark a span as failed. */
+const SERVER_ERRORS: ReadonlySet<grpcStatus> = new Set([
+  grpcStatus.UNKNOWN,
+  grpcStatus.DEADLINE_EXCEEDED,
+  grpcStatus.INTERNAL,
+  grpcStatus.UNAVAILABLE,
+]);
+
+function getHeader(call: { readonly metadata: UnaryCall['metadata'] }, name: string): string | undefined {
+  const [header] = call.metadata.get(name);
+  return header === undefined ? undefined : String(header);
+}
+
+function createHeaders(request: KeyRequest): Readonly<Record<string, string>> {
+  const { ifEtag = '', ifAbsent = false, idempotencyKey = '', idempotencyRepeated = false } = request;
+  return {
+    ...(ifEtag === '' ? {} : { 'if-match': ifEtag }),
+    ...(ifAbsent ? { 'if-none-match': '*' } : {}),
+    ...(idempotencyKey === '' ? {} : { 'idempotency-key': idempotencyKey }),
+    ...(idempotencyRepeated ? { 'idempotency-repeated': 'true' } : {}),
+  };
+}
+
+function createQuery({ level, timeoutMs, ttlMs = 0 }: KeyRequest): string {
+  const parameters = {
+    ...(level === 'LEVEL_UNSPECIFIED' ? {} : { level: String(level).toLowerCase() }),
+    ...(timeoutMs === 0 ? {} : { timeout_ms: String(timeoutMs) }),
+    ...(ttlMs === 0 ? {} : { ttl_ms: String(ttlMs) }),
+  };
+  return new URLSearchParams(parameters).toString();
+}
+
+const GRPC_STATUS_BY_HTTP_STATUS: Readonly<Record<number, grpcStatus>> = {
+  400: grpcStatus.INVALID_ARGUMENT,
+  401: grpcStatus.UNAUTHENTICATED,
+  403: grpcStatus.PERMISSION_DENIED,
+  404: grpcStatus.NOT_FOUND,
+  409: grpcStatus.ALREADY_EXISTS,
+  410: grpcStatus.OUT_OF_RANGE,
+  412: grpcStatus.FAILED_PRECONDITION,
+  413: grpcStatus.RESOURCE_EXHAUSTED,
+  414: grpcStatus.INVALID_ARGUMENT,
+  422: grpcStatus.INVALID_ARGUMENT,
+  503: grpcStatus.UNAVAILABLE,
+  507: grpcStatus.RESOURCE_EXHAUSTED,
+};
+
+/** Creates an error that grpc-js sends as the call's final status. */
+function createGrpcError(httpStatus: number, details: string, isOutcomeUnknown = false) {
+  const code = GRPC_STATUS_BY_HTTP_STATUS[httpStatus] ?? grpcStatus.INTERNAL;
+  return Object.assign(new Error(details), { code: isOutcomeUnknown ? grpcStatus.UNKNOWN : code, details });
+}
+
+function errorFromHttpResult({ httpStatus, body }: HttpResult) {
+  // Only the body of a 404 has no `detail`.
+  const details = String(body['detail'] ?? 'there is no such key');
+  return createGrpcError(httpStatus, details, body['outcome'] === 'unknown');
+}
+
+function errorFromThrown(error: unknown, report: StoreOptions['reportError']) {
+  if (error instanceof Problem) return createGrpcError(error.status, error.message);
+  report(error);
+  return createGrpcError(500, 'internal error, a bug in Orrery: please report it with the log of this node');
+}
+
+/** A stand-in for an HTTP response. It captures what the REST handler writes and passes that to `onReply`. */
+class ResponseCollector implements ResponseWriter {
+  readonly #call: UnaryCall;
+  readonly #onReply: (result: HttpResult) => void;
+  #httpStatus = 0;
+  /** Alternating names and values. */
+  #headers: readonly string[] = [];
+  writableEnded = false;
+
+  constructor(call: UnaryCall, onReply: (result: HttpResult) => void) {
+    this.#call = call;
+    this.#onReply = onReply;
+  }
+
+  get destroyed(): boolean {
+    return this.#call.cancelled;
+  }
+
+  writeHead(httpStatus: number, headers: readonly string[]): void {
+    this.#httpStatus = httpStatus;
+    this.#headers = headers;
+  }
+
+  end(body: string): void {
+    this.writableEnded = true;
+    const etag = this.#header('etag') ?? '';
+    const expires = Number(this.#header('record-expires') ?? 0);
+    this.#onReply({ httpStatus: this.#httpStatus, etag, expires, body: JSON.parse(body) });
+  }
+
+  #header(name: string): string | undefined {
+    const index = this.#headers.indexOf(name);
+    return index === -1 ? undefined : this.#headers[index + 1];
+  }
+}

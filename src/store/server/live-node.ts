@@ -1,0 +1,309 @@
+import { randomInt } from 'node:crypto';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { RecoveredLog } from '../node/log-entry.ts';
+import type { Node } from '../node/node.ts';
+import type { Note } from '../node/note.ts';
+import type { Epoch } from '../node/ownership/epoch.ts';
+import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
+import { warnOfAbsentOwners } from './absent-owners.ts';
+import { ClusterJoiner, type ClusterJoinerOptions } from './cluster-joiner.ts';
+import { AddressBook } from './grpc/address-book.ts';
+import { loadTalkMethod } from './grpc/frame.ts';
+import { Mesh } from './grpc/mesh.ts';
+import { Incarnation, type IncarnationOptions, MAX_RANDOM } from './incarnation.ts';
+import { MemberHealth } from './member-health.ts';
+import { handleClaimNote, logNote } from './notes.ts';
+import { getRingIdentity, withoutFoundingEpoch } from './other-cluster.ts';
+import { findUnreadyReason } from './readiness.ts';
+import { Problem } from './rest/problem.ts';
+import { type Clock, createClock } from './runtime/clock.ts';
+import { RequestQueue } from './runtime/request-queue.ts';
+import type { Runtime } from './runtime/runtime.ts';
+import { WatchRegistry } from './runtime/watchers.ts';
+import type { Recovery } from './storage/engine.ts';
+import type { DataFolder } from './storage/folder.ts';
+import { GroupCommit } from './storage/group-commit.ts';
+import { StorageError } from './storage/storage-error.ts';
+import type { TlsFiles } from './tls.ts';
+import type { Tracing } from './tracing/tracing.ts';
+
+/** How long `close` waits for requests in flight. */
+const DRAIN_TIMEOUT_MS = 2_000;
+
+export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOptions {
+  readonly folder: DataFolder;
+  readonly recovery: Recovery;
+  /** Undefined if TLS is off. */
+  readonly tls: TlsFiles | undefined;
+  readonly tracing: Tracing | undefined;
+  /** Called once on a fatal error, after which the node's state is no longer valid. */
+  readonly onFailure: (error: Error) => void;
+}
+
+/**
+ * A store node in a real process. It owns what lasts as long as the process: the data folder, the peer
+ * connections and the queue of client requests. `openServer` creates it and puts the HTTP and gRPC APIs in
+ * front.
+ *
+ * The node starts idle. Once `ClusterJoiner` has found a cluster it calls `boot`, which creates the
+ * `Incarnation` that runs the core state machine.
+ */
+export class LiveNode {
+  readonly requestQueue: RequestQueue;
+  readonly watchers = new WatchRegistry(() => this.#servingRuntime);
+  readonly memberHealth: MemberHealth;
+  readonly addressBook: AddressBook;
+  readonly mesh: Mesh;
+  /** The advertised `host:port` for peers and clients. */
+  readonly address: string;
+  /** How many notes (diagnostic events) of each kind the core has emitted. Exported as metrics. */
+  readonly noteCounts: Partial<Record<Note['kind'], number>> = {};
+  /** The message of the fatal error, if there was one. */
+  failure: string | undefined;
+  /** A problem that needs an operator's attention but does not stop the node from serving. */
+  warning: string | undefined;
+  isClosing = false;
+  readonly #options: LiveNodeOptions;
+  readonly #joiner: ClusterJoiner;
+  readonly #groupCommit: GroupCommit;
+  readonly #clock: Clock;
+  /** Lets peers tell this process from another one that uses the same node ID. */
+  readonly #processNonce = randomInt(1, MAX_RANDOM);
+  #incarnation: Incarnation | undefined;
+  /** The runtime while it accepts client requests and joining nodes; otherwise undefined. */
+  #servingRuntime: Runtime | undefined;
+  /** The log to replay at boot. Its entries are released afterward. */
+  #recoveredLog: { -readonly [Name in keyof RecoveredLog]: RecoveredLog[Name] };
+  /** Set while disk writes are stalled, for example because the disk is full or too many files are open. */
+  #writeDelayReason: string | undefined;
+  #stopOwnerChecks: () => void = () => {};
+
+  constructor(options: LiveNodeOptions) {
+    const { configuration, folder, recovery, address, tracing, faultInjection } = options;
+    // Hold the entries only in `#recoveredLog`, so that they can be garbage collected after boot.
+    this.#options = { ...options, recovery: { ...recovery, entries: [] } };
+    // A node that has abandoned the cluster it founded still has that cluster's first epoch in its log.
+    this.#recoveredLog = { ...(folder.isFounder ? recovery : withoutFoundingEpoch(recovery, folder.nodeId)) };
+    this.#joiner = new ClusterJoiner(this.#options, this);
+    this.#clock = faultInjection?.wrapClock(createClock()) ?? createClock();
+    this.address = address;
+    this.requestQueue = new RequestQueue(
+      () => this.#servingRuntime,
+      configuration.operationTimeoutMs,
+      tracing?.bind,
+    );
+    this.memberHealth = new MemberHealth(folder.nodeId);
+    this.addressBook = new AddressBook(folder.peers.filter((peer) => peer.node !== folder.nodeId));
+    this.mesh = this.#createMesh();
+    this.#groupCommit = this.#createGroupCommit();
+  }
+
+  /** Connects to peers and looks for a cluster. The core runs only after `boot`. */
+  start(): void {
+    const { folder, recovery, log } = this.#options;
+    const { tornCount, corruptCount } = recovery;
+    folder.watchLock((error) => this.fail(error));
+    if (tornCount + corruptCount > 0)
+      log.warn({ torn: tornCount, corrupt: corruptCount }, 'part of the log is unreadable');
+    this.mesh.start();
+    this.#stopOwnerChecks = warnOfAbsentOwners(this, log);
+    const remembersMembers = this.#recoveredLog.entries.some(({ kind }) => kind === 'member');
+    this.#joiner.start(remembersMembers);
+  }
+
+  get id(): NodeId {
+    return this.#options.folder.nodeId;
+  }
+
+  get runtime(): Runtime | undefined {
+    return this.#incarnation?.runtime;
+  }
+
+  /** The core state machine. Undefined until the other nodes have granted this process its node ID. */
+  get core(): Node | undefined {
+    return this.runtime?.core;
+  }
+
+  get replicationFactor(): number | undefined {
+    return this.#options.folder.replicationFactor;
+  }
+
+  get storage(): DataFolder['storage'] {
+    return this.#options.folder.storage;
+  }
+
+  /** Why the node is not ready, with advice for the operator; undefined if it is ready. */
+  get unreadyReason(): string | undefined {
+    if (this.failure !== undefined) return `it has failed: ${this.failure}`;
+    if (this.isClosing) return 'it is being stopped';
+    return (
+      this.#writeDelayReason ??
+      this.#joiner.conflict ??
+      findUnreadyReason({
+        node: this.id,
+        runtime: this.runtime,
+        expectedNodes: this.#options.configuration.expectNodes,
+        unreachableOwners: this.unreachableOwners,
+        lastDisconnectAt: this.mesh.lastDisconnectAt,
+        duplicateAddress: this.mesh.duplicateAddress,
+        lastFailureByAddress: this.#joiner.lastFailureByAddress,
+      })
+    );
+  }
+
+  /** The ring owners that this node has no connection to. */
+  get unreachableOwners(): readonly NodeId[] {
+    const reachableNodes = new Set([this.id, ...this.mesh.connected()]);
+    const owners = this.runtime?.epoch?.owners ?? [];
+    return owners.flatMap(({ id }) => (reachableNodes.has(id) ? [] : [id]));
+  }
+
+  /** The current epoch (version of the ring). Throws a 503 `Problem` if the node does not know it yet. */
+  get epoch(): Epoch {
+    const epoch = this.runtime?.epoch;
+    if (epoch === undefined)
+      throw new Problem(503, 'Not ready', this.unreadyReason ?? 'it does not know the ring yet');
+    return epoch;
+  }
+
+  /** Returns a node's `host:port`, or null if it is unknown. */
+  addressOf(node: NodeId): string | null {
+    if (node === this.id) return this.address;
+    return this.addressBook.get(node)?.address ?? null;
+  }
+
+  /** Submits an operator's ring change. The core retries it until it takes effect or this process exits. */
+  requestRingChange(request: RingChangeRequest): void {
+    this.#options.log.info({ request }, 'an operator requests a change of the ring');
+    this.runtime?.requestRingChange(request);
+  }
+
+  /**
+   * For `ClusterJoiner`: starts the core from the recovered log, unless it is running or the node is closing.
+   * @param introducers the peers to ask for the member list
+   */
+  boot(introducers: readonly NodeId[]): void {
+    if (this.runtime !== undefined || this.isClosing) return;
+    this.#joiner.stop();
+    this.#incarnation = new Incarnation(
+      this.#options,
+      { processNonce: this.#processNonce, introducers, recovered: this.#recoveredLog },
+      {
+        clock: this.#clock,
+        send: (to, message) => this.mesh.send(to, message),
+        append: (index, entry) => this.#groupCommit.append(index, entry),
+        snapshot: (upTo, snapshot) => this.#groupCommit.snapshot(upTo, snapshot),
+        note: (note) => this.#handleNote(note),
+        onFailure: (error) => this.fail(error),
+      },
+    );
+    // The core holds on to this object, so overwritten values would otherwise stay in memory forever.
+    this.#recoveredLog.entries = [];
+    this.#servingRuntime = this.#incarnation.runtime;
+    this.#servingRuntime.start();
+  }
+
+  /** Refuses clients and joining nodes from now on: after a failure, or a conflict with another cluster. */
+  stopServing(): void {
+    this.#servingRuntime = undefined;
+    this.watchers.close();
+  }
+
+  /** For `ClusterJoiner`: discards the runtime and its data, as if the node had never been in a cluster. */
+  reset(): void {
+    this.#incarnation?.close();
+    this.#incarnation = undefined;
+    this.#recoveredLog = { entries: [], nextIndex: this.#groupCommit.nextIndex };
+  }
+
+  /** Stops the node after a fatal error. From then on it only reports the failure. */
+  fail(error: Error): void {
+    if (this.failure !== undefined) return;
+    this.failure = error.message;
+    this.runtime?.stop();
+    this.stopServing();
+    this.#options.onFailure(error);
+  }
+
+  /** Drains requests in flight, flushes the log and unlocks the data folder. */
+  async close(): Promise<void> {
+    this.isClosing = true;
+    this.#joiner.stop();
+    this.#stopOwnerChecks();
+    this.watchers.close();
+    // Pending requests still need the core, its peers and the log, so those stop afterward.
+    await this.requestQueue.close(DRAIN_TIMEOUT_MS);
+    this.#incarnation?.close();
+    this.mesh.stop();
+    await this.#groupCommit.close();
+    this.#options.folder.release();
+  }
+
+  #createMesh(): Mesh {
+    const { configuration, folder, address, log, tls, tracing, faultInjection } = this.#options;
+    return new Mesh({
+      self: { node: folder.nodeId, address },
+      // `gatedNode` holds the core back until its node ID is granted, but can answer these before.
+      incarnation: () => this.runtime?.gatedNode.incarnation ?? folder.incarnation,
+      nonce: this.#processNonce,
+      isKnownProcess: (nodeId, nonce) => this.runtime?.gatedNode.knowsProcess(nodeId, nonce) === true,
+      cluster: configuration.cluster,
+      token: configuration.token,
+      talkMethod: loadTalkMethod(),
+      tls: () => tls?.current,
+      route: (to) => faultInjection?.route(to) ?? to,
+      addressBook: this.addressBook,
+      // A node that has not entered a cluster cannot admit others, even if its replication factor is known.
+      replicasIfAdmitting: () => (this.#servingRuntime === undefined ? undefined : folder.replicationFactor),
+      ringIdentity: () => getRingIdentity(this.runtime?.epoch),
+      receive: (from, message) => this.runtime?.receive(from, message),
+      onHello: (hello) => this.#joiner.handleHello(hello),
+      onRefused: (peerAddress, reason) => this.#joiner.recordFailure(peerAddress, reason),
+      onAddressesChanged: () => this.#saveAddresses(),
+      log,
+      tracing,
+    });
+  }
+
+  #createGroupCommit(): GroupCommit {
+    const { configuration, folder, recovery, log, faultInjection } = this.#options;
+    return new GroupCommit(
+      faultInjection?.wrapEngine(folder.engine) ?? folder.engine,
+      configuration.data ?? 'memory',
+      recovery.nextIndex,
+      {
+        onAppended: (index) => this.runtime?.onAppendDurable(index),
+        onSnapshotted: (upTo) => this.runtime?.onSnapshotDurable(upTo),
+        onWritesDelayed: (error) => {
+          this.#writeDelayReason = error?.message;
+          if (error === undefined) log.info({}, 'the disk accepts writes again');
+          else log.error({ why: error.message }, 'cannot write to the disk; retrying');
+        },
+        onSnapshotDelayed: (error) => {
+          this.warning = error && `the log grows, because no snapshot of it can be written: ${error.message}`;
+          if (error === undefined) log.info({}, 'snapshots of the log succeed again');
+          else log.warn({ why: error.message }, 'the log grows, because no snapshot of it can be written');
+        },
+        onFailure: (error) => this.fail(error),
+      },
+    );
+  }
+
+  /** Persists the address book. A failure is only logged, because addresses can be relearned. */
+  #saveAddresses(): void {
+    try {
+      this.#options.folder.updateIdentity({ peers: this.addressBook.all() });
+    } catch (error) {
+      if (!(error instanceof StorageError)) throw error;
+      this.#options.log.warn({ why: error.message }, 'cannot save the addresses of peers');
+    }
+  }
+
+  /** Handles a note, a diagnostic event of the core. */
+  #handleNote(note: Note): void {
+    handleClaimNote(note, this, this.#options.folder.incarnation);
+    this.noteCounts[note.kind] = (this.noteCounts[note.kind] ?? 0) + 1;
+    this.memberHealth.apply(note);
+    logNote(note, this.#options.log, this.id, this.mesh.duplicateAddress);
+  }
+}

@@ -1,0 +1,67 @@
+import { performance } from 'node:perf_hooks';
+import type { NodeId } from '../../base/model/ids.ts';
+import { lacksExpectedOwners } from '../node/ownership/owner-count.ts';
+import type { Runtime } from './runtime/runtime.ts';
+
+/** A node that loses its majority still counts as ready for this long, in case the peers reconnect. */
+const RECONNECT_GRACE_MS = 3_000;
+
+/** The inputs to the readiness check. */
+export interface ReadinessState {
+  readonly node: NodeId;
+  readonly runtime: Runtime | undefined;
+  /** How many nodes a new cluster needs before it accepts writes. */
+  readonly expectedNodes: number;
+  /** The owners (nodes that hold part of the ring) that this node has no connection to. */
+  readonly unreachableOwners: readonly NodeId[];
+  /** When a peer last disconnected, as `performance.now()`. */
+  readonly lastDisconnectAt: number;
+  /** A different address that peers advertise for this node's ID, if any. */
+  readonly duplicateAddress: string | undefined;
+  /** Why the latest connection to each peer address failed. */
+  readonly lastFailureByAddress: ReadonlyMap<string, string>;
+}
+
+/** For `GET /ready`: returns why the node cannot serve, with advice, or undefined if it can. */
+export function findUnreadyReason(state: ReadinessState): string | undefined {
+  const { node, runtime, expectedNodes, unreachableOwners, lastDisconnectAt, duplicateAddress } = state;
+  const failures = [...state.lastFailureByAddress].map(([address, reason]) => `${address}: ${reason}`);
+  const failureSuffix = failures.length === 0 ? '' : ` (${failures.join('; ')})`;
+  if (runtime === undefined) return `it is waiting to join${failureSuffix}`;
+  if (runtime.isIdTaken) return formatDuplicateNode(node, duplicateAddress);
+  // The core node only exists once the other owners have granted this process its node ID.
+  if (runtime.core === undefined)
+    return `it is waiting for replies of most other owners of the ring${failureSuffix}`;
+  if (runtime.gatedNode.isRecoveringOutdatedDisk) return formatOutdatedDisk(node);
+  if (runtime.gatedNode.hasLostEntries) return formatDataLoss(runtime.core.epoch?.owners.length === 1);
+  if (!runtime.core.isOwner) return 'it is waiting for a part of the ring, on which the owners must agree';
+  const { epoch } = runtime.core;
+  const ownerCount = epoch?.owners.length ?? 0;
+  if (epoch !== undefined && lacksExpectedOwners(epoch, expectedNodes))
+    return `it accepts no writes before the cluster has ${expectedNodes} nodes: start the others with --join`;
+  const reachableCount = ownerCount - unreachableOwners.length;
+  const hasMajority = reachableCount > ownerCount / 2;
+  if (hasMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS) return undefined;
+  // The message counts only the other owners, so subtract this node.
+  return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${failureSuffix}`;
+}
+
+/** The message for a node whose disk is older than its peers expect, as after restoring an old copy. */
+export function formatOutdatedDisk(node: NodeId): string {
+  return `its data is older than other nodes remember of node ${node}: it serves again once they have sent it the missing records`;
+}
+
+function formatDataLoss(isOnlyOwner: boolean): string {
+  return isOnlyOwner
+    ? 'part of its data is unreadable, and there is no other node to get it from: save the rest with `orrery snapshot FILE --data FOLDER`, and restore it into an empty folder'
+    : 'part of its data is unreadable: it serves again once the other owners have sent it';
+}
+
+/** Formats the message for a process whose node ID is already in use by another process. */
+export function formatDuplicateNode(node: NodeId, duplicateAddress: string | undefined): string {
+  const where = duplicateAddress === undefined ? '' : ` at ${duplicateAddress}`;
+  return (
+    `another process is node ${node}${where}: this one uses a copy of its data folder, or was started with its number. ` +
+    'Stop this process, and start it with an empty folder and without --node'
+  );
+}

@@ -1,0 +1,60 @@
+/** The responses of `/kv/{key}` other than a value. Their statuses and bodies are part of the released API. */
+import type { Key } from '../../../base/model/ids.ts';
+import type { OperationResult } from '../../../base/model/operation.ts';
+import type { DecisionNote } from '../runtime/runtime.ts';
+import { Problem } from './problem.ts';
+import { type ResponseWriter, sendBody } from './reply.ts';
+
+export function sendNotFound(response: ResponseWriter): void {
+  sendBody(response, 404, '{"found":false}');
+}
+
+/** Reports how many replicas have stored a successful write durably, with a `note` if some have not. */
+export function sendWritten(
+  response: ResponseWriter,
+  status: number,
+  decision: DecisionNote | undefined,
+  etag: string | undefined,
+): void {
+  const storedCount = decision?.copies ?? 0;
+  const isOnAllReplicas = storedCount >= (decision?.replicas?.length ?? 0);
+  const note = isOnAllReplicas ? '' : ',"note":"background_write_active"';
+  const body = `{"status":"success","replicas":${storedCount}${note}}`;
+  sendBody(response, status, body, etag === undefined ? [] : ['etag', etag]);
+}
+
+/**
+ * Replies with 503 to an operation that did not complete in time. Its `outcome` is `failed` if it definitely
+ * did not take effect, and `unknown` if it may have, or still may.
+ * @param storedCount how many replicas are known to have stored the write
+ */
+export function sendUnavailable(response: ResponseWriter, result: OperationResult, storedCount = 0): void {
+  const outcome = result.kind === 'failed' ? 'failed' : 'unknown';
+  const detail =
+    outcome === 'failed'
+      ? 'it was not done in time, and nothing was changed: too few replicas replied, or other clients wrote the same key; retry'
+      : 'the result is unknown, since too few replicas replied in time, or other clients wrote the same key: read the key to see whether it happened';
+  const body = JSON.stringify({ status: 'partial_failure', replicas: storedCount, outcome, detail });
+  sendBody(response, 503, body, ['retry-after', '1']);
+}
+
+export function createKeyExistsProblem(key: Key, status: 409 | 412): Problem {
+  return new Problem(status, 'Key exists', `${key} holds a value; a plain PUT replaces it`);
+}
+
+export function createValueChangedProblem(key: Key): Problem {
+  return new Problem(
+    412,
+    'Value has changed',
+    `${key} holds another value now: read it again to get its ETag`,
+  );
+}
+
+/** Source: draft-ietf-httpapi-idempotency-key-header, "Error Scenarios". */
+export function createTokenReusedProblem(key: Key): Problem {
+  return new Problem(
+    422,
+    'Idempotency-Key reused',
+    `another write of ${key} had this Idempotency-Key, with another value, ttl_ms or method; this one did not happen: send it with a new one (/openapi.json describes the header)`,
+  );
+}

@@ -1,0 +1,261 @@
+import type { IncomingHttpHeaders } from 'node:http';
+import type { Key, NodeId } from '../../../base/model/ids.ts';
+import type { Operation, OperationResult, Token } from '../../../base/model/operation.ts';
+import { formatVersion } from '../../../base/model/version.ts';
+import { LAN } from '../../node/profiles.ts';
+import { chooseProtocol } from '../../node/replication/level.ts';
+import type { RequestQueue } from '../runtime/request-queue.ts';
+import type { DecisionNote } from '../runtime/runtime.ts';
+import { computeEtag, matchesEtag, matchesIfNoneMatch } from './etag.ts';
+import {
+  createKeyExistsProblem,
+  createTokenReusedProblem,
+  createValueChangedProblem,
+  sendNotFound,
+  sendUnavailable,
+  sendWritten,
+} from './kv-replies.ts';
+import { extractValue } from './kv-value.ts';
+import { parseKeyInPath, QueryParameters } from './parameters.ts';
+import { badRequest, Problem } from './problem.ts';
+import { type ResponseWriter, sendBody, sendNotModified, sendProblem } from './reply.ts';
+
+export interface KvOptions {
+  readonly requestQueue: RequestQueue;
+  readonly getNodeId: () => NodeId;
+  readonly maxValueBytes: number;
+}
+
+const READ_PARAMETERS = ['level', 'timeout_ms'];
+const WRITE_PARAMETERS = [...READ_PARAMETERS, 'ttl_ms', 'sloppy'];
+/** An expected value that never matches: stored values are JSON, and this text is not. */
+const UNMATCHABLE_VALUE = '';
+
+/** A key request, independent of whether it arrived over HTTP or gRPC. */
+export interface KvRequest {
+  readonly method: string;
+  readonly headers: IncomingHttpHeaders;
+  /** Reads the body, with a promise if it has not fully arrived. Throws `Problem` if it is too large. */
+  readonly readText: (maxValueBytes: number) => string | Promise<string>;
+}
+
+/** A parsed request for one key, together with its response. */
+interface KeyExchange {
+  readonly key: Key;
+  readonly parameters: QueryParameters;
+  /** Overall timeout of the request, including retries. */
+  readonly timeoutMs: number;
+  readonly request: KvRequest;
+  readonly response: ResponseWriter;
+}
+
+/** Handles `/kv/{key}`: translates HTTP methods and preconditions into operations of the store. */
+export class KvRoutes {
+  readonly #options: KvOptions;
+
+  constructor(options: KvOptions) {
+    this.#options = options;
+  }
+
+  /** Throws or rejects with `Problem` if the request is invalid. */
+  handle(
+    request: KvRequest,
+    response: ResponseWriter,
+    encodedKey: string,
+    query: string,
+  ): void | Promise<void> {
+    const { method } = request;
+    const key = parseKeyInPath(encodedKey);
+    const allowed = method === 'GET' || method === 'HEAD' ? READ_PARAMETERS : WRITE_PARAMETERS;
+    const parameters = new QueryParameters(query, allowed, request.headers);
+    const timeoutMs = parameters.timeoutMs ?? this.#options.requestQueue.defaultTimeoutMs;
+    const exchange = { key, parameters, timeoutMs, request, response };
+    switch (method) {
+      case 'GET':
+      case 'HEAD':
+        return this.#get(exchange);
+      case 'PUT':
+        return this.#withValue(exchange, (value) => this.#put(exchange, value));
+      case 'POST':
+        return this.#create(exchange);
+      case 'DELETE':
+        return this.#delete(exchange);
+      default:
+        throw new Error(`no route for a key has the method ${method}`);
+    }
+  }
+
+  #get(exchange: KeyExchange): void {
+    const { key, parameters, request, response } = exchange;
+    rejectCondition('If-Match', request);
+    const ifNoneMatch = request.headers['if-none-match'];
+    this.#submit(withLevel({ kind: 'read', key }, parameters), exchange, (result, decision) => {
+      if (result.kind === 'ok' && result.value !== null) {
+        const { value, expires } = result;
+        const version = decision?.version;
+        const headers = ['etag', computeEtag(value)];
+        if (version !== undefined) headers.push('record-version', formatVersion(version));
+        if (expires !== undefined) headers.push('record-expires', String(expires));
+        if (ifNoneMatch !== undefined && matchesIfNoneMatch(ifNoneMatch, value))
+          return sendNotModified(response, headers);
+        const body = `{"found":true,"value":${value},"node_id":${this.#options.getNodeId()}}`;
+        return sendBody(response, 200, body, headers);
+      }
+      if (result.kind === 'failed' && result.reason === 'not-found') return sendNotFound(response);
+      sendUnavailable(response, result);
+    });
+  }
+
+  #put(exchange: KeyExchange, value: string): void | Promise<void> {
+    const { key, parameters, request, response } = exchange;
+    const { 'if-match': ifMatch, 'if-none-match': ifNoneMatch } = request.headers;
+    if (ifMatch !== undefined) {
+      if (ifNoneMatch !== undefined)
+        throw badRequest('PUT takes no If-None-Match together with If-Match: send only one');
+      // `*` only requires that the key exists, which `update` checks without a prior read.
+      if (ifMatch.trim() !== '*') return this.#compareAndSwap(exchange, ifMatch, value);
+      return this.#submitConditional(exchange, createCasWrite('update', exchange, value));
+    }
+    if (ifNoneMatch !== undefined) {
+      if (ifNoneMatch.trim() !== '*') throw badRequest(`If-None-Match is ${ifNoneMatch}; allowed: *`);
+      return this.#submitConditional(exchange, createCasWrite('create', exchange, value));
+    }
+    const { sloppy, ttl } = parameters;
+    const put = { kind: 'put', key, value, sloppy } as const;
+    const operation = ttl === undefined ? put : { ttl, ...put };
+    this.#submit(withLevel(operation, parameters), exchange, (result, decision) => {
+      if (result.kind === 'ok') sendWritten(response, 200, decision, computeEtag(value));
+      else if (result.kind === 'failed' && result.reason === 'token-reused')
+        sendProblem(response, createTokenReusedProblem(key));
+      else sendUnavailable(response, result, decision?.copies);
+    });
+  }
+
+  #create(exchange: KeyExchange): void | Promise<void> {
+    const { request } = exchange;
+    rejectCondition('If-Match', request);
+    rejectCondition('If-None-Match', request);
+    return this.#withValue(exchange, (value) =>
+      this.#submitConditional(exchange, createCasWrite('create', exchange, value)),
+    );
+  }
+
+  #delete(exchange: KeyExchange): void | Promise<void> {
+    const { key, parameters, request } = exchange;
+    rejectCondition('If-None-Match', request);
+    const ifMatch = request.headers['if-match'];
+    if (ifMatch !== undefined) return this.#compareAndSwap(exchange, ifMatch, null);
+    this.#submitConditional(exchange, withLevel({ kind: 'delete', key }, parameters));
+  }
+
+  /** Reads the value, compares it with `ifMatch`, and replaces exactly that value. Null deletes it. */
+  async #compareAndSwap(exchange: KeyExchange, ifMatch: string, value: string | null): Promise<void> {
+    const { key, parameters, request, response, timeoutMs } = exchange;
+    const deadline = performance.now() + timeoutMs;
+    const readResult = await new Promise<OperationResult>((resolve) =>
+      this.#submit({ kind: 'read', key, level: 'cas' }, exchange, resolve),
+    );
+    // The read has failed, so the write was never sent and definitely did not happen.
+    if (readResult.kind === 'unknown' || (readResult.kind === 'failed' && readResult.reason !== 'not-found'))
+      return sendUnavailable(response, { kind: 'failed', reason: 'unavailable' });
+    const currentValue = readResult.kind === 'ok' ? readResult.value : null;
+    const wasAbsent = currentValue === null;
+    const isMatch = !wasAbsent && matchesEtag(ifMatch, currentValue);
+    // An earlier attempt may have changed the value already. Only the consensus on the key knows its result,
+    // so a retry is sent even if the value does not match.
+    const mayBeRetry = parameters.idempotencyToken !== undefined && !isFirstAttempt(request);
+    if (!isMatch && !mayBeRetry)
+      return wasAbsent ? sendNotFound(response) : sendProblem(response, createValueChangedProblem(key));
+    const expected = isMatch ? currentValue : UNMATCHABLE_VALUE;
+    const swap = { kind: 'cas', key, expected, value, ...pickTtl(parameters) } as const;
+    const remainingMs = Math.max(0, deadline - performance.now());
+    this.#submitConditional({ ...exchange, timeoutMs: remainingMs }, swap, wasAbsent);
+  }
+
+  /**
+   * Submits a write that the store may refuse, and sends its response.
+   * @param wasAbsent whether a preceding read found no such key, which a refusal then reports
+   */
+  #submitConditional(exchange: KeyExchange, operation: Operation, wasAbsent = false): void {
+    const { request, response, key } = exchange;
+    this.#submit(operation, exchange, (result, decision) => {
+      if (result.kind === 'ok') {
+        const etag = result.value === null ? undefined : computeEtag(result.value);
+        return sendWritten(response, operation.kind === 'create' ? 201 : 200, decision, etag);
+      }
+      if (result.kind === 'unknown' || result.reason === 'unavailable')
+        return sendUnavailable(response, result, decision?.copies);
+      if (result.reason === 'token-reused') return sendProblem(response, createTokenReusedProblem(key));
+      if (result.reason === 'not-found' || wasAbsent) return sendNotFound(response);
+      if (result.reason !== 'exists') return sendProblem(response, createValueChangedProblem(key));
+      // Only a condition in a header can fail with 412.
+      sendProblem(response, createKeyExistsProblem(key, request.method === 'POST' ? 409 : 412));
+    });
+  }
+
+  #submit(
+    operation: Operation,
+    { parameters, timeoutMs, request, response }: KeyExchange,
+    reply: (result: OperationResult, decision: DecisionNote | undefined) => void,
+  ): void {
+    if (this.#options.requestQueue.isFull(timeoutMs))
+      throw new Problem(503, 'Too busy', 'the node has more requests than it can handle: retry later');
+    const { idempotencyToken: token } = parameters;
+    this.#options.requestQueue.submit(
+      token === undefined ? operation : attachTokenOrThrow(operation, token, request),
+      // Only a timeout that the client chose is passed on. The default allows extra time for large values.
+      parameters.timeoutMs === undefined ? undefined : timeoutMs,
+      reply,
+      response,
+    );
+  }
+
+  /** Reads the value from the body and passes it to `handle`, synchronously if the body has arrived. */
+  #withValue(
+    { request }: KeyExchange,
+    handle: (value: string) => void | Promise<void>,
+  ): void | Promise<void> {
+    const { maxValueBytes } = this.#options;
+    const text = request.readText(maxValueBytes);
+    if (typeof text === 'string') return handle(extractValue(text, maxValueBytes));
+    return text.then((received) => handle(extractValue(received, maxValueBytes)));
+  }
+}
+
+/** Throws `Problem` for a precondition header that the method does not support, rather than ignoring it. */
+function rejectCondition(condition: 'If-Match' | 'If-None-Match', { method, headers }: KvRequest): void {
+  if (headers[condition === 'If-Match' ? 'if-match' : 'if-none-match'] !== undefined)
+    throw badRequest(`${method} takes no ${condition}: leave it out`);
+}
+
+/** Attaches the Idempotency-Key to an operation. Throws `Problem` if its level cannot deduplicate retries. */
+function attachTokenOrThrow(operation: Operation, token: Token, request: KvRequest): Operation {
+  // Only consensus remembers the tokens of earlier writes. `LAN` gives the default level of real nodes.
+  const isIdempotent = operation.kind === 'read' || chooseProtocol(operation, LAN) === 'consensus';
+  if (!isIdempotent && !isFirstAttempt(request))
+    throw badRequest(
+      `${request.method} could happen twice at this level, despite its Idempotency-Key: use level=cas, or leave the header out`,
+    );
+  return { ...operation, token };
+}
+
+/** Whether the client declares that it has not sent this write before. */
+function isFirstAttempt({ headers }: KvRequest): boolean {
+  return headers['idempotency-repeated'] === 'false';
+}
+
+/** Applies the consistency level requested by the client, if any. */
+function withLevel(operation: Operation, { level }: QueryParameters): Operation {
+  return level === undefined ? operation : { level, ...operation };
+}
+
+/** Returns a write that requires the key to be absent (`create`) or present (`update`). */
+function createCasWrite(
+  kind: 'create' | 'update',
+  { key, parameters }: KeyExchange,
+  value: string,
+): Operation {
+  return { kind, key, value, ...pickTtl(parameters), level: 'cas' };
+}
+
+const pickTtl = ({ ttl }: QueryParameters) => (ttl === undefined ? {} : { ttl });

@@ -1,0 +1,154 @@
+import type { IncomingHttpHeaders } from 'node:http';
+import { type Key, key } from '../../../base/model/ids.ts';
+import type { Level, Token } from '../../../base/model/operation.ts';
+import { type Ticks, ticks } from '../../../base/model/time.ts';
+import { LIMITS } from '../limits.ts';
+import { badRequest, Problem } from './problem.ts';
+
+export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfies readonly Level[];
+
+const DEFAULT_KEYS_PER_PAGE = 100;
+
+/**
+ * Typed access to a request's query parameters, and to its idempotency headers. The constructor throws a 400
+ * `Problem` for a parameter that is not in `allowedNames`, and each getter throws one for an invalid value.
+ */
+export class QueryParameters {
+  /** Undefined if the query string is empty. */
+  readonly #searchParams: URLSearchParams | undefined;
+  /** The request's `Idempotency-Key`, which makes a retried compare-and-set write apply at most once. */
+  readonly idempotencyToken: Token | undefined;
+
+  constructor(query: string, allowedNames: readonly string[], headers: IncomingHttpHeaders = {}) {
+    this.idempotencyToken = parseIdempotencyToken(headers);
+    if (query === '') return;
+    this.#searchParams = new URLSearchParams(query);
+    for (const name of this.#searchParams.keys())
+      if (!allowedNames.includes(name))
+        throw badRequest(`there is no parameter '${name}' here; allowed: ${allowedNames.join(', ')}`);
+  }
+
+  get level(): Level | undefined {
+    const level = this.#get('level');
+    if (level === undefined) return undefined;
+    const validLevel = LEVELS.find((candidate) => candidate === level);
+    if (validLevel === undefined) throw badRequest(`level is '${level}'; allowed: ${LEVELS.join(', ')}`);
+    return validLevel;
+  }
+
+  get timeoutMs(): number | undefined {
+    return this.#integer('timeout_ms', 1, LIMITS.timeoutMs);
+  }
+
+  get ttl(): Ticks | undefined {
+    const milliseconds = this.#integer('ttl_ms', 1, LIMITS.ttlMs);
+    // A tick of a live node is one millisecond.
+    return milliseconds === undefined ? undefined : ticks(milliseconds);
+  }
+
+  get limit(): number {
+    return this.#integer('limit', 1, LIMITS.keysPerPage) ?? DEFAULT_KEYS_PER_PAGE;
+  }
+
+  get prefix(): string {
+    return this.#get('prefix') ?? '';
+  }
+
+  /** Whether hints for unavailable replicas count toward the quorum of a write. */
+  get sloppy(): boolean {
+    return this.#boolean('sloppy');
+  }
+
+  get includesExpiry(): boolean {
+    return this.#boolean('expires');
+  }
+
+  get includesValues(): boolean {
+    return this.#boolean('values');
+  }
+
+  /** The key after which a listing continues, decoded from the `cursor` parameter. */
+  get cursorKey(): Key | undefined {
+    const cursor = this.#get('cursor');
+    if (cursor === undefined) return undefined;
+    const bytes = Buffer.from(cursor, 'base64url');
+    // Node skips invalid characters when decoding, so validate by encoding again.
+    if (bytes.length === 0 || bytes.toString('base64url') !== cursor)
+      throw badRequest(
+        'cursor is invalid: pass the cursor of the previous page, or leave it out for the first',
+      );
+    return key(bytes.toString());
+  }
+
+  /** The position from which a watch resumes, from the `after` parameter. */
+  get watchPosition(): string | undefined {
+    return this.#get('after');
+  }
+
+  /** The values of the repeatable `key` parameter. */
+  get keys(): readonly Key[] {
+    return this.#searchParams?.getAll('key').map(parseKey) ?? [];
+  }
+
+  #get(name: string): string | undefined {
+    return this.#searchParams?.get(name) ?? undefined;
+  }
+
+  #boolean(name: string): boolean {
+    const text = this.#get(name);
+    if (text !== undefined && text !== 'true' && text !== 'false')
+      throw badRequest(`${name} is '${text}'; allowed: true, false`);
+    return text === 'true';
+  }
+
+  #integer(name: string, min: number, max: number): number | undefined {
+    const text = this.#get(name);
+    if (text === undefined) return undefined;
+    const value = Number(text);
+    if (!/^\d+$/.test(text) || value < min || value > max)
+      throw badRequest(`${name} is '${text}'; allowed: whole numbers from ${min} to ${max}`);
+    return value;
+  }
+}
+
+/** A client sets `Idempotency-Repeated: true` if it may have sent this write before. */
+function parseIdempotencyToken(headers: IncomingHttpHeaders): Token | undefined {
+  const { 'idempotency-key': id, 'idempotency-repeated': repeated } = headers;
+  if (id === undefined) return undefined;
+  if (typeof id !== 'string' || !/^[\x21-\x7e]{8,64}$/.test(id))
+    throw badRequest('Idempotency-Key must be 8 to 64 printable characters, never used before on this key');
+  return { id, repeated: repeated === 'true' };
+}
+
+/** Decodes and validates a percent-encoded key from a URL path. Throws `Problem` if it is invalid. */
+export function parseKeyInPath(path: string): Key {
+  if (!path.includes('%')) return parseKey(path);
+  try {
+    return parseKey(decodeURIComponent(path));
+  } catch (error) {
+    if (error instanceof Problem) throw error;
+    throw badRequest('the key is not percent-encoded UTF-8: write % as %25');
+  }
+}
+
+/** With the `u` flag, this matches only surrogates that are not part of a pair. */
+const UNPAIRED_SURROGATE = /\p{Surrogate}/u;
+
+/** Validates a key. Throws `Problem` if it is empty, too long or not valid Unicode. */
+export function parseKey(text: string): Key {
+  if (text === '') throw badRequest('the key is empty');
+  if (UNPAIRED_SURROGATE.test(text))
+    throw badRequest('the key is not valid Unicode: it has an unpaired surrogate');
+  if (exceedsBytes(text, LIMITS.keyBytes))
+    throw new Problem(
+      414,
+      'Key too long',
+      `the key has more than ${LIMITS.keyBytes} bytes in UTF-8: use a shorter one`,
+    );
+  return key(text);
+}
+
+/** Whether `text` exceeds `maxBytes` in UTF-8. A code unit takes up to 3 bytes, so short texts are safe. */
+export function exceedsBytes(text: string, maxBytes: number): boolean {
+  return text.length * 3 > maxBytes && Buffer.byteLength(text) > maxBytes;
+}

@@ -1,0 +1,126 @@
+/** The routes that report a node's state. `handle…` returns a whole reply, the others only a JSON body. */
+import { formatVersion } from '../../../base/model/version.ts';
+import type { Configuration } from '../configuration.ts';
+import type { HttpClient } from '../http-client.ts';
+import type { LiveNode } from '../live-node.ts';
+import type { MemoryLimit } from '../memory-limit.ts';
+import { describeRing } from './describe-ring.ts';
+import { parseKeyInPath, type QueryParameters } from './parameters.ts';
+import { Problem } from './problem.ts';
+import { type HttpReply, jsonReply } from './reply.ts';
+
+/**
+ * Handles `GET /ring`. During a ring change, only the ring leader knows which owners the change is waiting
+ * for, so other nodes forward the leader's response if they can get it.
+ */
+export async function handleRing(node: LiveNode, httpClient: HttpClient): Promise<HttpReply> {
+  const ring = describeRing(node);
+  const { chair: leaderId = null, waiting_for: awaitedIds } = ring.pending ?? {};
+  const mustAskLeader = awaitedIds === null && leaderId !== null && leaderId !== node.id;
+  const leaderAddress = mustAskLeader ? node.addressOf(leaderId) : null;
+  const leaderReply = leaderAddress === null ? undefined : await httpClient.get(leaderAddress, '/ring');
+  return leaderReply === undefined ? jsonReply(ring) : { body: leaderReply };
+}
+
+/** Handles `GET /health`, the liveness check. */
+export function handleHealth({ id, failure }: LiveNode): HttpReply {
+  return failure === undefined
+    ? jsonReply({ status: 'alive', node_id: id })
+    : jsonReply({ status: 'failed', node_id: id, detail: failure }, 503);
+}
+
+/** Handles `GET /ready`, the readiness check. The reply also has any warnings. */
+export function handleReady(
+  node: LiveNode,
+  warningSources: readonly Pick<MemoryLimit, 'warning'>[],
+): HttpReply {
+  const { unreadyReason } = node;
+  const warning = warningSources.flatMap((source) => source.warning ?? []).join('; ') || undefined;
+  return unreadyReason === undefined
+    ? jsonReply({ status: 'ready', node_id: node.id, warning })
+    : jsonReply({ status: 'not_ready', node_id: node.id, detail: unreadyReason, warning }, 503);
+}
+
+/** Builds the body of `GET /status`. */
+export function describeStatus(node: LiveNode, { cluster }: Configuration): object {
+  const { epoch, nodes } = describeNodes(node);
+  return {
+    node_id: node.id,
+    cluster,
+    status: node.unreadyReason === undefined ? 'ready' : 'not_ready',
+    replica_count: node.replicationFactor ?? null,
+    keys: node.core?.storageSize.keyCount ?? 0,
+    // Cached records of keys that other nodes store.
+    copies: node.core?.cachedRecordCount ?? 0,
+    hints: node.core?.storageSize.hintCount ?? 0,
+    storage: node.storage,
+    epoch,
+    members: nodes,
+  };
+}
+
+/** Builds the body of `GET /nodes`: all members and ring owners, with their addresses and health. */
+export function describeNodes(node: LiveNode) {
+  const epoch = node.core?.epoch;
+  const owners = new Set(epoch?.owners.map(({ id }) => id));
+  const health = node.memberHealth.byNode;
+  const ids = [...new Set([...health.keys(), ...owners])].sort((a, b) => a - b);
+  return {
+    // The current epoch; `pending` while the ring is changing.
+    epoch: epoch === undefined ? null : { number: epoch.number, pending: epoch.target !== undefined },
+    nodes: ids.map((id) => ({
+      node_id: id,
+      address: node.addressOf(id),
+      // An owner that the failure detector has dropped keeps its part of the ring, and may still come back.
+      status: health.get(id) ?? 'down',
+      owner: owners.has(id),
+    })),
+  };
+}
+
+/** A filtered dump stops adding values once they total this many characters. */
+const MAX_DUMP_CHARACTERS = 1_000_000;
+
+/**
+ * Builds the body of `GET /debug/dump`: the keys and values stored on this node, without consulting other
+ * replicas.
+ * @param filter limits the dump to the given keys or to the first `limit` keys. A filtered dump also lists
+ * versions, including those of deleted keys.
+ */
+export function dumpRecords(
+  { id, core }: LiveNode,
+  filter?: Pick<QueryParameters, 'keys' | 'limit'>,
+): object {
+  const limit = filter?.limit ?? Number.POSITIVE_INFINITY;
+  const hasKeys = filter !== undefined && filter.keys.length > 0;
+  const selectedKeys = hasKeys ? filter.keys.slice(0, limit) : (core?.firstKeys(limit) ?? []);
+  let characterCount = 0;
+  const entries = selectedKeys.flatMap((key) => {
+    const value = core?.getRecord(key)?.value ?? null;
+    // Skip deleted keys. Only a filtered dump is limited in size.
+    if (value === null || (filter !== undefined && characterCount > MAX_DUMP_CHARACTERS)) return [];
+    characterCount += value.length;
+    return [[key, JSON.parse(value)] as const];
+  });
+  const data = Object.fromEntries(entries);
+  if (filter === undefined) return { node_id: id, data };
+  const versions = selectedKeys.flatMap((key) => {
+    const version = core?.getRecord(key)?.version;
+    return version === undefined ? [] : [[key, formatVersion(version)] as const];
+  });
+  return { node_id: id, data, versions: Object.fromEntries(versions) };
+}
+
+/** Handles `GET /partition/{key}`: lists the key's replicas, primary first. */
+export function handlePartition(node: LiveNode, encodedKey: string): HttpReply {
+  const replicas = node.core?.getReplicas(parseKeyInPath(encodedKey)) ?? [];
+  const [primary] = replicas;
+  if (primary === undefined)
+    throw new Problem(503, 'No replica available', 'no replica of this key is up: start one');
+  return jsonReply({
+    primary_address: node.addressOf(primary),
+    primary_node_id: primary,
+    replica_node_ids: replicas,
+    replica_addresses: replicas.map((id) => node.addressOf(id)),
+  });
+}

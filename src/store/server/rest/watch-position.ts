@@ -1,0 +1,99 @@
+import * as v from 'valibot';
+import { hashText } from '../../../base/lib/hash.ts';
+import { tryParseJson } from '../../../base/lib/json.ts';
+import { nodeId } from '../../../base/model/ids.ts';
+import type { WatchPosition } from '../../../base/model/watch-event.ts';
+import { LAN } from '../../node/profiles.ts';
+import { LIMITS } from '../limits.ts';
+import type { WatchRequest } from '../runtime/watch-feed.ts';
+import type { WatchedRing, WatchRegistry } from '../runtime/watchers.ts';
+import { badRequest, Problem } from './problem.ts';
+
+/** Nodes remember deletions as long as hints, in ticks of 1 ms. An older position could miss some. */
+const MAX_AGE_MS = LAN.hintLifeTicks;
+
+const unsignedInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const memberId = v.pipe(unsignedInteger, v.minValue(1), v.maxValue(0x7fff_ffff));
+/**
+ * A decoded token: `[timestampMs, [[member, incarnation, lastChangeIndex], ...]]`. One entry is the cluster
+ * marker, a fake member that carries a hash of the cluster ID, and that nodes of version 0.1.0 ignore.
+ */
+const positionSchema = v.strictTuple([
+  unsignedInteger,
+  v.array(v.strictTuple([memberId, unsignedInteger, unsignedInteger])),
+]);
+/** Identifies the cluster marker, since no real member has this incarnation. */
+const MARKER_INCARNATION = 0;
+/** Any valid node ID will do. */
+const MARKER_MEMBER = 1;
+
+/**
+ * Encodes a watch position (how far the watch has read each member's changes) as an opaque base64url token.
+ * The token includes the current time and the cluster, so that any node can validate it and resume the watch.
+ */
+export function encodePositionToken(position: WatchPosition, clusterId: string, nowMs: number): string {
+  const memberPositions = position.map(({ member, incarnation, upTo }) => [member, incarnation, upTo]);
+  const entries = [[MARKER_MEMBER, MARKER_INCARNATION, hashClusterId(clusterId)], ...memberPositions];
+  return Buffer.from(JSON.stringify([nowMs, entries])).toString('base64url');
+}
+
+/** Returns an unsigned hash, as `positionSchema` requires. */
+const hashClusterId = (clusterId: string): number => hashText(clusterId, 0) >>> 0;
+
+/** Returns the ring for a new watch. Throws a 503 `Problem` if the node has none yet, or too many watches. */
+export function requireRingForWatch({ ring, count }: WatchRegistry): WatchedRing {
+  if (ring === undefined)
+    throw new Problem(503, 'Not ready', 'this node has not joined its ring yet: try another node');
+  if (count >= LIMITS.watchers)
+    throw new Problem(
+      503,
+      'Too many watches',
+      `this node has ${LIMITS.watchers} watches, the most that it allows: try another node, or watch a prefix instead of many keys`,
+    );
+  return ring;
+}
+
+/**
+ * Parses where a watch starts: after a position token, with new changes only (`now`), or by default with all
+ * current values. Throws `Problem` if the token cannot be used.
+ */
+export function parseWatchStart(
+  text: string | undefined,
+  ring: WatchedRing,
+  nowMs: number,
+): Omit<WatchRequest, 'selection'> {
+  if (text === undefined) return {};
+  return text === 'now' ? { fromNow: true } : { after: decodePositionToken(text, ring, nowMs) };
+}
+
+/** Decodes a token. Throws `Problem` if it is malformed, expired or from another cluster. */
+function decodePositionToken(text: string, ring: WatchedRing, nowMs: number): WatchPosition {
+  const parsed = v.safeParse(positionSchema, tryParseJson(Buffer.from(text, 'base64url').toString()));
+  if (!parsed.success)
+    throw badRequest(`'${text}' is not a position of a watch; leave it out to start with all keys`);
+  const [timestampMs, entries] = parsed.output;
+  if (nowMs - timestampMs > MAX_AGE_MS)
+    throw new Problem(
+      410,
+      'Too old',
+      'deletions after this position may be forgotten: watch without it, and drop all keys that are not reported',
+    );
+  const memberPositions = entries.filter(([, incarnation]) => incarnation !== MARKER_INCARNATION);
+  const [, , clusterHash] = entries.find(([, incarnation]) => incarnation === MARKER_INCARNATION) ?? [];
+  // Tokens from version 0.1.0 have no cluster marker. One of their members must be in the ring instead.
+  const isSameCluster =
+    clusterHash === undefined
+      ? memberPositions.some(([member]) => ring.members.includes(member))
+      : clusterHash === hashClusterId(ring.clusterId);
+  if (!isSameCluster)
+    throw new Problem(
+      410,
+      'Wrong cluster',
+      'this position belongs to another cluster, such as the one before a restore: watch without it, and drop all keys that are not reported',
+    );
+  return memberPositions.map(([member, incarnation, lastChangeIndex]) => ({
+    member: nodeId(member),
+    incarnation,
+    upTo: lastChangeIndex,
+  }));
+}

@@ -1,0 +1,273 @@
+import { performance } from 'node:perf_hooks';
+import { assert } from '../../../base/lib/assert.ts';
+import { ChurnMap } from '../../../base/lib/churn-map.ts';
+import { type Key, type NodeId, type RequestId, requestId } from '../../../base/model/ids.ts';
+import type { GetVersion, KeyPage, Listing } from '../../../base/model/listing.ts';
+import type { Operation, OperationResult } from '../../../base/model/operation.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import type { Tick, Ticks } from '../../../base/model/time.ts';
+import { compareVersion } from '../../../base/model/version.ts';
+import type { WatchEvent } from '../../../base/model/watch-event.ts';
+import type { Effects } from '../../node/effect.ts';
+import { GatedNode } from '../../node/identity/gated-node.ts';
+import type { Input } from '../../node/input.ts';
+import type { LogEntry } from '../../node/log-entry.ts';
+import type { Message } from '../../node/message.ts';
+import type { Node } from '../../node/node.ts';
+import type { NodeOptions } from '../../node/node-options.ts';
+import type { Note } from '../../node/note.ts';
+import type { Epoch } from '../../node/ownership/epoch.ts';
+import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
+import type { Timer } from '../../node/timer.ts';
+import type { WatchOptions } from '../../node/watch/watch.ts';
+import type { FlightRecorder } from '../flight/flight-recorder.ts';
+import type { Clock } from './clock.ts';
+import { Timers } from './timers.ts';
+
+/** The core's report on a finished operation, with its version and the replicas that acknowledged it. */
+export type DecisionNote = Extract<Note, { readonly kind: 'operation-decided' }>;
+
+/** Receives the result of an operation, and the core's report on it if there is one. */
+export type ReplyHandler = (result: OperationResult, decision: DecisionNote | undefined) => void;
+
+/** Receives a page of keys. `getLocalRecord` returns a key's record if this node has its newest version. */
+export type ListingHandler = (page: KeyPage, getLocalRecord: (key: Key) => StoredRecord | undefined) => void;
+
+/** The I/O of a `Runtime`. These callbacks run during a step, so they must not feed the node new input. */
+export interface RuntimeEnvironment {
+  readonly clock: Clock;
+  /** Sends a message to a peer, without any delivery guarantee. */
+  readonly send: (to: NodeId, message: Message) => void;
+  /** Appends an entry to the write-ahead log. `Runtime.onAppendDurable` must be called in response. */
+  readonly append: (index: number, entry: LogEntry) => void;
+  /** Replaces the log up to index `upTo`. `Runtime.onSnapshotDurable` must be called in response. */
+  readonly snapshot: (upTo: number, entries: readonly LogEntry[]) => void;
+  /** Receives a note, a diagnostic event from the core. */
+  readonly note: (note: Note) => void;
+  /** Called when a step throws, which leaves the node's state invalid. */
+  readonly onFailure: (error: Error) => void;
+  /** Records each input before the node processes it. */
+  readonly flightRecorder?: FlightRecorder | undefined;
+}
+
+interface OpenOperation {
+  readonly reply: ReplyHandler;
+  /** Arrives as a note, just before the reply. */
+  decision: DecisionNote | undefined;
+}
+
+/**
+ * Drives the core node, a pure state machine, in real time. Each step feeds the node one input (a message, a
+ * timer, a client request or a disk completion), and the node calls back into the `Effects` methods of this
+ * class to do I/O. Steps never overlap: the result of an effect comes back later, as a new input.
+ */
+export class Runtime implements Effects {
+  /** The core node, wrapped in the protocol that claims its node ID at startup. */
+  readonly gatedNode: GatedNode;
+  readonly #environment: RuntimeEnvironment;
+  readonly #timers = new Timers<Timer>((timer) => this.#step({ kind: 'elapsed', now: this.#now, timer }));
+  /** A plain `Map` would keep finished operations in memory for long at this rate of change. */
+  readonly #openOperations = new ChurnMap<RequestId, OpenOperation>();
+  readonly #listings = new Map<RequestId, ListingHandler>();
+  #lastRequestId: number;
+  readonly #watches = new Map<RequestId, (event: WatchEvent) => void>();
+  #isStepping = false;
+  #isStopped = false;
+
+  /** @param start.requestIdBase request IDs start after this number */
+  constructor(
+    options: NodeOptions,
+    environment: RuntimeEnvironment,
+    start: { readonly bootedAt: Tick; readonly requestIdBase: number },
+  ) {
+    this.#environment = environment;
+    this.#lastRequestId = start.requestIdBase;
+    this.gatedNode = new GatedNode(options, start.bootedAt);
+  }
+
+  /** The core node. Undefined until the other nodes have granted this process its node ID. */
+  get core(): Node | undefined {
+    return this.gatedNode.node;
+  }
+
+  /** The newest known version of the ring. It may be known from the log before the core node exists. */
+  get epoch(): Epoch | undefined {
+    return this.gatedNode.epoch;
+  }
+
+  /** Whether another process is using this node's ID. */
+  get isIdTaken(): boolean {
+    return this.gatedNode.isIdTaken(this.#now);
+  }
+
+  get #now() {
+    return this.#environment.clock.now();
+  }
+
+  /** The number of operations and listings in flight. */
+  get openRequestCount(): number {
+    return this.#openOperations.size + this.#listings.size;
+  }
+
+  /**
+   * Whether the operation can start now. Replicas ignore requests that are addressed to an earlier boot
+   * (incarnation), so at any level but `one` this node must first know the current incarnations of a quorum.
+   */
+  canReachReplicas({ key, level }: Operation): boolean {
+    const { core } = this;
+    return core !== undefined && (level === 'one' || core.knowsReplicas(key));
+  }
+
+  start(): void {
+    this.#step({ kind: 'started', now: this.#now });
+  }
+
+  /** Stops processing inputs. Requests in flight get no reply. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#timers.cancelAll();
+  }
+
+  receive(from: NodeId, message: Message): void {
+    this.#step({ kind: 'received', now: this.#now, from, message });
+  }
+
+  onAppendDurable(index: number): void {
+    this.#step({ kind: 'appended', now: this.#now, index });
+  }
+
+  onSnapshotDurable(upTo: number): void {
+    this.#step({ kind: 'snapshotted', now: this.#now, upTo });
+  }
+
+  request(operation: Operation, onReply: ReplyHandler): void {
+    const request = this.#registerOperation(onReply);
+    this.#step({ kind: 'requested', now: this.#now, request, operation });
+  }
+
+  /** Starts several independent operations in one step. `onReply` is called once for each. */
+  requestMany(
+    operations: readonly Operation[],
+    onReply: (index: number, result: OperationResult) => void,
+  ): void {
+    const requests = operations.map((operation, index) => ({
+      request: this.#registerOperation((result) => onReply(index, result)),
+      operation,
+    }));
+    this.#step({ kind: 'requested-many', now: this.#now, requests });
+  }
+
+  list(listing: Listing, onReply: ListingHandler): void {
+    const request = this.#nextRequestId();
+    this.#listings.set(request, onReply);
+    this.#step({ kind: 'requested-keys', now: this.#now, request, listing });
+  }
+
+  /** Starts a watch and returns its ID. `notify` runs during a step, so it must not call the runtime. */
+  watch(options: Omit<WatchOptions, 'watch'>, notify: (event: WatchEvent) => void): RequestId {
+    const watch = this.#nextRequestId();
+    this.#watches.set(watch, notify);
+    this.#step({ kind: 'watched', now: this.#now, watch, ...options });
+    return watch;
+  }
+
+  /** Flow control: lets the watch deliver `count` more events. */
+  requestMoreEvents(watch: RequestId, count: number): void {
+    this.#step({ kind: 'watch-wanted', now: this.#now, watch, more: count });
+  }
+
+  unwatch(watch: RequestId): void {
+    if (this.#watches.delete(watch)) this.#step({ kind: 'unwatched', now: this.#now, watch });
+  }
+
+  /** Proposes a change of the ring to the other owners. */
+  requestRingChange(change: RingChangeRequest): void {
+    this.#step({ kind: 'ring-change-requested', now: this.#now, change });
+  }
+
+  // The `Effects` interface, which the core calls during a step.
+
+  send(to: NodeId, message: Message): void {
+    this.#environment.flightRecorder?.observer.onSend(to, message);
+    this.#environment.send(to, message);
+  }
+
+  sendAll(to: readonly NodeId[], message: Message): void {
+    for (const receiver of to) this.send(receiver, message);
+  }
+
+  /** A tick is one millisecond. Timers use real time, so that injected clock faults do not affect them. */
+  setTimer(timer: Timer, delay: Ticks): void {
+    this.#timers.set(timer, performance.now() + delay);
+  }
+
+  cancelTimer(timer: Timer): void {
+    this.#timers.cancel(timer);
+  }
+
+  append(index: number, entry: LogEntry): void {
+    this.#environment.append(index, entry);
+  }
+
+  snapshot(upTo: number, entries: readonly LogEntry[]): void {
+    this.#environment.snapshot(upTo, entries);
+  }
+
+  reply(request: RequestId, result: OperationResult): void {
+    this.#environment.flightRecorder?.observer.onReply(request, result);
+    const openOperation = this.#openOperations.get(request);
+    this.#openOperations.delete(request);
+    openOperation?.reply(result, openOperation.decision);
+  }
+
+  /** Passes on a page of keys, with a lookup for the records that this node holds in their newest version. */
+  replyKeys(request: RequestId, page: KeyPage, getVersion?: GetVersion): void {
+    const onReply = this.#listings.get(request);
+    this.#listings.delete(request);
+    onReply?.(page, (key) => {
+      const record = this.core?.getRecord(key);
+      const newest = getVersion?.(key);
+      if (record === undefined || newest === undefined) return undefined;
+      return compareVersion(record.version, newest) === 0 ? record : undefined;
+    });
+  }
+
+  deliver(watch: RequestId, event: WatchEvent): void {
+    this.#watches.get(watch)?.(event);
+  }
+
+  note(note: Note): void {
+    this.#environment.flightRecorder?.observer.onNote(note);
+    if (note.kind === 'operation-decided') {
+      const openOperation = this.#openOperations.get(note.request);
+      if (openOperation !== undefined) openOperation.decision = note;
+    }
+    this.#environment.note(note);
+  }
+
+  #registerOperation(reply: ReplyHandler): RequestId {
+    const request = this.#nextRequestId();
+    this.#openOperations.set(request, { reply, decision: undefined });
+    return request;
+  }
+
+  /** IDs need only be unique within one boot, because replies to an earlier boot are never delivered. */
+  #nextRequestId(): RequestId {
+    this.#lastRequestId += 1;
+    return requestId(this.#lastRequestId);
+  }
+
+  #step(input: Input): void {
+    if (this.#isStopped) return;
+    assert(!this.#isStepping, `a node got the input ${input.kind} during a step`);
+    this.#isStepping = true;
+    try {
+      this.#environment.flightRecorder?.record(input);
+      this.gatedNode.step(input, this);
+    } catch (error) {
+      this.stop();
+      this.#environment.onFailure(error instanceof Error ? error : new Error(String(error)));
+    }
+    this.#isStepping = false;
+  }
+}

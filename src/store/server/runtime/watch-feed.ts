@@ -1,0 +1,215 @@
+import { must } from '../../../base/lib/assert.ts';
+import type { RequestId } from '../../../base/model/ids.ts';
+import type { WatchEvent, WatchPosition } from '../../../base/model/watch-event.ts';
+import type { WatchOptions } from '../../node/watch/watch.ts';
+import { ReportedVersions } from '../../node/watch/watch-progress.ts';
+import type { Runtime } from './runtime.ts';
+
+/**
+ * Limit on buffered events, which bounds the memory that a slow subscriber can use. It is also the feed's
+ * credit: how many changes the node may deliver before the feed asks for more.
+ */
+const MAX_UNREAD_EVENTS = 16;
+/** Subscribers served per turn of the event loop, so that a large fan-out does not delay other requests. */
+const SUBSCRIBERS_PER_TURN = 32;
+/** How long a `reached` event (a checkpoint with a position) waits to be sent with the next change. */
+const POSITION_DELAY_MS = 50;
+/** Keys tracked to suppress duplicate events; at least as many as one reply of a replica contains. */
+const REMEMBERED_KEYS = 64;
+
+/** Which keys a subscriber watches, and from which position. */
+export type WatchRequest = Pick<WatchOptions, 'selection' | 'after' | 'fromNow'>;
+
+/** The part of the runtime that a feed uses. */
+export type WatchingRuntime = Pick<Runtime, 'watch' | 'requestMoreEvents' | 'unwatch'>;
+
+/** One client's end of a feed. The feed writes the mutable fields. */
+export interface Subscriber {
+  feed: WatchFeed;
+  /** How many of the feed's events it has received, including those from before it subscribed. */
+  eventCount: number;
+  /** The last position that it was sent. */
+  position: WatchPosition | undefined;
+  /** Backpressure: its socket must drain before it is sent more events. */
+  readonly isBlocked: boolean;
+  readonly send: (events: readonly WatchEvent[]) => void;
+}
+
+/**
+ * Fans one watch of the node out to all subscribers that watch the same keys.
+ *
+ * `WatchRegistry` gives each new subscriber its own feed. A feed is *settled* when all its subscribers have
+ * received all its events. Two feeds that settle at the same position are merged, so replicas are polled once
+ * per change rather than once per subscriber. A subscriber that falls behind is split off into its own feed
+ * again.
+ */
+export class WatchFeed {
+  readonly #runtime: WatchingRuntime;
+  readonly #request: WatchRequest;
+  readonly #settledFeeds: Map<string, WatchFeed>;
+  readonly #watchId: RequestId;
+  readonly #subscribers = new Set<Subscriber>();
+  /** Events that at least one subscriber has not received yet. */
+  readonly #events: WatchEvent[] = [];
+  /** How many events the feed has received in total, including those no longer buffered. */
+  #eventCount = 0;
+  /** Changes received since the node was last granted credit. */
+  #usedCredit = 0;
+  /**
+   * Versions already sent. A subscriber merged in from another feed may have seen newer versions than the
+   * next replies contain.
+   */
+  readonly #reportedVersions = new ReportedVersions(REMEMBERED_KEYS, /* initially none */ []);
+  /** The position of the last event, if that was a `reached` event. */
+  #latestPosition: WatchPosition | undefined;
+  /** This feed's key in `#settledFeeds`; undefined while it is not settled. */
+  #settledKey: string | undefined;
+  #isSending = false;
+  #positionTimer: NodeJS.Timeout | undefined;
+
+  /** @param settledFeeds shared by all feeds, and keyed by selection and position */
+  constructor(runtime: WatchingRuntime, request: WatchRequest, settledFeeds: Map<string, WatchFeed>) {
+    this.#runtime = runtime;
+    this.#request = request;
+    this.#settledFeeds = settledFeeds;
+    this.#watchId = runtime.watch({ ...request, credit: MAX_UNREAD_EVENTS }, (event) => this.#receive(event));
+  }
+
+  /** Adds a subscriber, which receives the buffered events and all later ones. */
+  add(subscriber: Subscriber): void {
+    subscriber.feed = this;
+    subscriber.eventCount = this.#eventCount - this.#events.length;
+    this.#subscribers.add(subscriber);
+  }
+
+  remove(subscriber: Subscriber): void {
+    if (this.#subscribers.delete(subscriber) && this.#subscribers.size === 0) this.#end();
+  }
+
+  /** Called when a blocked subscriber has drained its socket. */
+  resume(): void {
+    this.#startSending();
+  }
+
+  #end(): void {
+    this.#unsettle();
+    clearTimeout(this.#positionTimer);
+    this.#runtime.unwatch(this.#watchId);
+  }
+
+  #receive(event: WatchEvent): void {
+    if (event.kind === 'changed') this.#usedCredit += 1;
+    if (this.#isNewEvent(event)) {
+      this.#unsettle();
+      this.#latestPosition = event.kind === 'reached' ? event.position : undefined;
+      this.#events.push(event);
+      this.#eventCount += 1;
+    }
+    // The first event is never delayed, because it tells the client that the watch is established.
+    const canWait = event.kind === 'reached' && this.#eventCount > 1;
+    if (!canWait) this.#startSending();
+    else this.#positionTimer ??= setTimeout(() => this.#startSending(), POSITION_DELAY_MS);
+  }
+
+  /** Whether the event must be passed on. Remembers its version, in order to recognize a repetition. */
+  #isNewEvent(event: WatchEvent): boolean {
+    if (event.kind === 'reached') return true;
+    const { key, value, version } = event;
+    // No node remembers the version of this change, so nothing is known about the key any more.
+    if (version === undefined) this.#reportedVersions.delete(key);
+    else if (this.#reportedVersions.has(key, version)) return false;
+    else this.#reportedVersions.add(key, version, /* isDeletion */ value === null);
+    return true;
+  }
+
+  /** Sending is deferred, because events arrive inside a step of the node, which is not reentrant. */
+  #startSending(): void {
+    clearTimeout(this.#positionTimer);
+    this.#positionTimer = undefined;
+    if (this.#isSending) return;
+    this.#isSending = true;
+    setImmediate(() => this.#sendToNext(this.#subscribers.values()));
+  }
+
+  #sendToNext(subscribers: Iterator<Subscriber>): void {
+    for (let count = 0; count < SUBSCRIBERS_PER_TURN; count += 1) {
+      const next = subscribers.next();
+      if (next.done === true) return this.#afterPass();
+      this.#sendTo(next.value);
+    }
+    setImmediate(() => this.#sendToNext(subscribers));
+  }
+
+  #sendTo(subscriber: Subscriber): void {
+    const unsentCount = this.#eventCount - subscriber.eventCount;
+    if (subscriber.isBlocked || unsentCount === 0) return;
+    const events = this.#events.slice(-unsentCount);
+    subscriber.eventCount = this.#eventCount;
+    for (const event of events) if (event.kind === 'reached') subscriber.position = event.position;
+    subscriber.send(events);
+  }
+
+  /** Runs after each pass over the subscribers: frees buffered events, then sends again or settles. */
+  #afterPass(): void {
+    this.#isSending = false;
+    if (this.#subscribers.size === 0) return;
+    const unblocked = [...this.#subscribers].filter(({ isBlocked }) => !isBlocked);
+    const hasUnblocked = unblocked.length > 0;
+    if (hasUnblocked && this.#events.length > MAX_UNREAD_EVENTS) this.#splitOffBlocked();
+    this.#dropSentEvents();
+    // If all subscribers are blocked, credit is withheld, which stops the node from sending more.
+    if (hasUnblocked) this.#returnCredit();
+    // New events have arrived meanwhile, or a skipped subscriber has become unblocked.
+    if (unblocked.some((subscriber) => subscriber.eventCount < this.#eventCount)) this.#startSending();
+    else if (this.#events.length === 0) this.#settle();
+  }
+
+  #returnCredit(): void {
+    if (this.#usedCredit === 0) return;
+    this.#runtime.requestMoreEvents(this.#watchId, this.#usedCredit);
+    this.#usedCredit = 0;
+  }
+
+  #dropSentEvents(): void {
+    let unsentCount = 0;
+    for (const { eventCount } of this.#subscribers)
+      unsentCount = Math.max(unsentCount, this.#eventCount - eventCount);
+    this.#events.splice(0, this.#events.length - unsentCount);
+  }
+
+  /** Moves each blocked subscriber to a new feed at its position, so that it holds up no others. */
+  #splitOffBlocked(): void {
+    for (const subscriber of [...this.#subscribers]) {
+      if (!subscriber.isBlocked || subscriber.eventCount === this.#eventCount) continue;
+      const { selection } = this.#request;
+      const after = must(subscriber.position, 'position of a client that shares a feed');
+      this.#subscribers.delete(subscriber);
+      new WatchFeed(this.#runtime, { selection, after }, this.#settledFeeds).add(subscriber);
+    }
+  }
+
+  /**
+   * Called when all subscribers are up to date. Merges this feed into one that has settled at the same
+   * position, or else registers it as settled.
+   */
+  #settle(): void {
+    if (this.#latestPosition === undefined) return;
+    const { prefix, isSingleKey } = this.#request.selection;
+    const settledKey = JSON.stringify([prefix, isSingleKey, this.#latestPosition]);
+    const settledFeed = this.#settledFeeds.get(settledKey);
+    if (settledFeed === undefined || settledFeed === this) {
+      this.#settledFeeds.set(settledKey, this);
+      this.#settledKey = settledKey;
+      return;
+    }
+    settledFeed.#reportedVersions.addAll(this.#reportedVersions);
+    for (const subscriber of this.#subscribers) settledFeed.add(subscriber);
+    this.#subscribers.clear();
+    this.#end();
+  }
+
+  #unsettle(): void {
+    if (this.#settledKey !== undefined) this.#settledFeeds.delete(this.#settledKey);
+    this.#settledKey = undefined;
+  }
+}

@@ -1,0 +1,212 @@
+import type { Server as HttpServer } from 'node:http';
+import type { Socket } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
+import type { NodeId } from '../../base/model/ids.ts';
+import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
+import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
+import { type Configuration, checkAccessSettings } from './configuration.ts';
+import { FaultInjection } from './fault-injection/fault-injection.ts';
+import { CHANNEL_OPTIONS } from './grpc/dialer.ts';
+import { type Frame, loadTalkMethod } from './grpc/frame.ts';
+import { createStoreHandlers, loadStoreService } from './grpc/store.ts';
+import { HttpClient } from './http-client.ts';
+import { LiveNode, type LiveNodeOptions } from './live-node.ts';
+import type { Log } from './log.ts';
+import { getMemoryLimit, MemoryLimit } from './memory-limit.ts';
+import { Metrics } from './metrics.ts';
+import { importOptional } from './optional-package.ts';
+import { type ConnectionHandlers, Port } from './port.ts';
+import { AccessControl } from './rest/access-control.ts';
+import { createFastPath } from './rest/fast-path.ts';
+import { createHttpServer, IDLE_TIMEOUT_MS } from './rest/http-server.ts';
+import { KvRoutes } from './rest/kv.ts';
+import { NODE_ROUTES, type NodeContext } from './rest/node-routes.ts';
+import { RingChanges } from './rest/ring-changes.ts';
+import { RouteTable } from './rest/route-table.ts';
+import { createRouter } from './rest/router.ts';
+import { DataFolder } from './storage/folder.ts';
+import { TlsFiles } from './tls.ts';
+import type { Tracing } from './tracing/tracing.ts';
+
+/** Allowance for the fields of a gRPC request other than its value. */
+const GRPC_ENVELOPE_BYTES = 8_192;
+
+/** A handle to a running node, returned by `openServer`. */
+export interface RunningServer {
+  readonly address: string;
+  readonly node: LiveNode;
+  /** Undefined outside of torture tests. */
+  readonly faultInjection: FaultInjection | undefined;
+  /** Resolves with the error if the node fails fatally. */
+  readonly whenFailed: Promise<Error>;
+  /** Resolves when the node has left the ring on request. */
+  readonly whenLeft: Promise<void>;
+  /** Shuts down gracefully: drains requests in flight and flushes the log. */
+  readonly close: () => Promise<void>;
+}
+
+/**
+ * Starts a node in this process; the entry point of the `serve` command. Opens the data folder, recovers the
+ * log, listens on the port, and wires the HTTP and gRPC APIs to the node.
+ * @throws ServeError if any step fails
+ */
+export async function openServer(configuration: Configuration, log: Log): Promise<RunningServer> {
+  const { host, port: requestedPort } = splitAddress(configuration.listen);
+  checkAccessSettings(configuration, isLoopback(host));
+  const tls = TlsFiles.open(configuration, log);
+  const maxMemoryBytes = getMemoryLimit(configuration.maxMemory);
+  const { drill: faultOptionsJson, token } = configuration;
+  const faultInjection = faultOptionsJson === undefined ? undefined : FaultInjection.parse(faultOptionsJson);
+  const httpClient = new HttpClient({ token, tls });
+  // Its packages may be missing, which must show before the folder is locked.
+  const openTracing = await loadTracing(configuration);
+
+  const folder = await DataFolder.open({ ...configuration, path: configuration.data });
+  const tracing = openTracing?.(folder.nodeId);
+  const services: Services = { configuration, log, tls, httpClient, tracing };
+  const servers = createServers(services);
+  const { port } = servers;
+  // Set as soon as the node exists, because from then on it owns the folder.
+  let nodeToClose: LiveNode | undefined;
+  try {
+    const recovery = await folder.engine.recover();
+    const boundPort = await port.listen(host, requestedPort);
+    const address = configuration.advertise ?? getAdvertisedAddress(host, boundPort, networkInterfaces());
+    tls?.checkHost(splitAddress(address).host);
+
+    const [failure, onFailure] = createDeferred<Error>();
+    const [departure, onLeft] = createDeferred<void>();
+    const node = new LiveNode({ ...services, folder, recovery, address, faultInjection, onFailure, onLeft });
+    nodeToClose = node;
+    const memoryLimit = new MemoryLimit(node, maxMemoryBytes, log);
+    routePeers(servers, node);
+    routeClients(servers, createNodeContext(node, memoryLimit, services), services);
+    node.start();
+
+    const close = async (): Promise<void> => {
+      port.close();
+      servers.httpServer.close();
+      memoryLimit.close();
+      // The node drains its requests first, while the connections that carry the replies are still open.
+      await node.close();
+      servers.peerServer.forceShutdown();
+      servers.clientServer.forceShutdown();
+      await tracing?.close();
+      port.destroyConnections();
+    };
+    return { address, node, faultInjection, whenFailed: failure, whenLeft: departure, close };
+  } catch (error) {
+    // Close whatever is open. Otherwise the process would stay alive and keep accepting connections.
+    port.close();
+    port.destroyConnections();
+    const closing = nodeToClose?.close() ?? folder.engine.close().finally(() => folder.release());
+    // The startup error matters more than an error in the cleanup.
+    await closing.catch(() => {});
+    throw error;
+  }
+}
+
+/** What the node and its APIs both depend on. */
+type Services = Pick<LiveNodeOptions, 'configuration' | 'log' | 'tls' | 'httpClient' | 'tracing'>;
+
+/** The node's one port, and the servers to which it hands connections. */
+interface Servers {
+  readonly port: Port;
+  /** Those for HTTP and pipes are replaced once the node exists. Until then, nothing is answered. */
+  readonly handlers: { -readonly [Protocol in keyof ConnectionHandlers]: ConnectionHandlers[Protocol] };
+  readonly httpServer: HttpServer;
+  readonly peerServer: GrpcServer;
+  readonly clientServer: GrpcServer;
+}
+
+function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls }: Services): Servers {
+  const httpServer = createHttpServer(requestTimeoutMs);
+  const peerServer = new GrpcServer(CHANNEL_OPTIONS);
+  const clientServer = new GrpcServer({
+    'grpc.max_receive_message_length': maxValueBytes + GRPC_ENVELOPE_BYTES,
+  });
+  const handlers: Servers['handlers'] = {
+    grpcPeers: createConnectionInjector(peerServer),
+    grpcClients: createConnectionInjector(clientServer),
+    http: (socket) => httpServer.emit('connection', socket),
+    pipes: (socket) => socket.destroy(),
+  };
+  return { port: new Port(handlers, tls, requestTimeoutMs), handlers, httpServer, peerServer, clientServer };
+}
+
+/** Hands the connections of other nodes to the mesh: streams of the RPC `Talk`, and their pipes. */
+function routePeers({ peerServer, handlers }: Servers, { mesh }: LiveNode): void {
+  const acceptStream = (call: ServerDuplexStream<Frame, Frame>) => mesh.accept(call);
+  peerServer.addService({ Talk: loadTalkMethod() }, { Talk: acceptStream });
+  handlers.pipes = (socket) => mesh.acceptPipe(socket);
+}
+
+/** Serves the client API over gRPC and HTTP. */
+function routeClients(
+  servers: Servers,
+  context: NodeContext,
+  { configuration, log, tracing }: Services,
+): void {
+  const { handlers, httpServer, peerServer, clientServer } = servers;
+  const { kv, watchers, metrics } = context;
+  const accessControl = new AccessControl(configuration);
+  const reportError = (error: unknown) =>
+    log.error({ err: error }, 'internal error while handling a request');
+  const storeHandlers = createStoreHandlers({ kv, watchers, accessControl, tracing, reportError });
+  // Both serve the client API, because without a CA, `Port` hands clients to `peerServer` too.
+  for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
+
+  const httpOptions = { accessControl, reportError, recordRequest: metrics.recordRequest.bind(metrics) };
+  const handleLegacy = configuration.compat ? handleLegacyNodeRoute.bind(undefined, context) : undefined;
+  const routes = new RouteTable(NODE_ROUTES);
+  httpServer.on('request', createRouter({ ...httpOptions, routes, context, handleLegacy, tracing }));
+  // The fast path answers the commonest requests itself. It does not parse the headers that tracing needs.
+  if (tracing === undefined)
+    handlers.http = createFastPath({ ...httpOptions, kv, idleMs: IDLE_TIMEOUT_MS, handOff: handlers.http });
+}
+
+function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: Services): NodeContext {
+  const { configuration, tls, httpClient } = services;
+  const { requestQueue, watchers } = node;
+  return {
+    node,
+    configuration,
+    httpClient,
+    requestQueue,
+    watchers,
+    kv: new KvRoutes({ requestQueue, getNodeId: () => node.id, maxValueBytes: configuration.maxValueBytes }),
+    metrics: new Metrics(node, memoryLimit, tls),
+    ringChanges: new RingChanges(node, httpClient),
+    warningSources: tls === undefined ? [node, memoryLimit] : [node, memoryLimit, tls],
+  };
+}
+
+/** Returns a promise and its resolve function, like `Promise.withResolvers` in Node 22. */
+function createDeferred<T>(): readonly [Promise<T>, (value: T) => void] {
+  let resolveOuter: (value: T) => void = () => {};
+  return [new Promise<T>((resolve) => (resolveOuter = resolve)), (value) => resolveOuter(value)];
+}
+
+const OPEN_TELEMETRY_PACKAGES = ['exporter-trace-otlp-http', 'resources', 'sdk-trace-base']
+  .map((name) => `@opentelemetry/${name}`)
+  .join(' ');
+
+/** Loads the optional packages for tracing if `--otlp-endpoint` is set. Returns the function that starts it. */
+async function loadTracing({
+  otlpEndpoint,
+}: Configuration): Promise<((node: NodeId) => Tracing) | undefined> {
+  if (otlpEndpoint === undefined) return undefined;
+  const { openTelemetry } = await importOptional(
+    () => import('./tracing/open-telemetry.ts'),
+    '--otlp-endpoint',
+    OPEN_TELEMETRY_PACKAGES,
+  );
+  return (node) => openTelemetry(otlpEndpoint, node);
+}
+
+/** Returns a function that hands a socket to a gRPC server that has no port of its own. */
+function createConnectionInjector(server: GrpcServer): (socket: Socket) => void {
+  const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
+  return (socket) => injector.injectConnection(socket);
+}

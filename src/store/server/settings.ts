@@ -1,0 +1,56 @@
+import { majorityOf } from '../../base/lib/numbers.ts';
+import { ticks } from '../../base/model/time.ts';
+import { LAN, resolveSettings } from '../node/profiles.ts';
+import type { Settings } from '../node/settings.ts';
+import type { Configuration } from './configuration.ts';
+import { parseBytes } from './size-types.ts';
+
+/** Ring tokens per real node, all of which have weight 1. It must be the same on all nodes. */
+export const TOKENS_PER_NODE = LAN.tokensPerNode;
+
+/** The longest a read waits for a slow replica before it also asks a spare one. */
+const MAX_HEDGE_DELAY_MS = 50;
+/** A write may have to wait out a cache lease, and must still have most of its timeout left after that. */
+const MAX_LEASE_PERCENT_OF_TIMEOUT = 40;
+
+/**
+ * Translates a node's configuration into settings for the core state machine. They are based on the `lan`
+ * profile, where one tick is one millisecond, and use majority quorums (R + W > N).
+ *
+ * A capacity limit turns anti-entropy off, because it would copy evicted records back.
+ */
+export function createCoreSettings(replicas: number, configuration: Configuration): Settings {
+  const { operationTimeoutMs, cache, prefetch, cacheTtlMs, capacity, expectNodes } = configuration;
+  const operationTimeoutTicks = ticks(operationTimeoutMs);
+  const quorum = majorityOf(replicas);
+  // On a LAN replicas answer quickly, so a read asks only a quorum at first, and the next replica after this.
+  const nextReplicaTicks = ticks(Math.min(MAX_HEDGE_DELAY_MS, Math.floor(operationTimeoutMs / 2)));
+  const maxLeaseMs = Math.floor((operationTimeoutMs * MAX_LEASE_PERCENT_OF_TIMEOUT) / 100);
+  return resolveSettings({
+    profile: 'lan',
+    settings: {
+      replicas,
+      quorum,
+      operationTimeoutTicks,
+      readAsksAll: false,
+      nextReplicaTicks,
+      expectedOwners: expectNodes,
+      cacheCoherence: cache,
+      cachePrefetch: prefetch,
+      cacheTtlTicks: ticks(cacheTtlMs),
+      leaseTicks: ticks(Math.min(LAN.leaseTicks, maxLeaseMs)),
+      ...(capacity === undefined ? {} : { ...parseCapacity(capacity), antiEntropyIntervalTicks: ticks(0) }),
+    },
+  });
+}
+
+/** Parses a limit on entries, bytes or both: `1000`, `64MB` or `1000,64MB`. In the result, 0 is no limit. */
+function parseCapacity(text: string): Pick<Settings, 'capacityEntries' | 'capacityBytes'> {
+  const limits = { capacityEntries: 0, capacityBytes: 0 };
+  for (const part of text.split(',')) {
+    const bytes = parseBytes(part);
+    if (bytes === undefined) limits.capacityEntries = Number(part);
+    else limits.capacityBytes = bytes;
+  }
+  return limits;
+}

@@ -1,0 +1,217 @@
+import { randomInt } from 'node:crypto';
+import { existsSync, mkdirSync } from 'node:fs';
+import { type NodeId, nodeId } from '../../../base/model/ids.ts';
+import { getErrorCode } from '../error-details.ts';
+import type { Address } from '../grpc/address-book.ts';
+import { DEFAULT_STORAGE, type Engine, type StorageName } from './engine.ts';
+import { MemoryEngine, openEngine } from './engines.ts';
+import { type Identity, readIdentity, writeIdentity } from './identity.ts';
+import { type FolderLock, LockedEngine, lockFolder } from './lock.ts';
+import { checkRestoreComplete } from './restore-marker.ts';
+import { StorageError, toStorageError } from './storage-error.ts';
+
+/** Node IDs must fit in a signed 32-bit integer. */
+const MAX_NODE_ID = 0x7fff_ffff;
+/** How often `watchLock` checks that this process still holds the folder's lock. */
+const OWNERSHIP_CHECK_MS = 1_000;
+
+export interface FolderOptions {
+  /** The folder's path, or undefined to keep all data in memory. */
+  readonly path: string | undefined;
+  readonly storage: StorageName | 'memory' | undefined;
+  readonly cluster: string;
+  /** The ID for a new node; random by default. Ignored if the folder already belongs to a node. */
+  readonly node: number | undefined;
+  /** The replication factor, if the operator has given one. */
+  readonly replicas: number | undefined;
+  /** Set by `restore`, which is allowed to open a folder that it has only partly filled. */
+  readonly isRestoring?: boolean;
+}
+
+/**
+ * A node's data folder, locked for this process. It gives access to the node's identity (`node.json`) and to
+ * the storage engine for its log. A node that runs without a folder gets an in-memory equivalent.
+ */
+export class DataFolder {
+  readonly engine: Engine;
+  readonly #path: string | undefined;
+  readonly #lock: FolderLock | undefined;
+  #identity: Identity;
+  #ownershipTimer: NodeJS.Timeout | undefined;
+
+  private constructor(
+    path: string | undefined,
+    identity: Identity,
+    engine: Engine,
+    lock: FolderLock | undefined,
+  ) {
+    this.#path = path;
+    this.#identity = identity;
+    this.engine = engine;
+    this.#lock = lock;
+  }
+
+  /**
+   * Locks and opens the folder, creating it if necessary. Before anything else is written, it durably
+   * increments the node's incarnation (boot count), so that no two runs share one.
+   * @throws StorageError
+   */
+  static async open(options: FolderOptions): Promise<DataFolder> {
+    const { path } = options;
+    if (path === undefined || options.storage === 'memory') {
+      if (path !== undefined) checkUnusedFolder(path, options);
+      const identity = createIdentity(options, DEFAULT_STORAGE);
+      return new DataFolder(undefined, identity, new MemoryEngine(), undefined);
+    }
+    try {
+      if (!existsSync(path)) mkdirSync(path);
+    } catch (error) {
+      throw toStorageError(error, path);
+    }
+    const lock = await lockFolder(path);
+    try {
+      if (options.isRestoring !== true) checkRestoreComplete(path);
+      const storedIdentity = readIdentity(path);
+      const storage = options.storage ?? storedIdentity?.storage ?? DEFAULT_STORAGE;
+      if (storedIdentity !== undefined) checkIdentity(path, storedIdentity, options, storage);
+      const identity =
+        storedIdentity === undefined
+          ? createIdentity(options, storage)
+          : advanceIdentity(storedIdentity, options);
+      const engine = new LockedEngine(await openEngine(storage, path), lock);
+      writeIdentity(path, identity);
+      return new DataFolder(path, identity, engine, lock);
+    } catch (error) {
+      lock.release();
+      throw toStorageError(error, path);
+    }
+  }
+
+  get storage(): StorageName | 'memory' {
+    // In memory, the identity's `storage` is only a placeholder.
+    return this.#path === undefined ? 'memory' : this.#identity.storage;
+  }
+
+  get nodeId(): NodeId {
+    return nodeId(this.#identity.node);
+  }
+
+  get incarnation(): number {
+    return this.#identity.incarnation;
+  }
+
+  /** Whether this node started its cluster, rather than joining one. */
+  get isFounder(): boolean {
+    return this.#identity.founder;
+  }
+
+  /** Undefined until it is given, or learned from the cluster. */
+  get replicationFactor(): number | undefined {
+    return this.#identity.replicas;
+  }
+
+  get peers(): readonly Address[] {
+    return this.#identity.peers.map((peer) => ({ ...peer, node: nodeId(peer.node) }));
+  }
+
+  /**
+   * Updates the identity and syncs it to disk.
+   * @throws StorageError if the write fails. The change stays in memory, and is saved by the next successful
+   * update.
+   */
+  updateIdentity(changes: {
+    readonly replicas?: number | undefined;
+    readonly peers?: readonly Address[];
+    readonly founder?: boolean;
+  }): void {
+    const { peers = this.#identity.peers, ...rest } = changes;
+    this.#identity = { ...this.#identity, ...rest, peers: [...peers] };
+    if (this.#path === undefined) return;
+    try {
+      // A process that was paused may have lost the folder. Overwriting its successor's identity would cause
+      // an incarnation number to be reused.
+      this.#lock?.checkSync();
+      writeIdentity(this.#path, this.#identity);
+    } catch (error) {
+      throw toStorageError(error, this.#path);
+    }
+  }
+
+  /** Polls the lock, so that even an idle node notices if it loses the folder. Calls `onLost` at most once. */
+  watchLock(onLost: (error: StorageError) => void): void {
+    const lock = this.#lock;
+    const path = this.#path;
+    if (lock === undefined || path === undefined) return;
+    const checkOwnership = async (): Promise<void> => {
+      try {
+        await lock.check();
+      } catch (error) {
+        // Other errors may be transient. If they persist, the next write reports them.
+        if (this.#ownershipTimer !== undefined && isFolderLost(error))
+          return onLost(toStorageError(error, path));
+      }
+      // `release` clears `#ownershipTimer`, which ends the polling.
+      this.#ownershipTimer &&= setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
+    };
+    this.#ownershipTimer = setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
+  }
+
+  release(): void {
+    clearTimeout(this.#ownershipTimer);
+    this.#ownershipTimer = undefined;
+    this.#lock?.release();
+  }
+}
+
+/** Returns the identity of a node that starts for the first time. */
+function createIdentity(options: FolderOptions, storage: StorageName): Identity {
+  const { cluster, node = randomInt(1, MAX_NODE_ID) } = options;
+  return {
+    cluster,
+    node,
+    incarnation: 1,
+    founder: false,
+    peers: [],
+    ...pickReplicas(options.replicas),
+    storage,
+  };
+}
+
+/** Returns the identity for the next boot. `--replicas` applies only if no replication factor is stored. */
+function advanceIdentity(storedIdentity: Identity, options: FolderOptions): Identity {
+  const { incarnation, replicas = options.replicas } = storedIdentity;
+  return { ...storedIdentity, ...pickReplicas(replicas), incarnation: incarnation + 1 };
+}
+
+const pickReplicas = (replicas: number | undefined) => (replicas === undefined ? {} : { replicas });
+
+/** Throws `StorageError` if `--storage memory` would silently ignore the data of a node in the folder. */
+function checkUnusedFolder(path: string, options: FolderOptions): void {
+  const storedIdentity = readIdentity(path);
+  if (storedIdentity !== undefined) checkIdentity(path, storedIdentity, options, 'memory');
+}
+
+/** Whether the error means that the folder was deleted or taken over by another process. */
+function isFolderLost(error: unknown): boolean {
+  return error instanceof StorageError || getErrorCode(error) === 'ENOENT';
+}
+
+/** Throws `StorageError` if the stored identity contradicts the options. */
+function checkIdentity(
+  path: string,
+  storedIdentity: Identity,
+  { cluster, replicas }: FolderOptions,
+  storage: StorageName | 'memory',
+): void {
+  const createMismatchError = (property: string, value: unknown, flag: string) =>
+    new StorageError(
+      'mismatch',
+      `${path} belongs to a node ${property} ${String(value)}: leave ${flag} out, or choose another folder with --data`,
+    );
+  if (storedIdentity.cluster !== cluster)
+    throw createMismatchError('of cluster', storedIdentity.cluster, '--cluster');
+  if (storedIdentity.storage !== storage)
+    throw createMismatchError('with storage', storedIdentity.storage, '--storage');
+  if (replicas !== undefined && storedIdentity.replicas !== undefined && storedIdentity.replicas !== replicas)
+    throw createMismatchError('with replication factor', storedIdentity.replicas, '--replicas');
+}

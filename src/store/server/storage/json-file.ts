@@ -1,0 +1,140 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { key } from '../../../base/model/ids.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import { DurableState } from '../../node/durability/durable-state.ts';
+import type { LogEntry } from '../../node/log-entry.ts';
+import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
+import type { NodeIncarnation } from '../../node/replication/target-incarnations.ts';
+import { getErrorMessage } from '../error-details.ts';
+import type { Engine, Recovery } from './engine.ts';
+import { replaceFile } from './replace-file.ts';
+import { createCorruptError, createFormatError } from './storage-error.ts';
+
+const FORMAT_VERSION = 1;
+
+/**
+ * A record as stored in the file. A value goes in `value` if it is JSON that serializes back to the same text,
+ * and otherwise in `text`. A deleted key has neither.
+ */
+interface JsonRecord extends Omit<StoredRecord, 'key' | 'value'> {
+  readonly value?: unknown;
+  readonly text?: string;
+}
+
+/** A log entry as stored in the file. Format 1 has older names for two kinds of entries. */
+type JsonEntry =
+  | LogEntry
+  /** A ring change request. `isOver` means that it is resolved. */
+  | { readonly kind: 'wish'; readonly wish: RingChangeRequest; readonly isOver: boolean }
+  | ({ readonly kind: 'told' } & NodeIncarnation);
+
+/** The contents of `data.json`. */
+interface DataFile {
+  readonly format: number;
+  /** The index of the next log entry. */
+  readonly nextIndex: number;
+  readonly keys: Readonly<Record<string, JsonRecord>>;
+  /** The state other than records, such as members and ring epochs, as log entries. */
+  readonly rest: readonly JsonEntry[];
+}
+
+/**
+ * A storage engine (`--storage json`) that keeps a node's whole state in one human-readable file,
+ * `data.json`. Every commit rewrites the file atomically, so it only suits stores of up to a few thousand
+ * keys.
+ */
+export class JsonFileEngine implements Engine {
+  readonly #path: string;
+  readonly #state = new DurableState();
+  #nextIndex = 0;
+
+  constructor(folder: string) {
+    this.#path = join(folder, 'data.json');
+  }
+
+  async recover(): Promise<Recovery> {
+    if (existsSync(this.#path)) {
+      const { nextIndex, entries } = this.#parse(readFileSync(this.#path, 'utf8'));
+      for (const entry of entries) this.#state.apply(entry);
+      this.#nextIndex = nextIndex;
+    }
+    return { entries: this.#state.toEntries(), nextIndex: this.#nextIndex, tornCount: 0, corruptCount: 0 };
+  }
+
+  async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
+    // A retried write applies its entries a second time, which is harmless: they are idempotent.
+    for (const entry of entries) this.#state.apply(entry);
+    this.#nextIndex = firstIndex + entries.length;
+    await replaceFile(this.#path, this.#serialize());
+  }
+
+  /** No-op: the file is always a full snapshot. */
+  async writeSnapshot(): Promise<void> {}
+
+  async close(): Promise<void> {}
+
+  #serialize(): string {
+    const rest: JsonEntry[] = [];
+    const keys: [string, JsonRecord][] = [];
+    for (const entry of this.#state.toEntries()) {
+      if (entry.kind === 'put') keys.push([entry.record.key, toJsonRecord(entry.record)]);
+      else rest.push(toJsonEntry(entry));
+    }
+    const file: DataFile = {
+      format: FORMAT_VERSION,
+      nextIndex: this.#nextIndex,
+      keys: Object.fromEntries(keys),
+      rest,
+    };
+    // An indent of one space keeps the file readable and small.
+    return `${JSON.stringify(file, undefined, 1)}\n`;
+  }
+
+  #parse(text: string): { readonly nextIndex: number; readonly entries: readonly LogEntry[] } {
+    const createUnreadableError = (reason: string) =>
+      createCorruptError(this.#path, `cannot be read (${reason})`);
+    let file: DataFile;
+    try {
+      file = JSON.parse(text) as DataFile;
+    } catch (error) {
+      throw createUnreadableError(getErrorMessage(error));
+    }
+    if (typeof file !== 'object' || file === null) throw createUnreadableError('it is not a JSON object');
+    if (file.format !== FORMAT_VERSION) throw createFormatError(this.#path, file.format, FORMAT_VERSION);
+    if (!Number.isSafeInteger(file.nextIndex) || !Array.isArray(file.rest) || typeof file.keys !== 'object')
+      throw createUnreadableError('nextIndex, keys or rest is missing');
+    const puts = Object.entries(file.keys).map(
+      ([keyText, jsonRecord]): LogEntry => ({ kind: 'put', record: fromJsonRecord(keyText, jsonRecord) }),
+    );
+    return { nextIndex: file.nextIndex, entries: [...file.rest.map(fromJsonEntry), ...puts] };
+  }
+}
+
+function toJsonEntry(entry: LogEntry): JsonEntry {
+  if (entry.kind === 'ring-change-request')
+    return { kind: 'wish', wish: entry.request, isOver: entry.isOver };
+  return entry.kind === 'peer-relearned' ? { ...entry, kind: 'told' } : entry;
+}
+
+function fromJsonEntry(entry: JsonEntry): LogEntry {
+  if (entry.kind === 'wish')
+    return { kind: 'ring-change-request', request: entry.wish, isOver: entry.isOver };
+  return entry.kind === 'told' ? { ...entry, kind: 'peer-relearned' } : entry;
+}
+
+function toJsonRecord({ key: _key, value, ...metadata }: StoredRecord): JsonRecord {
+  if (value === null) return metadata;
+  try {
+    const json: unknown = JSON.parse(value);
+    if (JSON.stringify(json) === value) return { value: json, ...metadata };
+  } catch {
+    // It is not JSON, or is nested too deeply.
+  }
+  return { text: value, ...metadata };
+}
+
+function fromJsonRecord(keyText: string, { value, text, ...metadata }: JsonRecord): StoredRecord {
+  const storedValue = text ?? (value === undefined ? null : JSON.stringify(value));
+  return { key: key(keyText), value: storedValue, ...metadata };
+}

@@ -1,0 +1,208 @@
+import { constants, write } from 'node:fs';
+import { type FileHandle, open, readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import type { LogEntry } from '../../node/log-entry.ts';
+import { encodeBatch } from './batch.ts';
+import type { Engine, Recovery } from './engine.ts';
+import { LogReader } from './log-reader.ts';
+import { RecoveredEntries } from './recovered-entries.ts';
+import { replaceFile, syncFolder } from './replace-file.ts';
+import { createFormatError } from './storage-error.ts';
+
+const FORMAT_VERSION = 1;
+/**
+ * Log files grow by this many zero bytes at a time. Syncing an overwrite is cheaper than syncing an append,
+ * because the file size does not change.
+ */
+const PREALLOCATED_BYTES = 1024 * 1024;
+/** A new log file is started beyond this size, which bounds the cost of rewriting the last at startup. */
+const MAX_FILE_BYTES = 16 * 1024 * 1024;
+/** Limits on a batch of a snapshot, in entries and value characters. Appends can run between batches. */
+const SNAPSHOT_BATCH_ENTRIES = 500;
+const SNAPSHOT_BATCH_CHARACTERS = 1024 * 1024;
+/** Recovery writes a snapshot if there are more log files than this. Every restart adds one. */
+const MAX_FILES = 16;
+const REWRITE_BUFFER_BYTES = 1024 * 1024;
+/** With O_DSYNC, a write returns only once it is on disk. */
+const DURABLE_WRITE_FLAGS = constants.O_CREAT | constants.O_TRUNC | constants.O_WRONLY | constants.O_DSYNC;
+
+/** `fs.write` on a raw descriptor takes about two thirds of the time of `FileHandle.write`. */
+const writeAt = promisify(write);
+
+type FileKind = 'log' | 'snapshot';
+
+/**
+ * The default storage engine (`--storage log`): a write-ahead log in plain files. `0.log1` holds the entries
+ * from index 0 on, and `500.snapshot1` replaces all entries before index 500. The trailing 1 is the format
+ * version.
+ *
+ * Files are sequences of checksummed batches (see `batch.ts`), each appended with one O_DSYNC write. A
+ * snapshot starts a new log file, and the log files that it covers are deleted.
+ *
+ * During recovery, a torn batch at the end of the log is dropped, since it was never acknowledged. Unreadable
+ * data anywhere else counts as corruption.
+ */
+export class LogFileEngine implements Engine {
+  readonly #folder: string;
+  /** The log file being appended to; undefined until the first write after startup. */
+  #file: FileHandle | undefined;
+  /** The file offset of the next batch. */
+  #position = 0;
+  /** The size of the file, including the preallocated zeros. */
+  #allocatedBytes = 0;
+  /** Whether the next batch must start a new file. */
+  #needsNewFile = false;
+  /** The index of the last snapshot attempt, so that retrying it does not start yet another log file. */
+  #lastSnapshotIndex = 0;
+
+  constructor(folder: string) {
+    this.#folder = folder;
+  }
+
+  async recover(): Promise<Recovery> {
+    // Delete the leftovers of interrupted snapshots.
+    for (const name of await readdir(this.#folder))
+      if (/^\d+\.snapshot\d+\.partial$/.test(name)) await rm(join(this.#folder, name));
+
+    const recovered = new RecoveredEntries();
+    const snapshotIndex = (await this.#findIndexes('snapshot')).at(-1) ?? 0;
+    if (snapshotIndex > 0) await this.#readSnapshot(snapshotIndex, recovered);
+    const logIndexes = await this.#findIndexes('log');
+    const reader = new LogReader(recovered, snapshotIndex);
+    for (const [fileIndex, firstIndex] of logIndexes.entries())
+      await reader.readFile(this.#path('log', firstIndex), firstIndex, logIndexes[fileIndex + 1]);
+    const { nextIndex, isTorn } = reader;
+
+    const lastLogIndex = logIndexes.at(-1);
+    if (lastLogIndex !== undefined) await rewriteFile(this.#path('log', lastLogIndex));
+    await this.#removeObsolete(snapshotIndex);
+    // The node cannot tell from compacted entries how long the log is. Best effort: the disk may be full.
+    if (recovered.isLogLong || logIndexes.length > MAX_FILES)
+      await this.writeSnapshot(nextIndex, recovered.compacted()).catch(() => {});
+    return {
+      entries: recovered.all(),
+      nextIndex,
+      tornCount: isTorn ? 1 : 0,
+      corruptCount: recovered.lostCount,
+    };
+  }
+
+  async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
+    if (this.#needsNewFile) await this.close();
+    this.#file ??= await this.#openFile(firstIndex);
+    const batch = encodeBatch({ firstIndex, entries });
+    const fits = this.#position + batch.length <= this.#allocatedBytes;
+    // `Buffer.concat` pads the result with zeros.
+    const bytes = fits ? batch : Buffer.concat([batch], batch.length + PREALLOCATED_BYTES);
+    const { bytesWritten } = await writeAt(this.#file.fd, bytes, 0, bytes.length, this.#position);
+    // A full disk can cause a short write. That is fine as long as only padding is missing.
+    if (bytesWritten < batch.length) throw Object.assign(new Error('no space left'), { code: 'ENOSPC' });
+    if (!fits) this.#allocatedBytes = this.#position + bytesWritten;
+    this.#position += batch.length;
+    if (this.#position > MAX_FILE_BYTES) this.#needsNewFile = true;
+  }
+
+  async writeSnapshot(snapshotIndex: number, entries: readonly LogEntry[]): Promise<void> {
+    if (snapshotIndex !== this.#lastSnapshotIndex) this.#needsNewFile = true;
+    this.#lastSnapshotIndex = snapshotIndex;
+    await replaceFile(this.#path('snapshot', snapshotIndex), encodeSnapshot(entries));
+    await this.#removeObsolete(snapshotIndex);
+  }
+
+  /** Closes the current log file. A later write opens a new one. */
+  async close(): Promise<void> {
+    await this.#file?.close();
+    this.#file = undefined;
+    this.#needsNewFile = false;
+  }
+
+  async #openFile(firstIndex: number): Promise<FileHandle> {
+    const file = await open(this.#path('log', firstIndex), DURABLE_WRITE_FLAGS);
+    try {
+      await syncFolder(this.#folder);
+    } catch (error) {
+      // A retry opens the file again, so do not leak this handle.
+      await file.close();
+      throw error;
+    }
+    this.#position = 0;
+    this.#allocatedBytes = 0;
+    return file;
+  }
+
+  #path(kind: FileKind, index: number): string {
+    return join(this.#folder, `${index}.${kind}${FORMAT_VERSION}`);
+  }
+
+  /** Returns the indexes in the names of one kind of file, ascending. Throws on an unknown format. */
+  async #findIndexes(kind: FileKind): Promise<readonly number[]> {
+    const indexes: number[] = [];
+    for (const name of await readdir(this.#folder)) {
+      const [, index, fileKind, format] = /^(\d+)\.(log|snapshot)(\d+)$/.exec(name) ?? [];
+      if (format !== undefined && Number(format) !== FORMAT_VERSION)
+        throw createFormatError(join(this.#folder, name), format, FORMAT_VERSION);
+      if (fileKind === kind) indexes.push(Number(index));
+    }
+    return indexes.sort((a, b) => a - b);
+  }
+
+  async #readSnapshot(snapshotIndex: number, recovered: RecoveredEntries): Promise<void> {
+    // The entries of a snapshot are numbered from 0.
+    const reader = new LogReader(recovered, 0);
+    await reader.readFile(this.#path('snapshot', snapshotIndex), 0);
+    // A snapshot only gets its final name once it is complete, so a missing end marker means corruption.
+    if (!reader.hasEndMarker) recovered.addLost();
+  }
+
+  /** Deletes the files that the snapshot at `snapshotIndex` replaces. */
+  async #removeObsolete(snapshotIndex: number): Promise<void> {
+    const oldSnapshots = (await this.#findIndexes('snapshot')).filter((index) => index < snapshotIndex);
+    const logIndexes = await this.#findIndexes('log');
+    // A log file is fully covered if the next one starts at or before `snapshotIndex`.
+    const replacedLogs = logIndexes.filter(
+      (_, fileIndex) => (logIndexes[fileIndex + 1] ?? Number.POSITIVE_INFINITY) <= snapshotIndex,
+    );
+    for (const index of oldSnapshots) await rm(this.#path('snapshot', index), { force: true });
+    for (const firstIndex of replacedLogs) await rm(this.#path('log', firstIndex), { force: true });
+  }
+}
+
+/**
+ * Rewrites a file in place and syncs it. After a failed write, the page cache can hold data that never
+ * reached the disk. See Rebello et al., "Can applications recover from fsync failures?", ATC 2020.
+ */
+async function rewriteFile(path: string): Promise<void> {
+  const file = await open(path, 'r+');
+  try {
+    const buffer = Buffer.alloc(REWRITE_BUFFER_BYTES);
+    for (let position = 0; ; ) {
+      const { bytesRead } = await file.read(buffer, 0, REWRITE_BUFFER_BYTES, position);
+      if (bytesRead === 0) break;
+      await file.write(buffer, 0, bytesRead, position);
+      position += bytesRead;
+    }
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}
+
+/** Encodes a snapshot as batches. A final empty one, whose index is the entry count, marks the end. */
+function* encodeSnapshot(entries: readonly LogEntry[]): Iterable<Buffer> {
+  // The start index and the size of the current batch.
+  let firstIndex = 0;
+  let characterCount = 0;
+  for (const [index, entry] of entries.entries()) {
+    const isFull =
+      index - firstIndex >= SNAPSHOT_BATCH_ENTRIES || characterCount >= SNAPSHOT_BATCH_CHARACTERS;
+    if (isFull) {
+      yield encodeBatch({ firstIndex, entries: entries.slice(firstIndex, index) });
+      firstIndex = index;
+      characterCount = 0;
+    }
+    characterCount += 'record' in entry ? (entry.record.value?.length ?? 0) : 0;
+  }
+  if (firstIndex < entries.length) yield encodeBatch({ firstIndex, entries: entries.slice(firstIndex) });
+  yield encodeBatch({ firstIndex: entries.length, entries: [] });
+}

@@ -1,0 +1,121 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { key } from '../../../base/model/ids.ts';
+import { isNewer, type StoredRecord } from '../../../base/model/record.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import { DurableState } from '../../node/durability/durable-state.ts';
+import type { LogEntry } from '../../node/log-entry.ts';
+import { DEFAULT_STORAGE, type StorageName } from './engine.ts';
+import { openEngine } from './engines.ts';
+import { DataFolder } from './folder.ts';
+import { readIdentity } from './identity.ts';
+import { lockFolder } from './lock.ts';
+import { beginRestore, checkRestoreComplete, endRestore } from './restore-marker.ts';
+import { StorageError, toStorageError } from './storage-error.ts';
+
+/** The merged data of stopped nodes. */
+export interface OfflineData {
+  /** The newest record of each key. */
+  readonly records: readonly StoredRecord[];
+  /** The number of node folders that were read. */
+  readonly nodeCount: number;
+  /** The number of unreadable log entries. */
+  readonly corruptCount: number;
+}
+
+/**
+ * Reads and merges the data of stopped nodes, for an offline backup.
+ * @param path one node's data folder, or a cluster folder with one subfolder per node
+ * @throws StorageError
+ */
+export async function readStoppedNodes(path: string): Promise<OfflineData> {
+  const isNodeFolder = (folder: string) => existsSync(join(folder, 'node.json'));
+  const subfolders = existsSync(path) ? readdirSync(path).map((name) => join(path, name)) : [];
+  const folders = isNodeFolder(path) ? [path] : subfolders.filter(isNodeFolder);
+  if (folders.length === 0)
+    throw new StorageError(
+      'other',
+      `${path} holds no data of a node: name the data folder of a node or cluster`,
+    );
+  const newestRecords = new Map<string, StoredRecord>();
+  let corruptCount = 0;
+  for (const folder of folders) {
+    const state = await readNode(folder);
+    corruptCount += state.lostEntryCount;
+    for (const record of state.records.values())
+      if (isNewer(record, newestRecords.get(record.key))) newestRecords.set(record.key, record);
+  }
+  return { records: [...newestRecords.values()], nodeCount: folders.length, corruptCount };
+}
+
+async function readNode(folder: string): Promise<DurableState> {
+  checkRestoreComplete(folder);
+  const { release } = await lockFolder(folder);
+  const state = new DurableState();
+  try {
+    const engine = await openEngine(readIdentity(folder)?.storage ?? DEFAULT_STORAGE, folder);
+    for (const entry of (await engine.recover()).entries) state.apply(entry);
+    await engine.close();
+  } catch (error) {
+    throw toStorageError(error, folder);
+  } finally {
+    release();
+  }
+  return state;
+}
+
+const ENTRIES_PER_WRITE = 1_000;
+
+/** A key and value to restore. `expires` is in Unix milliseconds. */
+export interface InitialValue {
+  readonly key: string;
+  readonly value: string;
+  readonly expires?: number | undefined;
+}
+
+/**
+ * Restores a backup: creates a new node's data folder that holds `values`. When started, that node founds a
+ * new cluster, which other nodes can join.
+ * @throws StorageError if the folder already belongs to a node
+ */
+export async function restoreFolder(
+  path: string,
+  cluster: string,
+  storage: StorageName | undefined,
+  values: AsyncIterable<InitialValue>,
+): Promise<void> {
+  await beginRestore(path).catch((error: unknown) => {
+    throw toStorageError(error, path);
+  });
+  const options = { path, storage, cluster, node: undefined, replicas: undefined, isRestoring: true };
+  const folder = await DataFolder.open(options);
+  const { engine } = folder;
+  try {
+    let { nextIndex } = await engine.recover();
+    // Version counters of live nodes follow the clock, so start from the current time.
+    let versionCounter = Date.now();
+    let batch: LogEntry[] = [];
+    const flushBatch = async (): Promise<void> => {
+      await engine.write(nextIndex, batch);
+      nextIndex += batch.length;
+      batch = [];
+    };
+    for await (const { key: name, value, expires } of values) {
+      versionCounter += 1;
+      const version = { counter: versionCounter, writer: folder.nodeId, incarnation: folder.incarnation };
+      // On a live node, a tick is a Unix millisecond, so the time needs no conversion.
+      const expiry = expires === undefined ? {} : { expires: expires as Tick };
+      batch.push({ kind: 'put', record: { key: key(name), version, value, ...expiry } });
+      if (batch.length >= ENTRIES_PER_WRITE) await flushBatch();
+    }
+    await flushBatch();
+    // The node must not join a running cluster, where its restored values would overwrite newer ones.
+    folder.updateIdentity({ founder: true });
+  } catch (error) {
+    throw toStorageError(error, path);
+  } finally {
+    await engine.close();
+    folder.release();
+  }
+  await endRestore(path);
+}

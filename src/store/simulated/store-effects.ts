@@ -1,0 +1,68 @@
+import type { NodeId, Ticks, Timer } from '../../base/lib/numbers.ts';
+import type { RequestId } from '../../base/model/ids.ts';
+import type { KeyPage } from '../../base/model/listing.ts';
+import type { OperationResult } from '../../base/model/operation.ts';
+import type { WatchEvent } from '../../base/model/watch-event.ts';
+import type { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { Host } from '../../sim/world/host.ts';
+import type { HostEffects } from '../../sim/world/hosted-node.ts';
+import type { Effects } from '../node/effect.ts';
+import type { LogEntry } from '../node/log-entry.ts';
+import type { Message } from '../node/message.ts';
+import type { Note } from '../node/note.ts';
+
+/**
+ * Carries out a store node's side effects in the simulator. Network, timer, disk and trace effects go to the
+ * simulated host, and replies to clients go to the `RequestQueue`.
+ */
+export class StoreEffects implements Effects {
+  readonly #host: Host;
+  readonly #effects: HostEffects;
+  readonly #requests: RequestQueue;
+
+  constructor(host: Host, effects: HostEffects, requests: RequestQueue) {
+    this.#host = host;
+    this.#effects = effects;
+    this.#requests = requests;
+  }
+
+  send(to: NodeId, message: Message): void {
+    this.#effects.send(to, message);
+  }
+
+  sendAll(to: readonly NodeId[], message: Message): void {
+    this.#effects.sendAll(to, message);
+  }
+
+  setTimer(timer: Timer, after: Ticks): void {
+    this.#effects.setTimer(timer, after);
+  }
+
+  cancelTimer(timer: Timer): void {
+    this.#effects.cancelTimer(timer);
+  }
+
+  append(index: number, entry: LogEntry): void {
+    this.#effects.append(index, entry);
+  }
+
+  snapshot(upTo: number, entries: readonly LogEntry[]): void {
+    this.#effects.snapshot(upTo, entries);
+  }
+
+  note(note: Note): void {
+    this.#effects.note(note);
+  }
+
+  reply(request: RequestId, result: OperationResult): void {
+    this.#requests.reply(this.#host, request, result);
+  }
+
+  replyKeys(request: RequestId, page: KeyPage): void {
+    this.#requests.replyKeys(this.#host, request, page);
+  }
+
+  deliver(watch: RequestId, event: WatchEvent): void {
+    this.#requests.deliver(this.#host, watch, event);
+  }
+}

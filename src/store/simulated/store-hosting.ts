@@ -1,0 +1,201 @@
+import { must } from '../../base/lib/assert.ts';
+import type { NodeId, Tick } from '../../base/lib/numbers.ts';
+import { draw } from '../../base/lib/random.ts';
+import { type Key, nodeId } from '../../base/model/ids.ts';
+import type { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { AnyLogEntry } from '../../sim/trace/custom-protocol.ts';
+import type { Recovery } from '../../sim/world/disk/disk-content.ts';
+import type { Host } from '../../sim/world/host.ts';
+import type { Hosting } from '../../sim/world/hosting.ts';
+import { earlierNodeIds, hostNumber } from '../../sim/world/node-ids.ts';
+import type { World } from '../../sim/world/world.ts';
+import { GatedNode } from '../node/identity/gated-node.ts';
+import { type LogEntry, lostEntry, type RecoveredLog } from '../node/log-entry.ts';
+import type { Seat } from '../node/membership/seat.ts';
+import type { NodeOptions } from '../node/node-options.ts';
+import type { Epoch, Owner } from '../node/ownership/epoch.ts';
+import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
+import { resolveSettings } from '../node/profiles.ts';
+import { RingCache } from '../node/ring/ring-cache.ts';
+import type { Settings } from '../node/settings.ts';
+import { assignSeats } from './assign-seats.ts';
+import { DuplicateArbiter, type StoreProcess } from './duplicate-arbiter.ts';
+import { DuplicateAwareEffects, DuplicateAwareNode } from './duplicate-aware-node.ts';
+import { StoreEffects } from './store-effects.ts';
+import { StoreNode } from './store-node.ts';
+
+type StoreHost = Host<StoreNode>;
+
+/**
+ * Runs the built-in store on simulated hosts. It boots the nodes, and plays the operator who requests changes
+ * to the ring. A host has a fixed `number`, and a `nodeId` that starts equal to it and changes with a lost
+ * disk.
+ */
+export class StoreHosting implements Hosting<StoreNode> {
+  readonly requests: RequestQueue;
+  readonly #world: World<StoreNode>;
+  readonly #settings: Settings;
+  readonly #ringCache: RingCache;
+  /** Each host's zone and ring weight. */
+  readonly #seats: readonly Seat[];
+  /** The hosts that new nodes contact to join the cluster. */
+  readonly #introducers: readonly StoreHost[];
+  /** Hosts that join later, and so are not part of the initial ring. */
+  readonly #joiningHosts: ReadonlySet<number>;
+  /** Only set if the scenario copies a disk, so that two processes can claim the same node ID. */
+  readonly #arbiter: DuplicateArbiter | undefined;
+
+  constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
+    this.#world = world;
+    this.requests = requests;
+    this.#settings = resolveSettings(scenario);
+    if (scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'copied'))
+      this.#arbiter = new DuplicateArbiter(() => world.now, this.#settings.suspectAfterTicks);
+    this.#ringCache = new RingCache(this.#settings.tokensPerNode);
+    this.#seats = assignSeats(scenario.hosts);
+    this.#introducers = world.hosts.filter((_, index) => scenario.hosts[index]?.introducer);
+    this.#joiningHosts = new Set(
+      scenario.hosts.flatMap(({ number, joins }) => (joins === true ? [number] : [])),
+    );
+  }
+
+  boot(host: StoreHost, recovered: Recovery, now: Tick): StoreNode {
+    const { nodeId, incarnation, cluster } = host;
+    // A process that runs on a copy of another node's disk claims that node's ID.
+    const claimedId = host.copyOf ?? nodeId;
+    const hosts = this.#world.hosts;
+    const settings = this.#settings;
+    const options: NodeOptions = {
+      id: claimedId,
+      ...this.#getProcessIdentity(host),
+      seat: must(this.#seats[hostNumber(claimedId, hosts.length) - 1], 'seat of node', claimedId),
+      rings: this.#ringCache,
+      // The cast is safe because only the store writes to these disks.
+      recovered: recovered as RecoveredLog,
+      introducers: listIntroducers(host, this.#introducers, hosts),
+      // Founders are needed only if the nodes agree on the ring by consensus.
+      founders: settings.agreedRing ? this.#listFounders(cluster) : [],
+      replaces: earlierNodeIds(claimedId, hosts.length),
+      settings: cluster === undefined ? settings : { ...settings, cluster },
+      openStream: (name: string) => this.#world.random.openStream(`node/n${nodeId}/${incarnation}/${name}`),
+    };
+    // The gate keeps the node from serving until its peers have confirmed its identity.
+    const gatedNode = new GatedNode(options, now);
+    if (this.#arbiter !== undefined)
+      return this.#createDuplicateAwareNode(host, gatedNode, options, this.#arbiter);
+    return new StoreNode(gatedNode, new StoreEffects(host, this.#world.effects, this.requests));
+  }
+
+  /** Returns the owners of a cluster's initial ring: all of its hosts except those that join later. */
+  #listFounders(cluster: string | undefined): readonly Pick<Owner, 'id' | 'seat'>[] {
+    return this.#world.hosts
+      .filter((host) => host.cluster === cluster && !this.#joiningHosts.has(host.number))
+      .map(({ number }) => ({
+        id: nodeId(number),
+        seat: must(this.#seats[number - 1], 'seat of host', number),
+      }));
+  }
+
+  /** Creates a node that copes with two processes that claim one ID, and registers it with the arbiter. */
+  #createDuplicateAwareNode(
+    host: StoreHost,
+    gatedNode: GatedNode,
+    { id, nonce = 0 }: NodeOptions,
+    arbiter: DuplicateArbiter,
+  ): StoreNode {
+    const { bootCount, number, nodeId: address } = host;
+    const world = this.#world;
+    const self: StoreProcess = {
+      node: id,
+      nonce,
+      address,
+      isRightfulNode: (node, peerNonce) => gatedNode.knowsProcess(node, peerNonce),
+      isUp: () => host.bootCount === bootCount && host.state !== 'crashed',
+    };
+    arbiter.addProcess(self);
+    const effects = new DuplicateAwareEffects({
+      host,
+      world,
+      requests: this.requests,
+      arbiter,
+      self,
+      // Decides when the process backs off, or yields, to a duplicate.
+      random: world.random.openStream(`yield/n${number}/${bootCount}`),
+      isTaken: () => gatedNode.isIdTaken(host.clock.read(world.now)),
+    });
+    return new DuplicateAwareNode(gatedNode, effects);
+  }
+
+  /**
+   * Normally the host counts a node's incarnations (`bootCount`). If the scenario can restore old copies of the
+   * disk, the process instead works as on a real machine: it gets a random nonce, and takes its
+   * incarnation from the disk.
+   */
+  #getProcessIdentity(host: StoreHost): Pick<NodeOptions, 'incarnation' | 'nonce'> {
+    if (!host.disk.keepsBackups || !this.#settings.agreedRing) return { incarnation: host.incarnation };
+    const random = this.#world.random.openStream(`process/n${host.number}`);
+    // One draw per boot; the other coordinates are unused. Adding 1 avoids 0, which stands for no nonce.
+    return { incarnation: 1, nonce: 1 + draw(random, host.bootCount, 0, 0, 0) };
+  }
+
+  /** Returns what is left of a damaged entry: a placeholder that names its key, if it had one. */
+  salvageEntry(entry: AnyLogEntry): AnyLogEntry {
+    return lostEntry(entry as LogEntry);
+  }
+
+  getReplicas(key: Key, { store }: StoreNode): readonly NodeId[] {
+    return store?.getReplicas(key) ?? [];
+  }
+
+  /** Cancels, pauses (`halt`) or resumes (`go-on`) the ring change. Returns false if none is pending. */
+  controlRingChange(host: StoreHost, action: 'cancel' | 'halt' | 'go-on'): boolean {
+    const epoch = this.#findNewestEpoch();
+    // An epoch has a target ring only while a change is pending.
+    if (epoch?.target === undefined) return false;
+    const change = { epoch: epoch.number };
+    this.#requestRingChange(
+      host,
+      action === 'cancel'
+        ? { kind: action, ...change }
+        : { kind: 'halt', ...change, halt: action === 'halt' },
+    );
+    return true;
+  }
+
+  /**
+   * Asks `host` to remove a node from the ring.
+   * @param isLost whether the node is gone for good, and so cannot hand over its records
+   */
+  removeNode(node: NodeId, host: StoreHost, isLost: boolean): void {
+    const leave = { kind: 'leave', node, epoch: this.#findNewestEpoch()?.number ?? 0 } as const;
+    this.#requestRingChange(host, isLost ? { ...leave, lost: true } : leave);
+  }
+
+  #requestRingChange(host: StoreHost, ringChangeRequest: RingChangeRequest): void {
+    this.#world.callNode(host, (node, now) => node.requestRingChange(ringChangeRequest, now));
+  }
+
+  /** Returns the newest ring version on any live node. The node that gets a request may be behind it. */
+  #findNewestEpoch(): Epoch | undefined {
+    const epochs = this.#world.liveHosts().flatMap(({ node }) => node?.epoch ?? []);
+    return epochs.reduce<Epoch | undefined>(
+      (newest, epoch) => (epoch.number > (newest?.number ?? 0) ? epoch : newest),
+      undefined,
+    );
+  }
+}
+
+/**
+ * Returns the nodes that a starting node contacts to join. A host that lost its disk contacts all other
+ * hosts, since the usual introducers may have been replaced too.
+ */
+function listIntroducers(
+  host: Host,
+  introducerHosts: readonly Host[],
+  hosts: readonly Host[],
+): readonly NodeId[] {
+  const hasLostDisk = host.nodeId !== host.number;
+  const introducers = hasLostDisk ? hosts.filter((candidate) => candidate !== host) : introducerHosts;
+  return introducers.map(({ nodeId }) => nodeId);
+}

@@ -1,0 +1,67 @@
+import type { NodeId, Tick } from '../../base/lib/numbers.ts';
+import type { ClientInput, ServingNode } from '../../sim/clients/serving-node.ts';
+import type { HostedNode, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
+import type { Effects } from '../node/effect.ts';
+import type { GatedNode } from '../node/identity/gated-node.ts';
+import type { Message } from '../node/message.ts';
+import type { Node } from '../node/node.ts';
+import type { Epoch } from '../node/ownership/epoch.ts';
+import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
+
+/** Adapts a node of the built-in store (`core/`) to the simulator, passing it each input and the effects. */
+export class StoreNode implements ServingNode {
+  /** The store node behind a gate, which opens once the peers have confirmed the process's identity. */
+  readonly #gatedNode: GatedNode;
+  readonly #effects: Effects;
+
+  constructor(gatedNode: GatedNode, effects: Effects) {
+    this.#gatedNode = gatedNode;
+    this.#effects = effects;
+  }
+
+  /** The underlying store node, for inspection. Undefined until the gate has opened. */
+  get store(): Node | undefined {
+    return this.#gatedNode.node;
+  }
+
+  /** The latest agreed version of the ring that this process knows. */
+  get epoch(): Epoch | undefined {
+    return this.#gatedNode.epoch;
+  }
+
+  step(input: HostInput): void {
+    this.#gatedNode.step(input, this.#effects);
+  }
+
+  receive(from: NodeId, message: Message, now: Tick): void {
+    const { node } = this.#gatedNode;
+    // Once the gate is open, call the node directly, which saves an input object for each packet.
+    if (node !== undefined) node.receive(from, message, now, this.#effects);
+    else this.#gatedNode.step({ kind: 'received', now, from, message }, this.#effects);
+  }
+
+  request(request: ClientInput, now: Tick): void {
+    this.#gatedNode.step({ now, ...request }, this.#effects);
+  }
+
+  /** Handles an operator's request to change the ring. */
+  requestRingChange(ringChangeRequest: RingChangeRequest, now: Tick): void {
+    this.#gatedNode.step({ kind: 'ring-change-requested', now, change: ringChangeRequest }, this.#effects);
+  }
+
+  view(): NodeView {
+    const { store } = this;
+    if (store === undefined) return { members: [], records: [] };
+    const keys = store.allKeys();
+    const records = keys.flatMap((key) => {
+      const record = store.getRecord(key);
+      return record === undefined ? [] : [{ replicas: store.getReplicas(key), ...record }];
+    });
+    return { members: [...store.members()], records, hasLeft: store.hasLeft && keys.length === 0 };
+  }
+}
+
+/** Returns the underlying store node, or undefined if the host runs something else or is still gated. */
+export function getStore(node: HostedNode | undefined): Node | undefined {
+  return node instanceof StoreNode ? node.store : undefined;
+}

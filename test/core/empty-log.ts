@@ -1,4 +1,0 @@
-import type { RecoveredLog } from '../../src/core/log-entry.ts';
-
-/** The log of a node at its first start. */
-export const EMPTY_LOG: RecoveredLog = { entries: [], nextIndex: 0 };

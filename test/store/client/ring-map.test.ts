@@ -1,0 +1,38 @@
+import { mock } from 'node:test';
+import test from 'ava';
+import type { AttemptResult } from '../../../src/store/client/connections.ts';
+import { RingMap } from '../../../src/store/client/ring-map.ts';
+
+const [FIRST, SECOND] = ['n1:5001', 'n2:5002'];
+
+// Serial, since it replaces the clock of the whole process.
+test.serial('an unresponsive node is tried last until the other nodes have detected its state', async (t) => {
+  let away: readonly number[] = [];
+  const fetchMap = async (address: string): Promise<AttemptResult> => {
+    const body = { hash_seed: 1, addresses: [FIRST, SECOND], away, tokens: [0], owners: [0] };
+    const named = { etag: undefined, version: undefined, expires: undefined };
+    return { kind: 'answered', answer: { status: 200, body, address, ...named } };
+  };
+  let now = 0;
+  const clock = mock.method(performance, 'now', () => now);
+  try {
+    const ring = new RingMap([FIRST], fetchMap);
+    /** Asks twice, since an outdated map is used while a new one is fetched. */
+    const getOrder = async () => {
+      await ring.addressesFor('k', 1_000);
+      await new Promise(setImmediate);
+      return ring.addressesFor('k', 1_000);
+    };
+    t.deepEqual(await getOrder(), [FIRST, SECOND]);
+    ring.markUnresponsive(FIRST);
+    t.deepEqual(await getOrder(), [SECOND, FIRST], 'nobody suspects it yet');
+    now += 11_000;
+    away = [0];
+    t.deepEqual(await getOrder(), [SECOND, FIRST]);
+    now += 11_000;
+    away = [];
+    t.deepEqual(await getOrder(), [FIRST, SECOND]);
+  } finally {
+    clock.mock.restore();
+  }
+});

@@ -1,0 +1,79 @@
+import type { ExecutionContext } from 'ava';
+import test from 'ava';
+import { Client } from '../../../src/store/client/client.ts';
+import { UnreachableError } from '../../../src/store/client/errors.ts';
+import { LIMITS } from '../../../src/store/server/limits.ts';
+import { listen } from '../server/clients.ts';
+import { openLoneServer } from '../server/lone-server.ts';
+import { until } from '../server/running.ts';
+
+/**
+ * A node that sends this text to each watch and then nothing more. `begun` has the positions at which watches
+ * began.
+ */
+async function openWatchedNode(t: ExecutionContext, events: string) {
+  const begun: (string | null)[] = [];
+  const address = await listen(t, ({ url = '' }, response) => {
+    if (!url.startsWith('/watch')) return void response.writeHead(404).end();
+    begun.push(new URL(url, 'http://node').searchParams.get('after'));
+    response.writeHead(200, { 'content-type': 'text/event-stream' }).write(events);
+  });
+  return { address, begun };
+}
+
+const formatChange = (value: number) => `event: changed\ndata: {"key":"k","value":${value}}\n\n`;
+
+test('a watch continues from its last position at another node when its own becomes silent', async (t) => {
+  const first = await openWatchedNode(t, `${formatChange(1)}event: reached\nid: here\ndata: {}\n\n`);
+  const second = await openWatchedNode(t, formatChange(2));
+  const client = new Client({ nodes: [first.address, second.address] });
+  t.teardown(() => client.close());
+  const changes = client.watch({ key: 'k' });
+  t.like(await changes.next(), { value: { value: 1 } });
+  const since = performance.now();
+  t.like(await changes.next(), { value: { value: 2 } });
+  t.true(performance.now() - since < 15_000);
+  t.deepEqual([first.begun, second.begun], [[null], ['here']]);
+});
+
+test.serial('a client can watch as many keys as a node allows, and still send requests', async (t) => {
+  const { address, node } = await openLoneServer(t);
+  const client = new Client({ nodes: [address], connections: 2, timeoutMs: 60_000 });
+  t.teardown(() => client.close());
+  const keys = Array.from({ length: LIMITS.watchers }, (_, nth) => `k${nth}`);
+  const watches = keys.map((key) => client.watch({ key }).next());
+  await until('all watches', async () => node.watchers.count === keys.length || undefined);
+  const written = await Promise.all(keys.map((key, nth) => client.put(key, nth)));
+  t.true(written.every(({ status }) => status === 200));
+  const changes = await Promise.all(watches);
+  t.deepEqual(
+    changes.map(({ value }) => value.value),
+    keys.map((_, nth) => nth),
+  );
+  const latecomer = new Client({ nodes: [address], timeoutMs: 200 });
+  t.teardown(() => latecomer.close());
+  await t.throwsAsync(latecomer.watch({ key: 'k' }).next(), {
+    instanceOf: UnreachableError,
+    message: /this node has 1000 watches, the most that it allows/,
+  });
+});
+
+test('a watch continues at another node if a proxy does not reach its own', async (t) => {
+  const proxy = await listen(t, (_, response) => response.writeHead(502).end('<h1>Bad Gateway</h1>'));
+  const { address } = await openWatchedNode(t, formatChange(1));
+  const client = new Client({ nodes: [proxy, address] });
+  t.teardown(() => client.close());
+  t.like(await client.watch({ key: 'k' }).next(), { value: { value: 1 } });
+});
+
+test('a watch without changes does not take its node for unresponsive', async (t) => {
+  const [{ address }, other] = await Promise.all([openLoneServer(t), openWatchedNode(t, '')]);
+  const client = new Client({ nodes: [address, other.address] });
+  t.teardown(() => client.close());
+  const changes = client.watch({ key: 'k' });
+  const next = changes.next();
+  await new Promise((resolve) => setTimeout(resolve, 8_000));
+  t.deepEqual(other.begun, []);
+  t.is((await client.put('k', 1)).status, 200);
+  t.like(await next, { value: { value: 1 } });
+});

@@ -1,0 +1,16 @@
+import { LogReader } from '../../../../../src/store/course/logs/read-log.ts';
+import { CourseGrader } from '../../../../../src/store/course/points/course/course-grader.ts';
+import type { PointsTable } from '../../../../../src/store/course/points/points-table.ts';
+import type { ClassicTestcaseKind } from '../../../../../src/store/course/points/subject.ts';
+
+/** What the counts of the course make of a log. */
+export function countLines(subject: ClassicTestcaseKind, text: string, assigned = 10): PointsTable {
+  const grader = new CourseGrader(subject, assigned);
+  const reader = new LogReader(
+    (record) => grader.addRecord(record),
+    (line) => grader.addLine(line),
+  );
+  reader.feed(text);
+  reader.end();
+  return grader.grade();
+}

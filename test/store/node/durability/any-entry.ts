@@ -1,0 +1,16 @@
+import fc from 'fast-check';
+import { nodeId } from '../../../../src/base/model/ids.ts';
+import { logEntryField } from '../../../../src/store/format/log-entry.ts';
+import { toProcessEntry } from '../../../../src/store/node/identity/process-entry.ts';
+import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
+import { anyOf } from '../../format/any-value.ts';
+
+const anyProcess = fc
+  .tuple(
+    fc.constantFrom(...[2, 3].map(nodeId)),
+    fc.record({ incarnation: fc.integer({ min: 1, max: 3 }), nonce: fc.integer({ min: 1, max: 9 }) }),
+  )
+  .map(([node, process]) => toProcessEntry(node, process));
+
+/** Log entries of every kind, including those that name a process. */
+export const anyEntry: fc.Arbitrary<LogEntry> = fc.oneof(anyProcess, anyOf(logEntryField));

@@ -1,0 +1,30 @@
+import test from 'ava';
+import { key, nodeId } from '../../../../src/base/model/ids.ts';
+import { tick } from '../../../../src/base/model/time.ts';
+import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
+import { applyLog } from './apply-log.ts';
+
+const LOST: LogEntry = { kind: 'lost', key: undefined };
+
+test('a relearned entry is no longer lost', (t) => {
+  t.is(applyLog([LOST, { kind: 'relearned', losses: 1 }]).lostKeys.size, 0);
+});
+
+test('an entry that is found lost after others were relearned counts as lost, wherever it is in the log', (t) => {
+  t.is(applyLog([LOST, LOST, { kind: 'relearned', losses: 1 }]).lostKeys.size, 1);
+});
+
+test('of two hints for one key the newer version is kept, whichever is durable first', (t) => {
+  const hint = (counter: number): LogEntry => ({
+    kind: 'hint',
+    owner: nodeId(2),
+    record: {
+      key: key('plum'),
+      version: { counter, writer: nodeId(9), incarnation: 1 },
+      value: `v${counter}`,
+    },
+    until: tick(9),
+  });
+  for (const order of [[hint(1), hint(2)] as const, [hint(2), hint(1)] as const])
+    t.is(applyLog(order).hints.get(nodeId(2), key('plum'))?.record.value, 'v2');
+});

@@ -1,0 +1,169 @@
+import test from 'ava';
+import fc from 'fast-check';
+import { compareText } from '../../../../src/base/lib/order.ts';
+import { type Key, key, type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
+import type { KeyPage, Listing } from '../../../../src/base/model/listing.ts';
+import type { StoredRecord } from '../../../../src/base/model/record.ts';
+import { tick } from '../../../../src/base/model/time.ts';
+import { PendingListing } from '../../../../src/store/node/listing/pending-listing.ts';
+import { type OrderedRecords, scanKeys } from '../../../../src/store/node/listing/scan-keys.ts';
+import { Ring } from '../../../../src/store/node/ring/ring.ts';
+import { plainMembers } from '../plain-members.ts';
+import { recordAt } from '../replication/records.ts';
+
+const SETTINGS = { replicas: 3, quorum: 2 };
+const MEMBERS = [1, 2, 3, 4, 5, 6].map(nodeId);
+const RING = new Ring(plainMembers(MEMBERS), 8);
+
+type Copies = ReadonlyMap<NodeId, readonly StoredRecord[]>;
+
+/** The keys of a store, each with its newest version; some are tombstones. */
+const records = fc
+  .uniqueArray(
+    fc.tuple(fc.string({ unit: fc.constantFrom('a', 'b', 'é', '😀'), maxLength: 4 }), fc.boolean()),
+    {
+      selector: ([name]) => name,
+      maxLength: 40,
+    },
+  )
+  .map((all) => all.map(([name, live]) => recordAt(5, live ? 'v' : null, key(name))));
+const order = fc.shuffledSubarray(MEMBERS, { minLength: MEMBERS.length });
+
+/**
+ * Gives each record to at least a quorum of its replicas. The third replica may hold an older value, or
+ * nothing.
+ */
+function distribute(all: readonly StoredRecord[], third: readonly number[]): Copies {
+  const held = new Map<NodeId, StoredRecord[]>(MEMBERS.map((member) => [member, []]));
+  all.forEach((record, nth) => {
+    const replicas = RING.preferenceList(record.key, 3);
+    const behind = third[nth] ?? 3;
+    replicas.forEach((replica, rank) => {
+      if (rank !== behind) held.get(replica)?.push(record);
+      else if (nth % 2 === 0) held.get(replica)?.push(recordAt(4, 'old', record.key));
+    });
+    // A node that is no replica may still hold an old copy, which must not count.
+    const bystander = MEMBERS.find((member) => !replicas.includes(member));
+    if (bystander !== undefined)
+      held.get(bystander)?.push(recordAt(9, nth % 3 === 0 ? null : 'surplus', record.key));
+  });
+  return held;
+}
+
+function orderedRecords(records: readonly StoredRecord[]): OrderedRecords {
+  const ascending = records.toSorted((a, b) => compareText(a.key, b.key));
+  return { recordsFrom: (start) => ascending.filter((record) => compareText(record.key, start) >= 0) };
+}
+
+function listPage(listing: Listing, copies: Copies, answers: readonly NodeId[]): KeyPage | undefined {
+  const pending = new PendingListing(listing, RING, SETTINGS, MEMBERS);
+  for (const member of answers) {
+    pending.addScan(member, scanKeys(orderedRecords(copies.get(member) ?? []), listing, tick(0)));
+    const page = pending.page();
+    if (page !== undefined) return page;
+  }
+  return undefined;
+}
+
+function listAllPages(first: Listing, copies: Copies, answers: readonly NodeId[]): readonly Key[] {
+  const keys: Key[] = [];
+  for (let after = first.after, pages = 0; pages < 1_000; pages += 1) {
+    const page = listPage({ ...first, after }, copies, answers);
+    if (page?.kind !== 'ok') throw new Error('no page');
+    keys.push(...page.keys);
+    if (page.next === undefined) return keys;
+    after = page.next;
+  }
+  throw new Error('pages without end');
+}
+
+test('the pages list every live key of a prefix once, in code-unit order, whichever replica replies first', (t) => {
+  const third = fc.array(fc.nat(3), { maxLength: 40 });
+  const prefix = fc.constantFrom('', 'a', 'ab', '😀');
+  fc.assert(
+    fc.property(
+      records,
+      third,
+      prefix,
+      fc.integer({ min: 1, max: 9 }),
+      order,
+      (all, behind, start, limit, answers) => {
+        const expected = all
+          .filter((record) => record.value !== null && record.key.startsWith(start))
+          .map((record) => record.key)
+          .sort(compareText);
+        t.deepEqual(
+          listAllPages({ prefix: start, after: undefined, limit }, distribute(all, behind), answers),
+          expected,
+        );
+      },
+    ),
+    { seed: 31, numRuns: 150 },
+  );
+});
+
+test('while nothing changes, a request returns the same page, whichever replica replies first', (t) => {
+  fc.assert(
+    fc.property(records, fc.integer({ min: 1, max: 9 }), order, order, (all, limit, some, others) => {
+      const copies = new Map(
+        MEMBERS.map((member) => [
+          member,
+          all.filter((record) => RING.preferenceList(record.key, 3).includes(member)),
+        ]),
+      );
+      const listing = { prefix: '', after: undefined, limit };
+      t.deepEqual(listPage(listing, copies, some), listPage(listing, copies, others));
+    }),
+    { seed: 32, numRuns: 150 },
+  );
+});
+
+test('a page is complete exactly when each range has a quorum, and fails when that has become impossible', (t) => {
+  const present = fc.subarray(MEMBERS, { minLength: 1 });
+  fc.assert(
+    fc.property(present, fc.constantFrom(1, 2, 3), (answering, quorum) => {
+      const pending = new PendingListing(
+        { prefix: '', after: undefined, limit: 3 },
+        RING,
+        { replicas: 3, quorum },
+        MEMBERS,
+      );
+      const isCovered = (some: readonly NodeId[]): boolean =>
+        Array.from({ length: RING.arcCount }, (_, arc) => RING.preferenceListOfArc(arc, 3)).every(
+          (list) => list.filter((node) => some.includes(node)).length >= quorum,
+        );
+      answering.forEach((member, nth) => {
+        pending.addScan(member, { keys: [], done: true });
+        if (nth < answering.length - 1 || answering.length < MEMBERS.length)
+          t.is(pending.page() !== undefined, isCovered(answering.slice(0, nth + 1)));
+      });
+      for (const member of MEMBERS) if (!answering.includes(member)) pending.removeMember(member);
+      t.is(pending.page()?.kind, isCovered(answering) ? 'ok' : 'failed');
+    }),
+    { seed: 33, numRuns: 100 },
+  );
+});
+
+test('a scan returns the first keys of the range and whether there are more', (t) => {
+  fc.assert(
+    fc.property(
+      records,
+      fc.integer({ min: 1, max: 9 }),
+      fc.constantFrom('', 'a', 'b'),
+      (all, limit, after) => {
+        const listing = { prefix: '', after: after === '' ? undefined : key(after), limit };
+        const behind = all
+          .map((record) => record.key)
+          .filter((one) => after === '' || compareText(one, after) > 0)
+          .sort(compareText);
+        const { keys, done } = scanKeys(orderedRecords(all), listing, tick(0));
+        t.deepEqual(
+          keys.map((told) => told.key),
+          behind.slice(0, limit),
+        );
+        t.is(done, behind.length <= limit);
+      },
+    ),
+    { seed: 34, numRuns: 150 },
+  );
+});

@@ -1,0 +1,176 @@
+import test from 'ava';
+import { nodeId, requestId } from '../../../../src/base/model/ids.ts';
+import type { Operation } from '../../../../src/base/model/operation.ts';
+import type { StoredRecord } from '../../../../src/base/model/record.ts';
+import { tick, ticks } from '../../../../src/base/model/time.ts';
+import type { ProposalPlan } from '../../../../src/store/node/replication/consensus-proposal.ts';
+import {
+  ConsensusProposal,
+  planProposal,
+} from '../../../../src/store/node/replication/consensus-proposal.ts';
+import { KeyQuorum } from '../../../../src/store/node/replication/key-quorum.ts';
+import { extendLineage } from '../../../../src/store/node/replication/lineage.ts';
+import { recordAt, SOME_KEY } from './records.ts';
+
+const BALLOT = { counter: 50, writer: nodeId(1), incarnation: 1 };
+const MINE = 'mine';
+const LENGTH = 3;
+
+interface Told {
+  readonly sent?: number;
+  readonly repeated?: boolean;
+  /** Whether this is a repair, for which no client waits. */
+  readonly repairs?: boolean;
+  readonly length?: number;
+}
+
+function plan(
+  operation: Operation,
+  records: readonly (StoredRecord | undefined)[],
+  told: Told = {},
+): ProposalPlan {
+  const asked = told.repeated === true ? { ...operation, token: { id: MINE, repeated: true } } : operation;
+  const proposal = new ConsensusProposal({
+    request: told.repairs === true ? undefined : requestId(1),
+    id: 0,
+    operation: asked,
+    writeId: MINE,
+    deadline: tick(100),
+  });
+  const electorate = new KeyQuorum([{ replicas: [1, 2, 3].map(nodeId), needed: 2 }]);
+  proposal.begin('preparing', BALLOT, electorate, {});
+  if (told.sent !== undefined) proposal.firstSentBallot = recordAt(told.sent).version;
+  for (const [nth, record] of records.entries()) proposal.replies.push({ from: nodeId(nth + 1), record });
+  return planProposal(proposal, BALLOT, told.length ?? LENGTH, tick(0));
+}
+
+/** A record that was written through consensus, with these requests in its lineage. The last one is its own. */
+function led(counter: number, ...ids: readonly string[]): StoredRecord {
+  let record: StoredRecord | undefined;
+  for (const [nth, id] of ids.entries()) {
+    const { version } = recordAt(counter - ids.length + 1 + nth);
+    const lineage = extendLineage(record, id, version, LENGTH);
+    const value = `v${version.counter}`;
+    record = lineage === undefined ? undefined : { key: SOME_KEY, version, value, lineage };
+  }
+  return record ?? recordAt(counter);
+}
+
+const CAS: Operation = { kind: 'cas', key: SOME_KEY, expected: 'v9', value: 'new' };
+const READ: Operation = { kind: 'read', key: SOME_KEY };
+const CREATE: Operation = { kind: 'create', key: SOME_KEY, value: 'new' };
+const FAILED = { kind: 'failed', reason: 'mismatch' } as const;
+
+test('a precondition is judged by the newest record of a majority, and the change is proposed under the ballot', (t) => {
+  const { record, isClientChange, result } = plan(CAS, [recordAt(3), recordAt(9)]);
+  t.true(isClientChange);
+  t.like(record, { value: 'new', version: BALLOT });
+  t.deepEqual(result, { kind: 'ok', value: 'new' });
+});
+
+test('a new value can have a time to live, and a deletion has none', (t) => {
+  const lasting = { ttl: ticks(7) };
+  t.is(plan({ ...CAS, ...lasting }, [recordAt(9), recordAt(9)]).record?.expires, tick(7));
+  const deletion = { kind: 'cas', key: SOME_KEY, expected: 'v9', value: null, ...lasting } as const;
+  t.is(plan(deletion, [recordAt(9), recordAt(9)]).record?.expires, undefined);
+});
+
+test('a repair proposes the present value again even if a majority agrees, for the replica with a higher promise', (t) => {
+  const agreed = [recordAt(9), recordAt(9)];
+  t.is(plan(READ, agreed).record, undefined);
+  t.like(plan(READ, agreed, { repairs: true }).record, { value: 'v9', version: BALLOT });
+});
+
+test('a failed precondition is reported at once only if a majority agrees', (t) => {
+  t.deepEqual(plan(CAS, [recordAt(3), recordAt(3)]), {
+    record: undefined,
+    isClientChange: false,
+    result: FAILED,
+    version: undefined,
+  });
+  const found = plan(CAS, [recordAt(3), undefined]);
+  t.deepEqual([found.result, found.isClientChange], [FAILED, false]);
+  t.like(found.record, { value: 'v3', version: BALLOT });
+});
+
+test('if a change was sent before, a failure first proposes the found value again to override it', (t) => {
+  const found = plan(CAS, [led(12, 'other'), led(12, 'other')], { sent: 11 });
+  t.like(found.record, { version: BALLOT, value: 'v12' });
+  t.deepEqual(found.result, FAILED);
+});
+
+test('a request that is listed in the decided record is complete, and is not applied again', (t) => {
+  const found = plan(CAS, [led(12, MINE, 'other'), led(12, MINE, 'other')], { sent: 11 });
+  t.deepEqual(found.result, { kind: 'ok', value: 'new' });
+  t.false(found.isClientChange);
+  t.like(found.record, { value: 'v12', version: BALLOT });
+  t.deepEqual(found.version, recordAt(11).version);
+});
+
+test('if the record may have dropped the request from its list, the result is unknown', (t) => {
+  const unknown = { kind: 'unknown', reason: 'timeout' };
+  const long = led(20, 'a', 'b', 'c', 'd', 'e');
+  t.deepEqual(plan(CAS, [long, long], { sent: 16 }).result as object, unknown);
+  t.deepEqual(plan(CAS, [long, long], { sent: 18 }).result, FAILED);
+  t.deepEqual(plan(CREATE, [recordAt(20, null), recordAt(20, null)], { sent: 19 }).result as object, unknown);
+  t.deepEqual(plan(CREATE, [recordAt(20, null)], { repeated: true }).result as object, unknown);
+});
+
+test('a client’s repeated request is applied once', (t) => {
+  const [before, after] = [led(12, 'other'), led(13, 'other', MINE, 'third')];
+  t.true(plan({ ...CAS, expected: 'v12' }, [before, before], { repeated: true }).isClientChange);
+  t.like(plan(CAS, [after, after], { repeated: true }), { isClientChange: false, result: { kind: 'ok' } });
+});
+
+test('without lineage a repeated request is applied twice, which reproduces the bug', (t) => {
+  const found = plan(CAS, [recordAt(12), recordAt(12)], { sent: 11, length: 0 });
+  t.deepEqual(found.result, FAILED);
+});
+
+test('a read proposes the found value again, unless a majority agrees', (t) => {
+  t.deepEqual(plan(READ, [recordAt(9), recordAt(9)]).record, undefined);
+  t.like(plan(READ, [recordAt(9), recordAt(3)]), {
+    record: { value: 'v9', version: BALLOT },
+    result: { kind: 'ok', value: 'v9' },
+  });
+  t.deepEqual(plan(READ, [undefined, undefined]).result, { kind: 'failed', reason: 'not-found' });
+});
+
+const CONDITIONS: readonly (readonly [Operation, held: string | null, reason: string | undefined])[] = [
+  [CREATE, null, undefined],
+  [CREATE, 'a', 'exists'],
+  [{ kind: 'update', key: SOME_KEY, value: 'new' }, null, 'not-found'],
+  [{ kind: 'update', key: SOME_KEY, value: 'new' }, 'a', undefined],
+  [{ kind: 'delete', key: SOME_KEY }, null, 'not-found'],
+  [{ kind: 'delete', key: SOME_KEY }, 'a', undefined],
+  [{ kind: 'put', key: SOME_KEY, value: 'new' }, null, undefined],
+  [{ kind: 'cas', key: SOME_KEY, expected: null, value: 'new' }, null, undefined],
+  [{ kind: 'cas', key: SOME_KEY, expected: 'a', value: null }, 'a', undefined],
+];
+
+for (const [operation, held, reason] of CONDITIONS) {
+  test(`${operation.kind} over ${held ?? 'a tombstone'} is ${reason ?? 'done'}: ${JSON.stringify(operation)}`, (t) => {
+    const { result } = plan(operation, [recordAt(3, held), recordAt(3, held)]);
+    t.is(result.kind === 'ok' ? undefined : result.reason, reason as never);
+  });
+}
+
+test('fingerprints do not reduce the number of writes that a record lists', (t) => {
+  let record: StoredRecord | undefined;
+  for (const nth of [1, 2, 3, 4]) {
+    const { version } = recordAt(nth);
+    const lineage = extendLineage(record, `w${nth}`, version, LENGTH, ' print');
+    if (lineage !== undefined) record = { key: SOME_KEY, version, value: 'v', lineage };
+  }
+  const { recent = [], forgotten } = record?.lineage ?? {};
+  t.deepEqual(
+    recent.map(({ id }) => id),
+    ['w2', ' print', 'w3', ' print', 'w4', ' print'],
+  );
+  t.is(forgotten?.counter, 1);
+});
+
+test('a write without a fingerprint, as 0.1.0 stored it, counts as the same write', (t) => {
+  const { result } = plan(CAS, [led(9, MINE), led(9, MINE)], { repeated: true });
+  t.deepEqual(result, { kind: 'ok', value: 'new' });
+});

@@ -1,0 +1,62 @@
+import test from 'ava';
+import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
+import { ClusterJoiner } from '../../../src/store/server/cluster-joiner.ts';
+import { readConfiguration } from '../../../src/store/server/configuration.ts';
+import { MESSAGE_FORMAT } from '../../../src/store/server/grpc/frame.ts';
+import { HttpClient } from '../../../src/store/server/http-client.ts';
+import { createLogger } from '../../../src/store/server/log.ts';
+import { toStorageError } from '../../../src/store/server/storage/storage-error.ts';
+import { until } from './running.ts';
+
+const PEER = {
+  format: MESSAGE_FORMAT,
+  cluster: 'ours',
+  self: { node: nodeId(2), incarnation: 1, address: '127.0.0.1:2' },
+  replicas: 3,
+};
+
+/** A node in no cluster, whose folder cannot be written at first, since too many files are open. */
+function openJoiner() {
+  const saved: object[] = [];
+  const booted: (readonly NodeId[])[] = [];
+  const updateIdentity = (identity: object): void => {
+    saved.push(identity);
+    if (saved.length > 1) return;
+    throw toStorageError(Object.assign(new Error('too many open files'), { code: 'EMFILE' }), 'here');
+  };
+  const joiner = new ClusterJoiner(
+    {
+      configuration: readConfiguration([]),
+      folder: { isFounder: false, nodeId: nodeId(1), replicationFactor: undefined, updateIdentity },
+      address: '127.0.0.1:1',
+      log: createLogger('silent'),
+      httpClient: new HttpClient({ token: undefined, tls: undefined }),
+    },
+    {
+      mesh: { dial: () => {}, reconnect: () => {} },
+      runtime: undefined,
+      isClosing: false,
+      boot: (introducers) => booted.push(introducers),
+      stopServing: () => {},
+      reset: () => {},
+    },
+  );
+  return { joiner, saved, booted };
+}
+
+test('a node that cannot save its new cluster, since too many files are open, founds it later', async (t) => {
+  const { joiner, saved, booted } = openJoiner();
+  joiner.start(false);
+  t.deepEqual(booted, []);
+  await until('the start of the node', async () => booted[0]);
+  t.deepEqual([saved.length, booted], [2, [[nodeId(1)]]]);
+});
+
+test('a node that cannot save which cluster it joins refuses the peer, and joins when that one is back', async (t) => {
+  const { joiner, saved, booted } = openJoiner();
+  t.regex(joiner.handleHello(PEER) ?? '', /^here cannot be written, because too many connections and files/);
+  t.is(joiner.handleHello(PEER), undefined);
+  await until('the start of the node', async () => booted[0]);
+  t.deepEqual(saved.at(-1), { replicas: 3, founder: false });
+  t.deepEqual(booted, [[nodeId(2)]]);
+});

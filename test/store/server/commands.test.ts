@@ -1,0 +1,95 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import test from 'ava';
+import { application } from '../../cli/application.ts';
+import { send } from './clients.ts';
+import { Running, TestCluster, until } from './running.ts';
+
+let cluster: TestCluster;
+
+test.before(async () => {
+  cluster = await TestCluster.start(3, ['--storage', 'memory']);
+});
+
+test.after.always(async () => {
+  await cluster?.stop();
+});
+
+/** Runs a command. @returns its exit status, and its output on both streams */
+async function run(address: string, ...args: string[]): Promise<readonly [number | null, string]> {
+  const running = new Running([...args, '--at', address]);
+  return [await running.ended, running.output];
+}
+
+test.serial('the shell prints at the end how long insertions, retrievals and deletions took', async (t) => {
+  const shell = promisify(execFile)(application, ['shell', '--at', cluster.node(1)]);
+  shell.child.stdin?.end('insert s 1\nget s\nget s\ndelete s\ninfo\nexit\n');
+  const { stdout } = await shell;
+  t.regex(stdout, /\nnode 1 of \S+: ready, storage memory\n/);
+  t.regex(stdout, /times +mean +median +slowest\ninsertion +1 .*\nretrieval +2 .*\ndeletion +1 /);
+  t.regex(stdout, /\nretrieval +2 +(\S+) ms +\1 ms/, 'the median of two times is their mean');
+});
+
+test.serial('a watch ends when its reader has exited', async (t) => {
+  const command = `watch --prefix read/ --at ${cluster.node(1)}`;
+  const watching = promisify(execFile)('/bin/sh', [
+    '-c',
+    `"$0" ${command} 2>/dev/null | head -n 1`,
+    application,
+  ]);
+  let isOver = false;
+  void watching.then(() => {
+    isOver = true;
+  });
+  await until('its end', async () => {
+    await send('PUT', `http://${cluster.node(1)}/kv/read%2Fk`, '{"value":1}');
+    return isOver || undefined;
+  });
+  t.is((await watching).stdout, 'read/k = 1\n');
+});
+
+test.serial('a number that would change as a 64-bit float is not sent', async (t) => {
+  const [status, output] = await run(cluster.node(1), 'put', 'big', '12345678901234567890');
+  t.is(status, 3);
+  t.regex(output, /write it as a string, '"12345678901234567890"'/);
+});
+
+test.serial('a paused owner is listed as down by each command that lists nodes', async (t) => {
+  const isDown = async (): Promise<boolean> => (await run(cluster.node(1), 'nodes'))[1].includes(' down ');
+  await send('POST', `${cluster.controller}/cluster/nodes/3/pause`);
+  await until('its neighbours to give it up', async () => (await isDown()) || undefined);
+  t.regex((await run(cluster.node(1), 'status'))[1], /\n {2}3 +\S+ +down +yes\n/);
+  await send('POST', `${cluster.controller}/cluster/nodes/3/continue`);
+  await until('its return', async () => !(await isDown()) || undefined);
+});
+
+test.serial('remove-node --dead on a live node prints only the refusal, which names the flag', async (t) => {
+  for (const address of [cluster.node(1), cluster.controller.replace('http://', '')]) {
+    const [status, output] = await run(address, 'remove-node', '2', '--dead');
+    t.is(status, 1);
+    t.regex(output, /^node 2 [^\n]*: leave out --dead [^\n]*\n$/);
+  }
+});
+
+test.serial('remove-node warns if fewer nodes are left than the replication factor', async (t) => {
+  const controller = cluster.controller.replace('http://', '');
+  const none = await run(controller, 'remove-node', '9');
+  t.deepEqual(none, [1, 'no process runs node 9; orrery nodes lists all nodes\n']);
+  const [status, output] = await run(controller, 'remove-node', '2');
+  t.is(status, 0, output);
+  t.regex(output, /^2 nodes will be left for 3 copies of each key: start another one with add-node\n/);
+  t.regex((await run(controller, 'status'))[1], /, 2 copies of each key \(3 with more nodes\)\n/);
+});
+
+test.serial('the controller removes a lost node with --force', async (t) => {
+  await send('POST', `${cluster.controller}/cluster/nodes/3/pause`);
+  const controller = cluster.controller.replace('http://', '');
+  const [status, output] = await run(controller, 'remove-node', '3', '--dead', '--force');
+  t.is(status, 0, output);
+  const { body } = await send('GET', `http://${cluster.node(1)}/ring`);
+  const { members } = JSON.parse(body) as { readonly members: readonly { readonly node_id: number }[] };
+  t.deepEqual(
+    members.map(({ node_id: id }) => id),
+    [1],
+  );
+});

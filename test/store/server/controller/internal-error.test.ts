@@ -1,0 +1,19 @@
+import test from 'ava';
+import type { EventFeed } from '../../../../src/store/server/controller/event-feed.ts';
+import { createControllerHandler } from '../../../../src/store/server/controller/routes.ts';
+import type { ControllerOptions, WorkerPool } from '../../../../src/store/server/controller/worker-pool.ts';
+import { listen, send } from '../clients.ts';
+
+test('the controller reports the internal error behind a 500', async (t) => {
+  const bug = new Error('a bug');
+  const brokenPool = new Proxy({} as WorkerPool, {
+    get() {
+      throw bug;
+    },
+  });
+  const reported: unknown[] = [];
+  const options = { reportError: (error: unknown): void => void reported.push(error) } as ControllerOptions;
+  const address = await listen(t, createControllerHandler(brokenPool, options, {} as EventFeed));
+  t.is((await send('GET', `http://${address}/status`)).status, 500);
+  t.deepEqual(reported, [bug]);
+});

@@ -1,0 +1,104 @@
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ExecutionContext } from 'ava';
+import test from 'ava';
+import { temporaryFolder } from '../../cli/application.ts';
+import { send } from './clients.ts';
+import { openLoneServer } from './lone-server.ts';
+import { freePorts, Running, until } from './running.ts';
+
+/** A supervisor waits 2 s; the rest allows for a busy machine. */
+const END_MS = 2_000 + 3_000;
+
+async function start(t: ExecutionContext, args: readonly string[], environment = {}) {
+  const address = `127.0.0.1:${await freePorts(1)}`;
+  const node = new Running(['serve', '--listen', address, '--replicas', '1', ...args], environment);
+  t.teardown(() => node.stop('SIGKILL'));
+  return { address, node };
+}
+
+async function endsIn(node: Running, since: number): Promise<{ status: number | null; isSoon: boolean }> {
+  const status = await node.ended;
+  return { status, isSoon: performance.now() - since < END_MS };
+}
+
+test('a node whose folder is deleted reports it, answers 503 and exits with 3', async (t) => {
+  const data = join(temporaryFolder(t), 'n1');
+  const { address, node } = await start(t, ['--data', data, '--storage', 'json']);
+  await node.says('listening');
+  t.is((await send('PUT', `http://${address}/kv/k`, '{"value":1}')).status, 200);
+  rmSync(data, { recursive: true });
+  void send('PUT', `http://${address}/kv/k`, '{"value":2}');
+  const failed = await until('a failed node', async () => {
+    const answer = await send('GET', `http://${address}/health`);
+    return answer.status === 200 ? undefined : answer;
+  });
+  const since = performance.now();
+  t.is(failed.status, 503);
+  t.regex(failed.body, /n1 cannot be used: ENOENT/);
+  t.is((await send('GET', `http://${address}/ready`)).status, 503);
+  t.is((await send('GET', `http://${address}/kv/k`)).status, 503);
+  node.process.kill('SIGTERM');
+  t.deepEqual(await endsIn(node, since), { status: 3, isSoon: true });
+  t.regex(node.output, /the node cannot go on/);
+});
+
+test('a node that loses its folder to another process exits, even if nobody writes', async (t) => {
+  const data = join(temporaryFolder(t), 'n1');
+  const { node } = await start(t, ['--data', data]);
+  await node.says('listening');
+  rmSync(join(data, 'lock'));
+  writeFileSync(join(data, 'lock'), '1 1\n');
+  t.is(await node.ended, 3);
+  t.regex(node.output, /n1 is in use by process 1,/);
+});
+
+test('a node that fails during its start exits, and leaves no port open', async (t) => {
+  const folder = temporaryFolder(t);
+  const since = performance.now();
+  const { node } = await start(t, ['--flight', join(folder, 'no', 'flight')]);
+  const { status } = await endsIn(node, since);
+  t.is(status, 3);
+  t.regex(node.output, /--flight .*flight cannot be written/);
+});
+
+test('an internal error in a running node ends it with 70', async (t) => {
+  const preload = join(temporaryFolder(t), 'preload.cjs');
+  writeFileSync(preload, "process.on('SIGUSR2', () => { throw new Error('planted'); });");
+  const { node } = await start(t, ['--storage', 'memory'], { NODE_OPTIONS: `--require "${preload}"` });
+  await node.says('listening');
+  const since = performance.now();
+  node.process.kill('SIGUSR2');
+  t.deepEqual(await endsIn(node, since), { status: 70, isSoon: true });
+  t.regex(node.output, /planted/);
+});
+
+for (const signal of ['SIGTERM', 'SIGINT'] as const)
+  test(`${signal} ends a node during a start that never completes`, async (t) => {
+    const folder = temporaryFolder(t);
+    const preload = join(folder, 'preload.cjs');
+    // Simulates a disk that never completes a write.
+    writeFileSync(
+      preload,
+      "const fs = require('node:fs/promises'); fs.readdir = () => { console.log('stalled'); setInterval(() => {}, 1000); return new Promise(() => {}); };",
+    );
+    const args = ['--data', join(folder, 'n1')];
+    const { node } = await start(t, args, { NODE_OPTIONS: `--require "${preload}"` });
+    await node.says('stalled');
+    const since = performance.now();
+    node.process.kill(signal);
+    t.deepEqual(await endsIn(node, since), { status: 143, isSoon: true });
+  });
+
+test.serial('a node has failed after a step that throws, and processes no further input', async (t) => {
+  const { address, node, whenFailed } = await openLoneServer(t);
+  const step = () => {
+    throw new Error('planted');
+  };
+  Object.assign(node.runtime?.core ?? {}, { step });
+  void send('GET', `http://${address}/kv/k`);
+  t.is((await whenFailed).message, 'planted');
+  const { status, body } = await send('GET', `http://${address}/health`);
+  t.deepEqual([status, (JSON.parse(body) as { detail: string }).detail], [503, 'planted']);
+  t.is((await send('GET', `http://${address}/kv/k`)).status, 503);
+});

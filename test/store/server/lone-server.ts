@@ -1,0 +1,37 @@
+import type { ExecutionContext } from 'ava';
+import { readConfiguration } from '../../../src/store/server/configuration.ts';
+import type { Log } from '../../../src/store/server/log.ts';
+import { openServer, type RunningServer } from '../../../src/store/server/server.ts';
+
+const silent = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
+
+/**
+ * Runs a cluster of one node in this process until the end of the test, by default in memory. Only for serial
+ * tests: while many others start at once, the process blocks for seconds.
+ */
+export async function openLoneServer(
+  t: ExecutionContext,
+  overrides: Readonly<Record<string, unknown>> = {},
+  log: Log = silent,
+): Promise<Pick<RunningServer, 'address' | 'close' | 'node' | 'whenFailed' | 'faultInjection'>> {
+  const longTimeouts = { operationTimeoutMs: 5_000, requestTimeoutMs: 60_000 };
+  const settings = { listen: '127.0.0.1:0', replicas: 1, ...longTimeouts, ...overrides };
+  const server = await openServer(readConfiguration([{ formatName: (name) => name, values: settings }]), log);
+  let closed: Promise<void> | undefined;
+  const close = () => {
+    closed ??= server.close();
+    return closed;
+  };
+  t.teardown(close);
+  void server.whenFailed.then((error) => t.log(error));
+  const { address, node, whenFailed, faultInjection } = server;
+  return { address, close, node, whenFailed, faultInjection };
+}
+
+/** A log that collects its entries from level info up, as lines such as `warn message {"field":1}`. */
+export function createRecordingLog(): Log & { readonly lines: readonly string[] } {
+  const lines: string[] = [];
+  const record = (level: string) => (fields: object, message: string) =>
+    void lines.push(`${level} ${message} ${JSON.stringify(fields)}`);
+  return { ...silent, lines, info: record('info'), warn: record('warn'), error: record('error') };
+}

@@ -1,0 +1,128 @@
+import { join } from 'node:path';
+import test from 'ava';
+import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import { temporaryFolder } from '../../cli/application.ts';
+import { send } from './clients.ts';
+import { openLoneServer } from './lone-server.ts';
+import { freePorts, Running, TestCluster, until } from './running.ts';
+
+const VALUE = JSON.stringify({ value: 'x'.repeat(100_000) });
+
+/** Repeats writes that time out on a busy machine. */
+function put(url: string): ReturnType<typeof send> {
+  return until(`an answer for ${url}`, async () => {
+    const answer = await send('PUT', url, VALUE);
+    return answer.status === 503 ? undefined : answer;
+  });
+}
+
+/** Writes keys until one is refused. */
+async function fill(address: string): Promise<{ written: readonly string[]; status: number; body: string }> {
+  const written: string[] = [];
+  for (;;) {
+    const key = `k${written.length}`;
+    const { status, body } = await put(`http://${address}/kv/${key}`);
+    if (status !== 200) return { written, status, body };
+    written.push(key);
+  }
+}
+
+test('a node without memory refuses only writes that add data, and restarts with all its data', async (t) => {
+  const address = `127.0.0.1:${await freePorts(1)}`;
+  const args = ['serve', '--listen', address, '--replicas', '1', '--data', join(temporaryFolder(t), 'n1')];
+  // With this heap, a node has memory for 16 MB of data by default.
+  const environment = { NODE_OPTIONS: '--max-old-space-size=80' };
+  const start = async () => {
+    const node = new Running(args, environment);
+    t.teardown(() => node.stop('SIGKILL'));
+    await node.says('listening');
+    return node;
+  };
+  const url = (key: string) => `http://${address}/kv/${key}`;
+  const node = await start();
+  const { written, status, body } = await fill(address);
+  t.is(status, 507);
+  t.regex(body, /has no memory left; nothing was changed: delete keys, add nodes/);
+  const ready = await send('GET', `http://${address}/ready`);
+  t.is(ready.status, 200);
+  t.regex(ready.body, /"warning":"the data takes \d+ MB of the \d+ MB allowed by --max-memory/);
+  // The same values again, so that the log becomes many times larger than the data.
+  for (let index = 0; index < 6 * written.length; index += 10) {
+    const keys = Array.from({ length: 10 }, (_, ahead) => written[(index + ahead) % written.length] ?? '');
+    const answers = await Promise.all(keys.map((key) => put(url(key))));
+    t.deepEqual(new Set(answers.map(({ status: answered }) => answered)), new Set([200]));
+  }
+  await node.stop('SIGKILL');
+  await start();
+  for (const key of written) t.is((await send('GET', url(key))).status, 200);
+  t.is((await put(url('new'))).status, 507);
+  for (const key of written.slice(0, 20)) t.is((await send('DELETE', url(key))).status, 200);
+  t.is((await put(url('new'))).status, 200);
+});
+
+test('every node refuses a write that a full replica would have to store', async (t) => {
+  const cluster = await TestCluster.start(3, ['--storage', 'memory', '--max-memory', '4MB']);
+  t.teardown(() => cluster.stop());
+  t.is((await fill(cluster.node(1))).status, 507);
+  await until('all nodes to refuse', async () => {
+    const answers = await Promise.all(
+      cluster.nodes.map((node) => send('PUT', `http://${node}/kv/another`, VALUE)),
+    );
+    return answers.every(({ status }) => status === 507) ? true : undefined;
+  });
+  t.is((await send('GET', `http://${cluster.node(2)}/kv/k0`)).status, 200);
+});
+
+test.serial('a full node accepts those of several records that fit', async (t) => {
+  const { address, node } = await openLoneServer(t, { maxMemory: '1MB' });
+  t.is((await send('PUT', `http://${address}/kv/held`, '{"value":"as long"}')).status, 200);
+  // The fourth write is accepted below the limit, and exceeds it.
+  const large = JSON.stringify({ value: 'x'.repeat(300_000) });
+  for (const name of ['a', 'b', 'c', 'd'])
+    t.is((await send('PUT', `http://${address}/kv/${name}`, large)).status, 200);
+  const version = { counter: 9_999, writer: nodeId(2), incarnation: 1 };
+  const newer = { key: key('held'), value: '"shorter"', version };
+  const added = { key: key('added'), value: '"x"', version };
+  const store = { kind: 'store', request: undefined, records: [newer, added] } as const;
+  t.deepEqual(node.mesh.filterMessage(store), { ...store, records: [newer] });
+  t.deepEqual(node.mesh.filterMessage({ kind: 'bundle', messages: [store] }), {
+    kind: 'bundle',
+    messages: [{ ...store, records: [newer] }],
+  });
+  t.is(node.mesh.filterMessage({ ...store, request: requestId(1) }), undefined);
+});
+
+test.serial('a node whose disk is stuck takes no more writes than it has memory for', async (t) => {
+  const { address, node, faultInjection } = await openLoneServer(t, { maxMemory: '1MB', drill: '{}' });
+  const url = (name: string) => `http://${address}/kv/${name}`;
+  t.is((await send('PUT', url('held'), '{"value":"as long"}')).status, 200);
+  const version = { counter: 9_999, writer: nodeId(2), incarnation: 1 };
+  const record = { key: key('held'), value: '"shorter"', version };
+  const store = { kind: 'store', request: undefined, records: [record] } as const;
+  t.is(node.mesh.filterMessage(store), store);
+  const heal = () => faultInjection?.apply({ kind: 'hurt-disk', disk: { kind: 'sound' } });
+  t.teardown(heal);
+  faultInjection?.apply({ kind: 'hurt-disk', disk: { kind: 'stall' } });
+  const pending = ['a', 'b', 'c'].map((name) => send('PUT', url(name), VALUE));
+  await until('writes to be refused', async () =>
+    node.mesh.filterMessage(store) === undefined ? true : undefined,
+  );
+  t.is(node.mesh.filterMessage({ kind: 'offer', entries: [] }), undefined);
+  const refused = await send('PUT', url('held'), '{"value":1}');
+  t.is(refused.status, 503);
+  t.regex(
+    refused.body,
+    /too many writes wait for the disk of node \d+; nothing was changed: retry at another/,
+  );
+  t.is((await send('DELETE', url('held'))).status, 503);
+  heal();
+  await Promise.all(pending);
+  t.is((await put(url('held'))).status, 200);
+  t.is(node.mesh.filterMessage(store), store);
+});
+
+test('a --max-memory beyond the heap of Node is refused with what to do', async (t) => {
+  const node = new Running(['serve', '--max-memory', '9000GB']);
+  t.is(await node.ended, 3);
+  t.regex(node.output, /--max-memory exceeds the \d+ MB .*NODE_OPTIONS=--max-old-space-size=\d+/);
+});

@@ -1,0 +1,167 @@
+import { EventEmitter } from 'node:events';
+import { Metadata, Server, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
+import type { ExecutionContext } from 'ava';
+import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
+import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
+import { messageField } from '../../../src/store/format/message.ts';
+import type { Message } from '../../../src/store/node/message.ts';
+import { Reader } from '../../../src/store/server/codec/reader.ts';
+import { Writer } from '../../../src/store/server/codec/writer.ts';
+import { AddressBook } from '../../../src/store/server/grpc/address-book.ts';
+import { type Frame, loadTalkMethod, MESSAGE_FORMAT } from '../../../src/store/server/grpc/frame.ts';
+import { Mesh } from '../../../src/store/server/grpc/mesh.ts';
+import { createLogger } from '../../../src/store/server/log.ts';
+import { until } from './running.ts';
+
+/** The stream of a peer, which records the frames that are sent to it. */
+class RecordingCall extends EventEmitter {
+  readonly metadata = new Metadata();
+  readonly sent: Frame[] = [];
+  writable = true;
+
+  write(frame: Frame): boolean {
+    this.sent.push(frame);
+    return true;
+  }
+
+  end(): void {
+    this.writable = false;
+  }
+}
+
+const HELLO = { format: MESSAGE_FORMAT, cluster: 'ours', replicas: 0 };
+const WAITING = { ...HELLO, self: { node: nodeId(2), incarnation: 1, address: '127.0.0.1:1' } };
+
+/** @returns a frame with the claim of a process with this nonce */
+function encodeClaim(nonce: number): Frame {
+  const writer = new Writer();
+  messageField.write(writer, { kind: 'claim', claimant: { incarnation: 1, nonce }, logLength: 0 });
+  return { messages: Buffer.from(writer.take()) };
+}
+
+/** A node that is in no cluster yet. */
+function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, node = 1) {
+  const cluster: { replicas?: number } = {};
+  const mesh = new Mesh({
+    self: { node: nodeId(node), address: '127.0.0.1:2' },
+    incarnation: () => 1,
+    nonce: 1,
+    isKnownProcess: () => false,
+    cluster: 'ours',
+    token: undefined,
+    talkMethod: loadTalkMethod(),
+    route: (to) => to,
+    addressBook: new AddressBook([]),
+    log: createLogger('silent'),
+    tracing: undefined,
+    tls: () => undefined,
+    replicasIfAdmitting: () => cluster.replicas,
+    ringIdentity: () => ({}),
+    receive,
+    onHello: () => undefined,
+    onRefused: () => {},
+    onAddressesChanged: () => {},
+  });
+  const foundCluster = () => {
+    cluster.replicas = 3;
+    mesh.reconnect();
+  };
+  const acceptCall = () => {
+    const recording = new RecordingCall();
+    mesh.accept(recording as unknown as ServerDuplexStream<Frame, Frame>);
+    return recording;
+  };
+  return { mesh, foundCluster, acceptCall };
+}
+
+test('a peer that is waiting to join is reconnected when a cluster is founded, even before its Hello', (t) => {
+  const { mesh, foundCluster, acceptCall } = openMesh();
+  t.teardown(() => mesh.stop());
+  const [early, late] = [acceptCall(), acceptCall()];
+  early.emit('data', { hello: WAITING });
+  foundCluster();
+  t.false(early.writable, 'it was told that no peer can admit it');
+  late.emit('data', { hello: WAITING });
+  t.false(late.writable, 'it was told the same');
+  const again = acceptCall();
+  again.emit('data', { hello: WAITING });
+  t.like(again.sent[0], { hello: { replicas: 3 } });
+  t.true(again.writable);
+});
+
+test('of two processes with the same node number, the second one is accepted once the first is gone', async (t) => {
+  const received: Message[] = [];
+  const { mesh, acceptCall } = openMesh((_, message) => received.push(message));
+  t.teardown(() => mesh.stop());
+  const [first, second] = [acceptCall(), acceptCall()];
+  first.emit('data', { hello: { ...WAITING, nonce: 5 } });
+  second.emit('data', { hello: { ...WAITING, nonce: 6 } });
+  second.emit('data', encodeClaim(6));
+  await new Promise((resolve) => setImmediate(resolve));
+  t.deepEqual(received, []);
+  const answer = second.sent.at(-1)?.messages ?? undefined;
+  t.like(messageField.read(new Reader(must(answer, 'an answer'))), { kind: 'claimed', verdict: 'taken' });
+  first.emit('data', encodeClaim(5));
+  first.emit('close');
+  second.emit('data', encodeClaim(6));
+  t.deepEqual(
+    received.map((message) => message.kind === 'claim' && message.claimant.nonce),
+    [5, 6],
+  );
+});
+
+test('a peer whose version has no process names gets no claim, and counts as granting it', async (t) => {
+  const received: Message[] = [];
+  const { mesh, acceptCall } = openMesh((_, message) => received.push(message));
+  t.teardown(() => mesh.stop());
+  const old = acceptCall();
+  old.emit('data', { hello: WAITING });
+  const before = old.sent.length;
+  mesh.send(nodeId(2), { kind: 'claim', claimant: { incarnation: 1, nonce: 1 }, logLength: 0 });
+  await new Promise((resolve) => setTimeout(resolve, 10));
+  t.is(old.sent.length, before);
+  t.like(received[0], { kind: 'claimed', verdict: 'granted' });
+});
+
+/** Runs node 2 as a server. @returns its address, and the first stream that is opened to it */
+async function openPeer(t: ExecutionContext) {
+  const server = new Server();
+  t.teardown(() => server.forceShutdown());
+  const dialed = new Promise<ServerDuplexStream<Frame, Frame>>((resolve) => {
+    server.addService({ Talk: loadTalkMethod() }, { Talk: resolve });
+  });
+  const port = await new Promise<number>((resolve, reject) => {
+    const bound = (error: Error | null, at: number) => (error === null ? resolve(at) : reject(error));
+    server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), bound);
+  });
+  return { address: `127.0.0.1:${port}`, dialed };
+}
+
+test('of two streams to a peer, the redundant one ends once the peer sends on the other, so that no message is lost', async (t) => {
+  const received: Message[] = [];
+  const { mesh, acceptCall } = openMesh((_, message) => received.push(message), 3);
+  t.teardown(() => mesh.stop());
+  const { address, dialed } = await openPeer(t);
+  const hello = { hello: { ...HELLO, self: { node: nodeId(2), incarnation: 1, address } } };
+  mesh.dial(address);
+  const spare = await dialed;
+  const frames: Frame[] = [];
+  let isOver = false;
+  spare.on('data', (frame) => frames.push(frame));
+  spare.on('end', () => {
+    isOver = true;
+  });
+  spare.write(hello);
+  await until('its addresses', async () => (frames.some(({ addresses }) => addresses) ? true : undefined));
+  const common = acceptCall();
+  common.emit('data', hello);
+  await new Promise((resolve) => setTimeout(resolve, 100));
+  t.false(isOver, 'the peer may not know the other one yet');
+  spare.write(encodeClaim(7));
+  await until('what was sent by the spare one', async () => (received.length > 0 ? true : undefined));
+  common.emit('data', { addresses: { known: [hello.hello.self] } });
+  spare.write(encodeClaim(8));
+  await until('what was on its way', async () => (received.length > 1 ? true : undefined));
+  t.true(await until('its end', async () => (isOver ? true : undefined)));
+});

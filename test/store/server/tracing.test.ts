@@ -1,0 +1,184 @@
+import { once } from 'node:events';
+import { request } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { status } from '@grpc/grpc-js';
+import type { ExecutionContext } from 'ava';
+import test from 'ava';
+import { Client } from '../../../src/store/client/client.ts';
+import type { Message } from '../../../src/store/node/message.ts';
+import { tracesUrl } from '../../../src/store/server/tracing/open-telemetry.ts';
+import { listRequestReferences } from '../../../src/store/server/tracing/tracing.ts';
+import { listen, send } from './clients.ts';
+import { openLoneServer } from './lone-server.ts';
+import { freePorts, Running, until } from './running.ts';
+import { StoreClient } from './store-client.ts';
+
+/** Attributes in the JSON form of OTLP. */
+type Attributes = readonly { readonly key: string; readonly value: object }[];
+
+interface OtlpSpan {
+  readonly traceId: string;
+  readonly spanId: string;
+  readonly parentSpanId?: string;
+  readonly name: string;
+  readonly status: { readonly code: number };
+  readonly attributes: Attributes;
+}
+
+interface OtlpBatch {
+  readonly resourceSpans: readonly {
+    readonly resource: { readonly attributes: Attributes };
+    readonly scopeSpans: readonly { readonly spans: readonly OtlpSpan[] }[];
+  }[];
+}
+
+/** A span with its own attributes and those of the node that exported it. */
+type ExportedSpan = Omit<OtlpSpan, 'attributes'> & { readonly attributes: Readonly<Record<string, unknown>> };
+
+const STATUS_UNSET = 0;
+const STATUS_ERROR = 2;
+
+function listSpans({ resourceSpans }: OtlpBatch): readonly ExportedSpan[] {
+  return resourceSpans.flatMap(({ resource, scopeSpans }) =>
+    scopeSpans
+      .flatMap(({ spans }) => spans)
+      .map((span) => {
+        const all = [...resource.attributes, ...span.attributes];
+        return {
+          ...span,
+          attributes: Object.fromEntries(all.map(({ key, value }) => [key, Object.values(value)[0]])),
+        };
+      }),
+  );
+}
+
+/** A collector that keeps the spans that it gets, and the paths and `api-key` headers of its requests. */
+async function openCollector(t: ExecutionContext) {
+  const exported: ExportedSpan[] = [];
+  const requests = new Set<string>();
+  const address = await listen(t, async (incoming, response) => {
+    requests.add(`${incoming.url} ${incoming.headers['api-key']}`);
+    exported.push(...listSpans(JSON.parse(await text(incoming)) as OtlpBatch));
+    response.end('{}');
+  });
+  const waitForSpan = (name: string) => until(name, async () => exported.find((span) => span.name === name));
+  return { otlpEndpoint: `http://${address}`, exported, requests, waitForSpan };
+}
+
+test.serial('a trace covers the client, the coordinator and every replica', async (t) => {
+  const { otlpEndpoint, exported } = await openCollector(t);
+  const first = await openLoneServer(t, { replicas: 3, otlpEndpoint });
+  const joining = { replicas: undefined, join: [first.address], otlpEndpoint };
+  const others = await Promise.all([openLoneServer(t, joining), openLoneServer(t, joining)]);
+  await until('three owners', async () => {
+    const { members, pending } = JSON.parse((await send('GET', `http://${first.address}/ring`)).body) as {
+      readonly members: readonly object[];
+      readonly pending: unknown;
+    };
+    return members.length === 3 && pending === null ? true : undefined;
+  });
+  const traceId = '0af7651916cd43dd8448eb211c80319c';
+  const client = new Client({
+    nodes: [first.address],
+    traceparent: () => `00-${traceId}-b7ad6b7169203331-01`,
+  });
+  t.is((await client.put('k', 'v')).status, 200);
+  const store = new StoreClient(first.address);
+  t.like(await store.call('Get', { key: 'k' }), { found: true });
+  store.close();
+  await client.close();
+  await Promise.all([first, ...others].map(({ close }) => close()));
+  const spans = exported.filter((span) => span.traceId === traceId);
+  const [served] = spans.filter(({ name }) => name === 'PUT /kv/{key}');
+  t.is(served?.attributes['http.route'], '/kv/{key}');
+  t.is(served?.parentSpanId, 'b7ad6b7169203331');
+  const stores = spans.filter(({ parentSpanId }) => parentSpanId === served?.spanId);
+  t.is(stores.length, 2, JSON.stringify(spans));
+  t.is(new Set([served, ...stores].map((span) => span?.attributes['service.instance.id'])).size, 3);
+  t.true(exported.some(({ name, traceId: other }) => name === 'GET /ring' && other !== traceId));
+  const [called] = exported.filter(({ name }) => name === 'orrery.v1.Store/Get');
+  t.not(called, undefined, 'gRPC is traced too');
+  t.true(
+    exported.some(({ parentSpanId }) => parentSpanId === called?.spanId),
+    'with the replicas that it asks',
+  );
+});
+
+test.serial(
+  'the variables of OpenTelemetry name the service, and give the headers for the collector',
+  async (t) => {
+    const { otlpEndpoint, requests, waitForSpan } = await openCollector(t);
+    const address = `127.0.0.1:${await freePorts(1)}`;
+    const node = new Running(['serve', '--listen', address, '--otlp-endpoint', `${otlpEndpoint}/otlp`], {
+      OTEL_SERVICE_NAME: 'sessions',
+      OTEL_RESOURCE_ATTRIBUTES: 'deployment.environment=test',
+      OTEL_EXPORTER_OTLP_HEADERS: 'api-key=secret',
+    });
+    t.teardown(() => node.stop('SIGKILL'));
+    await node.says('listening');
+    await send('GET', `http://${address}/status`);
+    t.like(await waitForSpan('GET /status'), {
+      attributes: { 'service.name': 'sessions', 'deployment.environment': 'test' },
+    });
+    t.deepEqual([...requests], ['/otlp/v1/traces secret']);
+  },
+);
+
+test.serial(
+  'a client that hangs up ends its span: with an error for a request, and without for a watch',
+  async (t) => {
+    const { otlpEndpoint, waitForSpan } = await openCollector(t);
+    const { address } = await openLoneServer(t, { otlpEndpoint });
+    // The node agrees to take the body, which never comes.
+    const put = request(`http://${address}/kv/k`, { method: 'PUT', headers: { expect: '100-continue' } });
+    await once(
+      put.on('error', () => {}),
+      'continue',
+    );
+    put.destroy();
+    t.like(await waitForSpan('PUT /kv/{key}'), {
+      status: { code: STATUS_ERROR },
+      attributes: { 'error.type': 'client_disconnected' },
+    });
+    await (await fetch(`http://${address}/watch`)).body?.cancel();
+    t.like(await waitForSpan('GET /watch'), { status: { code: STATUS_UNSET } });
+    const store = new StoreClient(address);
+    t.teardown(() => store.close());
+    await store.call('Put', { key: 'k', value: '1' });
+    const call = store.watch({ prefix: '' });
+    const events = call[Symbol.asyncIterator]();
+    await events.next();
+    call.cancel();
+    await t.throwsAsync(events.next(), { message: /CANCELLED/ });
+    t.like(await waitForSpan('orrery.v1.Store/Watch'), { status: { code: STATUS_UNSET } });
+  },
+);
+
+test.serial('a gRPC watch that is refused has a span with its status', async (t) => {
+  const { otlpEndpoint, waitForSpan } = await openCollector(t);
+  const { address } = await openLoneServer(t, { otlpEndpoint });
+  const store = new StoreClient(address);
+  t.teardown(() => store.close());
+  await t.throwsAsync(store.watch({ prefix: '', after: 'x' })[Symbol.asyncIterator]().next());
+  t.like(await waitForSpan('orrery.v1.Store/Watch'), {
+    attributes: { 'rpc.grpc.status_code': status.INVALID_ARGUMENT },
+  });
+});
+
+for (const [endpoint, url] of [
+  ['http://127.0.0.1:4318', 'http://127.0.0.1:4318/v1/traces'],
+  ['http://127.0.0.1:4318/', 'http://127.0.0.1:4318/v1/traces'],
+  ['https://example.org/otlp', 'https://example.org/otlp/v1/traces'],
+  ['https://example.org/otlp/v1/traces?team=a', 'https://example.org/otlp/v1/traces?team=a'],
+] as const)
+  test(`traces for ${endpoint} go to ${url}`, (t) => {
+    t.is(tracesUrl(endpoint), url);
+  });
+
+test('a replica that ignores a write replies to the coordinator with that', (t) => {
+  const messages = ['replicate', 'replicated', 'unheard'].map((kind) => ({ kind, request: 1 }) as Message);
+  t.deepEqual(
+    messages.flatMap(listRequestReferences).map(({ isReply }) => isReply),
+    [false, true, true],
+  );
+});
