@@ -66,9 +66,9 @@ dist/.sources: node_modules/.package-lock.json tsconfig.json $(src)
 	@touch $@
 
 # The tracer for programs in virtual time, where there is a C compiler for its machine.
-dist/.pace: $(shell find src/pace -name '*.[ch]' -o -name '*.lds' -o -name build.sh)
-	@mkdir -p dist/src/pace
-	@if [ "$$(uname -sm)" = 'Linux x86_64' ] && command -v cc >/dev/null; then src/pace/build.sh dist/pace && cp dist/pace dist/src/pace/; fi
+dist/.pace: $(shell find src/systems/native -name '*.[ch]' -o -name '*.lds' -o -name build.sh)
+	@mkdir -p dist/src/systems/native
+	@if [ "$$(uname -sm)" = 'Linux x86_64' ] && command -v cc >/dev/null; then src/systems/native/build.sh dist/pace && cp dist/pace dist/src/systems/native/; fi
 	@touch $@
 
 # The player as one script, which `--report` puts into a page with the recorded run.
@@ -79,7 +79,7 @@ dist/report.js: dist/.sources $(filter-out testcases/%,$(page))
 Application: dist/.sources dist/.pace dist/report.js package.json
 	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts live=src/cli/live/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
-	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/services/redis/main.ts
+	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts
 	@chmod +x dist/application.cjs && ln -sf dist/application.cjs $@
 	@rm -rf dist/*.cache && mkdir -p dist/warm-up
 	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log

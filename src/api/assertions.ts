@@ -4,13 +4,13 @@
  * such as in production, these functions are no-ops.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { listGoals } from '../cli/protocol/find-assertions.ts';
+import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import {
   createEventuallyPredicate,
   evaluateAlways,
   SOMETIMES_PREFIX,
-} from '../hosted/globals/define-assertions.ts';
-import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
+} from '../systems/sandbox/globals/define-assertions.ts';
+import { listGoals } from '../systems/sandbox/load/find-assertions.ts';
 
 /** Receives the assertions made during one run of `simulate`. */
 export interface AssertionRecorder {

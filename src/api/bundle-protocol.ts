@@ -3,9 +3,9 @@ import type Inspector from 'node:inspector';
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { bundleProtocol } from '../cli/protocol/bundle.ts';
-import { seemsToExport } from '../cli/protocol/entry.ts';
-import { loadProgram, openBundle } from '../cli/protocol/load.ts';
+import { bundleProtocol } from '../systems/protocol/load/bundle.ts';
+import { seemsToExport } from '../systems/protocol/load/entry.ts';
+import { loadProgram, openBundle } from '../systems/protocol/load/load.ts';
 import type { ProtocolClass, ProtocolFunction } from './scenario.ts';
 
 /** A custom protocol that was traced back to its source file, so that it can be loaded in another process. */

@@ -6,12 +6,12 @@
 import { badInput } from '../base/os/user-error.ts';
 import { computeDigest } from '../cli/run/simulate-run.ts';
 import { recordRun } from '../explore/explain/recording.ts';
-import { startProtocol } from '../hosted/protocol/start-protocol.ts';
 import type { Protocol, ProtocolClass } from '../sim/scenario/protocol.ts';
 import type { ProtocolProgram } from '../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { formatEvent } from '../sim/trace/format/event.ts';
 import { TIMER_DECODERS } from '../store/node/timer.ts';
+import { startProtocol } from '../systems/protocol/start-protocol.ts';
 import { type Frame, formatFrame, parseStack } from './stack-frames.ts';
 
 /**

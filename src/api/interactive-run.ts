@@ -1,11 +1,11 @@
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badInput, badUsage } from '../base/os/user-error.ts';
-import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../hosted/protocol/time-limit.ts';
 import { closeSimulation, endSimulation, openSimulation, simulate } from '../hosted/simulate.ts';
 import type { Act, Action } from '../sim/scenario/act.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import { Recorder } from '../sim/trace/recorder.ts';
+import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
 
 /**
  * Acts added by the test are numbered from here, above those of any scenario file. An act's number keys its

@@ -5,11 +5,11 @@ import { MAX_DURATION_MS, MAX_WORKERS, parseDuration } from '../cli/parse-number
 import { computeDigest } from '../cli/run/simulate-run.ts';
 import { defaultSeeds } from '../cli/sweep/resume.ts';
 import { createLocalExecutor } from '../cli/sweep/spawn-worker.ts';
-import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import type { Executor } from '../sweep/backlog.ts';
 import { runSeed } from '../sweep/run-seed.ts';
 import { sweep } from '../sweep/sweep.ts';
 import { type RunSeed, runBatch } from '../sweep/worker.ts';
+import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
 import { type OpenedScenario, openScenario, type ScenarioSource } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';

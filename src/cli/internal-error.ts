@@ -1,7 +1,7 @@
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { UserError } from '../base/os/user-error.ts';
-import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { ScenarioError } from '../sim/scenario/scenario-error.ts';
+import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 
 /** Wraps an unexpected error, which indicates a bug in Orrery, with the command that reproduces it. */
 export class InternalError extends Error {

@@ -7,7 +7,7 @@ import { must } from '../base/lib/assert.ts';
 import type { ExitStatus } from '../base/os/exit-status.ts';
 import { INSTALL_ROOT } from '../base/os/home.ts';
 import { badInput, convertUserErrors } from '../base/os/user-error.ts';
-import { loadEsbuild } from './esbuild.ts';
+import { loadEsbuild } from '../systems/sandbox/load/esbuild.ts';
 
 /** The flags of the `mutants` command. */
 export interface MutantsFlags {

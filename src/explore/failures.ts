@@ -1,8 +1,8 @@
 /** Fingerprints the failures of a run, so that the shrinker can tell whether two runs fail alike. */
 
 import { InvariantError } from '../base/lib/assert.ts';
-import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
+import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { formatFingerprint } from './fingerprint.ts';
 import { fingerprint, type JudgedRow } from './judge.ts';
 import { judgeRun } from './judge-run.ts';

@@ -8,11 +8,11 @@ import { Simulation } from '../sim/world/simulation.ts';
 import type { World } from '../sim/world/world.ts';
 import { StoreHosting } from '../store/simulated/store-hosting.ts';
 import type { StoreNode } from '../store/simulated/store-node.ts';
-import { MaelstromHosting } from './maelstrom/maelstrom-hosting.ts';
-import type { MaelstromNode } from './maelstrom/maelstrom-protocol.ts';
-import { ProtocolHosting } from './protocol/protocol-hosting.ts';
-import { ProtocolNode } from './protocol/protocol-node.ts';
-import { simulateWithTimeLimit } from './protocol/time-limit.ts';
+import { MaelstromHosting } from '../systems/maelstrom/maelstrom-hosting.ts';
+import type { MaelstromNode } from '../systems/maelstrom/maelstrom-protocol.ts';
+import { ProtocolHosting } from '../systems/protocol/protocol-hosting.ts';
+import { ProtocolNode } from '../systems/protocol/protocol-node.ts';
+import { simulateWithTimeLimit } from '../systems/protocol/time-limit.ts';
 
 /**
  * Sets up a simulation that the caller advances tick by tick. Afterward, call `endSimulation` if the run went

@@ -6,12 +6,12 @@
 import { runAndJudge } from '../explore/explain/recording.ts';
 import { formatFingerprint } from '../explore/fingerprint.ts';
 import { fingerprint } from '../explore/judge.ts';
-import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { Recorder } from '../sim/trace/recorder.ts';
 import { isMissed, type PointsRow } from '../store/course/points/points-table.ts';
 import { RunGrader } from '../store/course/run-grader.ts';
+import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { crashedOutcome, NO_DIGEST, type SeedOutcome } from './batch.ts';
 
 /** A classic testcase is graded by points; a scenario is judged by its expectations. */

@@ -3,7 +3,7 @@ import test from 'ava';
 import { always, eventually, run, SimulationError, simulate, sometimes } from '../../src/api/index.ts';
 import type { SimulatedWorld } from '../../src/api/simulated-world.ts';
 import type { Protocol } from '../../src/sim/scenario/protocol.ts';
-import { writeFiles } from '../hosted/globals/run-files.ts';
+import { writeFiles } from '../systems/sandbox/globals/run-files.ts';
 import { hermit } from './hermits.ts';
 import { Replica } from './replica.ts';
 

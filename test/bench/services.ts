@@ -4,10 +4,10 @@ import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
-import { bundleService } from '../../src/cli/services/bundle.ts';
 import { loadTestcase } from '../../src/cli/testcase/testcase.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { bundleService } from '../../src/systems/node/load/bundle.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { type Figure, median } from './measure.ts';
 

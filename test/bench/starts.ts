@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runAndJudge } from '../../src/explore/explain/recording.ts';
-import { findTracer } from '../../src/pace/find-tracer.ts';
-import { CommandRunner } from '../../src/programs/program-runner.ts';
 import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
-import { CORRECT_NODES } from '../programs/correct-nodes.ts';
+import { findTracer } from '../../src/systems/native/find-tracer.ts';
+import { CommandRunner } from '../../src/systems/native/program-runner.ts';
+import { CORRECT_NODES } from '../systems/native/correct-nodes.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { type Figure, median, millisOf, spread } from './measure.ts';
 

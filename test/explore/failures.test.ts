@@ -1,8 +1,8 @@
 import test from 'ava';
 import { InvariantError } from '../../src/base/lib/assert.ts';
 import { findFailures } from '../../src/explore/failures.ts';
-import { CustomProtocolError } from '../../src/hosted/protocol/custom-protocol-error.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
+import { CustomProtocolError } from '../../src/systems/sandbox/custom-protocol-error.ts';
 import { createScenario } from './drills.ts';
 
 function throwing(error: Error): Scenario {

@@ -1,14 +1,14 @@
 /** Formats the requests of clients to simulated services in HTTP terms: method, path and status. */
 import type { OperationResult } from '../../base/model/operation.ts';
-import type { ExternalResponse } from '../../services/http/http-operation.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { nodeName } from '../../sim/trace/format/name.ts';
+import type { ExternalResponse } from '../../systems/node/http/http-operation.ts';
 import {
   EXTERNAL_NOTE_PATTERN,
   formatRequestLine,
   HTTP_KEY_PATTERN,
-} from '../../services/http/http-operation.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { TraceEvent } from '../../sim/trace/event.ts';
-import { nodeName } from '../../sim/trace/format/name.ts';
+} from '../../systems/node/http/http-operation.ts';
 
 /** Formats an HTTP request or response event. Returns `undefined` for any other event. */
 export function formatHttpEvent(event: TraceEvent, { acts, hosts }: Scenario): string | undefined {

@@ -6,11 +6,11 @@ import { exploreSchedules } from '../../explore/schedules/explore-schedules.ts';
 import { formatExploration } from '../../report/terminal/exploration.ts';
 import { formatHeadline } from '../../report/terminal/run.ts';
 import { formatScenario } from '../../sim/scenario/format/format.ts';
+import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import { runGuarded } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { relocateScenarioPaths } from '../protocol/relocate.ts';
 import { run } from '../run/run.ts';
 import { formatRunCommand, openRun } from '../testcase/open-run.ts';
 

@@ -6,8 +6,6 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { ProgramError } from '../../programs/program-error.ts';
-import { CommandRunner } from '../../programs/program-runner.ts';
 import { readScenarioFile } from '../../sim/scenario/file/read.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import {
@@ -19,10 +17,12 @@ import {
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
+import { ProgramError } from '../../systems/native/program-error.ts';
+import { CommandRunner } from '../../systems/native/program-runner.ts';
+import { bundleServices, loadServices } from '../../systems/node/load/load.ts';
+import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
+import { loadProgram } from '../../systems/protocol/load/load.ts';
 import { isUserError } from '../internal-error.ts';
-import { bundleProtocol } from '../protocol/bundle.ts';
-import { loadProgram } from '../protocol/load.ts';
-import { bundleServices, loadServices } from '../services/load.ts';
 import { findTestcases } from './find.ts';
 import { testcaseName } from './testcase-name.ts';
 

@@ -1,8 +1,8 @@
-import { type Bundle, createProgram, parseProtocolName } from '../../hosted/protocol/create-program.ts';
 import { readScenarioFile } from '../../sim/scenario/file/read.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import { readTestcase } from '../../sim/scenario/read.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { type Bundle, createProgram, parseProtocolName } from '../../systems/protocol/create-program.ts';
 import type { RunRequest } from './simulator.ts';
 
 /** The module that `orrery play` serves for a testcase with a custom protocol. */

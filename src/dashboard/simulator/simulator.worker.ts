@@ -1,8 +1,8 @@
 // Entry point of the simulator's web worker. It dispatches calls from `SimulatorThread` to a `Session`.
 
 import { HistoryError } from '../../check/history/history-error.ts';
-import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
 import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { fetchProtocol } from './fetch-protocol.ts';
 import { Session } from './session.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';

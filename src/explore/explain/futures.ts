@@ -1,5 +1,5 @@
-import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { fingerprint, type JudgedRow } from '../judge.ts';
 import { judgeRun } from '../judge-run.ts';
 

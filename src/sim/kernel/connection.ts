@@ -1,4 +1,4 @@
-import type { ServiceProcess } from '../../services/process/service-process.ts';
+import type { ServiceProcess } from '../../systems/node/process/service-process.ts';
 import type { Segment } from './segment.ts';
 
 /** Receives the events of a connection. Usually a socket. */

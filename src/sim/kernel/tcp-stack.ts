@@ -1,4 +1,4 @@
-import type { ServiceProcess } from '../../services/process/service-process.ts';
+import type { ServiceProcess } from '../../systems/node/process/service-process.ts';
 import { Connection, type ConnectionHandler, type ConnectionIdentity } from './connection.ts';
 import type { Segment } from './segment.ts';
 

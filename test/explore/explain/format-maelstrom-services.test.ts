@@ -3,7 +3,7 @@ import { must } from '../../../src/base/lib/assert.ts';
 import { chooseRowToExplain } from '../../../src/explore/explain/recording.ts';
 import { explainFailure } from '../../../src/explore/explain/story.ts';
 import { createRenamer } from '../../../src/explore/program-names.ts';
-import { replyTo, runScripted, type ScriptedNode } from '../../hosted/maelstrom/scripted-runner.ts';
+import { replyTo, runScripted, type ScriptedNode } from '../../systems/maelstrom/scripted-runner.ts';
 
 /** A counter that acknowledges additions without storing them in lin-kv. */
 const forgetful: ScriptedNode = (_, send) => {

@@ -1,0 +1,78 @@
+/** A socket event or a piece of output, exchanged with an external program. It mirrors the pipe's format. */
+export interface NetworkRecord<Kind extends string> {
+  readonly kind: Kind;
+  /** The ID of the connection. */
+  readonly connection: number;
+  /** A port, errno, byte count or flag, depending on `kind`. */
+  readonly number: number;
+  readonly bytes: Uint8Array;
+}
+
+/**
+ * Sent to the program.
+ *
+ * | kind | meaning | `number` | `bytes` |
+ * | --- | --- | --- | --- |
+ * | `accept` | a client has connected | the server's port | the client, as a line `10.0.0.2 32768` |
+ * | `open` | a `connect` has succeeded | the local port | |
+ * | `data`, `end` | the peer has written, or stopped writing | | the data |
+ * | `reset` | the connection has failed | an errno(3) | |
+ * | `sent` | the network has taken written data | its byte count | |
+ */
+export type ProgramInput = NetworkRecord<'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent'>;
+/**
+ * Sent by the program.
+ *
+ * | kind | meaning | `number` | `bytes` |
+ * | --- | --- | --- | --- |
+ * | `listen`, `unlisten` | a server starts or stops | the port | |
+ * | `connect` | open a connection | the port | the address as text |
+ * | `data`, `output` | a write to a socket, or to the program's log | | the data |
+ * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
+ * | `full` | the receive buffer is full, or no longer | 1 if it is full | |
+ */
+export type ProgramOutput = NetworkRecord<
+  'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
+>;
+
+/**
+ * An external program with simulated sockets and virtual time, which executes only during calls to `run`.
+ * Implemented in `systems/native/server-runner.ts`.
+ */
+export interface ServerProgram {
+  /**
+   * Runs the program until it waits for input or for a later time.
+   * @param now virtual time in nanoseconds; never decreases
+   */
+  run(
+    now: number,
+    records: readonly ProgramInput[],
+  ): {
+    readonly records: readonly ProgramOutput[];
+    /** When the program must run next, in nanoseconds; undefined if it waits only for input. */
+    readonly wakeAt: number | undefined;
+    /** Why the program has ended, such as `exit status 1`. Undefined while it is alive. */
+    readonly ended?: string;
+  };
+  /** Returns the last lines of standard error, or an empty string. */
+  lastErrorOutput(): string;
+  /** Kills the program and all processes that it has started. */
+  kill(): void;
+  /** Deletes the files of the program. Called when the simulation is over. */
+  removeFiles(): void;
+}
+
+export interface ServerOptions {
+  /** Identifies the host within its simulation. The same object is passed on every restart. */
+  readonly hostKey: object;
+  /** Whether to keep the files that the program wrote before its host restarted. */
+  readonly keepsFiles: boolean;
+  readonly address: string;
+  /** The content of the program's `/etc/hosts`. */
+  readonly hostsFile: string;
+  readonly environment: Readonly<Record<string, string>>;
+  /** The 32-bit seed for the program's random numbers. */
+  readonly seed: number;
+}
+
+export type StartServer = (options: ServerOptions) => ServerProgram;

@@ -1,0 +1,49 @@
+import { isBuiltin } from 'node:module';
+import type { TcpStack } from '../../../sim/kernel/tcp-stack.ts';
+import { registerNetwork, SimulatedSocket } from '../net/socket.ts';
+import { createServiceGlobals } from '../process/globals.ts';
+import type { ServiceProcess } from '../process/service-process.ts';
+import type { ModuleContext } from './module-context.ts';
+import { ProcessClass } from './process-class.ts';
+import { SIMULATED_MODULES } from './simulated-modules.ts';
+import { requireUnchanged } from './unchanged-modules.ts';
+import { createUnsupportedModule } from './unsupported-module.ts';
+
+/** Node attaches an HTTP parser to a socket. It holds native memory until it is closed explicitly. */
+interface ParsedSocket extends SimulatedSocket {
+  readonly parser?: { close(): void } | null;
+}
+
+/**
+ * Creates the globals and the `require` for built-in modules of one simulated process. Modules are created
+ * lazily. Each is either simulated, Node's own, or a stub that throws when used.
+ */
+export function createModules(serviceProcess: ServiceProcess, stack: TcpStack): ModuleContext {
+  const modules = new Map<string, unknown>();
+  const sockets = new Set<ParsedSocket>();
+  serviceProcess.onDiscard = () => {
+    for (const { parser } of sockets) parser?.close();
+  };
+  // Unlike `net.Server`, this class is needed even if `net` is never required, for example by `http`.
+  const Socket = new ProcessClass(SimulatedSocket, () => class Socket extends SimulatedSocket {});
+  registerNetwork({ process: serviceProcess, stack, sockets, Socket });
+  const requireBuiltin = (name: string): unknown => {
+    const shortName = name.replace(/^node:/, '');
+    if (!modules.has(shortName)) modules.set(shortName, createModule(shortName));
+    return modules.get(shortName);
+  };
+  const createModule = (name: string): unknown => {
+    const factory = Object.hasOwn(SIMULATED_MODULES, name) ? SIMULATED_MODULES[name] : undefined;
+    if (factory !== undefined) return factory(context);
+    const unchanged = requireUnchanged(name);
+    if (unchanged !== undefined) return unchanged;
+    if (isBuiltin(name)) return createUnsupportedModule(name, serviceProcess);
+    throw Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
+  };
+  const context: ModuleContext = {
+    process: serviceProcess,
+    globals: createServiceGlobals(serviceProcess, requireBuiltin),
+    requireBuiltin,
+  };
+  return context;
+}

@@ -1,0 +1,331 @@
+import { Duplex } from 'node:stream';
+import { must } from '../../../base/lib/assert.ts';
+import type { Connection, ConnectionHandler } from '../../../sim/kernel/connection.ts';
+import type { TcpStack } from '../../../sim/kernel/tcp-stack.ts';
+import type { ProcessClass } from '../modules/process-class.ts';
+import { ServiceProcess } from '../process/service-process.ts';
+import { getAddress, resolveName } from './addresses.ts';
+import { ATTEMPT_TIMEOUT_MS, type ConnectTarget, connectToAny } from './connect-attempts.ts';
+import { HttpTrace } from './http-trace.ts';
+import { createSystemError, type ErrorCode } from './system-error.ts';
+
+/** Source: tcp(7), tcp_keepalive_time. */
+const DEFAULT_KEEP_ALIVE_MS = 7_200_000;
+const MAX_PORT = 65_535;
+
+export interface SocketOptions {
+  readonly allowHalfOpen?: boolean;
+  readonly signal?: AbortSignal;
+  readonly highWaterMark?: number;
+}
+
+export interface ConnectOptions extends SocketOptions {
+  readonly port?: number | string;
+  readonly host?: string | null;
+  readonly path?: string | null;
+  readonly timeout?: number;
+  readonly autoSelectFamily?: boolean;
+  readonly autoSelectFamilyAttemptTimeout?: number;
+  readonly keepAlive?: boolean;
+  readonly keepAliveInitialDelay?: number;
+  /** Not a Node option. False keeps the HTTP requests on this socket out of the trace. */
+  readonly isTraced?: boolean;
+}
+
+type Callback = (...args: unknown[]) => void;
+
+/** The networking state that all sockets of one simulated process share. */
+export interface Network {
+  /** All open sockets. */
+  readonly sockets: Set<SimulatedSocket>;
+  readonly process: ServiceProcess;
+  readonly stack: TcpStack;
+  /** The process's `net.Socket`. `Socket.current` is the class to instantiate; see `ProcessClass`. */
+  readonly Socket: ProcessClass<typeof SimulatedSocket>;
+}
+
+const networks = new WeakMap<ServiceProcess, Network>();
+
+export function registerNetwork(network: Network): void {
+  networks.set(network.process, network);
+}
+
+/** Returns the network of the process whose step is executing. */
+export function currentNetwork(): Network {
+  return must(networks.get(ServiceProcess.running), 'a network of the process');
+}
+
+/**
+ * `net.Socket` on the simulated network: a duplex stream over a simulated TCP `Connection`. Node's real
+ * `http` module and third-party clients run on top of it.
+ */
+export class SimulatedSocket extends Duplex implements ConnectionHandler {
+  // The public fields are Node's API.
+  connecting = false;
+  pending = true;
+  bytesRead = 0;
+  bytesWritten = 0;
+  timeout = 0;
+  remoteAddress: string | undefined;
+  remotePort: number | undefined;
+  remoteFamily: string | undefined;
+  localAddress: string | undefined;
+  localPort: number | undefined;
+  readonly #network = currentNetwork();
+  #connection: Connection | undefined;
+  #stopConnecting: (() => void) | undefined;
+  #stopIdleTimer: (() => void) | undefined;
+  /** The idle time before keep-alive probes start; undefined if keep-alive is off. */
+  #keepAliveMs: number | undefined;
+  /** A write or `end` that is deferred until the connection opens. */
+  #deferredWrite: (() => void) | undefined;
+  /** For a TLS socket, the plain socket that it was upgraded from. */
+  #plainSocket: SimulatedSocket | undefined;
+  #httpTrace: HttpTrace | undefined;
+
+  constructor(options: SocketOptions = {}) {
+    const { allowHalfOpen = false, highWaterMark, signal } = options;
+    super({
+      allowHalfOpen,
+      // `_destroy` emits `close` itself, at the simulated time.
+      emitClose: false,
+      autoDestroy: true,
+      ...(signal === undefined ? {} : { signal }),
+      ...(highWaterMark === undefined ? {} : { highWaterMark }),
+    });
+    this.#network.sockets.add(this);
+    // Without half-open connections, the end of the peer's data also ends this side.
+    if (!allowHalfOpen) this.on('end', () => !this.writableEnded && this.end());
+  }
+
+  /** Creates the socket of an accepted connection. */
+  static accept(connection: Connection, options: SocketOptions): SimulatedSocket {
+    const socket = new (currentNetwork().Socket.current)(options);
+    socket.#attach(connection);
+    return socket;
+  }
+
+  connect(...args: unknown[]): this {
+    const { options, callback } = parseConnectArguments(args);
+    if (callback !== undefined) this.once('connect', callback as Callback);
+    // A path names a Unix domain socket.
+    if (typeof options.path === 'string')
+      throw new Error('sockets of files are not simulated; connect to a port of a service');
+    const port = Number(options.port);
+    if (!Number.isInteger(port) || port < 0 || port > MAX_PORT) throw createBadPortError(options.port);
+    this.connecting = true;
+    if (options.timeout !== undefined) this.setTimeout(options.timeout);
+    if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
+    const hostname = options.host ?? 'localhost';
+    const allAddresses = resolveName(this.#network.process, hostname);
+    const addresses = options.autoSelectFamily === false ? allAddresses.slice(0, 1) : allAddresses;
+    const { autoSelectFamilyAttemptTimeout: attemptTimeoutMs = ATTEMPT_TIMEOUT_MS } = options;
+    // Node resolves names in its thread pool, so connecting is always asynchronous.
+    this.#network.process.addImmediate(() =>
+      this.#dial(hostname, { addresses, port, attemptTimeoutMs }, options),
+    );
+    return this;
+  }
+
+  #dial(hostname: string, target: ConnectTarget, options: ConnectOptions): void {
+    if (this.destroyed) return;
+    const { process, stack } = this.#network;
+    const [firstAddress] = target.addresses;
+    if (firstAddress === undefined)
+      return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname }));
+    // As in Node, there is no lookup for a host that is given as an IP address.
+    if (firstAddress !== hostname) this.emit('lookup', null, firstAddress, /* family */ 4, hostname);
+    this.#stopConnecting = connectToAny(process, stack, target, (result) => {
+      if (result instanceof Error) return void this.destroy(result);
+      if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remoteHost);
+      this.#attach(result);
+      this.emit('connect');
+      this.emit('ready');
+      this.#continueWriting();
+    });
+  }
+
+  /** Takes over the connection and unread data of `source`, for a TLS upgrade. It gets no more data. */
+  takeOver(source: SimulatedSocket): void {
+    const connection = source.#connection;
+    if (connection === undefined || source.destroyed) return void this.destroy();
+    this.#plainSocket = source;
+    this.#httpTrace = source.#httpTrace;
+    this.#keepAliveMs = source.#keepAliveMs;
+    this.#attach(connection);
+    source.removeAllListeners('data');
+    if (source.readableLength > 0) this.push(source.read());
+    this.#continueWriting();
+  }
+
+  #continueWriting(): void {
+    const write = this.#deferredWrite;
+    this.#deferredWrite = undefined;
+    write?.();
+  }
+
+  // `onData`, `onEnd` and `onError` are called by the connection, and are not part of Node's API.
+  onData(bytes: Buffer): boolean {
+    this.#restartIdleTimer();
+    this.bytesRead += bytes.length;
+    this.#httpTrace?.recordReceived(bytes);
+    // A destroyed socket drops the data instead of pausing the connection.
+    return this.destroyed || this.push(bytes);
+  }
+
+  onEnd(): void {
+    this.push(null);
+    // As in Node, trigger `end` even if nothing is reading the stream.
+    if (this.readableLength === 0) this.read(0);
+  }
+
+  onError(code: ErrorCode): void {
+    this.destroy(createSystemError(code, 'read'));
+  }
+
+  override _read(): void {
+    this.#connection?.resume();
+  }
+
+  override _write(chunk: Buffer | string, encoding: BufferEncoding, done: () => void): void {
+    if (this.connecting) {
+      this.#deferredWrite = () => this._write(chunk, encoding, done);
+      return;
+    }
+    // A buffer is copied, since the caller may reuse it.
+    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
+    this.#restartIdleTimer();
+    this.bytesWritten += bytes.length;
+    this.#httpTrace?.recordSent(bytes);
+    must(this.#connection, 'an open connection').write(bytes, done);
+  }
+
+  override _writev(chunks: { chunk: Buffer; encoding: BufferEncoding }[], done: () => void): void {
+    const buffers = chunks.map(({ chunk, encoding }) =>
+      typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk,
+    );
+    this._write(Buffer.concat(buffers), /* ignored for a buffer */ 'latin1', done);
+  }
+
+  override _final(done: () => void): void {
+    if (this.connecting) {
+      this.#deferredWrite = () => this._final(done);
+      return;
+    }
+    if (this.#connection === undefined) done();
+    else this.#connection.end(done);
+  }
+
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    this.connecting = false;
+    this.#network.sockets.delete(this);
+    this.#stopConnecting?.();
+    this.#stopIdleTimer?.();
+    this.#httpTrace?.recordClosed(error);
+    this.#connection?.close();
+    done(error);
+    this.#network.process.addImmediate(() => this.emit('close', error !== null));
+  }
+
+  resetAndDestroy(): this {
+    this.#connection?.reset();
+    return this.destroy();
+  }
+
+  /** Closes the socket when all data has been written. */
+  destroySoon(): void {
+    if (this.writable) this.end();
+    if (this.writableFinished) this.destroy();
+    else this.once('finish', () => this.destroy());
+  }
+
+  setTimeout(ms: number, callback?: Callback): this {
+    this.timeout = ms;
+    if (callback !== undefined && ms > 0) this.once('timeout', callback);
+    else if (callback !== undefined) this.removeListener('timeout', callback);
+    this.#stopIdleTimer?.();
+    this.#stopIdleTimer = undefined;
+    this.#restartIdleTimer();
+    return this;
+  }
+
+  /** As in Node, the delay counts in whole seconds, and 0 keeps the previous value or the default. */
+  setKeepAlive(isEnabled = false, delayMs = 0): this {
+    const wholeSecondsMs = 1_000 * Math.floor(delayMs / 1_000);
+    const idleMs = wholeSecondsMs || (this.#keepAliveMs ?? DEFAULT_KEEP_ALIVE_MS);
+    this.#keepAliveMs = isEnabled ? idleMs : undefined;
+    this.#connection?.setKeepAlive(this.#keepAliveMs);
+    return this;
+  }
+
+  #restartIdleTimer(): void {
+    // Activity also resets the underlying socket's timeout. Source: `_unrefTimer` in Node's lib/net.js.
+    if (this.#plainSocket !== undefined) this.#plainSocket.#restartIdleTimer();
+    if (this.timeout <= 0) return;
+    this.#stopIdleTimer?.();
+    this.#stopIdleTimer = this.#network.process.startTimer(Math.max(1, Math.trunc(this.timeout)), () => {
+      this.#stopIdleTimer = undefined;
+      this.emit('timeout');
+    });
+  }
+
+  #attach(connection: Connection): void {
+    const { remoteHost, remotePort, localPort } = connection;
+    this.#connection = connection;
+    connection.handler = this;
+    connection.setKeepAlive(this.#keepAliveMs);
+    this.connecting = false;
+    this.pending = false;
+    this.remoteAddress = getAddress(remoteHost);
+    this.remotePort = remotePort;
+    this.remoteFamily = 'IPv4';
+    this.localAddress = getAddress(this.#network.process.node.id);
+    this.localPort = localPort;
+  }
+
+  get readyState(): string {
+    if (this.connecting) return 'opening';
+    if (this.readable) return this.writable ? 'open' : 'readOnly';
+    return this.writable ? 'writeOnly' : 'closed';
+  }
+
+  get bufferSize(): number {
+    return this.writableLength;
+  }
+
+  address(): object {
+    return this.localAddress === undefined
+      ? {}
+      : { address: this.localAddress, family: 'IPv4', port: this.localPort };
+  }
+
+  // Without effect: writes are never coalesced, and open handles do not keep a simulated process alive.
+
+  setNoDelay(): this {
+    return this;
+  }
+
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+}
+
+function createBadPortError(port: unknown): Error {
+  const message = `Port should be >= 0 and < 65536. Received ${String(port)}.`;
+  return Object.assign(new RangeError(message), { code: 'ERR_SOCKET_BAD_PORT' });
+}
+
+/** Parses the arguments of `connect`: options, or a port and an optional host, then an optional callback. */
+function parseConnectArguments(args: readonly unknown[]): { options: ConnectOptions; callback: unknown } {
+  // Node's internals sometimes pass the arguments as a single array.
+  const argumentList = Array.isArray(args[0]) ? (args[0] as unknown[]) : args;
+  const [first, second] = argumentList;
+  const callback = argumentList.findLast((argument) => typeof argument === 'function');
+  if (typeof first === 'object' && first !== null) return { options: first, callback };
+  if (typeof first === 'string' && Number.isNaN(Number(first))) return { options: { path: first }, callback };
+  return { options: { port: first as number, host: typeof second === 'string' ? second : null }, callback };
+}

@@ -1,0 +1,255 @@
+import { AsyncResource } from 'node:async_hooks';
+import { EventEmitter } from 'node:events';
+import { constants } from 'node:os';
+import { must } from '../../../base/lib/assert.ts';
+import type { NodeContext } from '../../../sim/scenario/protocol.ts';
+import type { NodeRuntime } from '../../../sim/scenario/protocol-program.ts';
+import { nameServiceHosts, type ProcessPlan, type ServiceHost } from '../../../sim/scenario/services.ts';
+import { CustomProtocolError } from '../../sandbox/custom-protocol-error.ts';
+import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
+import { EventLoop } from '../../sandbox/globals/event-loop.ts';
+import type { ServiceFolder } from '../fs/service-folder.ts';
+import { runAndDrainJobs, withRejectionHandler } from './drain-jobs.ts';
+import { withServiceLocale } from './locale.ts';
+import { withServiceStacks } from './stack.ts';
+
+/**
+ * The maximum rounds of `setImmediate` per step. The rest wait for 1 ms, so that an endless chain of
+ * immediates lets simulated time advance.
+ */
+const MAX_IMMEDIATE_ROUNDS = 100;
+
+/** Signals that do not terminate a Node process by default. Source: signal(7), and Node's "Signal events". */
+const HARMLESS_SIGNALS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 'SIGWINCH'];
+
+/** Thrown by `process.exit` to stop the running code. */
+const EXIT_SENTINEL = new Error('the process has exited');
+
+/** The process whose step is executing. Service code runs only within steps, so there is at most one. */
+let currentProcess: ServiceProcess | undefined;
+
+interface ProcessOptions {
+  readonly hosts: readonly ServiceHost[];
+  /** The folder with the service's code; undefined for a built-in server, which has no user files. */
+  readonly serviceFolder: ServiceFolder | undefined;
+  /** Returns where in the user's code an error was created, or an empty string. */
+  readonly locateError: (error: Error) => string;
+}
+
+/**
+ * A simulated Node process, from its start until it exits or its host crashes. The simulator drives it in
+ * steps: each step handles one event, such as a packet or a timer, and then runs the `nextTick` callbacks,
+ * promise jobs and immediates that follow. The simulated built-in modules use it for time, timers, packets
+ * and the trace.
+ */
+export class ServiceProcess {
+  /** The host's ID, network and disk. */
+  readonly node: NodeContext;
+  /** The host's clock, timers and assertions. */
+  readonly runtime: NodeRuntime;
+  /** What the scenario says about this process: service, port, arguments and environment. */
+  readonly plan: ProcessPlan;
+  /** The names of all hosts, indexed by host number minus 1. */
+  readonly hostNames: readonly string[];
+  readonly hosts: readonly ServiceHost[];
+  readonly serviceFolder: ServiceFolder | undefined;
+  /** Hands `runtime` to the simulated globals that services share with custom protocols. */
+  readonly loop = new EventLoop();
+  /** The base of the service's `process` global. Emits `exit`, signals and uncaught errors. */
+  readonly emitter = new EventEmitter();
+  /** The async context of all steps. With one per process, no `AsyncLocalStorage` leaks between them. */
+  readonly #asyncContext = new AsyncResource('ServiceProcess');
+  #isExiting = false;
+  #immediates: (() => void)[] = [];
+  /** The uncaught error of the current step. Boxed, since any value can be thrown, even undefined. */
+  #uncaught: { readonly error: unknown } | undefined;
+  /** Undefined while the process runs. */
+  exitCode: number | undefined;
+  /** Called at the end of each step. The TCP stack sends its acknowledgements then. */
+  onStepEnd: () => void = () => {};
+  /** Called when the simulator discards the process, to release its resources. */
+  onDiscard: () => void = () => {};
+  /** Called when the process exits, for example to close its connections. */
+  readonly exitListeners = new Set<() => void>();
+  readonly #locateError: (error: Error) => string;
+
+  constructor(
+    node: NodeContext,
+    runtime: NodeRuntime,
+    { hosts, serviceFolder, locateError }: ProcessOptions,
+  ) {
+    this.serviceFolder = serviceFolder;
+    this.#locateError = locateError;
+    this.node = node;
+    this.hosts = hosts;
+    this.hostNames = nameServiceHosts(hosts);
+    this.plan = must(hosts[node.id - 1]?.process, 'process of host', node.id);
+    this.runtime = runtime;
+    this.loop.node = runtime;
+  }
+
+  get name(): string {
+    return must(this.hostNames[this.node.id - 1], 'name of host', this.node.id);
+  }
+
+  /** The host's clock, in milliseconds since the start of the run. */
+  get now(): number {
+    return this.runtime.now;
+  }
+
+  /** The host's wall-clock time, in milliseconds since 1970. */
+  get wallClock(): number {
+    return EPOCH_MS + this.now;
+  }
+
+  get hasExited(): boolean {
+    return this.exitCode !== undefined;
+  }
+
+  /** Runs `callback` and all that it queues. Throws any uncaught error that the service does not handle. */
+  step(callback: () => void): void {
+    const previousProcess = currentProcess;
+    currentProcess = this;
+    try {
+      this.#asyncContext.runInAsyncScope(() => this.#runJobs(callback));
+      this.onStepEnd();
+    } finally {
+      currentProcess = previousProcess;
+    }
+    const uncaught = this.#uncaught;
+    this.#uncaught = undefined;
+    if (uncaught !== undefined) throw uncaught.error;
+  }
+
+  #runJobs(callback: () => void): void {
+    const onError = (error: unknown): void => this.#handleUncaught(error);
+    runAndDrainJobs(callback, onError);
+    for (let round = 0; this.#immediates.length > 0 && !this.hasExited; round += 1) {
+      // An empty timer triggers another step, which runs the remaining immediates.
+      if (round === MAX_IMMEDIATE_ROUNDS) return void this.startTimer(1, () => {});
+      const dueImmediates = this.#immediates;
+      this.#immediates = [];
+      for (const immediate of dueImmediates) runAndDrainJobs(immediate, onError);
+    }
+  }
+
+  addImmediate(callback: () => void): void {
+    this.#immediates.push(callback);
+  }
+
+  /** Starts a timer that is ignored if the process has exited by then. Returns a function that cancels it. */
+  startTimer(ms: number, callback: () => void): () => void {
+    return this.startSystemTimer(ms, () => {
+      if (!this.hasExited) callback();
+    });
+  }
+
+  /** Like `startTimer`, but for the simulated kernel: the timer fires even after the process has exited. */
+  startSystemTimer(ms: number, callback: () => void): () => void {
+    if (this.#isOutsideStep) return () => {};
+    let timer: number | undefined = this.runtime.startTimer('system', ms, () => {
+      timer = undefined;
+      callback();
+    });
+    return () => {
+      if (timer !== undefined) this.runtime.stopTimer(timer);
+      timer = undefined;
+    };
+  }
+
+  /** Returns a seeded random integer in [0, bound). */
+  randomBelow(bound: number): number {
+    return this.node.random(bound);
+  }
+
+  /** Writes a line to the simulation's trace. */
+  note(text: string): void {
+    if (!this.#isOutsideStep && !this.hasExited) this.node.note(text);
+  }
+
+  send(to: number, message: unknown): void {
+    if (!this.#isOutsideStep) this.node.send(to, message);
+  }
+
+  /** Whether no step of this process is executing, as when its promises settle after the run has ended. */
+  get #isOutsideStep(): boolean {
+    return currentProcess !== this;
+  }
+
+  /** Returns the innermost position in the user's code on the stack, or '' if only packages are on it. */
+  findUserPosition(): string {
+    return this.#locateError(new Error());
+  }
+
+  /** Traces where the user's code starts to wait. Explanations show there how other events interleaved. */
+  traceWait(): void {
+    const position = this.findUserPosition();
+    if (position !== '') this.note(`waits (${position})`);
+  }
+
+  /** Emits `exit`, ends the process, and throws `EXIT_SENTINEL` to unwind the service's code. */
+  exit(code: number): never {
+    const isFirstCall = !this.#isExiting && !this.hasExited;
+    // A listener may call `exit` again, with another code.
+    this.#isExiting = true;
+    if (isFirstCall) this.emitter.emit('exit', code);
+    return this.#end(code, `exits with code ${code}`);
+  }
+
+  /** Delivers a signal. Without a listener, a fatal one ends the process like `exit`, but emits no event. */
+  signal(name: NodeJS.Signals): void {
+    const signalNumber = constants.signals[name];
+    if (name !== 'SIGKILL' && this.emitter.emit(name, name, signalNumber)) return;
+    if (HARMLESS_SIGNALS.includes(name)) return;
+    // Shells report death by a signal as 128 plus the signal number.
+    this.#end(128 + signalNumber, `is ended by ${name}`);
+  }
+
+  /** Marks the process as exited, and unwinds the service's code by throwing. */
+  #end(code: number, text: string): never {
+    if (!this.hasExited) {
+      this.note(text);
+      this.exitCode = code;
+      for (const listener of this.exitListeners) listener();
+    }
+    throw EXIT_SENTINEL;
+  }
+
+  /** Emits an uncaught error on the service's `process`. If nothing listens, the step fails with it. */
+  #handleUncaught(
+    error: unknown,
+    event: 'uncaughtException' | 'unhandledRejection' = 'uncaughtException',
+  ): void {
+    if (error === EXIT_SENTINEL || this.hasExited || this.#uncaught !== undefined) return;
+    // `emit` returns whether there was a listener. As in Node, an unhandled rejection without one becomes an
+    // uncaught exception.
+    if (this.emitter.emit(event, error, event)) return;
+    if (event === 'unhandledRejection' && this.emitter.emit('uncaughtException', error, event)) return;
+    this.#uncaught = { error };
+  }
+
+  /**
+   * Runs part of a simulation with the process-wide settings that services need (locale, stack format and
+   * rejection handler), and restores them afterward.
+   * @param translateStack maps bundle positions to positions in the user's files
+   */
+  static runWithServiceSettings<T>(callback: () => T, translateStack: (stack: string) => string): T {
+    const runWithStacks = (): T => withServiceStacks(callback, translateStack);
+    try {
+      return withServiceLocale(() => withRejectionHandler(runWithStacks, ServiceProcess.#handleRejection));
+    } finally {
+      currentProcess = undefined;
+    }
+  }
+
+  static #handleRejection(reason: unknown): void {
+    if (currentProcess === undefined)
+      throw new CustomProtocolError(`a promise was rejected: ${String(reason)}`);
+    currentProcess.#handleUncaught(reason, 'unhandledRejection');
+  }
+
+  /** The process whose step is executing. Throws outside a step. */
+  static get running(): ServiceProcess {
+    return must(currentProcess, 'a running process');
+  }
+}

@@ -1,0 +1,38 @@
+import { dirname, relative, resolve, sep } from 'node:path';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { type ProcessPlan, SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
+import { moveCommand } from '../../native/command-words.ts';
+
+/**
+ * Rewrites the relative paths in a scenario (its protocol, program or services), so that they still resolve
+ * when the scenario in `fromFile` is saved as `toFile`.
+ */
+export function relocateScenarioPaths(scenario: Scenario, fromFile: string, toFile: string): Scenario {
+  const { protocol } = scenario;
+  if (protocol === undefined) return scenario;
+  const from = resolve(dirname(fromFile));
+  const to = resolve(dirname(toFile));
+  // Services have only a placeholder in `protocol.file`. Their paths are in the hosts.
+  if (protocol.file === SERVICES_PLACEHOLDER && protocol.speaks === undefined) {
+    const hosts = scenario.hosts.map((host) =>
+      host.process ? { ...host, process: moveProcess(host.process, from, to) } : host,
+    );
+    return { ...scenario, hosts };
+  }
+  // An external program declares what it `speaks`, and its `file` is a whole command line.
+  const move = protocol.speaks === undefined ? movePath : moveCommand;
+  return { ...scenario, protocol: { ...protocol, file: move(protocol.file, from, to) } };
+}
+
+function moveProcess(plan: ProcessPlan, fromFolder: string, toFolder: string): ProcessPlan {
+  if (plan.file !== undefined) return { ...plan, file: movePath(plan.file, fromFolder, toFolder) };
+  // `use` names a built-in server, which has no paths.
+  if (plan.use !== undefined) return plan;
+  const move = (command: string): string => moveCommand(command, fromFolder, toFolder);
+  const prepare = plan.prepare === undefined ? {} : { prepare: move(plan.prepare) };
+  return { ...plan, command: move(plan.command), ...prepare };
+}
+
+function movePath(path: string, fromFolder: string, toFolder: string): string {
+  return relative(toFolder, resolve(fromFolder, path)).split(sep).join('/');
+}

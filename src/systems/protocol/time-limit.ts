@@ -1,0 +1,127 @@
+import type { Tick } from '../../base/lib/numbers.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { Simulation } from '../../sim/world/simulation.ts';
+import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
+import { ProtocolHosting } from './protocol-hosting.ts';
+import type { Progress } from './protocol-runtime.ts';
+
+/** The wall-clock limit for one tick. Most take under 1 ms, so exceeding it indicates an infinite loop. */
+const TICK_LIMIT_MS = 1_200;
+/** Extra time per node, since all nodes can run in the same tick, and each loads its code on startup. */
+const EXTRA_MS_PER_NODE = 100;
+/** While no node runs, the wall clock is read only once per this many ticks. */
+const UNCHECKED_IDLE_TICKS = 1_000;
+/** A shorter limit for a tick that is already known to hang. */
+const KNOWN_HANG_LIMIT_MS = 100;
+
+/** The message for a tick that timed out but finished when replayed, so that the protocol is not at fault. */
+export const MACHINE_BUSY_MESSAGE =
+  'the machine was too busy to finish this tick in time, but a replay found no endless loop; run it again';
+
+/** A tick that timed out. It is remembered, so that reruns of the same scenario need not wait as long. */
+interface HungTick {
+  readonly seed: number;
+  readonly tick: Tick;
+  /** Total number of node steps before the tick. */
+  readonly steps: number;
+  /** The error message. Undefined until the endless loop has been located. */
+  readonly message?: string;
+}
+
+const lastHungTicks = new WeakMap<ProtocolProgram, HungTick>();
+
+/**
+ * Runs a custom protocol's simulation to its last tick, under a watchdog that detects infinite loops.
+ * @param openSimulation called a second time to replay up to a loop and locate it
+ * @throws CustomProtocolError if a tick times out
+ */
+export function simulateWithTimeLimit(
+  openSimulation: (recorder?: Recorder) => Simulation<ServingNode>,
+  program: ProtocolProgram,
+  seed: number,
+  recorder: Recorder,
+): Simulation<ServingNode> {
+  const simulation = openSimulation(recorder);
+  const timedRun = { simulation, program, seed, playTick: () => simulation.playTick() };
+  const hungTick = playUntilOverOrHung(timedRun, () => simulation.isOver);
+  if (hungTick === undefined) return simulation;
+  const message =
+    hungTick.message ?? describeLoop(openSimulation(), program, hungTick, getHosting(simulation).progress);
+  lastHungTicks.set(program, { ...hungTick, message });
+  throw new CustomProtocolError(message);
+}
+
+interface TimedRun {
+  readonly simulation: Simulation<ServingNode>;
+  readonly program: ProtocolProgram;
+  readonly seed: number;
+  readonly playTick: () => void;
+}
+
+/**
+ * Plays ticks until `isOver` returns true or one of them hangs. They run in time slices:
+ * `program.runWithTimeLimit` tells a slice when to stop, and aborts it if it overruns by `limitMs`.
+ * @returns the tick that hung, if any
+ */
+export function playUntilOverOrHung(
+  { simulation, program, seed, playTick }: TimedRun,
+  isOver: () => boolean,
+): HungTick | undefined {
+  const { runWithTimeLimit = runWithoutTimeLimit } = program;
+  const { world } = simulation;
+  const { progress } = getHosting(simulation);
+  const knownHang = lastHungTicks.get(program);
+  const isAtKnownHang = (): boolean =>
+    knownHang?.tick === world.now && knownHang.steps === progress.steps && knownHang.seed === seed;
+  let stepsBeforeTick = 0;
+  // No node ran in the last tick, so it cannot have taken long.
+  const isIdle = (): boolean => progress.steps === stepsBeforeTick && world.now % UNCHECKED_IDLE_TICKS !== 0;
+  // Plays one time slice. It stops before a known hang, so that this gets a slice with the shorter limit.
+  const playSlice = (isSliceOver: () => boolean): void => {
+    do {
+      stepsBeforeTick = progress.steps;
+      playTick();
+      // `isSliceOver` reads the wall clock, which costs more than an idle tick.
+    } while (!isOver() && !isAtKnownHang() && (isIdle() || !isSliceOver()));
+  };
+  while (!isOver()) {
+    const expectsHang = isAtKnownHang();
+    const limitMs = expectsHang
+      ? KNOWN_HANG_LIMIT_MS
+      : TICK_LIMIT_MS + EXTRA_MS_PER_NODE * world.hosts.length;
+    if (runWithTimeLimit(playSlice, limitMs)) continue;
+    const hungTick =
+      expectsHang && knownHang !== undefined ? knownHang : { seed, tick: world.now, steps: stepsBeforeTick };
+    lastHungTicks.set(program, hungTick);
+    return hungTick;
+  }
+  return undefined;
+}
+
+/** The fallback for programs that cannot be interrupted. */
+function runWithoutTimeLimit(play: (isSliceOver: () => boolean) => void): boolean {
+  play(() => false);
+  return true;
+}
+
+/** Replays a fresh simulation through the hung tick, and returns a message that locates the endless loop. */
+function describeLoop(
+  replay: Simulation<ServingNode>,
+  { locateEndlessLoop }: ProtocolProgram,
+  { tick }: HungTick,
+  { host, now }: Progress,
+): string {
+  while (replay.world.now < tick) replay.playTick();
+  const hostAndTick = `${getHosting(replay).getHostName(host)}, tick ${now}`;
+  const location = locateEndlessLoop?.(() => replay.playTick());
+  // Undefined means that the replayed tick finished. An empty string is a loop at an unknown location.
+  if (location === undefined) return `${hostAndTick}: ${MACHINE_BUSY_MESSAGE}`;
+  return `${hostAndTick}: it is in an endless loop${location === '' ? '' : ` (${location})`}`;
+}
+
+function getHosting({ world: { hosting } }: Simulation<ServingNode>): ProtocolHosting {
+  if (!(hosting instanceof ProtocolHosting)) throw new Error('these hosts run no custom protocol');
+  return hosting;
+}

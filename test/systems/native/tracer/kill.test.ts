@@ -1,0 +1,47 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { draw, openStream, scale } from '../../../../src/base/lib/random.ts';
+import { traced } from './traced.ts';
+
+const KILLS = 100;
+const LATEST_MS = 300;
+const AT_ONCE = 4;
+const script = fileURLToPath(new URL('./simulate-until-killed.js', import.meta.url));
+
+/** Processes whose environment has `MARK`, however they came to be. */
+function processesWith(mark: string): readonly string[] {
+  return readdirSync('/proc').filter((name) => {
+    try {
+      return /^\d+$/.test(name) && readFileSync(`/proc/${name}/environ`, 'latin1').includes(`MARK=${mark}\0`);
+    } catch {
+      return false;
+    }
+  });
+}
+
+traced(
+  `no process is left when the simulator is killed at any of ${KILLS} moments`,
+  'bash --version',
+  async (t) => {
+    const moments = openStream(1, 'kill');
+    let sawPrograms = 0;
+    const killOne = async (nth: number): Promise<void> => {
+      const mark = `${process.pid}-${nth}`;
+      const simulator = spawn(process.execPath, [script, mark], { stdio: ['ignore', 'pipe', 'ignore'] });
+      // Every second one dies while it starts, the others while programs run.
+      if (nth % 2 === 0) await once(simulator.stdout, 'data');
+      await sleep(scale(draw(moments, nth, 0, 0, 0), LATEST_MS));
+      if (processesWith(mark).length > 0) sawPrograms += 1;
+      simulator.kill('SIGKILL');
+      await once(simulator, 'exit');
+      for (let looks = 0; processesWith(mark).length > 0 && looks < 100; looks += 1) await sleep(50);
+      t.deepEqual(processesWith(mark), [], mark);
+    };
+    for (let first = 0; first < KILLS; first += AT_ONCE)
+      await Promise.all(Array.from({ length: AT_ONCE }, (_, nth) => killOne(first + nth)));
+    t.true(sawPrograms >= KILLS / 4, `only ${sawPrograms} kills met programs`);
+  },
+);

@@ -1,0 +1,78 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { findTracer } from '../../../../src/systems/native/find-tracer.ts';
+import type {
+  NetworkedPlan,
+  ProgramLimits,
+  ProgramPlan,
+} from '../../../../src/systems/native/program-plan.ts';
+import { type ProgramStep, TracedProgram } from '../../../../src/systems/native/traced-program.ts';
+import { repositoryRoot } from '../../../tidy/repository.ts';
+
+export const PROGRAMS = join(repositoryRoot, 'test/systems/native/tracer/programs');
+const LIMITS: ProgramLimits = { memoryBytes: 2 ** 30, outputBytes: 2 ** 24, stepMs: 60_000 };
+export const tracer = findTracer();
+const SECOND = 1e9;
+
+function planProgram(
+  words: readonly string[],
+  {
+    seed = 1,
+    folder = PROGRAMS,
+    limits = {} as Partial<ProgramLimits>,
+    errorFile = '/dev/null',
+    mark = '',
+  } = {},
+): ProgramPlan {
+  const [command = '', ...args] = words;
+  return {
+    command,
+    args,
+    folder,
+    environment: { PATH: process.env['PATH'] ?? '', LANG: 'C.UTF-8', TZ: 'UTC', MARK: mark },
+    errorFile,
+    seed,
+    limits: { ...LIMITS, ...limits },
+  };
+}
+
+export function planServer(words: readonly string[]): NetworkedPlan {
+  return { ...planProgram(words), address: '10.0.0.1', hostsFile: '' };
+}
+
+export function startTraced(...plan: Parameters<typeof planProgram>): TracedProgram {
+  return new TracedProgram(tracer ?? '', planProgram(...plan));
+}
+
+/** Lets a program go on until it waits for input, ends, or `end` has come. */
+export function runUntil(program: TracedProgram, from: number, end = from + SECOND) {
+  const record: string[] = [];
+  let step: ProgramStep = { lines: [], wakeAt: from };
+  for (let now = from; step.wakeAt !== undefined && now <= end; now = step.wakeAt ?? now) {
+    step = program.run(now);
+    record.push(...step.lines.map((line) => `${now} ${line}`));
+  }
+  return { record, lines: record.map((line) => line.replace(/^\d+ /, '')), ended: step.ended };
+}
+
+/** What a program writes within ten seconds of virtual time, and then after each of two lines of input, and when. */
+export function recordProgram(words: readonly string[], seed = 1): readonly string[] {
+  const program = startTraced(words, { seed });
+  const parts = [runUntil(program, 0, 10 * SECOND)];
+  for (const [nth, line] of ['first', 'end'].entries()) {
+    program.write(line);
+    parts.push(runUntil(program, (10 + nth) * SECOND));
+  }
+  program.kill();
+  return [...parts.flatMap(({ record }) => record), parts.at(-1)?.ended ?? 'running'];
+}
+
+/** Compiles a program of the tests, and returns the folder that it is in. It is removed with the process. */
+export function compile(command: string, ...args: readonly string[]): string {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-pace-'));
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+  execFileSync(command, args, { cwd: PROGRAMS, env: { ...process.env, OUT: folder } });
+  return folder;
+}

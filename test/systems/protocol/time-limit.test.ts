@@ -1,0 +1,70 @@
+import { join } from 'node:path';
+import type { ExecutionContext } from 'ava';
+import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
+import { prepareTestcase } from '../../../src/cli/testcase/testcase.ts';
+import { simulate } from '../../../src/hosted/simulate.ts';
+import type { ProtocolProgram } from '../../../src/sim/scenario/protocol-program.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import { runWithTimeLimit } from '../../../src/systems/sandbox/load/watchdog.ts';
+import { writeFiles } from '../sandbox/globals/run-files.ts';
+
+const SPIN = `export default () => {
+  setTimeout(() => {
+    for (;;);
+  }, 7);
+  return {};
+};\n`;
+
+/** @returns runs the protocol, and counts how often the watchdog has been asked */
+function open(t: ExecutionContext, protocol: string, change: Partial<ProtocolProgram>) {
+  const file = join(writeFiles(t, { 'protocol.ts': protocol }), 'scenario.json');
+  const text = JSON.stringify({ title: 'x', protocol: 'protocol.ts', cluster: { nodes: 1 }, end: 200 });
+  const scenario = prepareTestcase({ file, text }).build(1);
+  const own = must(scenario.protocol, 'a protocol');
+  const program = { ...must(own.program, 'a program'), ...change };
+  return () => simulate({ ...scenario, protocol: { ...own, program } }, new Recorder());
+}
+
+test('a run of many slow steps is played to its end, however long it takes', (t) => {
+  let turns = 0;
+  const slow = `export default () => {
+    setInterval(() => { let x = 0; for (let i = 0; i < 1.5e6; i += 1) x = (x * 31 + i) | 0; console.log(x); }, 1);
+    return {};
+  };\n`;
+  const play = open(t, slow, {
+    runWithTimeLimit: (part) => {
+      turns += 1;
+      // Less than all steps take together.
+      return runWithTimeLimit(part, 100);
+    },
+  });
+  t.notThrows(play);
+  t.true(turns > 1);
+});
+
+test('a loop without end is looked for once, however often its run is played again', (t) => {
+  const limits: number[] = [];
+  const play = open(t, SPIN, {
+    runWithTimeLimit: (part, limitMs) => {
+      limits.push(limitMs);
+      return runWithTimeLimit(part, limitMs);
+    },
+  });
+  const message = /^node 1, tick 7: it is in an endless loop \(.*protocol\.ts:3:\d+\)$/;
+  t.throws(play, { message });
+  const [first = 0, ...rest] = limits.splice(0);
+  t.deepEqual(rest, []);
+  t.throws(play, { message });
+  t.true((limits.at(-1) ?? first) < first / 5);
+});
+
+test('a tick that takes long once, and not again, is no fault of the protocol', (t) => {
+  const play = open(t, 'export default () => ({});\n', {
+    runWithTimeLimit: (part) => {
+      part(() => true);
+      return false;
+    },
+  });
+  t.throws(play, { message: /^node 1, tick 0: the machine was too busy .*; run it again$/ });
+});
