@@ -9,8 +9,8 @@ import { CHECK_OPTION_NAMES, type CheckOptions } from '../check/judged-events.ts
 import { type ModelName, modelNames } from '../check/models/judge.ts';
 import type { ClientOperation } from '../check/operation.ts';
 import { ISOLATION_LEVELS } from '../check/transactions/isolation.ts';
-import { formatCheck } from '../report/terminal/check.ts';
-import { PLAIN } from '../report/terminal/paint.ts';
+import { formatCheck } from '../runner/report/terminal/check.ts';
+import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { rejectUnknownOptions } from './options.ts';
 import { toPlainRecord } from './plain-record.ts';
 

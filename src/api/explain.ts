@@ -1,13 +1,13 @@
 /** Builds the text of `result.explain()`: why a run did not pass, short enough for an assertion message. */
 
 import { formatCount } from '../base/lib/words.ts';
-import type { StoryLine } from '../explore/explain/line.ts';
-import { chooseRowToExplain, type Recording } from '../explore/explain/recording.ts';
-import { explainFailure, type Story } from '../explore/explain/story.ts';
-import type { JudgedRow } from '../explore/judge.ts';
-import { createRenamer } from '../explore/program-names.ts';
-import { PLAIN } from '../report/terminal/paint.ts';
-import { formatSteps, wrapText } from '../report/terminal/story.ts';
+import type { StoryLine } from '../runner/explain/line.ts';
+import { chooseRowToExplain, type Recording } from '../runner/explain/recording.ts';
+import { explainFailure, type Story } from '../runner/explain/story.ts';
+import { PLAIN } from '../runner/report/terminal/paint.ts';
+import { formatSteps, wrapText } from '../runner/report/terminal/story.ts';
+import type { JudgedRow } from '../runner/run/judge.ts';
+import { createRenamer } from '../runner/run/program-names.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
 import type { Check, RunResult } from './result.ts';
 

@@ -4,8 +4,8 @@
  */
 
 import { badInput } from '../base/os/user-error.ts';
-import { computeDigest } from '../cli/run/simulate-run.ts';
-import { recordRun } from '../explore/explain/recording.ts';
+import { recordRun } from '../runner/explain/recording.ts';
+import { computeDigest } from '../runner/run/simulate-run.ts';
 import type { Protocol, ProtocolClass } from '../sim/scenario/protocol.ts';
 import type { ProtocolProgram } from '../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';

@@ -1,6 +1,6 @@
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badInput, badUsage } from '../base/os/user-error.ts';
-import { closeSimulation, endSimulation, openSimulation, simulate } from '../hosted/simulate.ts';
+import { closeSimulation, endSimulation, openSimulation, simulate } from '../runner/run/simulate.ts';
 import type { Act, Action } from '../sim/scenario/act.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';

@@ -1,8 +1,8 @@
 /** The public result types of `run`, and their conversion from the checkers' internal results. */
 import type { HistoryEvent } from '../check/history/event.ts';
-import { formatTraceLine } from '../cli/trace-line.ts';
-import type { JudgedRow } from '../explore/judge.ts';
-import type { ScenarioResult } from '../report/result.ts';
+import type { ScenarioResult } from '../runner/report/result.ts';
+import type { JudgedRow } from '../runner/run/judge.ts';
+import { formatTraceLine } from '../runner/run/trace-line.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
 import type { PointsRow } from '../store/course/points/points-table.ts';
 

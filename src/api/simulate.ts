@@ -2,7 +2,7 @@
 
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import { judge } from '../explore/judge.ts';
+import { judge } from '../runner/run/judge.ts';
 import { toFileFields } from '../sim/scenario/format/scenario.ts';
 import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
 import { SwarmRandom } from '../sim/scenario/swarm/swarm-random.ts';

@@ -1,9 +1,9 @@
-import { isDuplicateNote } from '../cli/explain/http-events.ts';
-import { formatEvents, formatLeadUp } from '../cli/explain/lead-up.ts';
-import { findSignal } from '../explore/explain/signal-note.ts';
-import { runUntilFailure } from '../explore/failures.ts';
-import { simulate } from '../hosted/simulate.ts';
-import { PLAIN } from '../report/terminal/paint.ts';
+import { findSignal } from '../runner/explain/signal-note.ts';
+import { isDuplicateNote } from '../runner/report/http-events.ts';
+import { formatEvents, formatLeadUp } from '../runner/report/lead-up.ts';
+import { PLAIN } from '../runner/report/terminal/paint.ts';
+import { runUntilFailure } from '../runner/run/failures.ts';
+import { simulate } from '../runner/run/simulate.ts';
 import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import { Recorder } from '../sim/trace/recorder.ts';

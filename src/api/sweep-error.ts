@@ -1,6 +1,6 @@
 /** The result types of the library's `sweep`, and the error that reports its failures to a test runner. */
 import { formatCount } from '../base/lib/words.ts';
-import { wrapText } from '../report/terminal/story.ts';
+import { wrapText } from '../runner/report/terminal/story.ts';
 import { withoutDefaults } from '../sim/scenario/format/format.ts';
 import type { Scenario } from './scenario.ts';
 

@@ -2,13 +2,13 @@
 import { availableParallelism } from 'node:os';
 import { must } from '../base/lib/assert.ts';
 import { MAX_DURATION_MS, MAX_WORKERS, parseDuration } from '../cli/parse-number.ts';
-import { computeDigest } from '../cli/run/simulate-run.ts';
 import { defaultSeeds } from '../cli/sweep/resume.ts';
 import { createLocalExecutor } from '../cli/sweep/spawn-worker.ts';
-import type { Executor } from '../sweep/backlog.ts';
-import { runSeed } from '../sweep/run-seed.ts';
-import { sweep } from '../sweep/sweep.ts';
-import { type RunSeed, runBatch } from '../sweep/worker.ts';
+import { computeDigest } from '../runner/run/simulate-run.ts';
+import type { Executor } from '../runner/sweep/backlog.ts';
+import { runSeed } from '../runner/sweep/run-seed.ts';
+import { sweep } from '../runner/sweep/sweep.ts';
+import { type RunSeed, runBatch } from '../runner/sweep/worker.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
 import { type OpenedScenario, openScenario, type ScenarioSource } from './open.ts';

@@ -5,6 +5,7 @@ import { findSimilarName } from '../base/lib/similar-name.ts';
 import { EXIT, type ExitStatus } from '../base/os/exit-status.ts';
 import { applicationCommand, version } from '../base/os/home.ts';
 import { badUsage } from '../base/os/user-error.ts';
+import { locateTestcase } from '../runner/open/examples.ts';
 import type { FlagTable } from './arguments.ts';
 import {
   checkRepeatedFlags,
@@ -46,7 +47,6 @@ import { tortureCommand } from './commands/torture.ts';
 import { observeRunCommand, verifyCommand } from './commands/verify.ts';
 import { workerCommand } from './commands/worker.ts';
 import { out } from './output.ts';
-import { locateTestcase } from './testcase/examples.ts';
 import { formatUsageError } from './usage-error.ts';
 
 /** All commands except `help` and `schema`, in the order that `--help` lists them. */

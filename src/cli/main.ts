@@ -5,8 +5,8 @@ import { applicationCommand } from '../base/os/home.ts';
 import { quote } from '../base/os/quote.ts';
 import { isSystemError } from '../base/os/system-error.ts';
 import { UserError } from '../base/os/user-error.ts';
+import { InternalError, isUserError } from '../runner/open/internal-error.ts';
 import { maskCredentials } from './credentials.ts';
-import { InternalError, isUserError } from './internal-error.ts';
 import { err } from './output.ts';
 
 const args = process.argv.slice(2);

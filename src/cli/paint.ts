@@ -1,4 +1,4 @@
-import { type Paint, PLAIN } from '../report/terminal/paint.ts';
+import { type Paint, PLAIN } from '../runner/report/terminal/paint.ts';
 import { out } from './output.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../base/lib/random.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import type { SeedRange } from '../sweep/seed-range.ts';
+import type { SeedRange } from '../runner/sweep/seed-range.ts';
 
 const MAX_NODE_ID = 2 ** 31 - 1;
 export const MAX_WORKERS = 1024;

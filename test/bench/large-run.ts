@@ -3,7 +3,7 @@
  * size has the settings of thousands.
  */
 
-import { simulate } from '../../src/hosted/simulate.ts';
+import { simulate } from '../../src/runner/run/simulate.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { buildClassic } from '../../src/store/course/conf/build.ts';
 import { SWIM_SETTINGS } from '../../src/store/course/conf/settings.ts';

@@ -1,5 +1,5 @@
 import { key } from '../../src/base/model/ids.ts';
-import { simulate } from '../../src/hosted/simulate.ts';
+import { simulate } from '../../src/runner/run/simulate.ts';
 import type { Action } from '../../src/sim/scenario/act.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import type { AnyMessage } from '../../src/sim/trace/custom-protocol.ts';

@@ -1,4 +1,4 @@
-import { simulate } from '../../src/hosted/simulate.ts';
+import { simulate } from '../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { buildClassic } from '../../src/store/course/conf/build.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runAndJudge } from '../../src/explore/explain/recording.ts';
+import { runAndJudge } from '../../src/runner/explain/recording.ts';
 import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
 import { findTracer } from '../../src/systems/native/find-tracer.ts';
 import { CommandRunner } from '../../src/systems/native/program-runner.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { judgeRun } from '../../src/explore/judge-run.ts';
+import { judgeRun } from '../../src/runner/run/judge-run.ts';
 import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { cpuMillisOf, type Figure } from './measure.ts';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import test from 'ava';
 import fc from 'fast-check';
 import { quote, quotePath } from '../../src/base/os/quote.ts';
-import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
+import { testcaseName } from '../../src/runner/open/testcase-name.ts';
 
 test('a shell reads a quoted argument as it was', (t) => {
   const words = fc

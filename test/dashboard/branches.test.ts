@@ -11,8 +11,8 @@ import {
 } from '../../src/dashboard/branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../../src/dashboard/branches/packet-changes.ts';
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
-import type { ScenarioChange } from '../../src/explore/recorded/change.ts';
-import { getKindCode } from '../../src/explore/recorded/event-log.ts';
+import type { ScenarioChange } from '../../src/runner/recording/change.ts';
+import { getKindCode } from '../../src/runner/recording/event-log.ts';
 import { formatScenario } from '../../src/sim/scenario/format/format.ts';
 import { ScenarioError } from '../../src/sim/scenario/scenario-error.ts';
 import { playTestcase } from './play-testcase.ts';

@@ -4,7 +4,7 @@ import test from 'ava';
 import { markViolations } from '../../src/dashboard/findings/finding-events.ts';
 import { EventTimes } from '../../src/dashboard/player/event-times.ts';
 import { Session } from '../../src/dashboard/simulator/session.ts';
-import { labelVerdict } from '../../src/report/terminal/verdict-label.ts';
+import { labelVerdict } from '../../src/runner/report/terminal/verdict-label.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const session = new Session();

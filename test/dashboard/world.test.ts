@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { WorldState } from '../../src/dashboard/world/world-state.ts';
 import { WorldTimeline } from '../../src/dashboard/world/world-timeline.ts';
-import { openSimulation } from '../../src/hosted/simulate.ts';
+import { openSimulation } from '../../src/runner/run/simulate.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { getStore } from '../../src/store/simulated/store-node.ts';
 import { playTestcase } from './play-testcase.ts';

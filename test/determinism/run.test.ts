@@ -1,6 +1,6 @@
 import test from 'ava';
-import { simulateRun } from '../../src/cli/run/simulate-run.ts';
-import { simulate } from '../../src/hosted/simulate.ts';
+import { simulate } from '../../src/runner/run/simulate.ts';
+import { simulateRun } from '../../src/runner/run/simulate-run.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { createAuditedRecorder } from '../sim/world/audited-recorder.ts';
 import { classicTestcases, digestOf, testcaseNamed } from './digests.ts';

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { UserError } from '../../src/base/os/user-error.ts';
-import { findTestcases } from '../../src/cli/testcase/find.ts';
-import { loadTestcase, type Testcase } from '../../src/cli/testcase/testcase.ts';
-import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
-import { judgeRun } from '../../src/explore/judge-run.ts';
+import { findTestcases } from '../../src/runner/open/find.ts';
+import { loadTestcase, type Testcase } from '../../src/runner/open/testcase.ts';
+import { testcaseName } from '../../src/runner/open/testcase-name.ts';
+import { judgeRun } from '../../src/runner/run/judge-run.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const scenarios = findTestcases([join(repositoryRoot, 'testcases')], ['.yaml', '.yml']);

@@ -1,6 +1,6 @@
 import { must } from '../../src/base/lib/assert.ts';
-import { simulateRun } from '../../src/cli/run/simulate-run.ts';
-import type { Testcase } from '../../src/cli/testcase/testcase.ts';
+import type { Testcase } from '../../src/runner/open/testcase.ts';
+import { simulateRun } from '../../src/runner/run/simulate-run.ts';
 import type { PointsTable } from '../../src/store/course/points/points-table.ts';
 import { findTestcaseKind } from '../../src/store/course/points/subject.ts';
 import { LogGrader } from '../../src/store/course/run-grader.ts';

@@ -1,7 +1,7 @@
 import { formatCount } from '../../src/base/lib/words.ts';
-import type { Paint } from '../../src/report/terminal/paint.ts';
-import { formatSize } from '../../src/report/terminal/shrink.ts';
-import { type Cell, formatTable } from '../../src/report/terminal/table.ts';
+import type { Paint } from '../../src/runner/report/terminal/paint.ts';
+import { formatSize } from '../../src/runner/report/terminal/shrink.ts';
+import { type Cell, formatTable } from '../../src/runner/report/terminal/table.ts';
 import type { Catch } from './hunt.ts';
 import type { Mutant } from './mutant.ts';
 import type { Finding } from './worker.ts';

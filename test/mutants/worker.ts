@@ -1,7 +1,7 @@
 import { must } from '../../src/base/lib/assert.ts';
-import type { Failure } from '../../src/explore/failures.ts';
-import { shrink } from '../../src/explore/shrink/shrink.ts';
-import type { Size } from '../../src/explore/shrink/size.ts';
+import type { Failure } from '../../src/runner/run/failures.ts';
+import { shrink } from '../../src/runner/shrink/shrink.ts';
+import type { Size } from '../../src/runner/shrink/size.ts';
 import { formatScenario } from '../../src/sim/scenario/format/format.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { type Catch, runHunt } from './hunt.ts';

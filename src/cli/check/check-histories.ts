@@ -4,7 +4,7 @@ import { UserError } from '../../base/os/user-error.ts';
 import type { EventTable } from '../../check/history/event-table.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
-import type { CheckedFiles, CheckedHistory, UnreadableFile } from '../../report/terminal/check.ts';
+import type { CheckedFiles, CheckedHistory, UnreadableFile } from '../../runner/report/terminal/check.ts';
 import { HistoryReader } from './history-reader.ts';
 import type { InputFile } from './input-files.ts';
 

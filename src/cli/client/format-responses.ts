@@ -1,7 +1,7 @@
 /** Formats the JSON responses of `/status`, `/nodes` and `/ring` as tables for the terminal. */
 
 import { formatCount } from '../../base/lib/words.ts';
-import { formatTable } from '../../report/terminal/table.ts';
+import { formatTable } from '../../runner/report/terminal/table.ts';
 
 /** The formatter for each route. Each returns no lines if the body has an unexpected shape. */
 export const RESPONSE_FORMATS = { status: formatStatus, nodes: formatNodes, ring: formatRing };

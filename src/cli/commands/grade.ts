@@ -1,5 +1,5 @@
 import { badUsage } from '../../base/os/user-error.ts';
-import { countSeeds } from '../../sweep/seed-range.ts';
+import { countSeeds } from '../../runner/sweep/seed-range.ts';
 import { parseSeed, parseSeedRange } from '../parse-number.ts';
 import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from './flags.ts';
 

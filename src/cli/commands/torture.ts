@@ -1,8 +1,8 @@
 import { EXIT_BY_VERDICT } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
+import { locateTestcase } from '../../runner/open/examples.ts';
 import { DEFAULT_STORAGE, STORAGES } from '../../store/server/storage/engine.ts';
 import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
-import { locateTestcase } from '../testcase/examples.ts';
 import {
   DEFAULT_OUT,
   defineCommand,

@@ -1,7 +1,7 @@
 import { badUsage } from '../../base/os/user-error.ts';
+import { locateTestcase } from '../../runner/open/examples.ts';
 import { DEFAULT_SEED } from '../../sim/scenario/read.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
-import { locateTestcase } from '../testcase/examples.ts';
 import { defineCommand, formatExamples, textFlag } from './flags.ts';
 
 /** The `verify` command: checks determinism by comparing the same run in two different processes. */

@@ -4,10 +4,10 @@ import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import { EXAMPLES_FOLDER, listExamples } from '../../runner/open/examples.ts';
+import { loadTestcase } from '../../runner/open/testcase.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../sim/scenario/read.ts';
 import { out } from '../output.ts';
-import { EXAMPLES_FOLDER, listExamples } from '../testcase/examples.ts';
-import { loadTestcase } from '../testcase/testcase.ts';
 
 /** Extensions of the source files that scenarios refer to: protocols, services and programs. */
 const CODE_EXTENSIONS = ['.ts', '.js', '.mjs', '.py'];

@@ -2,17 +2,17 @@ import { join } from 'node:path';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { exploreSchedules } from '../../explore/schedules/explore-schedules.ts';
-import { formatExploration } from '../../report/terminal/exploration.ts';
-import { formatHeadline } from '../../report/terminal/run.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
+import { formatRunCommand, openRun } from '../../runner/open/open-run.ts';
+import { formatExploration } from '../../runner/report/terminal/exploration.ts';
+import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { exploreSchedules } from '../../runner/search/explore-schedules.ts';
 import { formatScenario } from '../../sim/scenario/format/format.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
-import { runGuarded } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { run } from '../run/run.ts';
-import { formatRunCommand, openRun } from '../testcase/open-run.ts';
 
 export interface ExploreOptions {
   /** A testcase file, or a run's output folder. */

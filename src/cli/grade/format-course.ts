@@ -3,10 +3,10 @@
  * one column of points per testcase.
  */
 import { formatCount } from '../../base/lib/words.ts';
-import { formatCsv } from '../../report/csv.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
-import { formatPointsScore } from '../../report/terminal/points.ts';
-import { type Cell, formatTable } from '../../report/terminal/table.ts';
+import { formatCsv } from '../../runner/report/csv.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { formatPointsScore } from '../../runner/report/terminal/points.ts';
+import { type Cell, formatTable } from '../../runner/report/terminal/table.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import type { CourseRow, CourseVerdict, Remark, TestcaseResult } from './course-table.ts';
 import { COURSE_VERDICTS, sumPoints, worstVerdict } from './course-table.ts';

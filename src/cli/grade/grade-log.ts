@@ -6,7 +6,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { UserError } from '../../base/os/user-error.ts';
-import { getPointsVerdict, type Verdict } from '../../explore/verdict.ts';
+import { getPointsVerdict, type Verdict } from '../../runner/run/verdict.ts';
 import { type LineRange, LineRangeFilter } from '../../store/course/logs/line-range.ts';
 import type { LogRecord } from '../../store/course/logs/log-record.ts';
 import { LogReader } from '../../store/course/logs/read-log.ts';

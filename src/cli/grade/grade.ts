@@ -2,20 +2,20 @@ import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { getPointsVerdict } from '../../explore/verdict.ts';
-import { formatGrades, type Grade } from '../../report/terminal/grade.ts';
+import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
+import { findTestcases } from '../../runner/open/find.ts';
+import { InternalError } from '../../runner/open/internal-error.ts';
+import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { runTestcase } from '../../runner/open/run-testcase.ts';
+import { loadTestcases, type Testcase } from '../../runner/open/testcase.ts';
+import { formatGrades, type Grade } from '../../runner/report/terminal/grade.ts';
+import { getPointsVerdict } from '../../runner/run/verdict.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../sim/scenario/read.ts';
 import { isMissed } from '../../store/course/points/points-table.ts';
 import { gradeRun } from '../../store/course/run-grader.ts';
-import { InternalError } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { runTestcase } from '../run/run-testcase.ts';
-import { EXAMPLES_FOLDER, relativeToCwd } from '../testcase/examples.ts';
-import { findTestcases } from '../testcase/find.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { loadTestcases, type Testcase } from '../testcase/testcase.ts';
 
 export interface GradeOptions {
   /** Testcase files and folders. If empty, the bundled testcases are graded. */

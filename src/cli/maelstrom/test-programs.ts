@@ -3,13 +3,13 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Document } from 'yaml';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
+import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { testcaseName } from '../../runner/open/testcase-name.ts';
 import { stringifyYaml } from '../../sim/scenario/format/format.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { out } from '../output.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { run } from '../run/run.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { testcaseName } from '../testcase/testcase-name.ts';
 import { createScenarioFile, type MaelstromOptions } from './scenario-file.ts';
 
 export interface MaelstromCommandOptions extends Omit<MaelstromOptions, 'program'> {

@@ -1,15 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text as readText } from 'node:stream/consumers';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
-import { recordRun } from '../../explore/explain/recording.ts';
-import type { ScenarioChange } from '../../explore/recorded/change.ts';
-import { changeScenario } from '../../explore/recorded/change-scenario.ts';
-import { describeRecording } from '../../explore/recorded/describe-recording.ts';
-import { withoutExpectedViolations } from '../../explore/recorded/played-run.ts';
-import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
+import { recordRun } from '../../runner/explain/recording.ts';
+import { isUserError } from '../../runner/open/internal-error.ts';
+import type { OpenedRun } from '../../runner/open/open-run.ts';
+import type { ScenarioChange } from '../../runner/recording/change.ts';
+import { changeScenario } from '../../runner/recording/change-scenario.ts';
+import { describeRecording } from '../../runner/recording/describe-recording.ts';
+import { withoutExpectedViolations } from '../../runner/recording/played-run.ts';
+import { formatRecordedRun } from '../../runner/recording/recorded-run.ts';
 import { formatScenario } from '../../sim/scenario/format/format.ts';
-import { isUserError } from '../internal-error.ts';
-import type { OpenedRun } from '../testcase/open-run.ts';
 import { parseChanges } from './parse-changes.ts';
 
 /**

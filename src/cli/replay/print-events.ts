@@ -1,5 +1,5 @@
 /** Output for the `replay` command: an interactive stepper on a terminal, or all events at once. */
-import type { Paint } from '../../report/terminal/paint.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { out } from '../output.ts';
 

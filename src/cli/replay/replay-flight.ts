@@ -1,15 +1,15 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { type EventFilter, EventSelection } from '../../explore/select-events.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
-import { formatEventLine, formatNodeState } from '../../report/terminal/replay.ts';
+import { suggestFile } from '../../runner/open/find.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
+import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import type { ReplayedIncarnation } from '../../store/torture/replayed-incarnation.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
-import { suggestFile } from '../testcase/find.ts';
 import { printAll } from './print-events.ts';
 
 /** The flight record to replay, and a filter for its events. */

@@ -4,26 +4,26 @@ import { deflateRawSync } from 'node:zlib';
 import { formatCount } from '../../base/lib/words.ts';
 import { version } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
-import { type FailureOdds, findSteepestRise } from '../../explore/explain/futures.ts';
-import { chooseRowToExplain, type Recording, recordRun } from '../../explore/explain/recording.ts';
-import { explainFailure, type Story } from '../../explore/explain/story.ts';
-import type { JudgedRow } from '../../explore/judge.ts';
-import { createRenamer } from '../../explore/program-names.ts';
+import { type FailureOdds, findSteepestRise } from '../../runner/explain/futures.ts';
+import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
+import { explainFailure, type Story } from '../../runner/explain/story.ts';
+import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { formatPathFromRun } from '../../runner/open/saved-run.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
 import {
   describeFindings,
   describeRecording,
   renameNodesInStory,
-} from '../../explore/recorded/describe-recording.ts';
-import { formatRecordedRun, type RecordedRun } from '../../explore/recorded/recorded-run.ts';
-import { simulateStoredRecords } from '../../explore/recorded/stored-records.ts';
-import { getScenarioVerdict } from '../../explore/verdict.ts';
-import { formatPage, type ReportContent, type ReportRow } from '../../report/html/page.ts';
-import { formatTotal } from '../../report/terminal/points.ts';
+} from '../../runner/recording/describe-recording.ts';
+import { formatRecordedRun, type RecordedRun } from '../../runner/recording/recorded-run.ts';
+import { simulateStoredRecords } from '../../runner/recording/stored-records.ts';
+import { formatPage, type ReportContent, type ReportRow } from '../../runner/report/html/page.ts';
+import { formatTotal } from '../../runner/report/terminal/points.ts';
+import type { JudgedRow } from '../../runner/run/judge.ts';
+import { createRenamer } from '../../runner/run/program-names.ts';
+import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import { formatScenario } from '../../sim/scenario/format/format.ts';
 import type { PointsRow } from '../../store/course/points/points-table.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { formatPathFromRun } from '../testcase/saved-run.ts';
-import type { Testcase } from '../testcase/testcase.ts';
 import { pageParts } from './page-parts.ts';
 
 export interface RunReport {

@@ -4,14 +4,18 @@
  */
 
 import { must } from '../../base/lib/assert.ts';
-import type { ScenarioResult } from '../../report/result.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
-import { formatPointsScore } from '../../report/terminal/points.ts';
-import { formatClassicHeader, formatClassicResult } from '../../report/terminal/run.ts';
-import { formatScenarioHeader, formatScenarioResult, formatScore } from '../../report/terminal/scenario.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
+import type { ScenarioResult } from '../../runner/report/result.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { formatPointsScore } from '../../runner/report/terminal/points.ts';
+import { formatClassicHeader, formatClassicResult } from '../../runner/report/terminal/run.ts';
+import {
+  formatScenarioHeader,
+  formatScenarioResult,
+  formatScore,
+} from '../../runner/report/terminal/scenario.ts';
 import { getLastOperationTick } from '../../sim/clients/clients.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Testcase } from '../testcase/testcase.ts';
 
 /** A finished run and its output folder. */
 export interface FinishedRun {

@@ -3,20 +3,20 @@ import { join } from 'node:path';
 import { joinWithAnd } from '../../base/lib/words.ts';
 import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
-import { createRenamer, isServiceHostEvent } from '../../explore/program-names.ts';
-import { ActFormatter } from '../../report/terminal/act-formatter.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
-import { formatSummary, type RunSummary } from '../../report/terminal/run.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
+import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { runTestcase } from '../../runner/open/run-testcase.ts';
+import { loadTestcases, type Testcase } from '../../runner/open/testcase.ts';
+import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { formatSummary, type RunSummary } from '../../runner/report/terminal/run.ts';
+import { createRenamer, isServiceHostEvent } from '../../runner/run/program-names.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { runGuarded } from '../internal-error.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { runAndWriteReport } from '../report/write-report.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { loadTestcases, type Testcase } from '../testcase/testcase.ts';
 import { createActDetails } from './act-details.ts';
 import { RUN_FORMATTERS } from './run-formatter.ts';
-import { runTestcase } from './run-testcase.ts';
 
 export interface RunOptions {
   /** Testcase files and folders, as given on the command line. */

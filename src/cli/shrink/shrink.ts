@@ -7,21 +7,26 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { type Failure, findFailures } from '../../explore/failures.ts';
-import { parseFingerprint } from '../../explore/fingerprint.ts';
-import { formatRegression, formatRegressionName } from '../../explore/shrink/regression.ts';
-import { type ShrinkOptions, type ShrinkResult, shrink } from '../../explore/shrink/shrink.ts';
-import { formatShrunk, formatSize } from '../../report/terminal/shrink.ts';
-import { formatDuration } from '../../report/terminal/sweep.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
+import type { OpenedRun } from '../../runner/open/open-run.ts';
+import {
+  formatExplainHint,
+  formatRunCommand,
+  openRun,
+  warnIfRunDiffers,
+} from '../../runner/open/open-run.ts';
+import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts';
+import { formatDuration } from '../../runner/report/terminal/sweep.ts';
+import { type Failure, findFailures } from '../../runner/run/failures.ts';
+import { parseFingerprint } from '../../runner/run/fingerprint.ts';
+import { computeDigest } from '../../runner/run/simulate-run.ts';
+import { formatRegression, formatRegressionName } from '../../runner/shrink/regression.ts';
+import { type ShrinkOptions, type ShrinkResult, shrink } from '../../runner/shrink/shrink.ts';
 import { isMissed } from '../../store/course/points/points-table.ts';
 import { gradeRun } from '../../store/course/run-grader.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
-import { runGuarded } from '../internal-error.ts';
 import { err, out } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { computeDigest } from '../run/simulate-run.ts';
-import type { OpenedRun } from '../testcase/open-run.ts';
-import { formatExplainHint, formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
 
 const FILE_ADVICE = 'choose another file with --out FILE';
 

@@ -1,5 +1,5 @@
-import { formatProgress } from '../../report/terminal/sweep.ts';
-import type { SweepProgress } from '../../sweep/sweep.ts';
+import { formatProgress } from '../../runner/report/terminal/sweep.ts';
+import type { SweepProgress } from '../../runner/sweep/sweep.ts';
 import { ERASE_LINE, err } from '../output.ts';
 
 const TERMINAL_INTERVAL_MS = 200;

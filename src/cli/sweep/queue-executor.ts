@@ -1,11 +1,11 @@
 /** The coordinating side of `sweep --queue`: submits batches of seeds to Redis, and collects results. */
 import { randomBytes } from 'node:crypto';
 import { must } from '../../base/lib/assert.ts';
-import type { Executor } from '../../sweep/backlog.ts';
-import type { Journal, JournalHeader, StoredJournal } from '../../sweep/journal.ts';
-import type { Broker } from '../../sweep/queue/broker.ts';
-import { QueueDispatcher } from '../../sweep/queue/dispatcher.ts';
-import { deleteSweep, fetchStoredResults } from '../../sweep/queue/leftovers.ts';
+import type { Executor } from '../../runner/sweep/backlog.ts';
+import type { Journal, JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
+import type { Broker } from '../../runner/sweep/queue/broker.ts';
+import { QueueDispatcher } from '../../runner/sweep/queue/dispatcher.ts';
+import { deleteSweep, fetchStoredResults } from '../../runner/sweep/queue/leftovers.ts';
 import { identifyBuild } from './build.ts';
 import type { ProgressPrinter } from './progress.ts';
 import { readJournalIfValid } from './resume.ts';

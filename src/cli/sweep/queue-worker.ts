@@ -1,6 +1,6 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { OtherBuildError, runQueueWorker } from '../../sweep/queue/queue-worker.ts';
+import { OtherBuildError, runQueueWorker } from '../../runner/sweep/queue/queue-worker.ts';
 import { err } from '../output.ts';
 import { identifyBuild } from './build.ts';
 import { connectToRedis } from './redis.ts';

@@ -1,10 +1,10 @@
 import { must } from '../../base/lib/assert.ts';
 import { version } from '../../base/os/home.ts';
-import type { SweepReport } from '../../report/sweep-result.ts';
-import { combineDigests } from '../../sweep/summary.ts';
-import type { SweepSummary } from '../../sweep/sweep.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import type { Testcase } from '../testcase/testcase.ts';
+import { formatRunCommand } from '../../runner/open/open-run.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
+import type { SweepReport } from '../../runner/report/sweep-result.ts';
+import { combineDigests } from '../../runner/sweep/summary.ts';
+import type { SweepSummary } from '../../runner/sweep/sweep.ts';
 import { isUnlimited } from './resume.ts';
 
 /** Adds testcase names, reproduction commands and an overall verdict to the counts of a sweep. */

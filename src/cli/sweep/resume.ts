@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { MAX_SEED } from '../../base/lib/random.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import type { JournalHeader, StoredJournal } from '../../sweep/journal.ts';
-import { JournalError, journalPath, readJournal } from '../../sweep/journal.ts';
-import type { SeedRange } from '../../sweep/seed-range.ts';
-import type { Testcase } from '../testcase/testcase.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
+import type { JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
+import { JournalError, journalPath, readJournal } from '../../runner/sweep/journal.ts';
+import type { SeedRange } from '../../runner/sweep/seed-range.ts';
 import { hashProgram } from './build.ts';
 import type { SweepFlags } from './flags.ts';
 

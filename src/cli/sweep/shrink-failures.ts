@@ -3,13 +3,13 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
-import { parseFingerprint } from '../../explore/fingerprint.ts';
-import type { SweepReport } from '../../report/sweep-result.ts';
+import { formatExplainHint } from '../../runner/open/open-run.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
+import type { SweepReport } from '../../runner/report/sweep-result.ts';
+import { parseFingerprint } from '../../runner/run/fingerprint.ts';
+import type { FailureGroup } from '../../runner/sweep/summary.ts';
 import { isScenarioFile } from '../../sim/scenario/read.ts';
-import type { FailureGroup } from '../../sweep/summary.ts';
 import { err } from '../output.ts';
-import { formatExplainHint } from '../testcase/open-run.ts';
-import type { Testcase } from '../testcase/testcase.ts';
 import { type ShrinkRequest, shrinkInWorker } from './shrink-in-worker.ts';
 
 /** Limit on the number of failure groups to shrink, since each is slow. */

@@ -1,9 +1,10 @@
 /** Shrinks a failing run in a worker process, which can be killed if a candidate run hangs. */
-import { findFailures } from '../../explore/failures.ts';
-import { parseFingerprint } from '../../explore/fingerprint.ts';
-import type { TestcaseText } from '../../sweep/worker.ts';
+
+import { prepareTestcase, type Testcase } from '../../runner/open/testcase.ts';
+import { findFailures } from '../../runner/run/failures.ts';
+import { parseFingerprint } from '../../runner/run/fingerprint.ts';
+import type { TestcaseText } from '../../runner/sweep/worker.ts';
 import { type ShrunkTestcase, shrinkFailure } from '../shrink/shrink.ts';
-import { prepareTestcase, type Testcase } from '../testcase/testcase.ts';
 import { type SpawnOptions, spawnWorker } from './spawn-worker.ts';
 
 /** Identifies the run to shrink, and limits the effort. */

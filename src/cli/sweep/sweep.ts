@@ -4,19 +4,19 @@ import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-statu
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { formatJUnit } from '../../report/junit.ts';
-import { formatSweepJson } from '../../report/sweep-result.ts';
-import { formatSweep } from '../../report/terminal/sweep.ts';
+import { findTestcases } from '../../runner/open/find.ts';
+import { loadTestcase, type Testcase } from '../../runner/open/testcase.ts';
+import { formatJUnit } from '../../runner/report/junit.ts';
+import { formatSweepJson } from '../../runner/report/sweep-result.ts';
+import { formatSweep } from '../../runner/report/terminal/sweep.ts';
+import type { Executor } from '../../runner/sweep/backlog.ts';
+import { Journal, type JournalHeader, type StoredJournal } from '../../runner/sweep/journal.ts';
+import type { Broker } from '../../runner/sweep/queue/broker.ts';
+import { type SweepSummary, sweep } from '../../runner/sweep/sweep.ts';
 import { FOLDER_SCAN_EXTENSIONS } from '../../sim/scenario/read.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
-import type { Executor } from '../../sweep/backlog.ts';
-import { Journal, type JournalHeader, type StoredJournal } from '../../sweep/journal.ts';
-import type { Broker } from '../../sweep/queue/broker.ts';
-import { type SweepSummary, sweep } from '../../sweep/sweep.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { findTestcases } from '../testcase/find.ts';
-import { loadTestcase, type Testcase } from '../testcase/testcase.ts';
 import { formatResumeCommand, formatSweepName, formatWorkerCommand, type SweepFlags } from './flags.ts';
 import { ProgressPrinter } from './progress.ts';
 import {

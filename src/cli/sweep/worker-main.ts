@@ -3,9 +3,9 @@ import { Worker } from 'node:worker_threads';
 import { must } from '../../base/lib/assert.ts';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { runSeed } from '../../sweep/run-seed.ts';
-import { serveRequests, type WorkerReport, type WorkerRequest } from '../../sweep/worker.ts';
-import { prepareTestcase } from '../testcase/testcase.ts';
+import { prepareTestcase } from '../../runner/open/testcase.ts';
+import { runSeed } from '../../runner/sweep/run-seed.ts';
+import { serveRequests, type WorkerReport, type WorkerRequest } from '../../runner/sweep/worker.ts';
 import { handleShrinkRequest, type ShrinkRequest, type ShrinkResult } from './shrink-in-worker.ts';
 
 /** Main function of a process spawned by `sweep` or `worker`: serves requests until its parent is gone. */

@@ -1,6 +1,6 @@
-import { ClientHistory, chooseHistoryModel } from '../../explore/client-history.ts';
-import { ActFormatter } from '../../report/terminal/act-formatter.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
+import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { ClientHistory, chooseHistoryModel } from '../../runner/run/client-history.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { ERASE_LINE, err, out } from '../output.ts';

@@ -1,12 +1,12 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
-import type { DigestedEvent, EventRange, RunDigests } from '../../explore/find-divergence.ts';
-import { simulate } from '../../hosted/simulate.ts';
+import { loadTestcase } from '../../runner/open/testcase.ts';
+import type { DigestedEvent, EventRange, RunDigests } from '../../runner/run/find-divergence.ts';
+import { simulate } from '../../runner/run/simulate.ts';
+import { formatTraceLine } from '../../runner/run/trace-line.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
 import { out } from '../output.ts';
-import { loadTestcase } from '../testcase/testcase.ts';
-import { formatTraceLine } from '../trace-line.ts';
 
 /** Implements the second process of `verify`: prints an `ObservedRun` as one line of JSON. */
 export async function printObservedRun(

@@ -1,18 +1,18 @@
 import { spawnSync } from 'node:child_process';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE } from '../../base/os/home.ts';
-import type { EventRange } from '../../explore/find-divergence.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
+import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { loadTestcase, type Testcase } from '../../runner/open/testcase.ts';
+import { formatVerification, type Verification } from '../../runner/report/terminal/verify.ts';
+import type { EventRange } from '../../runner/run/find-divergence.ts';
 import {
   findDigestDivergence,
   findDivergingRange,
   findVisibleDivergence,
-} from '../../explore/find-divergence.ts';
-import { formatVerification, type Verification } from '../../report/terminal/verify.ts';
-import { runGuarded } from '../internal-error.ts';
+} from '../../runner/run/find-divergence.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { loadTestcase, type Testcase } from '../testcase/testcase.ts';
 import { type ObservedRun, observeRun } from './observe-run.ts';
 
 /**

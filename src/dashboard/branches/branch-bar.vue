@@ -3,7 +3,7 @@
 // compare with it. During a comparison, it also shows where the two runs diverge.
 
 import { computed } from 'vue';
-import { labelVerdict } from '../../report/terminal/verdict-label.ts';
+import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
 import { usePlayer } from '../player/player.ts';
 import { type Branch, findFirstDifference } from './branch.ts';
 

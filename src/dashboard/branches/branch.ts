@@ -1,6 +1,6 @@
-import type { ScenarioChange } from '../../explore/recorded/change.ts';
-import type { EventLog } from '../../explore/recorded/event-log.ts';
-import type { Playback } from '../../explore/recorded/playback.ts';
+import type { ScenarioChange } from '../../runner/recording/change.ts';
+import type { EventLog } from '../../runner/recording/event-log.ts';
+import type { Playback } from '../../runner/recording/playback.ts';
 import { PacketIndex } from '../diagram/packet-index.ts';
 import { EventTimes } from '../player/event-times.ts';
 import type { OpenedRun } from '../simulator/simulator.ts';

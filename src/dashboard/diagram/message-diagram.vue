@@ -3,7 +3,7 @@
 // clicking anywhere else seeks. `DiagramPainter` does the drawing.
 
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { Story } from '../../explore/explain/story.ts';
+import type { Story } from '../../runner/explain/story.ts';
 import { useTimeZoom } from '../band/use-time-zoom.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';

@@ -1,6 +1,6 @@
 import { lowerBound } from '../../base/lib/lower-bound.ts';
-import { type EventLog, getKindCode, NO_EVENT } from '../../explore/recorded/event-log.ts';
-import { getNodeName } from '../../explore/recorded/playback.ts';
+import { type EventLog, getKindCode, NO_EVENT } from '../../runner/recording/event-log.ts';
+import { getNodeName } from '../../runner/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { listAxisTicks, type TimeRange } from '../band/time-range.ts';
 import type { Branch } from '../branches/branch.ts';

@@ -1,5 +1,5 @@
-import type { RunFindings } from '../../explore/recorded/finding.ts';
-import type { OperationBar } from '../../explore/recorded/playback.ts';
+import type { RunFindings } from '../../runner/recording/finding.ts';
+import type { OperationBar } from '../../runner/recording/playback.ts';
 
 /** A failure in a run: a failed client operation, or a violation that a checker found. */
 export type ShownFinding = RunFindings['findings'][number];

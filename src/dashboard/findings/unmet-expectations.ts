@@ -1,4 +1,4 @@
-import type { RunOutcome } from '../../explore/recorded/playback.ts';
+import type { RunOutcome } from '../../runner/recording/playback.ts';
 import { isMissed } from '../../store/course/points/points-table.ts';
 
 /**

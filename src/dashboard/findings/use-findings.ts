@@ -1,6 +1,6 @@
 import { type ComputedRef, computed, type ShallowRef, shallowRef, watch } from 'vue';
-import type { Story } from '../../explore/explain/story.ts';
-import type { RunFindings } from '../../explore/recorded/finding.ts';
+import type { Story } from '../../runner/explain/story.ts';
+import type { RunFindings } from '../../runner/recording/finding.ts';
 import { listFaultIntervals } from '../band/fault-intervals.ts';
 import type { Player } from '../player/player.ts';
 import type { ShownFinding } from './finding-events.ts';

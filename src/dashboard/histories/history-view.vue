@@ -3,7 +3,7 @@
 // the operations that prove a violation. The x axis counts call and return events; it is not to scale.
 
 import { computed, onMounted, ref, watch } from 'vue';
-import type { HistoryBar, HistoryReport } from '../../report/terminal/history-report.ts';
+import type { HistoryBar, HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
 import CycleGraph from './cycle-graph.vue';

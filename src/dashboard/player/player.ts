@@ -1,8 +1,8 @@
 import { computed, type InjectionKey, inject, type Ref, ref, type ShallowRef, shallowRef } from 'vue';
 import { must } from '../../base/lib/assert.ts';
-import type { ScenarioChange } from '../../explore/recorded/change.ts';
-import { getNodeName } from '../../explore/recorded/playback.ts';
-import type { HistoryReport } from '../../report/terminal/history-report.ts';
+import type { ScenarioChange } from '../../runner/recording/change.ts';
+import { getNodeName } from '../../runner/recording/playback.ts';
+import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { clampView, followTime, type TimeRange, viewAround, zoomView } from '../band/time-range.ts';
 import { type Branch, createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';

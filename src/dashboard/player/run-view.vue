@@ -3,7 +3,7 @@
 // tabs, and the list of branches (the original run and its reruns with changes).
 
 import type { Component } from 'vue';
-import type { OperationBar } from '../../explore/recorded/playback.ts';
+import type { OperationBar } from '../../runner/recording/playback.ts';
 import TimeSection from '../band/time-section.vue';
 import BranchBar from '../branches/branch-bar.vue';
 import { isAboutOperation } from '../findings/finding-events.ts';

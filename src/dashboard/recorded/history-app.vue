@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Root component of the HTML report that `orrery check` writes for an operation history.
 
-import type { HistoryReport } from '../../report/terminal/history-report.ts';
+import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import HistoryView from '../histories/history-view.vue';
 import ThemeButton from '../shell/theme-button.vue';
 import LegibleText from '../style/legible-text.vue';

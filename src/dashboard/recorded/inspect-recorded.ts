@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
+import type { RecordedRun } from '../../runner/recording/recorded-run.ts';
 import { EventTimes } from '../player/event-times.ts';
 import { getRingView } from '../ring/views.ts';
 import type { HostDetail, StoredValue } from '../simulator/simulator.ts';

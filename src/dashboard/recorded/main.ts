@@ -2,8 +2,8 @@
 // data elements, and mounts the player in place of the static summary.
 
 import { createApp } from 'vue';
-import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
-import type { HistoryReport } from '../../report/terminal/history-report.ts';
+import { parseRecordedRun } from '../../runner/recording/recorded-run.ts';
+import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { decompressText } from '../link/compress.ts';
 import HistoryApp from './history-app.vue';
 import RecordedApp from './recorded-app.vue';

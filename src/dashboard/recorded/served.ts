@@ -1,7 +1,7 @@
 // Entry point of recorded.html, which `orrery play` serves for testcases that cannot run in a browser.
 
 import { createApp } from 'vue';
-import { parseRecordedRun, type RecordedRun } from '../../explore/recorded/recorded-run.ts';
+import { parseRecordedRun, type RecordedRun } from '../../runner/recording/recorded-run.ts';
 import type { RunRequest } from '../simulator/simulator.ts';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';

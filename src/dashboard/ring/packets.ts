@@ -1,4 +1,4 @@
-import { getKindCode, NO_EVENT } from '../../explore/recorded/event-log.ts';
+import { getKindCode, NO_EVENT } from '../../runner/recording/event-log.ts';
 import type { Branch } from '../branches/branch.ts';
 import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from '../diagram/families.ts';
 import type { Palette } from '../style/palette.ts';

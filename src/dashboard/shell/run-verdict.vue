@@ -3,7 +3,7 @@
 // also shows whether the digest matches the link's. The `data-` attributes serve tests and benchmarks.
 
 import { computed } from 'vue';
-import { labelVerdict } from '../../report/terminal/verdict-label.ts';
+import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
 import { usePlayer } from '../player/player.ts';
 
 const CROSS_ICON = 'M4 4l8 8M12 4l-8 8';

@@ -1,4 +1,4 @@
-import { changeScenario } from '../../explore/recorded/change-scenario.ts';
+import { changeScenario } from '../../runner/recording/change-scenario.ts';
 import { readScenarioFile } from '../../sim/scenario/file/read.ts';
 import { readTestcase } from '../../sim/scenario/read.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';

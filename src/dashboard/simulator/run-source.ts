@@ -1,5 +1,5 @@
-import type { ScenarioChange } from '../../explore/recorded/change.ts';
-import type { HistoryReport } from '../../report/terminal/history-report.ts';
+import type { ScenarioChange } from '../../runner/recording/change.ts';
+import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
 /** The `Simulator` methods that query a single run. Their first parameter is the run ID. */

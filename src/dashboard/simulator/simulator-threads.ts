@@ -1,5 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
-import type { HistoryReport } from '../../report/terminal/history-report.ts';
+import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import type { ArgsOf, RunMethod, RunSource } from './run-source.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 import { SimulatorThread } from './simulator-thread.ts';

@@ -1,10 +1,10 @@
-import type { Story } from '../../explore/explain/story.ts';
-import type { HostState } from '../../explore/host-state.ts';
-import type { ScenarioChange } from '../../explore/recorded/change.ts';
-import type { RunFindings } from '../../explore/recorded/finding.ts';
-import type { Playback } from '../../explore/recorded/playback.ts';
-import type { Holding, RecordCounts } from '../../explore/recorded/stored-records.ts';
-import type { HistoryReport } from '../../report/terminal/history-report.ts';
+import type { Story } from '../../runner/explain/story.ts';
+import type { ScenarioChange } from '../../runner/recording/change.ts';
+import type { RunFindings } from '../../runner/recording/finding.ts';
+import type { Playback } from '../../runner/recording/playback.ts';
+import type { Holding, RecordCounts } from '../../runner/recording/stored-records.ts';
+import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
+import type { HostState } from '../../runner/run/host-state.ts';
 
 /** What to simulate: a testcase, its seed, and changes to it. */
 export interface RunRequest {

@@ -2,7 +2,7 @@
 // The end of the "story" tab: the testcase's title and purpose, the points for each grading criterion, and
 // the verdict of each checker. `seen` says what a criterion or checker observed.
 
-import type { RunOutcome, VerdictRow } from '../../explore/recorded/playback.ts';
+import type { RunOutcome, VerdictRow } from '../../runner/recording/playback.ts';
 import LegibleText from '../style/legible-text.vue';
 
 defineProps<{ outcome: RunOutcome }>();

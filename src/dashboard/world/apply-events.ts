@@ -1,6 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
-import { getKindCode } from '../../explore/recorded/event-log.ts';
-import type { Playback } from '../../explore/recorded/playback.ts';
+import { getKindCode } from '../../runner/recording/event-log.ts';
+import type { Playback } from '../../runner/recording/playback.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { NodeRows } from './node-rows.ts';
 import { type NodeState, OPINION, type WorldState } from './world-state.ts';

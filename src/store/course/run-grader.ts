@@ -3,7 +3,7 @@
  * treats a simulated run exactly like the log of an external program.
  */
 
-import { simulate } from '../../hosted/simulate.ts';
+import { simulate } from '../../runner/run/simulate.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';

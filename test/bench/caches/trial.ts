@@ -1,12 +1,12 @@
 import { ticks } from '../../../src/base/model/time.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
-import { simulate } from '../../../src/hosted/simulate.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { measureStaleness } from '../../../src/store/checks/staleness.ts';
 import type { Settings } from '../../../src/store/node/settings.ts';
-import { createScenario } from '../../explore/drills.ts';
+import { createScenario } from '../../runner/run/drills.ts';
 
 export const LOADS = ['zipf', 'sequential', 'mixed'] as const;
 

@@ -1,4 +1,4 @@
-import { simulate } from '../../../src/hosted/simulate.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
 import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';

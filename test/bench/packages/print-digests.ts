@@ -1,8 +1,8 @@
 /** `print-digests.js FILE SEEDS`: a line for each run of a testcase, with its seed and digest. */
 
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/cli/testcase/testcase.ts';
-import { simulate } from '../../../src/hosted/simulate.ts';
+import { loadTestcase } from '../../../src/runner/open/testcase.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 
 const [file = '', seeds] = process.argv.slice(2);

@@ -1,8 +1,8 @@
 /** `node --expose-gc heap.js FILE RUNS`: prints used heap and resident memory after a tenth of the runs, and after all. */
 
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/cli/testcase/testcase.ts';
-import { simulate } from '../../../src/hosted/simulate.ts';
+import { loadTestcase } from '../../../src/runner/open/testcase.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 
 const [file = '', count] = process.argv.slice(2);

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { ratio } from '../../../src/base/lib/ratio.ts';
 import { key } from '../../../src/base/model/ids.ts';
-import { simulate } from '../../../src/hosted/simulate.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { getStore } from '../../../src/store/simulated/store-node.ts';

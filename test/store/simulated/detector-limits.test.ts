@@ -1,12 +1,12 @@
 import test from 'ava';
 import { key } from '../../../src/base/model/ids.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
-import { simulate } from '../../../src/hosted/simulate.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { LinkFault } from '../../../src/sim/scenario/faults/link-faults.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { FaultTimeline } from '../../../src/store/checks/fault-timeline.ts';
 import { createFaultExcusePredicate } from '../../../src/store/simulated/detector-limits.ts';
-import { createScenario } from '../../explore/drills.ts';
+import { createScenario } from '../../runner/run/drills.ts';
 
 const half = { numerator: 1, denominator: 2 };
 const uniform = (max: number) => ({ kind: 'uniform', min: 1, max }) as const;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { judgeRun } from '../../../src/explore/judge-run.ts';
+import { judgeRun } from '../../../src/runner/run/judge-run.ts';
 import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
 import { planTorture } from '../../../src/store/torture/plan.ts';
 import { TortureError } from '../../../src/store/torture/torture-error.ts';

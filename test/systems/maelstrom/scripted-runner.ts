@@ -1,4 +1,4 @@
-import { type RunVerdicts, runAndJudge } from '../../../src/explore/explain/recording.ts';
+import { type RunVerdicts, runAndJudge } from '../../../src/runner/explain/recording.ts';
 import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type {

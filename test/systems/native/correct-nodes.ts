@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { runAndJudge } from '../../../src/explore/explain/recording.ts';
+import { runAndJudge } from '../../../src/runner/explain/recording.ts';
 import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
 import { WORKLOAD_NAMES } from '../../../src/sim/scenario/maelstrom/call-workload.ts';
 import { CommandRunner } from '../../../src/systems/native/program-runner.ts';

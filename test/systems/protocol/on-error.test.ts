@@ -1,5 +1,5 @@
 import test from 'ava';
-import { prepareTestcase } from '../../../src/cli/testcase/testcase.ts';
+import { prepareTestcase } from '../../../src/runner/open/testcase.ts';
 import { formatScenario } from '../../../src/sim/scenario/format/format.ts';
 import { runFiles, writeFiles } from '../sandbox/globals/run-files.ts';
 

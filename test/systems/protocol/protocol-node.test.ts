@@ -1,8 +1,8 @@
 import test from 'ava';
 import { key, nodeId } from '../../../src/base/model/ids.ts';
 import { tick } from '../../../src/base/model/time.ts';
-import { simulateHostState } from '../../../src/explore/host-state.ts';
-import { simulate } from '../../../src/hosted/simulate.ts';
+import { simulateHostState } from '../../../src/runner/run/host-state.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/sim/scenario/protocol.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';

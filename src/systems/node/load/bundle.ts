@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
 import { badInput } from '../../../base/os/user-error.ts';
-import { missingFileError } from '../../../cli/testcase/find.ts';
+import { missingFileError } from '../../../runner/open/find.ts';
 import {
   formatErrorPosition,
   getOutputText,

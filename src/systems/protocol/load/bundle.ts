@@ -7,7 +7,7 @@ import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
 import { badInput } from '../../../base/os/user-error.ts';
-import { missingFileError } from '../../../cli/testcase/find.ts';
+import { missingFileError } from '../../../runner/open/find.ts';
 import { createGlobals } from '../../sandbox/globals/create-globals.ts';
 import { EventLoop } from '../../sandbox/globals/event-loop.ts';
 import {

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { simulate } from '../../../../src/hosted/simulate.ts';
+import { simulate } from '../../../../src/runner/run/simulate.ts';
 import { readScenarioFile } from '../../../../src/sim/scenario/file/read.ts';
 import { formatScenario } from '../../../../src/sim/scenario/format/format.ts';
 import type { TraceEvent } from '../../../../src/sim/trace/event.ts';

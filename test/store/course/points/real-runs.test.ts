@@ -1,6 +1,6 @@
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
-import { simulate } from '../../../../src/hosted/simulate.ts';
+import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { ClassicGrading, Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import { Recorder } from '../../../../src/sim/trace/recorder.ts';
 import { buildClassic } from '../../../../src/store/course/conf/build.ts';

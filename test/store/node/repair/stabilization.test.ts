@@ -2,7 +2,7 @@ import test from 'ava';
 import fc from 'fast-check';
 import { compareText } from '../../../../src/base/lib/order.ts';
 import { key } from '../../../../src/base/model/ids.ts';
-import { simulate } from '../../../../src/hosted/simulate.ts';
+import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../../src/sim/trace/recorder.ts';

@@ -1,13 +1,13 @@
 import { must } from '../../../../src/base/lib/assert.ts';
 import type { Key, NodeId } from '../../../../src/base/model/ids.ts';
 import type { Level, Operation } from '../../../../src/base/model/operation.ts';
-import { simulate } from '../../../../src/hosted/simulate.ts';
+import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../../src/sim/trace/recorder.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { Ring } from '../../../../src/store/node/ring/ring.ts';
-import { createScenario } from '../../../explore/drills.ts';
+import { createScenario } from '../../../runner/run/drills.ts';
 import { plainMembers } from '../plain-members.ts';
 
 /** The cost of one operation on a network without faults or other operations. */

@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { prepareTestcase } from '../../../../src/cli/testcase/testcase.ts';
-import { simulate } from '../../../../src/hosted/simulate.ts';
+import { prepareTestcase } from '../../../../src/runner/open/testcase.ts';
+import { simulate } from '../../../../src/runner/run/simulate.ts';
 import { Recorder } from '../../../../src/sim/trace/recorder.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';

@@ -1,0 +1,38 @@
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import { UserError } from '../../base/os/user-error.ts';
+import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+
+/** Wraps an unexpected error, which indicates a bug in Orrery, with the command that reproduces it. */
+export class InternalError extends Error {
+  override readonly name = 'InternalError';
+  readonly command: string;
+
+  constructor(cause: unknown, command: string) {
+    super(`a bug in Orrery; please report it with: ${command}`, { cause });
+    this.command = command;
+  }
+
+  /** Calls `work`, wrapping anything it throws in an `InternalError`, unless the user can fix it. */
+  static guard<T>(command: string, work: () => T): T {
+    try {
+      return work();
+    } catch (error) {
+      if (isUserError(error) || error instanceof InternalError) throw error;
+      throw new InternalError(error, command);
+    }
+  }
+}
+
+/**
+ * Runs a simulation under `InternalError.guard`, and outside any promise callback, since simulated services
+ * drain the microtask queue themselves.
+ */
+export function runGuarded<T>(command: string, simulate: () => T): Promise<T> {
+  return runInMacrotask(() => InternalError.guard(command, simulate));
+}
+
+/** Whether the user can fix the error, in which case its message is printed without a stack trace. */
+export function isUserError(error: unknown): error is UserError | ScenarioError | CustomProtocolError {
+  return error instanceof UserError || error instanceof ScenarioError || error instanceof CustomProtocolError;
+}

@@ -1,0 +1,83 @@
+/** Opens the run that a command such as `explain` is given, and formats the commands that reproduce it. */
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { applicationCommand, version } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { badInput } from '../../base/os/user-error.ts';
+import { err } from '../../cli/output.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { locateTestcase, toExampleName } from './examples.ts';
+import { suggestFile } from './find.ts';
+import { findTestcaseOfRun, INJECTED_FAULTS_FILE, readSavedRun } from './saved-run.ts';
+import { loadTestcase } from './testcase.ts';
+
+/** A reproducible run: a testcase built for one seed. */
+export interface OpenedRun {
+  /** The testcase file. */
+  readonly file: string;
+  readonly name: string;
+  readonly scenario: Scenario;
+  /** Set if the run was opened from an output folder, and its seed was not overridden. */
+  readonly saved?: { readonly digest: string; readonly version: string };
+  /** Where the run's report belongs, if not in the default output folder. */
+  readonly folder?: string;
+}
+
+const ALLOWED_TARGETS = 'a testcase file, or the folder of a run with its result.json';
+
+/**
+ * Opens a run from a testcase file or from an earlier run's output folder.
+ * @param seed overrides the seed of the folder or testcase
+ * @throws UserError, ScenarioError
+ */
+export function openRun(target: string, seed: number | undefined): OpenedRun {
+  const path = locateTestcase(target);
+  if (!existsSync(path))
+    throw badInput(`${path}: no such file or folder${suggestFile(path)}; allowed: ${ALLOWED_TARGETS}`);
+  if (!statSync(path).isDirectory()) return buildRun(path, seed);
+  const saved = readSavedRun(path);
+  if (saved === undefined)
+    throw badInput(`${path}: no result.json in this folder; allowed: ${ALLOWED_TARGETS}`);
+  if (existsSync(join(path, INJECTED_FAULTS_FILE))) return openRealRun(path, seed ?? saved.seed);
+  const file = findTestcaseOfRun(path, saved);
+  if (file === undefined)
+    throw badInput(
+      `${path}: its testcase, ${saved.file ?? saved.testcase}, no longer exists; pass its new path with --seed ${saved.seed}`,
+    );
+  const isOtherSeed = seed !== undefined && seed !== saved.seed;
+  return isOtherSeed ? buildRun(file, seed) : { ...buildRun(file, saved.seed), saved, folder: path };
+}
+
+/** A run on real processes cannot be reproduced, so this says so, and opens a simulation of its faults. */
+function openRealRun(folder: string, seed: number): OpenedRun {
+  const file = join(folder, INJECTED_FAULTS_FILE);
+  err.lines([
+    `${folder} is a run on real processes, which cannot be reproduced; its report is ${join(folder, 'report.html')}`,
+    `simulating the same faults instead, from ${file}; the outcome may differ`,
+  ]);
+  return { ...buildRun(file, seed), folder: join(folder, 'simulated', `${seed}`) };
+}
+
+function buildRun(file: string, seed: number | undefined): OpenedRun {
+  const testcase = loadTestcase(file);
+  return { file, name: testcase.name, scenario: testcase.build(seed ?? testcase.seed) };
+}
+
+/** Prints a warning if `digest`, from rerunning, differs from the digest of the saved run. */
+export function warnIfRunDiffers({ file, saved }: OpenedRun, digest: string): void {
+  if (saved === undefined || saved.digest === digest) return;
+  const versions = saved.version === version ? '' : ` (from version ${saved.version} to ${version})`;
+  err.line(
+    `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: either ${file} or Orrery${versions} has changed`,
+  );
+}
+
+/** Formats the command line for a run. Without a `subcommand` such as `explain`, it reruns the testcase. */
+export function formatRunCommand(file: string, seed: number, ...subcommand: readonly string[]): string {
+  return [applicationCommand(), ...subcommand, quotePath(toExampleName(file)), '--seed', seed].join(' ');
+}
+
+/** Formats the hint for a graded run that lost points, which `shrink` cannot handle. */
+export function formatExplainHint(file: string, seed: number): string {
+  return `to see which points: ${formatRunCommand(file, seed, 'explain')}`;
+}

@@ -1,0 +1,98 @@
+/**
+ * Turns a `Recording` (the events and verdicts of a run) into a `RecordedRun` (all text that a page shows for
+ * it), by way of a `PlayedRun` (the data that the player animates).
+ */
+
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatEvent } from '../../sim/trace/format/event.ts';
+import { TIMER_DECODERS } from '../../store/node/timer.ts';
+import type { Recording } from '../explain/recording.ts';
+import { formatSegment } from '../explain/segment.ts';
+import type { Story } from '../explain/story.ts';
+import { describeSurvival } from '../explain/survival.ts';
+import { createRenamer } from '../run/program-names.ts';
+import { findFailures } from './find-failures.ts';
+import { explainFinding } from './finding-story.ts';
+import { convertRecording, type PlayedRun } from './played-run.ts';
+import type { RecordedRun } from './recorded-run.ts';
+
+/** Limits how many failures get a story (a step-by-step explanation), as each scans the whole trace. */
+const MAX_SCANNED_EVENTS = 4_000_000;
+
+/**
+ * Precomputes everything that the player displays for a run, including the text of each event.
+ * @param scenarioText the text of the scenario file; '' for a run of a real cluster
+ */
+export function describeRecording(recording: Recording, scenarioText: string): RecordedRun {
+  const run = convertWithEvents(recording);
+  const renameNodes = createRenamer(recording.scenario);
+  const operations = run.playback.operations.map((bar) => ({ ...bar, text: renameNodes(bar.text) }));
+  return {
+    playback: { ...run.playback, operations },
+    ...describeFindings(recording, run),
+    scenario: scenarioText,
+    ...internEventTexts(recording, renameNodes),
+  };
+}
+
+/** `convertRecording` drops the events of long runs. With them, explaining needs no rerun. */
+function convertWithEvents(recording: Recording): PlayedRun {
+  return { ...convertRecording(recording), events: recording.events };
+}
+
+/** Describes the failures of a run with their explanations, or the faults that it survived. */
+export function describeFindings(
+  recording: Recording,
+  run = convertWithEvents(recording),
+): Pick<RecordedRun, 'findings' | 'stories'> {
+  const renameNodes = createRenamer(recording.scenario);
+  const findings = findFailures(run);
+  const maxStories = Math.max(1, Math.floor(MAX_SCANNED_EVENTS / Math.max(1, recording.events.length)));
+  const stories = findings.slice(0, maxStories).flatMap((finding) => explainFinding(run, finding) ?? []);
+  return {
+    findings: {
+      // The events that prove a failure are left out, since the stories already describe them.
+      findings: findings.map(({ events: _, ...finding }) => ({
+        ...finding,
+        what: renameNodes(finding.what),
+        why: renameNodes(finding.why),
+      })),
+      survival: describeSurvival(run.trace, run.playback.worldEvents),
+    },
+    stories: stories.map((story) => renameNodesInStory(story, renameNodes)),
+  };
+}
+
+/** Applies `renameNodes` to all text in a story. */
+export function renameNodesInStory(story: Story, renameNodes: (text: string) => string): Story {
+  return {
+    ...story,
+    why: renameNodes(story.why),
+    conditions: story.conditions.map(renameNodes),
+    lines: story.lines.map((line) => ({ ...line, text: renameNodes(line.text) })),
+  };
+}
+
+/** Formats every event, and stores each distinct text only once. */
+function internEventTexts(
+  { events }: Recording,
+  renameNodes: (text: string) => string,
+): Pick<RecordedRun, 'texts' | 'textOf'> {
+  const indexByText = new Map<string, number>();
+  const textIndexByEvent = Int32Array.from(events, (event) => {
+    const text = formatEventText(event);
+    const textIndex = indexByText.get(text) ?? indexByText.size;
+    indexByText.set(text, textIndex);
+    return textIndex;
+  });
+  return { texts: [...indexByText.keys()].map(renameNodes), textOf: textIndexByEvent };
+}
+
+/** The messages of services (kind `guest`) are TCP segments, which are shown in a readable form. */
+function formatEventText(event: TraceEvent): string {
+  const text = formatEvent(event, TIMER_DECODERS);
+  if (!('message' in event) || event.message.kind !== 'guest') return text;
+  const segment = formatSegment(event.message.text);
+  // The replacement is a function, so that `$` in the segment is not read as a pattern.
+  return segment === undefined ? text : text.replace(event.message.text, () => segment);
+}

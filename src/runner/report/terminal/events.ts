@@ -1,0 +1,120 @@
+import { formatCount, formatRanges, joinWithAnd } from '../../../base/lib/words.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import { formatNote, formatRareEvent } from '../../../sim/trace/format/event.ts';
+import { formatListing, formatSelection } from '../../../sim/trace/format/listing.ts';
+import { formatVersion } from '../../../sim/trace/format/name.ts';
+import { formatWatchEvent } from '../../../sim/trace/format/operation.ts';
+import { formatDamage } from './node-actions.ts';
+import type { Paint } from './paint.ts';
+
+type Operation = Extract<RareEvent, { kind: 'requested' }>['operation'];
+type Outcome = Extract<RareEvent, { kind: 'replied' }>['outcome'];
+type Note = Extract<RareEvent, { kind: 'noted' }>['note'];
+
+/**
+ * Formats an event of a witness (the evidence for a failed check) as one line of terminal output. Witnesses
+ * hold only rare events: faults, requests, replies and notes. Events about clients and hosts are spelled
+ * out here; the others read as in a trace.
+ * @param failureText describes the failure; a node's final state lists only the keys mentioned in it
+ */
+export function formatEvent(event: RareEvent, failureText: string, paint: Paint): string {
+  const tick = paint.faint(`tick ${`${event.tick}`.padEnd(5)}`);
+  return `${tick} ${formatEventText(event, failureText)}`;
+}
+
+function formatEventText(event: RareEvent, failureText: string): string {
+  switch (event.kind) {
+    case 'requested': {
+      const sender = event.client === undefined ? 'the scenario' : `client ${event.client}`;
+      return `${sender} asks node ${event.node}: ${formatOperation(event.operation)} (request ${event.request})`;
+    }
+    case 'replied':
+      return `node ${event.node} answers request ${event.request}: ${formatOutcome(event.outcome)}`;
+    case 'keys-requested':
+      return `client ${event.client} asks node ${event.node}: ${formatListing(event.listing)} (listing ${event.request})`;
+    case 'keys-replied': {
+      const { node, request, page } = event;
+      const result =
+        page.kind === 'ok' ? `${page.keys.join(' ')}, then ${page.next ?? 'no more'}` : page.reason;
+      return `node ${node} answers listing ${request}: ${result}`;
+    }
+    case 'watch-opened':
+      return `client ${event.client} watches ${formatSelection(event.selection)} at node ${event.node} (watch ${event.watch})`;
+    case 'watch-told':
+      return `node ${event.node} notifies watch ${event.watch}: ${formatWatchEvent(event.told)}`;
+    case 'watch-closed':
+      return `watch ${event.watch} at node ${event.node} is closed`;
+    case 'gave-up':
+      return `client ${event.client} stops waiting for request ${event.request}`;
+    case 'noted': {
+      // A note is an event that a node reports about its own state.
+      const { note } = event;
+      const isOperation = note.kind === 'operation-judged' || note.kind === 'operation-decided';
+      return `node ${event.node}: ${isOperation ? formatOperationNote(note) : formatNote(note)}`;
+    }
+    case 'surveyed':
+      return `node ${event.node} at the end: ${formatFinalState(event, failureText)}`;
+    case 'host-created':
+    case 'host-started':
+    case 'host-crashed':
+    case 'host-paused':
+    case 'host-resumed':
+      return `node ${event.node} ${event.kind.slice('host-'.length)}`;
+    case 'host-slowed':
+      return `node ${event.node} slowed by ${formatCount(event.byTicks, 'tick')}`;
+    case 'clock-changed':
+      return `clock of node ${event.node}: ${event.fault}`;
+    case 'disk-changed':
+      return `disk of node ${event.node}: ${event.fault}`;
+    case 'disk-damaged':
+      return `disk of node ${event.node}: ${formatDamage(event.torn, event.rotten)}`;
+    case 'healed':
+      return 'all faults end';
+    case 'loss-changed':
+      return `loss is ${event.loss.numerator}/${event.loss.denominator}`;
+    case 'act-skipped':
+      return `skipped: ${event.act}, because ${event.reason}`;
+    default:
+      return formatRareEvent(event);
+  }
+}
+
+/**
+ * Formats the state that a node is `surveyed` in at the end: its records of the keys in `failureText`, or
+ * else its key count.
+ */
+function formatFinalState(
+  { records, members }: Extract<RareEvent, { kind: 'surveyed' }>,
+  failureText: string,
+): string {
+  // Split into words, keeping the hyphens that keys may contain.
+  const mentionedWords = new Set(failureText.split(/[^\w-]+/));
+  const matches = records
+    .filter(({ key }) => mentionedWords.has(key))
+    .map(({ key, value, version }) => `${key} = ${value ?? 'deleted'} (${formatVersion(version)})`);
+  const stored = matches.length > 0 ? joinWithAnd(matches) : formatCount(records.length, 'key');
+  return `holds ${stored}, sees nodes ${formatRanges(members)}`;
+}
+
+function formatOperation(operation: Operation): string {
+  const valueSuffix = 'value' in operation ? ` = ${operation.value}` : '';
+  return `${operation.kind} ${operation.key}${valueSuffix}`;
+}
+
+function formatOutcome(outcome: Outcome): string {
+  if (outcome.kind === 'ok') return `ok, ${outcome.value ?? 'no value'}`;
+  return `${outcome.kind}, ${outcome.reason}`;
+}
+
+/** Formats how a replica judged an operation or its coordinator decided it, with the replicas. */
+function formatOperationNote(
+  note: Extract<Note, { kind: 'operation-judged' | 'operation-decided' }>,
+): string {
+  const { request, verb, key, value, success, version, replicas } = note;
+  const action = note.kind === 'operation-judged' ? 'judges' : 'decides';
+  const operation = `${verb} ${key}${value === null ? '' : ` = ${value}`}`;
+  const versionSuffix = version === undefined ? '' : ` as ${formatVersion(version)}`;
+  const result = success ? 'success' : 'failure';
+  const replicasSuffix = replicas === undefined ? '' : `, replicas ${joinWithAnd(replicas.map(String))}`;
+  return `${action} request ${request}, ${operation}${versionSuffix}: ${result}${replicasSuffix}`;
+}

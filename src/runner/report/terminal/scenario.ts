@@ -1,0 +1,87 @@
+import { formatCount } from '../../../base/lib/words.ts';
+import { sanitize } from '../../../sim/trace/format/name.ts';
+import type { RequestCounts, ScenarioResult } from '../result.ts';
+import { formatCallStatistics } from './calls.ts';
+import { type Paint, paintVerdict } from './paint.ts';
+import { formatPointsTable, formatTotal } from './points.ts';
+import { formatHeadline, formatRunFooter } from './run.ts';
+import { wrapText } from './story.ts';
+import { formatVerdicts, formatWitnesses } from './verdicts.ts';
+
+/** The width of the label column for `why` and `source`, including its margins. */
+const LABEL_WIDTH = 10;
+
+/** Formats the header printed before a scenario runs: its title, purpose, source and notes. */
+export function formatScenarioHeader(
+  run: Pick<ScenarioResult, 'testcase' | 'title' | 'why' | 'source' | 'seed' | 'remarks'>,
+  paint: Paint,
+): readonly string[] {
+  const { why, source } = run;
+  return [
+    formatHeadline(run.testcase, run.title, run.seed, paint),
+    ...(why === '' ? [] : formatParagraph('why', why)),
+    ...(source === '' ? [] : formatParagraph('source', source)),
+    ...run.remarks.map((remark) => `  ${paint.faint(`note: ${remark}`)}`),
+  ];
+}
+
+/** Describes the scenario's workload. */
+export interface ScenarioClients {
+  /** The number of workload clients; 0 if all requests are scripted in the scenario. */
+  readonly clientCount: number;
+  /** The planned number of requests, and the last tick in which one could start. */
+  readonly planned?: { readonly operations: number; readonly lastTick: number } | undefined;
+}
+
+/**
+ * Formats the result of a scenario: request counts, each checker's verdict, statistics of calls to external
+ * programs, the witnesses (evidence) of failures, and the footer.
+ */
+export function formatScenarioResult(
+  result: ScenarioResult,
+  clients: ScenarioClients,
+  output: { readonly files: string; readonly command: string },
+  paint: Paint,
+): readonly string[] {
+  const { rows: checkerResults, requestCounts, points, calls, messages } = result;
+  return [
+    ...(requestCounts.asked === 0 ? [] : [`  ${formatRequestCounts(requestCounts, clients)}`]),
+    '',
+    ...formatVerdicts(checkerResults, paint),
+    ...(calls === undefined ? [] : ['', ...formatCallStatistics(calls, messages.sent, paint)]),
+    ...(points === undefined ? [] : ['', ...formatPointsTable(points, paint)]),
+    ...formatWitnesses(checkerResults, paint),
+    '',
+    `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
+    ...formatRunFooter(result, output.files, output.command, paint),
+  ];
+}
+
+/** Formats a score such as `5/6 claims met`, with one claim per checker, and the points if there are any. */
+export function formatScore({ rows, points }: Pick<ScenarioResult, 'rows' | 'points'>): string {
+  const metCount = rows.filter((row) => row.met).length;
+  const score = `${metCount}/${rows.length} claims met`;
+  return points === undefined ? score : `${score}, ${formatTotal(points)}`;
+}
+
+function formatRequestCounts(
+  { asked: requestCount, ok, failed, unknown }: RequestCounts,
+  { clientCount, planned }: ScenarioClients,
+): string {
+  const sender = clientCount === 0 ? 'the scenario' : formatCount(clientCount, 'client');
+  // If the run ended before all planned requests were made, show both numbers.
+  const countText =
+    planned === undefined || requestCount >= planned.operations
+      ? formatCount(requestCount, 'time')
+      : `${requestCount} of ${formatCount(planned.operations, 'time')}, up to tick ${planned.lastTick}`;
+  return `${sender} asked ${countText}: ${ok} ok, ${failed} failed, ${unknown} unknown`;
+}
+
+/** Formats a labeled paragraph, wrapped with a hanging indent. */
+function formatParagraph(label: string, text: string): readonly string[] {
+  return wrapText(
+    sanitize(text.trim().replaceAll(/\s+/g, ' ')),
+    `  ${label}`.padEnd(LABEL_WIDTH),
+    ' '.repeat(LABEL_WIDTH),
+  );
+}

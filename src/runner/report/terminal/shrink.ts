@@ -1,0 +1,27 @@
+import { formatCount } from '../../../base/lib/words.ts';
+import type { ShrinkResult } from '../../shrink/shrink.ts';
+
+type Size = ShrinkResult['after'];
+
+/**
+ * Formats the result of shrinking, which reduces a failing scenario to a smaller one that still fails: the
+ * sizes before and after, and the number of runs that it took.
+ */
+export function formatShrunk({ before, after, runs, isMinimal }: ShrinkResult): readonly string[] {
+  return [
+    `  before  ${formatSize(before)}`,
+    `  after   ${formatSize(after)}`,
+    `  ${formatCount(runs, 'run')}; ${isMinimal ? 'no fault or operation of it can be left out' : 'may not be minimal'}`,
+  ];
+}
+
+/** Formats a scenario's size, such as `3 hosts, 1 fault, 2 operations, 50 ticks`. */
+export function formatSize({ hosts, faults, operations, clients, ticks }: Size): string {
+  const clientsSuffix = clients === 0 ? '' : ` of ${formatCount(clients, 'client')}`;
+  return [
+    formatCount(hosts, 'host'),
+    formatCount(faults, 'fault'),
+    `${formatCount(operations, 'operation')}${clientsSuffix}`,
+    formatCount(ticks, 'tick'),
+  ].join(', ');
+}

@@ -1,0 +1,63 @@
+import type { Story } from '../../explain/story.ts';
+import type { Paint } from './paint.ts';
+
+/** The wrap width in characters. */
+const MAX_LINE_LENGTH = 100;
+const INDENT = '  ';
+/** The indent of the continuation lines of a list entry. */
+const HANGING_INDENT = '    ';
+
+/**
+ * Formats the explanation (story) of a failure for `orrery explain`: the violated claim, the settings in
+ * effect, and the steps that led to the failure.
+ */
+export function formatStory(story: Story, paint: Paint): readonly string[] {
+  const { checker, meaning, why, conditions, lines, isExpected } = story;
+  const failure = `broken${isExpected ? ', as the testcase claims' : ''}: ${why}`;
+  const conditionLines = conditions.flatMap((condition) =>
+    wrapText(`– ${condition}`, INDENT, HANGING_INDENT),
+  );
+  return [
+    ...wrapText(`${checker} demands: ${meaning}.`, INDENT, INDENT),
+    ...wrapText(failure, INDENT, HANGING_INDENT).map((line) => paint.bad(line)),
+    '',
+    ...conditionLines.map((line) => paint.faint(line)),
+    '',
+    ...formatSteps(lines, paint),
+  ];
+}
+
+/** Formats the steps of an explanation as a numbered list with aligned ticks. */
+export function formatSteps(steps: Story['lines'], paint: Paint): readonly string[] {
+  const numberWidth = `${steps.length}`.length;
+  const tickWidth = steps.reduce((max, { tick }) => Math.max(max, `${tick}`.length), 0);
+  return steps.flatMap(({ tick, text, weight }, index) => {
+    const stepNumber = `${index + 1}`.padStart(numberWidth);
+    const tickLabel = `tick ${`${tick}`.padStart(tickWidth)}`;
+    const prefix = `${INDENT}${stepNumber}. ${paint.faint(tickLabel)}  `;
+    // Color codes take no space on the screen, so wrap with blanks in place of the prefix.
+    const blankPrefix = ' '.repeat(`${INDENT}${stepNumber}. ${tickLabel}  `.length);
+    const wrapped = wrapText(text, blankPrefix, blankPrefix + INDENT);
+    const highlight = weight === 'strong' ? paint.strong : (line: string) => line;
+    return wrapped.map((line, lineIndex) =>
+      lineIndex === 0 ? prefix + highlight(line.slice(blankPrefix.length)) : highlight(line),
+    );
+  });
+}
+
+/** Word-wraps text, indenting the first line by `firstIndent` and the others by `nextIndent`. */
+export function wrapText(text: string, firstIndent: string, nextIndent: string): readonly string[] {
+  const lines: string[] = [];
+  let line = firstIndent;
+  let isLineEmpty = true;
+  for (const word of text.split(' ')) {
+    if (!isLineEmpty && [...line].length + 1 + [...word].length > MAX_LINE_LENGTH) {
+      lines.push(line);
+      line = nextIndent;
+      isLineEmpty = true;
+    }
+    line += isLineEmpty ? word : ` ${word}`;
+    isLineEmpty = false;
+  }
+  return [...lines, line];
+}

@@ -1,0 +1,175 @@
+import { MAX_SEED } from '../../../base/lib/random.ts';
+import { formatCount } from '../../../base/lib/words.ts';
+import type { FailureGroup } from '../../sweep/summary.ts';
+import type { SweepProgress } from '../../sweep/sweep.ts';
+import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
+import type { Paint } from './paint.ts';
+import type { Cell, LabeledRow } from './table.ts';
+import { createStatusCell, formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
+
+/** The throughput of a sweep: the runs completed and the time elapsed since this process started. */
+export interface SweepThroughput {
+  readonly runs: number;
+  readonly elapsedMs: number;
+}
+
+/** Where a sweep's output was written, and the command that resumes it. */
+export interface SweepFiles {
+  readonly folder: string;
+  readonly resumeCommand: string;
+  /** The paths of the minimized testcases written by `--shrink`. */
+  readonly shrunkPaths: readonly string[];
+}
+
+/** The maximum number of reproduction commands printed per failure. */
+const MAX_COMMANDS = 3;
+
+/** Optional inputs for the progress line. */
+export interface SweepLimits {
+  /** The time limit, measured from the start of this process. */
+  readonly timeLimitMs?: number | undefined;
+  /** The current number of worker processes, if the sweep runs through a queue. */
+  readonly workerCount?: number | undefined;
+}
+
+/**
+ * Formats the progress line of a sweep. An open-ended sweep shows no total.
+ * @example 120 of 1000 runs, 3 not passed, 45 seeds/s, 20 s left, 4 workers
+ */
+export function formatProgress(
+  { done, planned, failed }: SweepProgress,
+  throughput: SweepThroughput,
+  { timeLimitMs = Number.POSITIVE_INFINITY, workerCount }: SweepLimits = {},
+): string {
+  // An open-ended sweep plans to run every possible seed.
+  const isEndless = planned >= MAX_SEED;
+  const untilDoneMs =
+    isEndless || throughput.runs === 0
+      ? Number.POSITIVE_INFINITY
+      : ((planned - done) * throughput.elapsedMs) / throughput.runs;
+  const remainingMs = Math.min(untilDoneMs, Math.max(0, timeLimitMs - throughput.elapsedMs));
+  const runsText = isEndless ? formatCount(done, 'run') : `${done} of ${formatCount(planned, 'run')}`;
+  const parts = [runsText, `${failed} not passed`, formatRate(throughput)];
+  if (Number.isFinite(remainingMs)) parts.push(`${formatDuration(remainingMs)} left`);
+  if (workerCount !== undefined)
+    parts.push(workerCount === 0 ? 'no workers' : formatCount(workerCount, 'worker'));
+  return parts.join(', ');
+}
+
+/**
+ * Formats the final report of a sweep (many runs of testcases under different seeds): a row per testcase, the
+ * failures with commands to reproduce them, and the overall verdict.
+ */
+export function formatSweep(
+  sweep: SweepReport,
+  throughput: SweepThroughput,
+  files: SweepFiles,
+  paint: Paint,
+): readonly string[] {
+  const failureLines = sweep.testcases.flatMap((testcase) =>
+    testcase.groups.flatMap((group) => formatGroup(group, testcase, paint)),
+  );
+  const vacuousLines = sweep.testcases.flatMap((testcase) => formatVacuous(testcase, paint));
+  const runCount = sweep.testcases.reduce((sum, testcase) => sum + testcase.runs, 0);
+  const rows: readonly LabeledRow[] = [
+    ['digest', `${sweep.digest} over ${formatCount(runCount, 'run')}`],
+    [
+      'pace',
+      `${formatCount(throughput.runs, 'run')} in ${formatDuration(throughput.elapsedMs)}, ${formatRate(throughput)}`,
+    ],
+    ['files', `journal.ndjson and summary.json in ${files.folder}`],
+    ...files.shrunkPaths.map((path) => ['shrunk', path] as const),
+    ...(sweep.left === 0 ? [] : [['resume', files.resumeCommand] as const]),
+  ];
+  return [
+    ...formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint))),
+    ...(failureLines.length + vacuousLines.length === 0 ? [] : ['', ...failureLines, ...vacuousLines]),
+    '',
+    `  ${formatVerdict(sweep, runCount, paint)}`,
+    ...formatLabeledRows(rows, paint),
+  ];
+}
+
+function createRow(
+  { testcase, runs: runCount, held: passedCount, digest, groups, unjudged }: SweptTestcaseReport,
+  paint: Paint,
+): readonly Cell[] {
+  const verdict = runCount === 0 || unjudged.length > 0 ? 'undecided' : 'held';
+  return [
+    INDENT_CELL,
+    createMark(groups[0]?.kind ?? verdict, paint),
+    { text: testcase },
+    { text: `${passedCount} of ${formatCount(runCount, 'seed')} passed`, right: true },
+    { text: digest, paint: paint.faint },
+  ];
+}
+
+function createMark(verdict: FailureGroup['kind'] | 'held', paint: Paint): Cell {
+  return verdict === 'undecided'
+    ? { text: '?', paint: paint.faint }
+    : createStatusCell(verdict === 'held', paint);
+}
+
+/** Formats the seeds that failed in the same way, with commands that reproduce the first few. */
+function formatGroup(
+  { kind, failure, count: seedCount, seeds }: FailureGroup,
+  { testcase, commandFor }: SweptTestcaseReport,
+  paint: Paint,
+): readonly string[] {
+  const printedSeeds = seeds.slice(0, MAX_COMMANDS);
+  const seedList = seedCount > seeds.length ? `${seeds.join(', ')} …` : seeds.join(', ');
+  const mark = createMark(kind, paint);
+  return [
+    `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${formatCount(seedCount, 'seed')}: ${seedList}`,
+    ...printedSeeds.map((seed) => `       again  ${commandFor(seed)}`),
+  ];
+}
+
+/**
+ * Formats the claims that were `vacuous` (had nothing to check) under some seeds. One that was vacuous under
+ * every seed is `unjudged`, which makes the testcase undecided.
+ */
+function formatVacuous(report: SweptTestcaseReport, paint: Paint): readonly string[] {
+  const { testcase, runs: runCount, vacuous, unjudged } = report;
+  return vacuous.map(({ claim, count: seedCount }) => {
+    const isNeverJudged = unjudged.includes(claim);
+    const mark = isNeverJudged ? '?' : '–';
+    const seedShare = isNeverJudged
+      ? `any of ${formatCount(runCount, 'seed')}`
+      : `${seedCount} of ${formatCount(runCount, 'seed')}`;
+    // A `sometimes` claim marks a place in a custom protocol that at least one run should reach.
+    const reason = claim.startsWith('sometimes: ') ? 'not reached' : 'nothing to judge';
+    return `  ${paint.faint(mark)}  ${testcase}: ${claim}: ${reason} in ${seedShare}`;
+  });
+}
+
+function formatVerdict(
+  { verdict, ended, left: remainingCount }: SweepReport,
+  runCount: number,
+  paint: Paint,
+): string {
+  const ending = { finished: '', time: ': time limit reached', stopped: ': stopped' }[ended];
+  const remaining =
+    remainingCount === undefined || remainingCount === 0
+      ? ''
+      : `, ${formatCount(remainingCount, 'run')} left`;
+  const text = `${verdict}: ${formatCount(runCount, 'run')}${remaining}${ending}`;
+  if (verdict === 'holds') return paint.good(text);
+  if (verdict === 'crashed') return paint.bad(`${text}; a crash is a bug in Orrery, please report it`);
+  return verdict === 'undecided' ? text : paint.bad(text);
+}
+
+function formatRate({ runs, elapsedMs }: SweepThroughput): string {
+  const perSecond = (runs * 1_000) / Math.max(elapsedMs, 1);
+  return `${perSecond.toFixed(perSecond < 10 ? 1 : 0)} seeds/s`;
+}
+
+/** Formats a duration, such as `0.4 s`, `12 s`, `3 min 12 s` or `2 h 5 min`. */
+export function formatDuration(durationMs: number): string {
+  if (durationMs < 10_000) return `${(durationMs / 1_000).toFixed(1)} s`;
+  const seconds = Math.round(durationMs / 1_000);
+  if (seconds < 60) return `${seconds} s`;
+  const minutes = Math.floor(seconds / 60);
+  if (minutes < 60) return `${minutes} min ${seconds % 60} s`;
+  return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}

@@ -1,0 +1,188 @@
+/**
+ * Maps each checker name that a scenario can use to its implementation in `check/`. The checkers only see
+ * traces, so this file derives their parameters from the scenario.
+ */
+
+import { majorityOf } from '../../base/lib/numbers.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import { type Key, type RequestId, requestId } from '../../base/model/ids.ts';
+import type { Operation } from '../../base/model/operation.ts';
+import { checkNoFabricatedValue } from '../../check/consistency/no-fabricated-value.ts';
+import { checkAgreement } from '../../check/trace/agreement.ts';
+import { checkAlways } from '../../check/trace/always.ts';
+import { checkAvailability } from '../../check/trace/availability.ts';
+import { checkExpectedReads } from '../../check/trace/expected-reads.ts';
+import type { Judgement } from '../../check/trace/witness.ts';
+import { mergeVerdicts } from '../../check/verdict.ts';
+import type { CheckerName } from '../../sim/scenario/expectation.ts';
+import { parseShare } from '../../sim/scenario/file/exact-ratio.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
+import { checkAcknowledgedWrites } from '../../store/checks/acknowledged-writes.ts';
+import { checkAgreedRing } from '../../store/checks/agreed-ring.ts';
+import { checkBoundedStall } from '../../store/checks/bounded-stall.ts';
+import { checkCompleteListings } from '../../store/checks/complete-listings.ts';
+import { checkConvergence } from '../../store/checks/convergence.ts';
+import { checkCounters } from '../../store/checks/counters.ts';
+import { checkDetectorAccuracy } from '../../store/checks/detector-accuracy.ts';
+import { checkDetectorCompleteness } from '../../store/checks/detector-completeness.ts';
+import { checkExactReplicas } from '../../store/checks/exact-replicas.ts';
+import { checkMinimalMovement } from '../../store/checks/minimal-movement.ts';
+import { checkNoFabricatedRecord } from '../../store/checks/no-fabricated-record.ts';
+import { checkNoResurrection } from '../../store/checks/no-resurrection.ts';
+import { checkOneOutcome } from '../../store/checks/one-outcome.ts';
+import { checkQuorumArithmetic } from '../../store/checks/quorum-arithmetic.ts';
+import { checkRingAgreement } from '../../store/checks/ring-agreement.ts';
+import { checkStaleness } from '../../store/checks/staleness.ts';
+import { checkUniqueVersions } from '../../store/checks/unique-versions.ts';
+import { checkWatches } from '../../store/checks/watches.ts';
+import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
+import { resolveSettings } from '../../store/node/profiles.ts';
+import { chooseProtocol } from '../../store/node/replication/level.ts';
+import { Ring } from '../../store/node/ring/ring.ts';
+import type { Settings } from '../../store/node/settings.ts';
+import { assignSeats } from '../../store/simulated/assign-seats.ts';
+import {
+  createFaultExcusePredicate,
+  getRemovalDeadlineTicks,
+} from '../../store/simulated/detector-limits.ts';
+import { hasIntactMajority } from '../../store/simulated/intact-majority.ts';
+import type { CheckerInput } from './checker-input.ts';
+import { checkSuccessfulCalls, createWorkloadCheckers } from './judge-calls.ts';
+import { checkRegister, toTraceVerdict } from './judge-register.ts';
+import { runsMaelstrom } from './scenario-kind.ts';
+
+/** The longest that an operation may take: the 200 ms timeout of `lan` and `drill`, plus round trips. */
+const MAX_STALL_TICKS = 250;
+
+/** All checkers by name. Each returns a verdict and a short summary of what it checked. */
+export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput) => Judgement>> = {
+  'acknowledged-writes': ({ trace }) => checkAcknowledgedWrites(trace),
+  'no-fabricated-value': checkNoFabrication,
+  'no-resurrection': ({ trace }) => checkNoResurrection(trace),
+  agreement: ({ trace }) => checkAgreement(trace),
+  always: ({ trace }) => checkAlways(trace),
+  'unique-versions': ({ trace }) => checkUniqueVersions(trace),
+  'one-outcome': ({ trace }) => checkOneOutcome(trace),
+  'quorum-arithmetic': checkQuorums,
+  'expected-reads': ({ trace, scenario }) => checkExpectedReads(trace, expectedReads(scenario)),
+  counters: ({ trace }) => checkCounters(trace),
+  availability: checkCompletedShare,
+  'exact-replicas': ({ trace, scenario }) => checkExactReplicas(trace, resolveSettings(scenario)),
+  // Whether all nodes end up with the same members.
+  'ring-agreement': ({ trace, scenario }) =>
+    checkRingAgreement(trace, { clusterOf: createClusterLookup(scenario) }),
+  // Whether the rings that the nodes adopt by consensus are consistent.
+  'agreed-ring': ({ trace, scenario }) =>
+    checkAgreedRing(trace, { clusterOf: createClusterLookup(scenario) }),
+  'detector-completeness': ({ trace, scenario }) =>
+    checkDetectorCompleteness(trace, { withinTicks: getRemovalDeadlineTicks(scenario) }),
+  'detector-accuracy': ({ trace, scenario }) =>
+    checkDetectorAccuracy(trace, {
+      lookBackTicks: getRemovalDeadlineTicks(scenario),
+      // A detector that makes up for its own pauses needs no excuse for them.
+      isObserverPauseExcused: !resolveSettings(scenario).excuseByOwnLag,
+      isExcusedBy: createFaultExcusePredicate(scenario),
+    }),
+  'minimal-movement': ({ trace, scenario }) =>
+    checkMinimalMovement(trace, { createPreferenceLists: createPreferenceListsFactory(scenario) }),
+  'complete-listings': ({ trace, scenario }) =>
+    checkCompleteListings(trace, { settleTicks: computeSettleTicks(scenario) }),
+  watches: ({ trace }) => checkWatches(trace),
+  'bounded-stall': ({ trace }) => checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }),
+  staleness: ({ trace, wanted }) => checkStaleness(trace, { maxAgeTicks: parseTickLimit(wanted) }),
+  convergence: ({ trace }) => checkConvergence(trace),
+  register: checkRegister,
+  ...createWorkloadCheckers(),
+};
+
+/**
+ * Returns the value that each scripted read must return, by request ID; null means that the key must be
+ * absent. Empty for classic testcases, whose reads are graded by points instead.
+ */
+export function expectedReads({ acts, grading }: Scenario): ReadonlyMap<RequestId, string | null> {
+  const reads = new Map<RequestId, string | null>();
+  if (grading !== undefined) return reads;
+  for (const act of acts) {
+    if (act.kind !== 'request' || act.operation.kind !== 'read') continue;
+    // An `expected` of null states nothing, unless the act also says that the key is absent.
+    if (act.expected !== null || act.absent === true) reads.set(requestId(act.request), act.expected);
+  }
+  return reads;
+}
+
+/** Returns the first number in an expectation. Without one, as in `holds`, no staleness is allowed. */
+function parseTickLimit(wanted: string): number {
+  return Number(/[0-9]+/.exec(wanted)?.[0] ?? 0);
+}
+
+function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
+  const settings = resolveSettings(scenario);
+  return checkQuorumArithmetic(trace, {
+    requiredReplies: (operation) => getRequiredReplies(settings, operation),
+    usesSingleReplica: (operation) => usesSingleReplica(settings, operation),
+    createPreferenceLists: createPreferenceListsFactory(scenario),
+  });
+}
+
+/** Returns how many replicas must reply before an operation may succeed at its consistency level. */
+function getRequiredReplies(settings: Settings, operation: Operation | undefined): number {
+  if (usesSingleReplica(settings, operation)) return 1;
+  const needsMajority = operation !== undefined && chooseProtocol(operation, settings) !== 'quorum';
+  return Math.max(settings.quorum, needsMajority ? majorityOf(settings.replicas) : 1);
+}
+
+function usesSingleReplica({ level }: Settings, operation: Operation | undefined): boolean {
+  // Compare-and-set needs a quorum at every level.
+  return operation?.kind !== 'cas' && (operation?.level ?? level) === 'one';
+}
+
+/** Checks that enough operations completed. The expectation gives the share; `holds` means half. */
+function checkCompletedShare({ trace, scenario, wanted }: CheckerInput): Judgement {
+  const minShare = parseShare(wanted) ?? { numerator: 1, denominator: 2 };
+  if (runsMaelstrom(scenario)) return checkSuccessfulCalls(trace, minShare);
+  return checkAvailability(trace, {
+    minShare,
+    hasIntactMajority: hasIntactMajority(scenario, resolveSettings(scenario)),
+  });
+}
+
+/**
+ * Returns how long the cluster may take to settle after the last fault: membership must converge, records
+ * must be rebalanced, and anti-entropy must run once.
+ */
+function computeSettleTicks(scenario: Scenario): number {
+  const { antiEntropyIntervalTicks, stabilizeStaggerTicks } = resolveSettings(scenario);
+  return getRemovalDeadlineTicks(scenario) + stabilizeStaggerTicks + antiEntropyIntervalTicks;
+}
+
+/** Returns a function that maps a node ID to the name of the cluster that its host belongs to. */
+function createClusterLookup({ hosts }: Scenario): (node: number) => string {
+  return (node) => hosts[hostNumber(node, hosts.length) - 1]?.cluster ?? '';
+}
+
+/** Returns a function that builds the hash ring for a member list, and in turn maps a key to its replicas. */
+function createPreferenceListsFactory(
+  scenario: Scenario,
+): (members: readonly number[]) => (key: Key) => readonly number[] {
+  const { replicas, tokensPerNode } = resolveSettings(scenario);
+  // A "seat" is a host's zone and weight on the ring.
+  const placements = assignSeats(scenario.hosts);
+  const getPlacement = (member: number) =>
+    placements[hostNumber(member, placements.length) - 1] ?? DEFAULT_SEAT;
+  return (members) => {
+    const ids = Int32Array.from(members);
+    const ring = new Ring({ ids, seats: ids.map(getPlacement) }, tokensPerNode);
+    return (key) => ring.preferenceList(key, replicas);
+  };
+}
+
+/** Checks that no value appears that was never written, in client reads or in the nodes' final records. */
+function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
+  const history = clients.history();
+  const records = checkNoFabricatedRecord(trace);
+  const verdict = mergeVerdicts([toTraceVerdict(checkNoFabricatedValue(history), clients), records.verdict]);
+  const operations = formatCount(history.size, 'operation');
+  // A survey is a dump of a node's final state. Without one, no records were checked.
+  return { verdict, seen: trace.finalStates.length === 0 ? operations : `${operations}, ${records.seen}` };
+}

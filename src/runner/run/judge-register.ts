@@ -1,0 +1,189 @@
+/** The `register` checker: tests the client history of each key against a consistency model. */
+
+import { formatCount } from '../../base/lib/words.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { Level, Operation } from '../../base/model/operation.ts';
+import type { SingleModel } from '../../check/consistency/check-model.ts';
+import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../../check/consistency/check-model.ts';
+import { findConsistencyByKey } from '../../check/consistency/consistency-by-key.ts';
+import { outcomeCode } from '../../check/history/history.ts';
+import type { Budget } from '../../check/linearizable/round-robin.ts';
+import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
+import type { HistoryWitness, Verdict } from '../../check/verdict.ts';
+import { broken, mergeVerdicts, undecided, vacuous } from '../../check/verdict.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import type { CheckerInput } from './checker-input.ts';
+import type { ClientHistory } from './client-history.ts';
+
+/**
+ * The models that each consistency level guarantees for a key, as long as membership is stable and a majority
+ * of the key's replicas is up.
+ *
+ * `quorum` is not linearizable: if a coordinator retries a write with a higher version than a concurrent
+ * write, reads can return x, then y, then x again.
+ */
+const GUARANTEES: Readonly<Record<Level, readonly SingleModel[]>> = {
+  one: [],
+  quorum: ['read your writes', 'monotonic reads'],
+  linearizable: ['linearizable'],
+  cas: ['linearizable'],
+};
+
+/** The search budget for one model: about a second and 64 MiB. Small, as a sweep checks thousands of runs. */
+const RUN_BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
+/** The budget for finding the strongest model that still holds after a failure. */
+const STRONGEST_MODEL_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
+
+/**
+ * Checks the history of each key against the models that the expectation names. `holds` and `broken` refer to
+ * linearizability, and `promised` to whatever the operations' consistency levels guarantee.
+ */
+export function checkRegister(run: CheckerInput): Judgement {
+  if (run.wanted === 'promised') return checkByLevels(run);
+  const models = parseModels(run.wanted);
+  if (models === undefined) return { verdict: undecided(`no model is called ${run.wanted}`), seen: '' };
+  return checkAllowingExpiry(run, run.clients, models);
+}
+
+/** Checks each key against the guarantee of the weakest consistency level that was used on it. */
+function checkByLevels(run: CheckerInput): Judgement {
+  const { clients, scenario } = run;
+  const defaultLevel = scenario.settings.level ?? 'quorum';
+  // Reads at level `one` guarantee nothing, and do not affect other operations.
+  const relevantHistory = clients.filter(
+    (operation) => operation.kind !== 'read' || getEffectiveLevel(operation, defaultLevel) !== 'one',
+  );
+  const levelByKey = findWeakestLevels(relevantHistory.operations(), defaultLevel);
+  const judgements = LEVELS_WITH_GUARANTEE.flatMap((level) => {
+    const historyOfLevel = relevantHistory.filter(({ key }) => levelByKey.get(key) === level);
+    return historyOfLevel.operations().length === 0
+      ? []
+      : [checkAllowingExpiry(run, historyOfLevel, GUARANTEES[level])];
+  });
+  const keys = new Set(clients.operations().map(({ key }) => key));
+  const unguaranteedKeyCount = [...keys].filter((key) => (levelByKey.get(key) ?? 'one') === 'one').length;
+  return mergeJudgements(judgements, unguaranteedKeyCount);
+}
+
+/** Combines the results for the consistency levels into one verdict and one summary. */
+function mergeJudgements(judgements: readonly Judgement[], unguaranteedKeyCount: number): Judgement {
+  if (judgements.length === 0) {
+    const why = unguaranteedKeyCount === 0 ? 'no client sent a request' : 'level one guarantees nothing';
+    return { verdict: vacuous(why), seen: '' };
+  }
+  const verdicts = judgements.map(({ verdict }) => verdict);
+  // A level with nothing to check must not make the whole verdict undecided.
+  const nonVacuousVerdicts = verdicts.filter(
+    (verdict) => verdict.kind !== 'undecided' || verdict.vacuous !== true,
+  );
+  const summaries = judgements.map(({ verdict, seen }) =>
+    verdict.kind === 'undecided' ? verdict.reason : seen,
+  );
+  if (unguaranteedKeyCount > 0)
+    summaries.push(`${formatCount(unguaranteedKeyCount, 'key')} without a guarantee`);
+  return {
+    verdict: mergeVerdicts(nonVacuousVerdicts.length === 0 ? verdicts : nonVacuousVerdicts),
+    seen: summaries.join('; '),
+  };
+}
+
+/** Like `checkModels`, but undecided if all violations are on keys that were written with a TTL. */
+function checkAllowingExpiry(
+  run: CheckerInput,
+  clientHistory: ClientHistory,
+  models: readonly SingleModel[],
+): Judgement {
+  const judgement = checkModels(run, clientHistory, models);
+  if (judgement.verdict.kind !== 'broken') return judgement;
+  const withoutExpiring = clientHistory.withoutExpiringKeys();
+  if (withoutExpiring === clientHistory) return judgement;
+  const withoutExpiringJudgement = checkModels(run, withoutExpiring, models);
+  if (withoutExpiringJudgement.verdict.kind === 'broken') return withoutExpiringJudgement;
+  return { verdict: undecided('values with a ttl expired, which no model supports'), seen: judgement.seen };
+}
+
+/** Checks `clientHistory`, which is a part of the run's history, against each of the models. */
+function checkModels(
+  { wanted, trace }: CheckerInput,
+  clientHistory: ClientHistory,
+  models: readonly SingleModel[],
+): Judgement {
+  const history = clientHistory.history();
+  if (history.size === 0) return { verdict: vacuous('no client sent a request'), seen: '' };
+  if (!history.outcome.includes(outcomeCode.ok))
+    return { verdict: vacuous('no operation was answered with ok'), seen: '' };
+  const sessions = clientHistory.buildClientSessions();
+  const verdict = mergeVerdicts(
+    models.map((model) =>
+      toTraceVerdict(checkModel(history, model, { budget: RUN_BUDGET, sessions }), clientHistory, model),
+    ),
+  );
+  const operations = formatCount(history.size, 'operation');
+  if (verdict.kind !== 'broken') return { verdict, seen: `${operations}, ${models.join(' and ')}` };
+  // Removing a member changes the replicas of keys, which is outside what `GUARANTEES` assumes.
+  if (wanted === 'promised' && trace.faultAndMemberEvents.some(({ event }) => isRemoval(event)))
+    return {
+      verdict: undecided('levels guarantee nothing once members are removed, and some were'),
+      seen: operations,
+    };
+  return { verdict, seen: `${operations}, ${formatStrongestModel(clientHistory)}` };
+}
+
+function isRemoval(event: RareEvent): boolean {
+  return event.kind === 'noted' && event.note.kind === 'member-removed';
+}
+
+/**
+ * Converts a verdict whose witness (the evidence for a violation) lists history operations into one that
+ * lists trace events.
+ * @param model the violated model, to be named in the message
+ */
+export function toTraceVerdict(
+  verdict: Verdict<HistoryWitness>,
+  clientHistory: ClientHistory,
+  model?: string,
+): Verdict<TraceWitness> {
+  if (verdict.kind !== 'broken') return verdict;
+  const { why, operations } = verdict.witness;
+  const kind = model === undefined ? why : `not ${model}: ${why}`;
+  const keyText = operations[0]?.key === undefined ? '' : `key ${operations[0].key}: `;
+  return broken({ kind, why: `${keyText}${kind}`, events: clientHistory.findTraceEvents(operations) });
+}
+
+/** Parses a list such as `read your writes and monotonic reads`. Returns undefined for an unknown model. */
+function parseModels(wanted: string): readonly SingleModel[] | undefined {
+  if (wanted === 'holds' || wanted === 'broken') return ['linearizable'];
+  const models = wanted.split(' and ').map((name) => SINGLE_MODELS.find((model) => model === name));
+  return models.every((model) => model !== undefined) ? models : undefined;
+}
+
+/** Levels with a guarantee, from the strongest to the weakest. `cas` counts as `linearizable`. */
+const LEVELS_WITH_GUARANTEE: readonly Level[] = ['linearizable', 'quorum'];
+
+/** Returns the weakest level used on each key. */
+function findWeakestLevels(operations: readonly Operation[], defaultLevel: Level): ReadonlyMap<Key, Level> {
+  const levelByKey = new Map<Key, Level>();
+  // Go from strongest to weakest, so that weaker levels overwrite stronger ones.
+  for (const level of [...LEVELS_WITH_GUARANTEE, 'one'] as const)
+    for (const operation of operations)
+      if (getEffectiveLevel(operation, defaultLevel) === level) levelByKey.set(operation.key, level);
+  return levelByKey;
+}
+
+/** Returns the level that an operation runs at. Compare-and-set uses consensus, so it is linearizable. */
+function getEffectiveLevel({ kind, level }: Operation, defaultLevel: Level): Level {
+  const effectiveLevel = kind === 'cas' ? 'cas' : (level ?? defaultLevel);
+  return effectiveLevel === 'cas' ? 'linearizable' : effectiveLevel;
+}
+
+/** Names the strongest model that every key satisfies. */
+function formatStrongestModel(clientHistory: ClientHistory): string {
+  const keyResults = findConsistencyByKey(clientHistory.history(), { budget: STRONGEST_MODEL_BUDGET }).filter(
+    (key) => key !== undefined,
+  );
+  if (keyResults.length === 0) return 'not linearizable';
+  const model = CONSISTENCY_MODELS.find((name) =>
+    keyResults.every(({ satisfied }) => satisfied.includes(name)),
+  );
+  return model === undefined ? 'no model held for all keys' : `${model} at best`;
+}

@@ -1,0 +1,139 @@
+/** Runs the checkers on a run: those that its scenario names, and those that apply to every run. */
+import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
+import type { HistoryEvent } from '../../check/history/event.ts';
+import type { History } from '../../check/history/history.ts';
+import { TraceIndex } from '../../check/trace/trace-index.ts';
+import type { TraceWitness } from '../../check/trace/witness.ts';
+import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
+import {
+  PROTOCOL_CHECKERS,
+  REQUIRED_SERVICE_CHECKERS,
+  REQUIRED_STORE_CHECKERS,
+} from '../../sim/scenario/expectation.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
+import { ClientHistory, chooseHistoryModel } from './client-history.ts';
+import { formatFingerprint } from './fingerprint.ts';
+import { collectCalls } from './judge-calls.ts';
+import { runsMaelstrom } from './scenario-kind.ts';
+
+/** One row of the verdict table: a checker's result, and whether the scenario expected it. */
+export interface JudgedRow {
+  readonly checker: CheckerName;
+  /** The expected result: `holds`, `broken`, or a checker-specific value such as a consistency model. */
+  readonly wanted: string;
+  readonly verdict: 'holds' | 'broken' | 'undecided';
+  /** Whether the verdict is the expected one. */
+  readonly met: boolean;
+  /** Set if the verdict is undecided because the run contained nothing to check. */
+  readonly vacuous?: true;
+  /** Summary of the checked events, such as `3 acknowledged writes`. */
+  readonly seen: string;
+  /** The events that prove the violation. Only set if the verdict is `broken`. */
+  readonly witness?: TraceWitness;
+}
+
+export interface JudgedRun {
+  readonly rows: readonly JudgedRow[];
+  /** Whether all expectations are met. `undecided` if none is violated, but a checker was inconclusive. */
+  readonly met: 'yes' | 'no' | 'undecided';
+}
+
+/**
+ * Collects the events of one run and checks them. Call `add` with every rare event (everything but
+ * high-volume events such as packets and timers) in order, then call `end` once.
+ */
+export class Judge {
+  readonly #scenario: Scenario;
+  readonly #clients: ClientHistory;
+  readonly #trace = new TraceIndex();
+
+  constructor(scenario: Scenario) {
+    this.#scenario = scenario;
+    this.#clients = new ClientHistory(chooseHistoryModel(scenario));
+  }
+
+  /** Records an event. Returns the resulting history event, or undefined if clients do not see it. */
+  add(event: RareEvent): HistoryEvent | undefined {
+    this.#trace.add(event);
+    return this.#clients.add(event);
+  }
+
+  /** Returns the client history recorded so far. */
+  history(): History {
+    return this.#clients.history();
+  }
+
+  /** Returns statistics on client calls, or undefined unless the hosts run Maelstrom programs. */
+  measureCalls(): CallMeasures | undefined {
+    return runsMaelstrom(this.#scenario)
+      ? measureCalls(collectCalls(this.#trace, this.#scenario))
+      : undefined;
+  }
+
+  /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
+  end(): JudgedRun {
+    const rows = listExpectations(this.#scenario).map((expectation) => this.#runChecker(expectation));
+    return { rows, met: combineMet(rows) };
+  }
+
+  #runChecker({ checker, wanted }: Expectation): JudgedRow {
+    const run = { trace: this.#trace, clients: this.#clients, scenario: this.#scenario, wanted };
+    const { verdict, seen } = CHECKER_FUNCTIONS[checker](run);
+    // Any other expectation than `broken`, such as a model, is a parameter with which the checker must hold.
+    const met = verdict.kind === (wanted === 'broken' ? 'broken' : 'holds');
+    const row = { checker, wanted, verdict: verdict.kind, met };
+    if (verdict.kind === 'broken') return { ...row, seen, witness: verdict.witness };
+    if (verdict.kind === 'holds') return { ...row, seen };
+    return { ...row, seen: verdict.reason, ...(verdict.vacuous ? { vacuous: true } : {}) };
+  }
+}
+
+/** Checks a finished run, given its events. */
+export function judge(scenario: Scenario, events: Iterable<RareEvent>): JudgedRun {
+  const runJudge = new Judge(scenario);
+  for (const event of events) runJudge.add(event);
+  return runJudge.end();
+}
+
+/** Returns the fingerprint of a row: a string that is equal for runs that fail in the same way. */
+export function fingerprint({ checker, verdict, witness }: JudgedRow): string {
+  return formatFingerprint({ checker, reason: witness?.kind ?? verdict });
+}
+
+/** Returns the scenario's own expectations, followed by the required checkers that it does not name. */
+function listExpectations(scenario: Scenario): readonly Expectation[] {
+  const { expectations } = scenario;
+  const unnamedCheckers = listRequiredCheckers(scenario).filter(
+    (checker) => !expectations.some((named) => named.checker === checker),
+  );
+  return [...expectations, ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' }))];
+}
+
+/** Returns the checkers that must hold whether or not the scenario names them. */
+function listRequiredCheckers(scenario: Scenario): readonly CheckerName[] {
+  const { expectations, protocol } = scenario;
+  if (runsMaelstrom(scenario) && !usesStore(scenario)) return [];
+  const checkers: CheckerName[] = [];
+  // Check the assertions of services if they contain any, or if the scenario has no other expectation.
+  const hasAssertions = protocol?.program?.hasAlways === true;
+  if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || expectations.length === 0))
+    checkers.push(...REQUIRED_SERVICE_CHECKERS);
+  if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
+  checkers.push(...REQUIRED_STORE_CHECKERS);
+  // Some of the store's checkers do not apply to a custom protocol.
+  return protocol === undefined
+    ? checkers
+    : checkers.filter((checker) => PROTOCOL_CHECKERS.includes(checker));
+}
+
+function usesStore({ workload, acts }: Scenario): boolean {
+  return workload !== undefined || acts.some(({ kind }) => kind === 'request');
+}
+
+function combineMet(rows: readonly JudgedRow[]): JudgedRun['met'] {
+  if (rows.some(({ met, verdict }) => !met && verdict !== 'undecided')) return 'no';
+  return rows.every(({ met }) => met) ? 'yes' : 'undecided';
+}

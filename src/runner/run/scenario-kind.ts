@@ -1,0 +1,11 @@
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+
+/** Whether the hosts run external programs that speak Maelstrom's protocol. */
+export function runsMaelstrom({ protocol }: Scenario): boolean {
+  return protocol?.speaks !== undefined;
+}
+
+/** Whether the hosts run the user's services, such as web servers. */
+export function runsServices({ hosts }: Scenario): boolean {
+  return hosts[0]?.process !== undefined;
+}

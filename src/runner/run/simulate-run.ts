@@ -1,0 +1,75 @@
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Digest } from '../../sim/trace/digest.ts';
+import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
+import { LineBuffer } from '../../sim/trace/line-buffer.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
+import { DbgLog } from '../../store/course/logs/dbg-log.ts';
+import { MessageCount } from '../../store/course/logs/message-count.ts';
+import { formatStatsLine } from '../../store/course/logs/stats-log.ts';
+import type { MessageCounts } from '../report/result.ts';
+import { simulate } from './simulate.ts';
+
+/** Appends a chunk of text to a file. */
+export type WriteChunk = (chunk: string) => void;
+
+/** Callbacks that receive a run's logs and events as they are produced. */
+export interface RunListeners {
+  /** These three receive `dbg.log`, `stats.log` and `msgcount.log`, the logs of the course assignment. */
+  readonly dbgLog?: WriteChunk;
+  readonly statsLog?: WriteChunk;
+  readonly messageCountLog?: WriteChunk;
+  /** Called for low-volume events, such as faults, requests and replies. */
+  readonly onRareEvent?: (event: RareEvent) => void;
+  /** Called for every event, including packets and timers. */
+  readonly onEvent?: (event: TraceEvent) => void;
+}
+
+export interface SimulatedRun {
+  readonly digest: Digest;
+  readonly messages: MessageCounts;
+}
+
+/** Simulates a scenario, producing only the logs that have a listener. Listeners cannot affect the run. */
+export function simulateRun(scenario: Scenario, listeners: RunListeners): SimulatedRun {
+  const { statsLog, messageCountLog, onEvent } = listeners;
+  const dbgLog = listeners.dbgLog === undefined ? undefined : new DbgLog(listeners.dbgLog);
+  const stats = statsLog === undefined ? undefined : new LineBuffer(statsLog);
+  const messageCounter = messageCountLog === undefined ? undefined : new MessageCount(scenario.hosts.length);
+  const recorder = new Recorder({
+    onRareEvent: (event) => {
+      dbgLog?.add(event);
+      const line = stats === undefined ? undefined : formatStatsLine(event);
+      if (line !== undefined) stats?.add(line);
+      listeners.onRareEvent?.(event);
+    },
+    ...(onEvent === undefined ? {} : { onEvent }),
+    // A `reader` gets all events in batches, which is much faster than `onEvent`.
+    ...(messageCounter === undefined ? {} : { reader: messageCounter }),
+  });
+  try {
+    simulate(scenario, recorder);
+  } finally {
+    dbgLog?.end();
+    stats?.flush();
+  }
+  if (messageCountLog !== undefined && messageCounter !== undefined) {
+    // The digest owns the buffer of those batches, so flushing it delivers the last one.
+    recorder.digest.flush();
+    const lines = new LineBuffer(messageCountLog);
+    // Strip each chunk's trailing newline, since `LineBuffer` adds its own.
+    for (const chunk of messageCounter.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
+    lines.flush();
+  }
+  const { sentCount, receivedCount } = recorder;
+  return {
+    digest: recorder.digest,
+    messages: { sent: sentCount, received: receivedCount, undelivered: sentCount - receivedCount },
+  };
+}
+
+/** Simulates a scenario without any output, and returns the digest (hash) of its events. */
+export function computeDigest(scenario: Scenario): string {
+  const recorder = new Recorder();
+  simulate(scenario, recorder);
+  return `${recorder.digest}`;
+}

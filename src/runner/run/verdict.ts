@@ -1,0 +1,18 @@
+/** Combines the checkers and the points of a run into the one verdict that decides its exit status. */
+import type { PointsTable } from '../../store/course/points/points-table.ts';
+import type { JudgedRun } from './judge.ts';
+
+export type Verdict = 'holds' | 'broken' | 'undecided';
+
+/** A graded testcase holds if all gradable points are earned, and is undecided if none are gradable. */
+export function getPointsVerdict(points: PointsTable): Verdict {
+  if (points.gradable === 0) return 'undecided';
+  return points.earned === points.gradable ? 'holds' : 'broken';
+}
+
+/** The overall verdict holds if all expectations are met and all gradable points are earned. */
+export function getScenarioVerdict({ met }: JudgedRun, points: PointsTable | undefined): Verdict {
+  const pointsVerdict = points === undefined ? 'holds' : getPointsVerdict(points);
+  if (met === 'no' || pointsVerdict === 'broken') return 'broken';
+  return met === 'yes' ? pointsVerdict : 'undecided';
+}

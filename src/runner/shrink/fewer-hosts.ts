@@ -1,0 +1,89 @@
+import type { Act } from '../../sim/scenario/act.ts';
+import { withoutNode } from '../../sim/scenario/maelstrom/topology.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { runsMaelstrom, runsServices } from '../run/scenario-kind.ts';
+import { changeHosts } from './act-hosts.ts';
+import type { ShrinkSearch } from './search.ts';
+
+/** The replication factor if the scenario does not set `replicas`. */
+const DEFAULT_REPLICAS = 3;
+
+/**
+ * Shrinking pass that tries to remove each host, last to first, and renumbers the hosts above it. A store
+ * keeps at least as many hosts as its replication factor, since it would behave differently with fewer.
+ */
+export function removeHosts(search: ShrinkSearch): void {
+  const runsPrograms = runsMaelstrom(search.best) || runsServices(search.best);
+  const minHosts = runsPrograms ? 1 : (search.best.settings.replicas ?? DEFAULT_REPLICAS);
+  for (let host = countOwnHosts(search.best); host >= 1 && countOwnHosts(search.best) > minHosts; host -= 1) {
+    const candidate = removeHost(search.best, host);
+    if (candidate !== undefined) tryWithSeveralSeeds(search, candidate);
+  }
+}
+
+/** Number of additional seeds to try when the hosts run the user's services. */
+const EXTRA_SEEDS = 8;
+
+/**
+ * Tries a candidate, and for services retries with other seeds. A process's random numbers depend on its host
+ * number, so after renumbering, the same failure may need a different seed.
+ */
+function tryWithSeveralSeeds(search: ShrinkSearch, candidate: Scenario): void {
+  const extraSeeds = runsServices(candidate) ? EXTRA_SEEDS : 0;
+  for (let seedOffset = 0; seedOffset <= extraSeeds; seedOffset += 1)
+    if (search.keepIfFails({ ...candidate, seed: candidate.seed + seedOffset })) return;
+}
+
+/** The hosts of Maelstrom's built-in services, such as `seq-kv`, come last and always stay. */
+function countOwnHosts({ hosts }: Scenario): number {
+  return hosts.filter(({ service }) => service === undefined).length;
+}
+
+/**
+ * Returns the scenario without a host, or undefined if an act depends on that host or if no introducer (a
+ * node through which others join) would remain.
+ */
+function removeHost(scenario: Scenario, host: number): Scenario | undefined {
+  const hosts = scenario.hosts
+    .filter(({ number }) => number !== host)
+    .map((plan) => ({ ...plan, number: renumber(plan.number, host) }));
+  const [firstHost] = hosts;
+  // A scenario of the user's services always marks its first host as the introducer.
+  if (firstHost?.process !== undefined) hosts[0] = { ...firstHost, introducer: true };
+  if (!hosts.some(({ introducer }) => introducer)) return undefined;
+  const nodeCount = countOwnHosts(scenario);
+  // `by` is the host that a call or request is sent to. Calls to the removed host are dropped.
+  const acts = scenario.acts
+    .filter((act) => act.kind !== 'call' || act.by !== host)
+    .map((act) =>
+      act.kind === 'call'
+        ? { ...act, by: renumber(act.by, host), body: withoutNode(act.body, host, nodeCount) }
+        : removeHostFromAct(act, host),
+    );
+  return acts.includes(undefined)
+    ? undefined
+    : { ...scenario, hosts, acts: acts.filter((act) => act !== undefined) };
+}
+
+/** Returns a host's number after `removedHost` is gone. */
+function renumber(host: number, removedHost: number): number {
+  return host > removedHost ? host - 1 : host;
+}
+
+/** Removes a host from an act and renumbers the others. Returns undefined if the act needs that host. */
+function removeHostFromAct(act: Act, removedHost: number): Act | undefined {
+  if (act.kind === 'request') {
+    if (act.by === undefined) return act;
+    return act.by === removedHost ? undefined : { ...act, by: renumber(act.by, removedHost) };
+  }
+  const changedAct = changeHosts(act, (hosts) =>
+    hosts.filter((host) => host !== removedHost).map((host) => renumber(host, removedHost)),
+  );
+  // A restart with swapped disks names a second host.
+  if (changedAct?.kind !== 'restart' || changedAct.disk.kind !== 'swapped') return changedAct;
+  if (changedAct.disk.otherHost === removedHost) return undefined;
+  return {
+    ...changedAct,
+    disk: { kind: 'swapped', otherHost: renumber(changedAct.disk.otherHost, removedHost) },
+  };
+}

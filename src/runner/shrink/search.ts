@@ -1,0 +1,75 @@
+import { hashText } from '../../base/lib/hash.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findFailures } from '../run/failures.ts';
+
+/** Which failure shrinking must preserve, and its limits. */
+export interface ShrinkSearchOptions {
+  /** The fingerprint of the failure to keep. */
+  readonly targetFingerprint: string;
+  /** The name of the failed checker, or `protocol` or `assertion` if an error aborted the run. */
+  readonly checker: string;
+  /** Maximum number of runs. */
+  readonly runs: number;
+  /** Polled before each run. Returning true stops the search, for example after a deadline. */
+  readonly shouldStop?: (() => boolean) | undefined;
+  /** An extra condition that a candidate must meet. Only called for candidates that reproduce the failure. */
+  readonly admits?: ((candidate: Scenario) => boolean) | undefined;
+  /** Called after each run. */
+  readonly onRun?: ((search: ShrinkSearch) => void) | undefined;
+}
+
+/**
+ * Tracks the smallest failing scenario found so far. Each shrinking pass proposes candidates through
+ * `keepIfFails`. Rejected candidates are remembered by hash, so that they are not run again.
+ */
+export class ShrinkSearch {
+  readonly checker: string;
+  readonly #options: ShrinkSearchOptions;
+  readonly #rejectedHashes = new Set<string>();
+  #best: Scenario;
+  #runs = 0;
+
+  constructor(scenario: Scenario, options: ShrinkSearchOptions) {
+    this.#best = scenario;
+    this.#options = options;
+    this.checker = options.checker;
+  }
+
+  get best(): Scenario {
+    return this.#best;
+  }
+
+  get runs(): number {
+    return this.#runs;
+  }
+
+  /** Whether the run limit or the deadline is reached, in which case `best` may not be minimal. */
+  get isOutOfBudget(): boolean {
+    const { runs, shouldStop } = this.#options;
+    // The first run must complete, since it shows that there is a failure to shrink.
+    return this.#runs >= runs || (this.#runs > 0 && shouldStop?.() === true);
+  }
+
+  /** Runs a candidate, and makes it `best` if it reproduces the failure. Returns whether it did. */
+  keepIfFails(candidate: Scenario): boolean {
+    const candidateText = JSON.stringify(candidate);
+    // Two differently seeded hashes and the length make a collision unlikely. One would only skip a
+    // candidate.
+    const candidateHash = `${hashText(candidateText, 1)}.${hashText(candidateText, 2)}.${candidateText.length}`;
+    if (this.isOutOfBudget || this.#rejectedHashes.has(candidateHash)) return false;
+    this.#runs += 1;
+    const { targetFingerprint, admits, onRun } = this.#options;
+    const failures = findFailures(candidate);
+    const isAccepted =
+      failures.some(({ fingerprint }) => fingerprint === targetFingerprint) && (admits?.(candidate) ?? true);
+    if (isAccepted) this.#best = candidate;
+    else this.#rejectedHashes.add(candidateHash);
+    onRun?.(this);
+    return isAccepted;
+  }
+
+  /** Rolls `best` back to an earlier scenario. Used when a multi-step reduction does not pay off. */
+  restore(earlier: Scenario): void {
+    this.#best = earlier;
+  }
+}

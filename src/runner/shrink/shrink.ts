@@ -1,0 +1,129 @@
+/** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
+import { CHECKER_NAMES, type Expectation } from '../../sim/scenario/expectation.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { type Failure, findFailures } from '../run/failures.ts';
+import { parseFingerprint } from '../run/fingerprint.ts';
+import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
+import { removeHosts } from './fewer-hosts.ts';
+import { replaceRandomFaults, simplifyLatency, weakenFaults } from './network.ts';
+import { resetActNumbers, resetStartTicksAndRemarks } from './normalize.ts';
+import { ShrinkSearch } from './search.ts';
+import { measureSize, type Size } from './size.ts';
+import { closeGaps, endEarlier, shortenFaults } from './times.ts';
+import { replaceWorkload, shortenWorkload } from './workload.ts';
+
+export interface ShrinkOptions {
+  /** After this many runs, the best scenario so far is returned, even if it is not minimal. */
+  readonly runs: number;
+  /** Polled before each run. Returning true stops the shrinking, for example after a deadline. */
+  readonly shouldStop?: () => boolean;
+  /** An extra condition that the result must meet, for example that it passes on a build without the bug. */
+  readonly admits?: (candidate: Scenario) => boolean;
+  /** Called after each run with the number of runs and the current size. */
+  readonly onProgress?: (runs: number, size: Size) => void;
+}
+
+/** The result of `shrink`. */
+export interface ShrinkResult {
+  readonly scenario: Scenario;
+  /** The failure, as it occurs in the shrunk scenario. */
+  readonly failure: Failure;
+  readonly runs: number;
+  readonly before: Size;
+  readonly after: Size;
+  /** Whether shrinking finished within its limits, so that no pass can reduce the scenario further. */
+  readonly isMinimal: boolean;
+}
+
+/** The shrinking passes. Those that speed up later runs the most come first. */
+const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
+  endEarlier,
+  removeActGroups,
+  shortenWorkload,
+  endEarlier,
+  separateRequests,
+  removeHosts,
+  simplifyLatency,
+  replaceRandomFaults,
+  resetStartTicksAndRemarks,
+  removeHostsFromFaults,
+  weakenFaults,
+  shortenFaults,
+  closeGaps,
+  endEarlier,
+];
+
+/**
+ * Reduces a failing scenario to a small one with the same failure fingerprint (the same checker and kind of
+ * violation).
+ *
+ * Every candidate is tested by simulating it. This works well because random streams are keyed by name, so
+ * removing one part of a scenario does not change the random choices of the others.
+ * @returns undefined if the scenario does not fail with `targetFingerprint`
+ */
+export function shrink(
+  scenario: Scenario,
+  targetFingerprint: string,
+  options: ShrinkOptions,
+): ShrinkResult | undefined {
+  const { checker } = parseFingerprint(targetFingerprint);
+  const originalSize = measureSize(scenario);
+  const search = new ShrinkSearch(scenario, {
+    targetFingerprint,
+    checker,
+    runs: options.runs,
+    shouldStop: options.shouldStop,
+    admits: options.admits,
+    onRun: ({ runs, best }) => options.onProgress?.(runs, measureSize(best)),
+  });
+  if (!search.keepIfFails(scenario)) return undefined;
+  // Drop the other expectations, so that later runs need fewer checkers.
+  search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
+  // The length of the JSON serves as the measure of progress.
+  for (let previousLength = Number.POSITIVE_INFINITY; ; ) {
+    for (const pass of PASSES) pass(search);
+    const textLength = JSON.stringify(search.best).length;
+    if (search.isOutOfBudget || textLength >= previousLength) break;
+    previousLength = textLength;
+  }
+  resetActNumbers(search);
+  const result = search.best;
+  // The search keeps only the scenario, so run it once more to get the details of its failure.
+  const failure = findFailures(result).find(({ fingerprint }) => fingerprint === targetFingerprint);
+  if (failure === undefined) return undefined;
+  const isMinimal = !search.isOutOfBudget;
+  return {
+    scenario: result,
+    failure,
+    runs: search.runs + 1, // Includes that last run.
+    before: originalSize,
+    after: measureSize(result),
+    isMinimal,
+  };
+}
+
+/** Returns only the expectation of the named checker, or none if the name stands for an aborted run. */
+function selectExpectation({ expectations }: Scenario, name: string): readonly Expectation[] {
+  const checker = CHECKER_NAMES.find((checkerName) => checkerName === name);
+  if (checker === undefined) return [];
+  return [
+    expectations.find((expectation) => expectation.checker === checker) ?? { checker, wanted: 'holds' },
+  ];
+}
+
+/** A result with more scripted requests than this is harder to read than a workload. */
+const MAX_REQUESTS = 10;
+/** A longer list is still kept if it has this many times fewer operations than the workload. */
+const MIN_REDUCTION_FACTOR = 4;
+
+/** Replaces the random workload with the requests that the failure needs, if that is simpler. */
+function separateRequests(search: ShrinkSearch): void {
+  const scenarioBefore = search.best;
+  const candidate = replaceWorkload(scenarioBefore);
+  if (candidate === undefined || !search.keepIfFails(candidate)) return;
+  removeActGroups(search);
+  const remainingOperations = measureSize(search.best).operations;
+  const originalOperations = measureSize(scenarioBefore).operations;
+  if (remainingOperations > MAX_REQUESTS && MIN_REDUCTION_FACTOR * remainingOperations > originalOperations)
+    search.restore(scenarioBefore);
+}

@@ -1,0 +1,75 @@
+/** Shrinking passes for the workload, the randomly generated client operations of a scenario. */
+
+import type { Act } from '../../sim/scenario/act.ts';
+import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
+import { runUntilFailure } from '../run/failures.ts';
+import { simulate } from '../run/simulate.ts';
+import { sortActs } from './act-groups.ts';
+import { minimizeNumber } from './ddmin.ts';
+import type { ShrinkSearch } from './search.ts';
+
+/**
+ * Removes the workload, or else minimizes its operations, clients, keys and retries. The operations that
+ * remain are a prefix of what each client did before.
+ */
+export function shortenWorkload(search: ShrinkSearch): void {
+  const tryChange = (changes: Partial<WorkloadPlan>) => {
+    const { best } = search;
+    const plan = best.workload;
+    return plan !== undefined && search.keepIfFails({ ...best, workload: { ...plan, ...changes } });
+  };
+  const { workload } = search.best;
+  if (workload === undefined || search.keepIfFails({ ...search.best, workload: undefined })) return;
+  minimizeNumber(workload.operations, 1, (operations) => tryChange({ operations }));
+  // The operations are shared among the clients, so reduce both together to keep each client's share.
+  const operationsPerClient = Math.ceil((search.best.workload?.operations ?? 0) / workload.clients);
+  minimizeNumber(workload.clients, 1, (clients) =>
+    tryChange({ clients, operations: clients * operationsPerClient }),
+  );
+  minimizeNumber(workload.keys, 1, (keys) => tryChange({ keys }));
+  tryChange({ retries: 0 });
+}
+
+/** Larger workloads are not converted, since removing their requests one by one would take too long. */
+const MAX_REQUESTS = 600;
+
+/**
+ * Runs the scenario, and returns a version in which each workload request is a scripted act that can be
+ * removed on its own. Returns undefined if there is no workload, or if it has too many requests.
+ */
+export function replaceWorkload(scenario: Scenario): Scenario | undefined {
+  if (scenario.workload === undefined) return undefined;
+  const requests: Extract<RareEvent, { kind: 'requested' }>[] = [];
+  const recorder = new Recorder({
+    onRareEvent: (event) => {
+      if (event.kind === 'requested' && event.client !== undefined) requests.push(event);
+    },
+  });
+  runUntilFailure(() => simulate(scenario, recorder));
+  if (requests.length > MAX_REQUESTS) return undefined;
+  const firstBlock = findFirstFreeBlock(scenario.acts);
+  const scriptedRequestCount = scenario.acts.filter(({ kind }) => kind === 'request').length;
+  const acts = requests.map(({ tick, node, operation, expected }, index): Act => {
+    const coordinatorHost = hostNumber(node, scenario.hosts.length);
+    return {
+      kind: 'request',
+      at: tick,
+      number: (firstBlock + index) * NUMBERS_PER_ENTRY,
+      request: scriptedRequestCount + index,
+      operation,
+      expected,
+      by: coordinatorHost,
+    };
+  });
+  return { ...scenario, workload: undefined, acts: sortActs([...scenario.acts, ...acts]) };
+}
+
+/** Returns the first unused block of act numbers. Each entry of a scenario file owns one block. */
+export function findFirstFreeBlock(acts: readonly Act[]): number {
+  return acts.reduce((block, { number }) => Math.max(block, Math.floor(number / NUMBERS_PER_ENTRY) + 1), 1);
+}

@@ -1,0 +1,86 @@
+/**
+ * Runs one seed of a sweep and reduces it to an outcome. Each failure becomes a fingerprint, a text that is
+ * equal for runs that fail in the same way. A check is vacuous if the run gave it nothing to judge.
+ */
+
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { Recorder } from '../../sim/trace/recorder.ts';
+import { isMissed, type PointsRow } from '../../store/course/points/points-table.ts';
+import { RunGrader } from '../../store/course/run-grader.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { runAndJudge } from '../explain/recording.ts';
+import { formatFingerprint } from '../run/fingerprint.ts';
+import { fingerprint } from '../run/judge.ts';
+import { simulate } from '../run/simulate.ts';
+import { crashedOutcome, NO_DIGEST, type SeedOutcome } from './batch.ts';
+
+/** A classic testcase is graded by points; a scenario is judged by its expectations. */
+export interface SweptTestcase {
+  readonly kind: 'classic' | 'scenario';
+  readonly build: (seed: number) => Scenario;
+}
+
+/** Runs and judges a testcase under one seed. Never throws: an error becomes that seed's failure. */
+export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutcome {
+  try {
+    const scenario = build(seed);
+    return kind === 'classic' ? runClassic(scenario) : runScenario(scenario);
+  } catch (error) {
+    // A bug in the user's protocol is an ordinary failure, not a simulator crash.
+    if (error instanceof CustomProtocolError) {
+      const failures = [formatFingerprint({ checker: 'protocol', reason: normalizeError(error.message) })];
+      return { verdict: 'broken', failures, vacuous: [], digest: NO_DIGEST };
+    }
+    return crashedOutcome(normalizeError(error));
+  }
+}
+
+/** Runs a classic testcase, which passes unless its log misses points. */
+function runClassic(scenario: Scenario): SeedOutcome {
+  const { grading } = scenario;
+  if (grading === undefined) throw new Error('a classic testcase must have a grading');
+  const grader = new RunGrader(grading);
+  const recorder = new Recorder({ onRareEvent: (event) => grader.add(event) });
+  simulate(scenario, recorder);
+  const { rows, gradable } = grader.end();
+  const missedRows = rows.filter(isMissed);
+  return {
+    verdict: missedRows.length === 0 ? 'passed' : 'broken',
+    failures: missedRows.map(identifyPointsRow),
+    // If no points at all could be graded, every criterion was vacuous.
+    vacuous: gradable === 0 ? rows.map(identifyPointsRow) : [],
+    digest: `${recorder.digest}`,
+  };
+}
+
+function identifyPointsRow({ claim }: PointsRow): string {
+  return formatFingerprint({ checker: 'points', reason: claim });
+}
+
+/** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
+function runScenario(scenario: Scenario): SeedOutcome {
+  const { judged, points, digest, unreachedGoals } = runAndJudge(scenario);
+  const { rows: checks } = judged;
+  const missedPoints = points?.rows.filter(isMissed) ?? [];
+  const vacuous = [
+    ...checks.filter((check) => check.vacuous).map(({ checker }) => checker),
+    ...unreachedGoals,
+  ];
+  const unmetChecks = checks.filter((check) => !check.met && check.verdict !== 'undecided');
+  const failures = [...unmetChecks.map(fingerprint), ...missedPoints.map(identifyPointsRow)];
+  if (failures.length > 0) return { verdict: 'broken', failures, vacuous, digest };
+  // A check that could not decide counts as a milder kind of failure.
+  const undecided = checks
+    .filter((check) => check.verdict === 'undecided' && !check.vacuous)
+    .map(fingerprint);
+  return { verdict: undecided.length > 0 ? 'undecided' : 'passed', failures: undecided, vacuous, digest };
+}
+
+/** Error messages are truncated to keep the journal small. Their beginnings are enough to tell them apart. */
+const MAX_ERROR_LENGTH = 200;
+
+/** Replaces numbers, such as ticks and node IDs, with `#`, so that similar errors fall into one group. */
+function normalizeError(error: unknown): string {
+  const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+  return text.slice(0, MAX_ERROR_LENGTH).replaceAll(/\d+/g, '#');
+}

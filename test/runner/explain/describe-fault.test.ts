@@ -1,0 +1,27 @@
+import test from 'ava';
+import { describeFault } from '../../../src/runner/explain/describe-fault.ts';
+import { recordRun } from '../../../src/runner/explain/recording.ts';
+import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+
+const FAULT_COUNT = 300;
+
+test('describing all link faults of a run reads each act once, not once per event', (t) => {
+  const faults = Array.from(
+    { length: FAULT_COUNT },
+    (_, index) => `  - { at: ${10 + index}, loss: 1%, until: ${11 + index} }`,
+  );
+  const text = ['title: many faults', 'cluster: { nodes: 3 }', 'end: 400', 'faults:', ...faults].join('\n');
+  const scenario = readScenarioFile(text, 'many-faults.yaml').build(1);
+  let actReads = 0;
+  const acts = new Proxy(scenario.acts, {
+    get: (target, name) => {
+      if (typeof name === 'string' && /^\d+$/.test(name)) actReads += 1;
+      return Reflect.get(target, name) as unknown;
+    },
+  });
+  const descriptions = recordRun(scenario)
+    .events.filter(({ kind }) => kind === 'fault-installed')
+    .map((event) => describeFault(event, { ...scenario, acts }, String));
+  t.is(descriptions.filter((description) => description?.includes('lost')).length, FAULT_COUNT);
+  t.is(actReads, scenario.acts.length);
+});

@@ -1,0 +1,197 @@
+import test from 'ava';
+import { key as keyNamed } from '../../../src/base/model/ids.ts';
+import type { Level } from '../../../src/base/model/operation.ts';
+import { ticks } from '../../../src/base/model/time.ts';
+import { fingerprint, Judge, type JudgedRun, judge } from '../../../src/runner/run/judge.ts';
+import type { Expectation } from '../../../src/sim/scenario/expectation.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
+import { parseOperation } from '../../check/trace/trace-events.ts';
+import {
+  acknowledgedWrite,
+  decided,
+  judged,
+  replied,
+  requested,
+} from '../../store/checks/operation-events.ts';
+import { surveyed, surveyedCopies } from '../../store/checks/survey-events.ts';
+import { createScenario, expectToHold } from './drills.ts';
+
+const KEPT_WRITE = [...acknowledgedWrite(0, 'put a', '5@n1'), ...surveyedCopies('a 5@n1')];
+const LOST_WRITE = [...acknowledgedWrite(0, 'put a', '5@n1'), surveyed(1, [])];
+const ALWAYS = ['one-outcome', 'unique-versions', 'no-fabricated-value', 'quorum-arithmetic'];
+
+function run(expectations: readonly Expectation[], events: readonly RareEvent[]): JudgedRun {
+  return judge(createScenario({ expectations }), events);
+}
+
+test('the required checkers run once, whether a scenario names them or not', (t) => {
+  t.deepEqual(
+    run([], KEPT_WRITE).rows.map(({ checker }) => checker),
+    ALWAYS,
+  );
+  const claimed = run(expectToHold('unique-versions', 'convergence'), KEPT_WRITE).rows;
+  t.deepEqual(
+    claimed.map(({ checker }) => checker),
+    ['unique-versions', 'convergence', 'one-outcome', 'no-fabricated-value', 'quorum-arithmetic'],
+  );
+});
+
+test('copies are only counted after a survey', (t) => {
+  const seenIn = (events: readonly RareEvent[]) =>
+    run(expectToHold('no-fabricated-value'), events).rows[0]?.seen;
+  t.is(seenIn(KEPT_WRITE), '1 operation, 3 copies');
+  t.is(seenIn(acknowledgedWrite(0, 'put a', '5@n1')), '1 operation');
+});
+
+test('a run meets its expectations if every checker returns the expected verdict', (t) => {
+  const { met, rows } = run(expectToHold('acknowledged-writes', 'convergence', 'exact-replicas'), KEPT_WRITE);
+  t.is(met, 'yes');
+  t.true(rows.every((row) => row.met && row.witness === undefined && row.seen !== ''));
+});
+
+test('a violated expectation has a witness', (t) => {
+  const { met, rows } = run(expectToHold('acknowledged-writes'), LOST_WRITE);
+  t.is(met, 'no');
+  t.like(rows[0], {
+    checker: 'acknowledged-writes',
+    verdict: 'broken',
+    met: false,
+    seen: '1 acknowledged write',
+  });
+  t.is(rows[0]?.witness?.kind, 'lost');
+});
+
+test('a scenario may expect a violation', (t) => {
+  const claim = [{ checker: 'acknowledged-writes', wanted: 'broken' }] as const;
+  t.is(run(claim, LOST_WRITE).met, 'yes');
+  t.is(run(claim, KEPT_WRITE).met, 'no');
+});
+
+test('a run is undecided if a checker is, and none is violated', (t) => {
+  const { met, rows } = run(expectToHold('no-resurrection'), KEPT_WRITE);
+  t.is(met, 'undecided');
+  t.like(rows[0], { verdict: 'undecided', met: false, seen: 'no key was deleted for good' });
+});
+
+test('a violated expectation outweighs an undecided one', (t) => {
+  t.is(run(expectToHold('no-resurrection', 'acknowledged-writes'), LOST_WRITE).met, 'no');
+});
+
+const STALE_READ = [
+  ...acknowledgedWrite(0, 'put a', '5@n1'),
+  requested(1, 'read'),
+  judged(1, 'read', 1, undefined, false),
+  judged(1, 'read', 2, undefined, false),
+  decided(1, 'read', undefined, { success: false }),
+  replied(1, 'failed not-found'),
+  ...surveyedCopies('a 5@n1'),
+];
+
+test('a register is checked by the expected model', (t) => {
+  for (const wanted of ['linearizable', 'holds', 'regular']) {
+    const { rows, met } = run([{ checker: 'register', wanted }], STALE_READ);
+    t.is(met, 'no', wanted);
+    t.is(rows[0]?.witness?.events.length, 4, 'the write and the read, begun and ended');
+  }
+  for (const wanted of ['broken', 'k-atomic'])
+    t.is(run([{ checker: 'register', wanted }], STALE_READ).met, 'yes', wanted);
+  for (const wanted of ['monotonic reads', 'read your writes'])
+    t.is(run([{ checker: 'register', wanted }], STALE_READ).met, 'undecided', 'nobody asked twice');
+  t.is(run([{ checker: 'register', wanted: 'sequential' }], STALE_READ).met, 'undecided');
+  t.is(run([{ checker: 'register', wanted: 'linearizable' }], []).met, 'undecided');
+});
+
+test('each key is checked by the weakest level of its operations', (t) => {
+  const verdictOf = (...events: readonly RareEvent[]) =>
+    run([{ checker: 'register', wanted: 'promised' }], events).rows[0];
+  const at = (level: Level, events: readonly RareEvent[], key = 'k') =>
+    events.map(
+      (event): RareEvent =>
+        event.kind === 'requested'
+          ? { ...event, operation: { ...event.operation, level, key: keyNamed(key) } }
+          : event,
+    );
+  const elsewhere = [requested(7, 'put z'), replied(7, 'ok z'), requested(8, 'read'), replied(8, 'ok z')];
+  const strict = at('linearizable', STALE_READ);
+  t.is(verdictOf(...strict)?.verdict, 'broken');
+  t.is(verdictOf(...strict, ...at('one', elsewhere, 'z'))?.verdict, 'broken', 'of another key');
+  t.is(verdictOf(...strict, ...at('quorum', elsewhere, 'z'))?.verdict, 'broken', 'of another key');
+  const readOnly = [requested(8, 'read'), replied(8, 'ok a')];
+  t.is(verdictOf(...strict, ...at('one', readOnly))?.verdict, 'broken', 'a read changes nothing');
+  t.like(verdictOf(...at('one', STALE_READ)), {
+    verdict: 'undecided',
+    vacuous: true,
+    seen: 'level one guarantees nothing',
+  });
+  t.like(
+    verdictOf(...at('linearizable', acknowledgedWrite(0, 'put a', '5@n1')), ...at('one', elsewhere, 'z')),
+    {
+      verdict: 'holds',
+      seen: '1 operation, linearizable; 1 key without a guarantee',
+    },
+  );
+});
+
+test('a model is undecided if a value may have expired', (t) => {
+  const expiring = STALE_READ.map((event) =>
+    event.kind === 'requested' && event.operation.kind === 'put'
+      ? { ...event, operation: { ...event.operation, ttl: ticks(9) } }
+      : event,
+  );
+  const [row] = run([{ checker: 'register', wanted: 'linearizable' }], expiring).rows;
+  t.like(row, { verdict: 'undecided', seen: 'values with a ttl expired, which no model supports' });
+});
+
+test('a register without a successful operation is undecided', (t) => {
+  const events = [requested(0, 'put a'), replied(0, 'failed unavailable')];
+  const [row] = run([{ checker: 'register', wanted: 'linearizable' }], events).rows;
+  t.like(row, { verdict: 'undecided', vacuous: true });
+});
+
+test('expected values of reads are checked without an expectation of their own', (t) => {
+  const verdictOf = (expected: string | null, ...events: readonly RareEvent[]) => {
+    const request = {
+      kind: 'request',
+      at: 9,
+      request: 1,
+      operation: parseOperation('read'),
+      expected,
+    } as const;
+    const action = expected === null ? ({ ...request, absent: true } as const) : request;
+    return judge(createScenario({ actions: [action] }), events).rows[0];
+  };
+  t.like(verdictOf('a', requested(1, 'read'), replied(1, 'ok a')), { checker: 'expected-reads', met: true });
+  t.true(verdictOf(null, requested(1, 'read'), replied(1, 'failed not-found'))?.met);
+  const kindOf = (...given: Parameters<typeof verdictOf>) => verdictOf(...given)?.witness?.kind;
+  t.is(
+    kindOf('a', ...acknowledgedWrite(0, 'put a', '5@n1'), requested(1, 'read'), replied(1, 'ok b')),
+    'another value',
+  );
+  t.is(kindOf('a', requested(1, 'read'), replied(1, 'ok b')), 'not written');
+  t.is(kindOf('a', requested(1, 'read'), replied(1, 'failed unavailable')), 'no answer');
+  t.is(kindOf(null, requested(1, 'read')), 'no answer');
+  t.is(kindOf('a'), 'no answer', 'it was never asked');
+});
+
+test('equal failures with other ticks, keys and nodes have the same fingerprint', (t) => {
+  const other = LOST_WRITE.map(
+    (event): RareEvent => JSON.parse(JSON.stringify(event).replaceAll('"key":"k"', '"key":"z7"')),
+  );
+  const names = [LOST_WRITE, other].map((events) => {
+    const row = run(expectToHold('acknowledged-writes'), events).rows[0];
+    return row === undefined ? '' : fingerprint(row);
+  });
+  t.deepEqual(names, ['acknowledged-writes: lost', 'acknowledged-writes: lost']);
+  const undecided = run(expectToHold('no-resurrection'), KEPT_WRITE).rows[0];
+  t.is(undecided === undefined ? '' : fingerprint(undecided), 'no-resurrection: undecided');
+});
+
+test('the judge returns the events that clients see', (t) => {
+  const of = new Judge(createScenario());
+  const lines = KEPT_WRITE.flatMap((event) => of.add(event) ?? []);
+  t.deepEqual(
+    lines.map(({ type }) => type),
+    ['invoke', 'ok'],
+  );
+  t.is(of.history().size, 1);
+});

@@ -1,0 +1,70 @@
+import test from 'ava';
+import { formatSettings } from '../../../src/runner/explain/format-settings.ts';
+import { recordRun } from '../../../src/runner/explain/recording.ts';
+import { judge } from '../../../src/runner/run/judge.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
+import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
+import { toFileFields } from '../../../src/sim/scenario/format/scenario.ts';
+import type { RareEvent } from '../../../src/sim/trace/event.ts';
+import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import { resolveSettings } from '../../../src/store/node/profiles.ts';
+
+/** A put at n1 after the given hosts have crashed. */
+function build(settings: string, crashed = 'n3', nodes = 3) {
+  const text = `title: a
+cluster: { nodes: ${nodes} }
+settings: { ${settings} }
+faults: [{ at: 300, crash: [${crashed}] }, { at: 310, operation: { put: k, value: v, by: n1 } }]
+end: 600
+expect: { quorum-arithmetic: holds }`;
+  return buildScenario(parseScenario(text, 'a.yaml'), 1);
+}
+
+function describeQuorum(scenario: ReturnType<typeof build>): string {
+  return formatSettings(scenario, new Set(['quorum']))[0] ?? '';
+}
+
+function judgeQuorums(scenario: ReturnType<typeof build>) {
+  return recordRun(scenario).judged.rows.find(({ checker }) => checker === 'quorum-arithmetic');
+}
+
+test('with an agreed ring, explanations name the majority that the nodes use', (t) => {
+  t.regex(describeQuorum(build('quorum: 1')), /^N = 3 replicas, R = W = 2 /);
+  t.regex(describeQuorum(build('replicas: 5', 'n3', 5)), /^N = 5 replicas, R = W = 3 /);
+  t.regex(describeQuorum(build('replicas: 5')), /^N = 3 replicas, R = W = 2 /);
+});
+
+test('a quorum that has no effect gets a remark, which is not written into files', (t) => {
+  const scenario = build('quorum: 3');
+  t.regex(scenario.remarks.join(), /^quorum: 3 has no effect.*agreedRing: off/);
+  t.is(toFileFields(scenario, 'exact')['remarks'], undefined);
+  t.like(judgeQuorums(scenario), { verdict: 'holds', seen: '1 success' });
+  t.deepEqual(build('quorum: 2').remarks, []);
+});
+
+test('every profile has the remark exactly if it ignores the quorum', (t) => {
+  for (const profile of ['classic', 'drill', 'lan']) {
+    const text = `title: a\nprofile: ${profile}\nsettings: { quorum: 1 }`;
+    const scenario = buildScenario(parseScenario(text, 'a.yaml'), 1);
+    t.is(scenario.remarks.length > 0, resolveSettings(scenario).quorum !== 1, profile);
+  }
+});
+
+test('without an agreed ring, the nodes and the explanations use the quorum of the file', (t) => {
+  const scenario = build('quorum: 1, agreedRing: off', 'n2, n3');
+  t.deepEqual(scenario.remarks, []);
+  t.regex(describeQuorum(scenario), /R = W = 1 /);
+  t.like(judgeQuorums(scenario), { verdict: 'holds', seen: '1 success' });
+});
+
+test('the checker demands a majority wherever the nodes need one', (t) => {
+  // The nodes use a quorum of one; only the settings that the checker sees differ.
+  const scenario = build('quorum: 1, agreedRing: off', 'n2, n3');
+  const events: RareEvent[] = [];
+  simulate(scenario, new Recorder({ onRareEvent: (event) => void events.push(event) }));
+  for (const change of [{ agreedRing: true }, { level: 'linearizable' }] as const) {
+    const { rows } = judge({ ...scenario, settings: { ...scenario.settings, ...change } }, events);
+    t.regex(rows[0]?.witness?.why ?? '', /succeeded with 1 replica of 2 required/);
+  }
+});
