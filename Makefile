@@ -6,8 +6,8 @@ MAKEFLAGS += --no-builtin-rules --no-print-directory --jobs=2
 .DEFAULT_GOAL := all
 
 bin := node_modules/.bin
-src := $(shell find src -mindepth 1 -path src/dashboard -prune -o -print)
-page := $(shell find src/dashboard -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
+src := $(shell find src -mindepth 1 -path src/web -prune -o -print)
+page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
 tests := $(shell find test -name '*.test.ts')
 # Tests that start processes: commands, clusters, servers, browsers and workers.
 real := $(shell find $(patsubst %,test/%,browser cli client docs/follow.test.ts live pace package programs sweep torture) -name '*.test.ts')
@@ -73,7 +73,7 @@ dist/.pace: $(shell find src/systems/native -name '*.[ch]' -o -name '*.lds' -o -
 
 # The player as one script, which `--report` puts into a page with the recorded run.
 dist/report.js: dist/.sources $(filter-out testcases/%,$(page))
-	@$(bin)/vite build --config src/dashboard/vite.report.config.ts --logLevel warn
+	@$(bin)/vite build --config src/web/vite.report.config.ts --logLevel warn
 
 # V8's code caches are written by one run, and anew with each bundle.
 Application: dist/.sources dist/.pace dist/report.js package.json
@@ -90,8 +90,8 @@ dist/.tests: dist/.sources test/tsconfig.json $(shell find test -mindepth 1)
 	@touch $@
 
 dist/.site: dist/.sources $(page)
-	@$(bin)/vue-tsc -p src/dashboard
-	@$(bin)/vite build --config src/dashboard/vite.config.ts --logLevel warn
+	@$(bin)/vue-tsc -p src/web
+	@$(bin)/vite build --config src/web/vite.config.ts --logLevel warn
 	@touch $@
 
 # What the npm package holds besides: types, one file for each entry, and the licences of what the bundles hold.

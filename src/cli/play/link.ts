@@ -13,7 +13,7 @@ export interface LinkedRun {
   readonly changes?: readonly object[];
 }
 
-/** Encodes a run as a URL fragment for the player. The parser is in src/dashboard/link. */
+/** Encodes a run as a URL fragment for the player. The parser is in src/web/link. */
 export function formatFragment({ file, text, seed, digest, changes = [] }: LinkedRun): string {
   const fields = new URLSearchParams({
     // The version of the link format.

@@ -7,7 +7,7 @@ import {
   placeBadge,
   placeNodes,
   pointAt,
-} from '../../src/dashboard/ring/layout.ts';
+} from '../../src/web/ring/layout.ts';
 
 /** How near a curve comes to the centre. */
 function nearest(path: string): number {

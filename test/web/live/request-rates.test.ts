@@ -1,7 +1,7 @@
 import test from 'ava';
-import { appendSample } from '../../../src/dashboard/live/load-history.ts';
-import { computeRates } from '../../../src/dashboard/live/request-rates.ts';
 import { RequestCounts, type RequestTotals } from '../../../src/store/server/request-counts.ts';
+import { appendSample } from '../../../src/web/live/load-history.ts';
+import { computeRates } from '../../../src/web/live/request-rates.ts';
 
 /** What a node tells after so many reads of 0.7 ms and writes of 30 ms. */
 function told(reads: number, writes: number): RequestTotals {

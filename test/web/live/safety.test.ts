@@ -1,11 +1,11 @@
 import test from 'ava';
-import { createCards, type NodeCard } from '../../../src/dashboard/live/card.ts';
+import { createCards, type NodeCard } from '../../../src/web/live/card.ts';
 import {
   describeKeyFailure,
   describeOutlook,
   describeSafety,
-} from '../../../src/dashboard/live/describe-safety.ts';
-import { describeHolders, mergeRecords } from '../../../src/dashboard/live/known-records.ts';
+} from '../../../src/web/live/describe-safety.ts';
+import { describeHolders, mergeRecords } from '../../../src/web/live/known-records.ts';
 import { processes } from './cluster-state.ts';
 
 const cards = (...states: readonly ('online' | 'paused')[]): readonly NodeCard[] =>

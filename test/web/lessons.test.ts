@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { LESSONS } from '../../src/dashboard/lessons/lessons.ts';
+import { LESSONS } from '../../src/web/lessons/lessons.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { playTestcase } from './play-testcase.ts';
 

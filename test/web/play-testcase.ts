@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
 import type { ScenarioChange } from '../../src/runner/recording/change.ts';
 import { type PlayedRun, playScenario } from '../../src/runner/recording/played-run.ts';
+import { buildScenario } from '../../src/web/simulator/build-scenario.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** A testcase by its path below `testcases/`, or its text, as the page takes it. */

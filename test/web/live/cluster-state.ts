@@ -1,4 +1,4 @@
-import type { ClusterUpdate, NodeStatus, ProcessInfo } from '../../../src/dashboard/live/updates.ts';
+import type { ClusterUpdate, NodeStatus, ProcessInfo } from '../../../src/web/live/updates.ts';
 
 /** What a controller tells of processes, one after the other n1, n2 …, at addresses 1, 2 … */
 export function processes(

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { formatVersion } from '../../../src/base/model/version.ts';
-import { findNewestVersion } from '../../../src/dashboard/live/known-records.ts';
+import { findNewestVersion } from '../../../src/web/live/known-records.ts';
 
 test('versions are ordered as nodes order them', (t) => {
   const version = (counter: number, writer: number, incarnation = 1) =>

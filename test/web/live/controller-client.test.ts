@@ -1,5 +1,5 @@
 import test from 'ava';
-import { formatValueBody } from '../../../src/dashboard/live/controller-client.ts';
+import { formatValueBody } from '../../../src/web/live/controller-client.ts';
 
 test('valid JSON is sent exactly as entered, and anything else as a text', (t) => {
   for (const json of ['9007199254740993', '1e400', '[1.0, "a"]', '{"a":null}', '"text"'])

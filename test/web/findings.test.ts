@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { markViolations } from '../../src/dashboard/findings/finding-events.ts';
-import { EventTimes } from '../../src/dashboard/player/event-times.ts';
-import { Session } from '../../src/dashboard/simulator/session.ts';
 import { labelVerdict } from '../../src/runner/report/terminal/verdict-label.ts';
+import { markViolations } from '../../src/web/findings/finding-events.ts';
+import { EventTimes } from '../../src/web/player/event-times.ts';
+import { Session } from '../../src/web/simulator/session.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const session = new Session();

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { makeLegible } from '../../src/dashboard/style/legible.ts';
+import { makeLegible } from '../../src/web/style/legible.ts';
 
 test('words from right to left are isolated, and control characters become visible', (t) => {
   t.is(makeLegible("put אב גד = 'سلام' 12"), "put \u2067אב גד\u2069 = '\u2067سلام\u2069' 12");

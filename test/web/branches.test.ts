@@ -1,20 +1,20 @@
 import test from 'ava';
 import { must } from '../../src/base/lib/assert.ts';
-import { findFirstDifference } from '../../src/dashboard/branches/branch.ts';
-import { describeChanges } from '../../src/dashboard/branches/describe-changes.ts';
+import type { ScenarioChange } from '../../src/runner/recording/change.ts';
+import { getKindCode } from '../../src/runner/recording/event-log.ts';
+import { formatScenario } from '../../src/sim/scenario/format/format.ts';
+import { ScenarioError } from '../../src/sim/scenario/scenario-error.ts';
+import { findFirstDifference } from '../../src/web/branches/branch.ts';
+import { describeChanges } from '../../src/web/branches/describe-changes.ts';
 import {
   cutOff,
   cutOneWay,
   HOST_BUTTONS,
   skewClock,
   slowDown,
-} from '../../src/dashboard/branches/fault-changes.ts';
-import { delayPacket, deliverFirst, dropPacket } from '../../src/dashboard/branches/packet-changes.ts';
-import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
-import type { ScenarioChange } from '../../src/runner/recording/change.ts';
-import { getKindCode } from '../../src/runner/recording/event-log.ts';
-import { formatScenario } from '../../src/sim/scenario/format/format.ts';
-import { ScenarioError } from '../../src/sim/scenario/scenario-error.ts';
+} from '../../src/web/branches/fault-changes.ts';
+import { delayPacket, deliverFirst, dropPacket } from '../../src/web/branches/packet-changes.ts';
+import { buildScenario } from '../../src/web/simulator/build-scenario.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const AT = 60;

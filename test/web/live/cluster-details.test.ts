@@ -1,6 +1,6 @@
 import test from 'ava';
-import { ClusterDetails } from '../../../src/dashboard/live/cluster-details.ts';
-import { ControllerClient, type ControllerResponse } from '../../../src/dashboard/live/controller-client.ts';
+import { ClusterDetails } from '../../../src/web/live/cluster-details.ts';
+import { ControllerClient, type ControllerResponse } from '../../../src/web/live/controller-client.ts';
 import { self } from './cluster-state.ts';
 
 /** Answers every question for keys alike. */

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { createCards, findExitedProcesses, findLostOwners } from '../../../src/dashboard/live/card.ts';
+import { createCards, findExitedProcesses, findLostOwners } from '../../../src/web/live/card.ts';
 import { processes, self } from './cluster-state.ts';
 
 const NOBODY = new Set<string>();

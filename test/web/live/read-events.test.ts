@@ -1,5 +1,5 @@
 import test from 'ava';
-import { readEvents } from '../../../src/dashboard/live/read-events.ts';
+import { readEvents } from '../../../src/web/live/read-events.ts';
 
 test('events are read whole wherever the stream is split, and heartbeats are skipped', async (t) => {
   const text = 'event: a\ndata: {"é":1}\n\n:\n\nevent: b\ndata: [2]\n\nevent: half\nda';

@@ -1,9 +1,9 @@
 import test from 'ava';
-import { createBranch } from '../../src/dashboard/branches/branch.ts';
-import { Player } from '../../src/dashboard/player/player.ts';
-import { RecordedSource } from '../../src/dashboard/recorded/recorded-source.ts';
-import { listNodeActions, listPacketActions } from '../../src/dashboard/ring/actions.ts';
 import { getKindCode } from '../../src/runner/recording/event-log.ts';
+import { createBranch } from '../../src/web/branches/branch.ts';
+import { Player } from '../../src/web/player/player.ts';
+import { RecordedSource } from '../../src/web/recorded/recorded-source.ts';
+import { listNodeActions, listPacketActions } from '../../src/web/ring/actions.ts';
 import { playTestcase } from './play-testcase.ts';
 
 /** n2 loses its disk, and its host runs n5 from then on. */

@@ -1,9 +1,9 @@
 import test from 'ava';
-import type { WorldState } from '../../src/dashboard/world/world-state.ts';
-import { WorldTimeline } from '../../src/dashboard/world/world-timeline.ts';
 import { openSimulation } from '../../src/runner/run/simulate.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { getStore } from '../../src/store/simulated/store-node.ts';
+import type { WorldState } from '../../src/web/world/world-state.ts';
+import { WorldTimeline } from '../../src/web/world/world-timeline.ts';
 import { playTestcase } from './play-testcase.ts';
 
 function createRingMembers(state: WorldState, rows: WorldTimeline['rows'], id: number): readonly number[] {
