@@ -86,7 +86,7 @@ configs:
   prometheus:
     file: prometheus.yml
   alerts:
-    file: ../docs/deploy/alerts.yml
+    file: ../docs/store/deploy/alerts.yml
 
 secrets:
   read_token:

@@ -6,7 +6,7 @@ import { must } from '../../src/base/lib/assert.ts';
 import { modelNames } from '../../src/check/models/judge.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
-const PAGE = readFileSync(join(repositoryRoot, 'docs/histories.md'), 'utf8');
+const PAGE = readFileSync(join(repositoryRoot, 'docs/guide/histories.md'), 'utf8');
 
 /** The cells of the first table below a heading, row by row. */
 function rowsBelow(heading: string): readonly (readonly string[])[] {
@@ -24,7 +24,7 @@ function linesIn(cell: string): string {
     .join('\n');
 }
 
-test('docs/histories.md: the example of each format is read, and correct', (t) => {
+test('docs/guide/histories.md: the example of each format is read, and correct', (t) => {
   const rows = rowsBelow('## Formats');
   t.is(rows.length, 10);
   for (const [format = '', example = ''] of rows) {
@@ -34,7 +34,7 @@ test('docs/histories.md: the example of each format is read, and correct', (t) =
   }
 });
 
-test('docs/histories.md: the example of each model is one of it, and correct', (t) => {
+test('docs/guide/histories.md: the example of each model is one of it, and correct', (t) => {
   const rows = rowsBelow('## Models').map((row) => row.map((cell) => cell.trim()));
   const examples = new Map(rows.map(([model = '', , example = '']) => [model.replaceAll('`', ''), example]));
   t.deepEqual([...examples.keys()].sort(), [...modelNames].sort());
@@ -47,13 +47,13 @@ test('docs/histories.md: the example of each model is one of it, and correct', (
   }
 });
 
-test('docs/histories.md shows what a broken history is answered with, to the word', (t) => {
+test('docs/guide/histories.md shows what a broken history is answered with, to the word', (t) => {
   const [, input = '', , answer = ''] = must(PAGE.split('\n## Answers\n')[1], 'section').split('\n```\n');
   const lines = answer.split('\n');
   t.deepEqual(lines.slice(1), checkHistory(input).explain().split('\n').slice(1));
 });
 
-test('docs/histories.md: the events in its program are a correct history', (t) => {
+test('docs/guide/histories.md: the events in its program are a correct history', (t) => {
   const [, program = ''] = PAGE.split('checkHistory(');
   const [list = ''] = program.split(');');
   const events = list.split('\n').filter((line) => line.includes('type:'));

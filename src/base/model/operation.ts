@@ -2,8 +2,8 @@ import type { Key } from './ids.ts';
 import type { Tick, Ticks } from './time.ts';
 
 /**
- * The consistency level of an operation, weakest first. See docs/consistency.md for the guarantees and
- * docs/benchmarks.md for the costs.
+ * The consistency level of an operation, weakest first. See docs/store/consistency.md for the guarantees and
+ * docs/reference/benchmarks.md for the costs.
  */
 export type Level = 'one' | 'quorum' | 'linearizable' | 'cas';
 

@@ -5,7 +5,7 @@ import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault }
 
 /**
  * The `grade` command: scores classic (`*.conf`) testcases under many seeds or, with `--log`, scores logs
- * written by another program. See docs/grading.md.
+ * written by another program. See docs/guide/grading.md.
  */
 export const gradeCommand = defineCommand({
   command: 'grade [testcases..]',

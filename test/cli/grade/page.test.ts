@@ -5,11 +5,11 @@ import test from 'ava';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { application, temporaryFolder, testcases } from '../application.ts';
 
-const PAGE = readFileSync(join(repositoryRoot, 'docs/grading.md'), 'utf8');
+const PAGE = readFileSync(join(repositoryRoot, 'docs/guide/grading.md'), 'utf8');
 /** The scripts on the page, each with the output that the page shows. */
 const EXAMPLES = [...PAGE.matchAll(/^```sh\n(.*?)^```\n\n```\n(.*?)^```$/gms)];
 
-test('the commands in docs/grading.md print what the page shows', (t) => {
+test('the commands in docs/guide/grading.md print what the page shows', (t) => {
   const folder = temporaryFolder(t);
   const programs = join(folder, 'bin');
   const { PATH = '' } = process.env;

@@ -20,11 +20,11 @@ interface Recipes {
 
 const LONG_MS = 600_000;
 
-/** The recipes of `docs/client.md` as functions, and a client for them. */
+/** The recipes of `docs/store/client.md` as functions, and a client for them. */
 async function openRecipes(
   t: ExecutionContext,
 ): Promise<{ readonly recipes: Recipes; readonly client: Client }> {
-  const page = readFileSync(join(repositoryRoot, 'docs/client.md'), 'utf8');
+  const page = readFileSync(join(repositoryRoot, 'docs/store/client.md'), 'utf8');
   const [, text = ''] = /## Recipes.*?```js\n(.*?)```/s.exec(page) ?? [];
   const path = join(temporaryFolder(t), 'recipes.mjs');
   writeFileSync(path, text);

@@ -29,7 +29,7 @@ interface Manifest {
 }
 
 test('the pods of the Kubernetes example join each other by names that exist before they are ready', (t) => {
-  const documents = parseAllDocuments(read('docs/deploy/kubernetes.yaml'));
+  const documents = parseAllDocuments(read('docs/store/deploy/kubernetes.yaml'));
   t.deepEqual(
     documents.flatMap(({ errors }) => errors),
     [],
@@ -54,8 +54,8 @@ test('the pods of the Kubernetes example join each other by names that exist bef
 test('all settings in the examples of deployments exist', (t) => {
   const known = new Set(Object.keys(NODE_SETTINGS).map(formatVariableName));
   const files = [
-    'docs/deploy/kubernetes.yaml',
-    'docs/deploy/orrery.service',
+    'docs/store/deploy/kubernetes.yaml',
+    'docs/store/deploy/orrery.service',
     'docker/compose.yaml',
     'docker/Dockerfile',
   ];
@@ -75,7 +75,7 @@ test('systemd accepts the unit', (t) => {
   }
   const unit = join(temporaryFolder(t), 'orrery.service');
   // The program must exist.
-  writeFileSync(unit, read('docs/deploy/orrery.service').replace('/usr/local/bin/orrery', process.execPath));
+  writeFileSync(unit, read('docs/store/deploy/orrery.service').replace('/usr/local/bin/orrery', process.execPath));
   const { status, stdout, stderr } = spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' });
   t.is(status, 0);
   t.is(stdout + stderr, '');

@@ -13,7 +13,7 @@ import { freePorts, Running, until } from './running.ts';
 
 const isInstalled = spawnSync('prometheus', ['--version']).status === 0;
 
-const alerts = join(repositoryRoot, 'docs/deploy/alerts.yml');
+const alerts = join(repositoryRoot, 'docs/store/deploy/alerts.yml');
 
 test('a node serves every metric that the alerts and the Grafana board name', async (t) => {
   const folder = temporaryFolder(t);
@@ -27,7 +27,7 @@ test('a node serves every metric that the alerts and the Grafana board name', as
   t.teardown(() => client.close());
   const { body } = await client.ask('GET', '/metrics');
   const served = new Set([...String(body).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name));
-  const texts = [alerts, join(repositoryRoot, 'docs/deploy/grafana.json')].map((path) =>
+  const texts = [alerts, join(repositoryRoot, 'docs/store/deploy/grafana.json')].map((path) =>
     readFileSync(path, 'utf8'),
   );
   const named = texts.join().match(/\b(orrery|nodejs|process)_[a-z0-9_]+/g) ?? [];

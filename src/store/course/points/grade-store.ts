@@ -1,6 +1,6 @@
 /**
  * Grades the classic key-value testcases (CREATE, DELETE, READ and UPDATE) for the strict `Grader`; see
- * docs/grading.md. `grade…` returns rows of points, `judge…` the result of one claim, `find…` a violation.
+ * docs/guide/grading.md. `grade…` returns rows of points, `judge…` the result of one claim, `find…` a violation.
  */
 import type { RequestRecord, ResultRecord } from '../logs/log-record.ts';
 import { getStartDelay } from './deadlines.ts';

@@ -1,6 +1,6 @@
 # Three nodes of Orrery on Kubernetes. Tokens come from a secret, and the image from your registry:
 #   kubectl create secret generic orrery --from-literal=token=… --from-literal=read-token=…
-#   kubectl apply -f docs/deploy/kubernetes.yaml
+#   kubectl apply -f docs/store/deploy/kubernetes.yaml
 # Clients use http://orrery-clients:5001.
 
 # The names of the pods. Nodes that start together need them before they are ready.
