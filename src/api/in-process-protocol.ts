@@ -5,12 +5,11 @@
 
 import { badInput } from '../base/os/user-error.ts';
 import { recordRun } from '../runner/explain/recording.ts';
-import { computeDigest } from '../runner/run/simulate-run.ts';
+import { simulate } from '../runner/run/simulate.ts';
+import { describeEvent } from '../runner/run/trace.ts';
 import type { Protocol, ProtocolClass } from '../sim/scenario/protocol.ts';
 import type { ProtocolProgram } from '../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
-import { formatEvent } from '../sim/trace/format/event.ts';
-import { TIMER_DECODERS } from '../store/node/timer.ts';
 import { startProtocol } from '../systems/protocol/start-protocol.ts';
 import { type Frame, formatFrame, parseStack } from './stack-frames.ts';
 
@@ -44,7 +43,7 @@ function locateError(error: unknown): string {
  * @throws UserError showing the first event that differs
  */
 export function checkDeterministic(scenario: Scenario, digest: string): void {
-  if (computeDigest(scenario) === digest) return;
+  if (`${simulate(scenario).digest}` === digest) return;
   throw badInput(
     [
       `${scenario.protocol?.file} is not deterministic: two runs with seed ${scenario.seed} differ${describeFirstDifference(scenario)}.`,
@@ -56,7 +55,7 @@ export function checkDeterministic(scenario: Scenario, digest: string): void {
 /** Runs the scenario twice more and describes the first differing event. Returns '' if there is none. */
 function describeFirstDifference(scenario: Scenario): string {
   const listEvents = (): readonly string[] =>
-    recordRun(scenario).events.map((event) => `tick ${event.tick}: ${formatEvent(event, TIMER_DECODERS)}`);
+    recordRun(scenario).events.map((event) => `tick ${event.tick}: ${describeEvent(event)}`);
   const [firstRun, secondRun] = [listEvents(), listEvents()];
   const index = firstRun.findIndex((line, index) => line !== secondRun[index]);
   return index === -1 ? '' : ` from here on:\n  ${firstRun[index]}\n  ${secondRun[index] ?? 'the end'}`;

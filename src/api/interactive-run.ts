@@ -1,10 +1,11 @@
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badInput, badUsage } from '../base/os/user-error.ts';
-import { closeSimulation, endSimulation, openSimulation, simulate } from '../runner/run/simulate.ts';
+import { simulate } from '../runner/run/simulate.ts';
+import { closeSimulation, endSimulation, openSimulation } from '../runner/run/simulation.ts';
+import { createRecorder } from '../runner/run/trace.ts';
 import type { Act, Action } from '../sim/scenario/act.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
-import { Recorder } from '../sim/trace/recorder.ts';
 import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
 
 /**
@@ -54,7 +55,7 @@ export class InteractiveRun {
     this.#acts = [...scenario.acts];
     this.#simulation = openSimulation(
       { ...scenario, acts: this.#acts },
-      new Recorder({ onRareEvent: onEvent }),
+      createRecorder({ onRareEvent: onEvent }),
     );
   }
 
@@ -194,7 +195,7 @@ export class InteractiveRun {
     // the next tick: that throws with the location of an endless loop. If it succeeds, the machine was merely
     // busy.
     const lastSuspectTick = this.now + 1;
-    simulate(this.#scenarioUntil(/* exclusive */ lastSuspectTick + 1), new Recorder());
+    simulate(this.#scenarioUntil(/* exclusive */ lastSuspectTick + 1));
     throw badInput(`tick ${this.now}: ${MACHINE_BUSY_MESSAGE}`);
   }
 

@@ -1,10 +1,10 @@
 /** The public result types of `run`, and their conversion from the checkers' internal results. */
 import type { HistoryEvent } from '../check/history/event.ts';
-import type { ScenarioResult } from '../runner/report/result.ts';
+import type { PointsRow } from '../check/points-table.ts';
 import type { JudgedRow } from '../runner/run/judge.ts';
-import { formatTraceLine } from '../runner/run/trace-line.ts';
+import type { ScenarioResult } from '../runner/run/result.ts';
+import { formatTraceLine } from '../runner/run/trace.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
-import type { PointsRow } from '../store/course/points/points-table.ts';
 
 /** `undecided` means that no violation was found, but there was too little evidence to pass. */
 export type Verdict = 'passed' | 'failed' | 'undecided';

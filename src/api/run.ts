@@ -9,11 +9,10 @@ import { runTestcase } from '../runner/open/run-testcase.ts';
 import { formatLeadUp } from '../runner/report/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { ClientHistory, chooseHistoryModel } from '../runner/run/client-history.ts';
+import { runsServices } from '../runner/run/scenario-kind.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
-import { SERVICES_PLACEHOLDER } from '../sim/scenario/services.ts';
-import type { RareEvent } from '../sim/trace/event.ts';
-import { Recorder } from '../sim/trace/recorder.ts';
+import type { RareEvent, TraceEvent } from '../sim/trace/event.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { explainRun } from './explain.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
@@ -53,22 +52,22 @@ function runAndCheck(
   const { testcase } = opened;
   const { seed } = scenario;
   const command = opened.commandFor(seed);
+  // Services cannot be simulated again after an `await`, so their events and history are kept from this run.
+  const kept = runsServices(scenario) ? new KeptRun() : undefined;
   const testcaseResult = withReproduction(scenario, command, () =>
-    runTestcase({ testcase, scenario, folder: runFolder }),
+    runTestcase({ testcase, scenario, folder: runFolder, ...kept?.listeners }),
   );
   const digest = `${testcaseResult.digest}`;
   if (opened.inProcessProtocol !== undefined)
     withReproduction(scenario, command, () => checkDeterministic(scenario, digest));
-  let recording: Recording | undefined;
+  const { judged, points } = testcaseResult;
+  let recording: Recording | undefined = kept &&
+    judged && { scenario, events: kept.events, judged, points, digest };
   const getRecording = (): Recording => {
     recording ??= recordRun(scenario);
     return recording;
   };
   const verdict = getVerdict(testcaseResult);
-  // With services, a test could not call `history()` or `events()` after an `await`, so compute both now.
-  const hasServices = scenario.protocol?.file === SERVICES_PLACEHOLDER;
-  const history = hasServices ? recordHistory(scenario) : undefined;
-  if (hasServices) getRecording();
   const result = {
     passed: verdict === 'passed',
     verdict,
@@ -77,10 +76,20 @@ function runAndCheck(
     digest,
     checks: listChecks(testcaseResult),
     command,
-    history: () => history ?? recordHistory(scenario),
+    history: () => kept?.history ?? recordHistory(scenario),
     events: () => getRecording().events.map(toPlainEvent),
   };
   return { ...result, explain: () => explainRun(result, getRecording) };
+}
+
+/** Collects all events of a run, and its client history. */
+class KeptRun {
+  readonly events: TraceEvent[] = [];
+  readonly history: HistoryEvent[] = [];
+  readonly listeners = {
+    onEvent: (event: TraceEvent): void => void this.events.push(event),
+    onHistoryEvent: (event: HistoryEvent): void => void this.history.push(event),
+  };
 }
 
 /** Repeats a run to collect its client history. */
@@ -91,7 +100,7 @@ function recordHistory(scenario: InternalScenario): readonly HistoryEvent[] {
     const historyEvent = clients.add(event);
     if (historyEvent !== undefined) history.push(historyEvent);
   };
-  simulate(scenario, new Recorder({ onRareEvent }));
+  simulate(scenario, { onRareEvent });
   return history;
 }
 

@@ -6,7 +6,6 @@ import { runUntilFailure } from '../runner/run/failures.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
-import { Recorder } from '../sim/trace/recorder.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import type { Scenario } from './scenario.ts';
 import { findCallerPosition } from './stack-frames.ts';
@@ -80,9 +79,7 @@ const FAULT_EVENTS: readonly RareEvent['kind'][] = [
 /** Replays the run, and formats its last events apart from packets and timers. */
 function formatLastEvents(internalScenario: InternalScenario): readonly string[] {
   const events: RareEvent[] = [];
-  runUntilFailure(() =>
-    simulate(internalScenario, new Recorder({ onRareEvent: (event) => void events.push(event) })),
-  );
+  runUntilFailure(() => simulate(internalScenario, { onRareEvent: (event) => void events.push(event) }));
   const notableEvents = events.filter(
     (event) => !ROUTINE_EVENTS.includes(event.kind) && !isDuplicateNote(event),
   );

@@ -1,7 +1,7 @@
 /** The result types of the library's `sweep`, and the error that reports its failures to a test runner. */
 import { formatCount } from '../base/lib/words.ts';
+import { withoutDefaults } from '../runner/open/parse/format-scenario.ts';
 import { wrapText } from '../runner/report/terminal/story.ts';
-import { withoutDefaults } from '../sim/scenario/format/format.ts';
 import type { Scenario } from './scenario.ts';
 
 /** The results of all runs of a sweep. They do not depend on the number of workers. */

@@ -10,7 +10,6 @@ import { simulate } from '../runner/run/simulate.ts';
 import type { FailureGroup, TestcaseSummary } from '../runner/sweep/summary.ts';
 import { STUCK_WORKER } from '../runner/sweep/worker-pool.ts';
 import { readYaml } from '../sim/scenario/file/yaml-text.ts';
-import { Recorder } from '../sim/trace/recorder.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { SOMETIMES_PREFIX } from '../systems/sandbox/globals/define-assertions.ts';
 import { formatFailureEvents } from './explain.ts';
@@ -116,7 +115,7 @@ function describeReason({ testcase }: OpenedScenario, seed: number, fingerprint:
   if (checker === 'crash' && reason === STUCK_WORKER) return 'a run did not end within the timeout';
   if (checker !== 'protocol') return fingerprint;
   try {
-    simulate(testcase.build(seed), new Recorder());
+    simulate(testcase.build(seed));
     return fingerprint;
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;

@@ -4,7 +4,7 @@ import { must } from '../base/lib/assert.ts';
 import { MAX_DURATION_MS, MAX_WORKERS, parseDuration } from '../cli/parse-number.ts';
 import { defaultSeeds } from '../cli/sweep/resume.ts';
 import { createLocalExecutor } from '../cli/sweep/spawn-worker.ts';
-import { computeDigest } from '../runner/run/simulate-run.ts';
+import { simulate } from '../runner/run/simulate.ts';
 import type { Executor } from '../runner/sweep/backlog.ts';
 import { runSeed } from '../runner/sweep/run-seed.ts';
 import { sweep } from '../runner/sweep/sweep.ts';
@@ -104,7 +104,7 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
 function requireDeterministic({ testcase }: OpenedScenario, seed: number): void {
   const scenario = testcase.build(seed);
   try {
-    checkDeterministic(scenario, computeDigest(scenario));
+    checkDeterministic(scenario, `${simulate(scenario).digest}`);
   } catch (error) {
     // A protocol error is an ordinary failure, which the sweep itself will report.
     if (!(error instanceof CustomProtocolError)) throw error;

@@ -1,11 +1,10 @@
 import { fstatSync, statSync, writeSync } from 'node:fs';
-
 import { describeSystemError, isSystemError } from '../base/os/system-error.ts';
 import { badInput } from '../base/os/user-error.ts';
+import { waitForPipe } from '../base/os/wait-for-pipe.ts';
 
 const STDOUT_FD = 1;
 const STDERR_FD = 2;
-const PIPE_RETRY_DELAY_MS = 2;
 
 /** Moves the terminal cursor to the start of the line, and erases the line. */
 export const ERASE_LINE = '\r\u001b[K';
@@ -82,9 +81,7 @@ class Output {
 export const out = new Output(STDOUT_FD);
 export const err = new Output(STDERR_FD);
 
-/** Blocks the thread briefly, before retrying a read or write that failed with EAGAIN. */
-export function waitForPipe(): void {
-  // A synchronous sleep: nothing ever notifies this cell, so the wait always times out.
-  const cell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  Atomics.wait(cell, /* index */ 0, /* expected value */ 0, PIPE_RETRY_DELAY_MS);
+/** Prints one line of a warning. */
+export function warn(line: string): void {
+  err.line(line);
 }

@@ -3,8 +3,8 @@
  * size has the settings of thousands.
  */
 
-import { simulate } from '../../src/runner/run/simulate.ts';
-import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { playSimulation } from '../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../src/runner/run/trace.ts';
 import { buildClassic } from '../../src/store/course/conf/build.ts';
 import { SWIM_SETTINGS } from '../../src/store/course/conf/settings.ts';
 import { parseClassic } from '../../src/store/course/conf/testcase.ts';
@@ -13,10 +13,10 @@ const [, , detector, nodes, ticks] = process.argv;
 const conf = parseClassic(`MAX_NNB: ${nodes}\nCRUD_TEST: READ\n`, 'bench.conf');
 const classic = buildClassic(conf, 1);
 const settings = detector === 'swim' ? SWIM_SETTINGS : classic.settings;
-const recorder = new Recorder();
+const recorder = createRecorder();
 const before = process.cpuUsage();
 const scenario = { ...classic, settings, endTick: Number(ticks) as typeof classic.endTick };
-simulate(scenario, recorder);
+playSimulation(scenario, recorder);
 const { user, system } = process.cpuUsage(before);
 process.stdout.write(
   JSON.stringify({

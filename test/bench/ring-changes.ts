@@ -2,9 +2,8 @@ import { key } from '../../src/base/model/ids.ts';
 import { simulate } from '../../src/runner/run/simulate.ts';
 import type { Action } from '../../src/sim/scenario/act.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
-import type { AnyMessage } from '../../src/sim/trace/custom-protocol.ts';
 import type { TraceEvent } from '../../src/sim/trace/event.ts';
-import { Recorder } from '../../src/sim/trace/recorder.ts';
+import type { AnyMessage } from '../../src/sim/trace/kinds.ts';
 import { DRILL } from '../../src/store/node/profiles.ts';
 import { Ring } from '../../src/store/node/ring/ring.ts';
 import { plainScenario } from '../sim/world/plain-scenario.ts';
@@ -34,7 +33,7 @@ export function benchRingChanges(): readonly Figure[] {
 
 function figures(nodes: number, change: Change): readonly Figure[] {
   const seen = new Movement();
-  const world = simulate(scenarioOf(nodes, change), new Recorder({ onEvent: (event) => seen.hear(event) }));
+  const { world } = simulate(scenarioOf(nodes, change), { onEvent: (event) => seen.hear(event) });
   const after = [...(world.liveHosts()[0]?.node?.view?.()?.members ?? [])];
   const ideal = newcomers(
     Array.from({ length: nodes }, (_, index) => index + 1),

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../src/runner/open/testcase.ts';
 import { simulate } from '../../src/runner/run/simulate.ts';
-import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { playSimulation } from '../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../src/runner/run/trace.ts';
 import { bundleService } from '../../src/systems/node/load/bundle.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { type Figure, median } from './measure.ts';
@@ -24,14 +25,14 @@ type Act = (round: number) => unknown;
 export async function benchServices(): Promise<readonly Figure[]> {
   const shop = loadTestcase(SHOP);
   const [run = 0, load = 0] = await mediansInTurn(41, [
-    (round) => runInMacrotask(() => simulate(shop.build(round), new Recorder())),
+    (round) => runInMacrotask(() => simulate(shop.build(round))),
     prepareExpress(),
   ]);
   const asking = loadTestcase(ASKING).build(1);
   let events = 0;
   const ask = (): void => {
-    const recorder = new Recorder();
-    simulate(asking, recorder);
+    const recorder = createRecorder();
+    playSimulation(asking, recorder);
     ({ events } = recorder.digest);
   };
   const server = http.createServer((request, response) => response.end(request.url)).listen(0, '127.0.0.1');

@@ -1,4 +1,6 @@
 import { simulate } from '../../src/runner/run/simulate.ts';
+import { playSimulation } from '../../src/runner/run/simulation.ts';
+import { TRACE_FORMAT } from '../../src/runner/run/trace.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { buildClassic } from '../../src/store/course/conf/build.ts';
@@ -31,12 +33,12 @@ function warmMillisOf(run: () => unknown, warmUp: number): number {
 /** Runs in this process once the engine has compiled what is hot. */
 export function benchSimulation(): readonly Figure[] {
   const read = scenarioOf('MAX_NNB: 10\nCRUD_TEST: READ\n');
-  const told = () => simulate(read, new Recorder());
+  const told = () => simulate(read);
   const warm = warmMillisOf(told, WARM_UP);
   const hundred = scenarioOf('MAX_NNB: 100\nCRUD_TEST: READ\n');
-  const warmHundred = warmMillisOf(() => simulate(hundred, new Recorder()), WARM_UP / 10);
+  const warmHundred = warmMillisOf(() => simulate(hundred), WARM_UP / 10);
   // From here on there are two sorts of recorders, which the engine tells apart at every event: both runs pay for it.
-  const mute = () => simulate(read, new Mute());
+  const mute = () => playSimulation(read, new Mute(TRACE_FORMAT));
   for (let run = 0; run < WARM_UP; run += 1) mute();
   const [withDigest = 0, without = 0] = mediansInTurn(ROUNDS, [told, mute], cpuMillisOf);
   return [

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
 import { playScenario } from '../../src/runner/recording/played-run.ts';
-import { simulate } from '../../src/runner/run/simulate.ts';
-import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { playSimulation } from '../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../src/runner/run/trace.ts';
 import { buildScenario } from '../../src/web/simulator/build-scenario.ts';
 import { runApplication, temporaryFolder, testcases } from '../cli/application.ts';
 import { recordedDigests } from '../determinism/digests.ts';
@@ -42,8 +42,8 @@ function expected(): readonly { readonly file: string; readonly digest: string }
   }));
   const others = SCENARIOS.map((name) => {
     const file = `${name}.yaml`;
-    const recorder = new Recorder();
-    simulate(buildScenario({ file, text: textOf(file), seed: 3, changes: [] }), recorder);
+    const recorder = createRecorder();
+    playSimulation(buildScenario({ file, text: textOf(file), seed: 3, changes: [] }), recorder);
     return { file, digest: `${recorder.digest}` };
   });
   return [...classic, ...others];

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { must } from '../../src/base/lib/assert.ts';
 import { readTestcaseText } from '../../src/base/os/read-text.ts';
 import { findTestcases } from '../../src/runner/open/find.ts';
+import { CLASSIC_EXTENSIONS } from '../../src/runner/open/parse/testcase.ts';
 import type { Testcase } from '../../src/runner/open/testcase.ts';
 import { testcaseName } from '../../src/runner/open/testcase-name.ts';
-import { simulateRun } from '../../src/runner/run/simulate-run.ts';
-import { CLASSIC_EXTENSIONS } from '../../src/sim/scenario/read.ts';
+import { simulate } from '../../src/runner/run/simulate.ts';
 import { buildClassic } from '../../src/store/course/conf/build.ts';
 import { parseClassic } from '../../src/store/course/conf/testcase.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
@@ -43,7 +43,7 @@ export function testcaseNamed(name: string): Named {
 }
 
 export function digestOf(testcase: Named, seed: number): string {
-  return simulateRun(testcase.build(seed), { dbgLog: () => {} }).digest.toString();
+  return simulate(testcase.build(seed), { dbgLog: () => {} }).digest.toString();
 }
 
 export function digestsOf(testcases: readonly Named[], seeds: readonly number[]): Digests {

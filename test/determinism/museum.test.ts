@@ -6,7 +6,7 @@ import { readTestcaseText } from '../../src/base/os/read-text.ts';
 import { findTestcases } from '../../src/runner/open/find.ts';
 import { testcaseName } from '../../src/runner/open/testcase-name.ts';
 import { judgeRun } from '../../src/runner/run/judge-run.ts';
-import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
+import { readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { simulate } from '../../src/runner/run/simulate.ts';
-import { simulateRun } from '../../src/runner/run/simulate-run.ts';
+import { playSimulation } from '../../src/runner/run/simulation.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { createAuditedRecorder } from '../sim/world/audited-recorder.ts';
 import { classicTestcases, digestOf, testcaseNamed } from './digests.ts';
@@ -10,7 +10,7 @@ import { inSealedWorld } from './sealed-world.ts';
 /** The texts of the classic logs of a run; the digest covers every event. */
 function filesOf(scenario: Scenario): Readonly<Record<string, string>> {
   const files = { dbg: '', stats: '', messages: '', digest: '' };
-  const { digest } = simulateRun(scenario, {
+  const { digest } = simulate(scenario, {
     dbgLog: (chunk) => {
       files.dbg += chunk;
     },
@@ -37,7 +37,7 @@ for (const name of ['read', 'msgdropsinglefailure']) {
 test('who listens to a run changes nothing of it', (t) => {
   const testcase = testcaseNamed('update');
   const { recorder } = createAuditedRecorder();
-  simulate(testcase.build(9), recorder);
+  playSimulation(testcase.build(9), recorder);
   t.is(recorder.digest.toString(), digestOf(testcase, 9));
 });
 

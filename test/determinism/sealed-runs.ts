@@ -1,7 +1,7 @@
 import { must } from '../../src/base/lib/assert.ts';
+import type { PointsTable } from '../../src/check/points-table.ts';
 import type { Testcase } from '../../src/runner/open/testcase.ts';
-import { simulateRun } from '../../src/runner/run/simulate-run.ts';
-import type { PointsTable } from '../../src/store/course/points/points-table.ts';
+import { simulate } from '../../src/runner/run/simulate.ts';
 import { findTestcaseKind } from '../../src/store/course/points/subject.ts';
 import { LogGrader } from '../../src/store/course/run-grader.ts';
 import { inSealedWorld } from './sealed-world.ts';
@@ -28,6 +28,6 @@ export function sealedRuns(testcase: Named): readonly SealedRun[] {
 
 function runOf({ name, build }: Named, seed: number): SealedRun {
   const judge = new LogGrader(must(findTestcaseKind(name), `subject of ${name}`));
-  const { digest } = simulateRun(build(seed), { dbgLog: (chunk) => judge.feed(chunk) });
+  const { digest } = simulate(build(seed), { dbgLog: (chunk) => judge.feed(chunk) });
   return { seed, digest: digest.toString(), points: judge.end() };
 }

@@ -1,13 +1,12 @@
 import test from 'ava';
+import { createFileSchema, readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
 import { MAX_HOST_COUNT } from '../../src/sim/scenario/file/cluster-fields.ts';
 import { createOutline } from '../../src/sim/scenario/file/outline.ts';
-import { readScenarioFile } from '../../src/sim/scenario/file/read.ts';
-import { createScenarioSchema } from '../../src/sim/scenario/file/scenario-fields.ts';
 import { blocksIn } from './markdown.ts';
 import { pages, readPage } from './pages.ts';
 
 /** Names with which a scenario, or a part of one, begins; other YAML is a matter of other programs. */
-const outline = createOutline(createScenarioSchema(MAX_HOST_COUNT));
+const outline = createOutline(createFileSchema(MAX_HOST_COUNT));
 const FIELDS = outline.kind === 'object' ? outline.fields.map(({ name }) => name) : [];
 
 test('scenarios in the docs load, and so do parts of them below a title', (t) => {

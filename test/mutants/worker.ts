@@ -1,8 +1,8 @@
 import { must } from '../../src/base/lib/assert.ts';
+import { formatScenario } from '../../src/runner/open/parse/format-scenario.ts';
 import type { Failure } from '../../src/runner/run/failures.ts';
 import { shrink } from '../../src/runner/shrink/shrink.ts';
 import type { Size } from '../../src/runner/shrink/size.ts';
-import { formatScenario } from '../../src/sim/scenario/format/format.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { type Catch, runHunt } from './hunt.ts';
 import type { Hunt } from './hunts/hunt-plan.ts';

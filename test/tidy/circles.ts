@@ -2,14 +2,23 @@ import { posix } from 'node:path';
 import type ts from 'typescript';
 import { importsOf } from './layers.ts';
 
-/** Files that import each other, directly or by way of others, types included: one list for each circle. */
-export function circlesAmong(sources: readonly ts.SourceFile[]): readonly (readonly string[])[] {
-  const arrows = new Map(
-    sources.map((source) => {
-      const folder = posix.dirname(source.fileName);
-      return [source.fileName, importsOf(source).map(({ to }) => posix.join(folder, to))];
-    }),
-  );
+/**
+ * Files that import each other, directly or by way of others, types included: one list for each circle.
+ * @param groupOf names the group of a file, to find circles between groups instead
+ */
+export function circlesAmong(
+  sources: readonly ts.SourceFile[],
+  groupOf = (file: string): string => file,
+): readonly (readonly string[])[] {
+  const arrows = new Map<string, Set<string>>();
+  for (const source of sources) {
+    const from = groupOf(source.fileName);
+    const targets = arrows.get(from) ?? new Set();
+    for (const { to } of importsOf(source))
+      if (to.startsWith('.')) targets.add(groupOf(posix.join(posix.dirname(source.fileName), to)));
+    targets.delete(from);
+    arrows.set(from, targets);
+  }
   const circles: string[][] = [];
   const done = new Set<string>();
   const visit = (file: string, path: readonly string[]): void => {

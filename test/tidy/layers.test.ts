@@ -1,60 +1,115 @@
+import { posix } from 'node:path';
 import test from 'ava';
-import { layerOffences } from './layers.ts';
+import { ARROWS, PACKAGES, RUNNER_FILES_THAT_IMPORT_STORE } from './folders.ts';
+import { admits, importsOf, layerOffences } from './layers.ts';
 import { foldersIn } from './repository.ts';
-import { ROOMS } from './rooms.ts';
-import { parse, sourcesUnder } from './sources.ts';
+import { parse, sourceOf, sourcesUnder } from './sources.ts';
 
-for (const room of foldersIn('src')) {
-  test(`${room} imports only what it may know`, (t) => {
-    t.deepEqual(sourcesUnder(`src/${room}`).flatMap(layerOffences), []);
+test('src has the folders of the import rules', (t) => {
+  t.deepEqual(foldersIn('src').toSorted(), Object.keys(ARROWS).toSorted());
+});
+
+for (const folder of Object.keys(ARROWS)) {
+  test(`${folder} keeps the import rules`, (t) => {
+    t.deepEqual(sourcesUnder(`src/${folder}`).flatMap(layerOffences), []);
   });
 }
 
-test('arrows point only to rooms that stand higher in the table', (t) => {
-  const order = Object.keys(ROOMS);
-  for (const [room, { uses, names }] of Object.entries(ROOMS)) {
-    const above = order.slice(0, order.indexOf(room));
-    t.deepEqual(
-      [...uses, ...names].filter((other) => !above.includes(other.split('/')[0] ?? '')),
-      [],
-      room,
-    );
-  }
+test('every listed file of runner still imports store', (t) => {
+  const importsStore = (file: string) =>
+    importsOf(sourceOf(`src/runner/${file}`)).some(({ to }) => to.includes('../store/'));
+  t.deepEqual(
+    RUNNER_FILES_THAT_IMPORT_STORE.filter((file) => !importsStore(file)),
+    [],
+  );
 });
 
-const planted: readonly (readonly [file: string, text: string, fault: RegExp])[] = [
-  ['src/core/node.ts', "import { a } from '../sim/world.ts';", /core may not import sim/],
-  ['src/core/ring/ring.ts', "import { a } from '../../trace/event.ts';", /core may not import trace/],
-  ['src/core/node.ts', "import seedrandom from 'seedrandom';", /core may not touch seedrandom/],
-  ['src/core/node.ts', "import { createHash } from 'node:crypto';", /core may not touch node:crypto/],
-  ['src/sim/world.ts', "import { a } from '../scenario/schema.ts';", /sim may name scenario's types/],
-  ['src/sim/world.ts', "import { type A } from '../scenario/schema.ts';", /sim may name scenario's types/],
-  ['src/sim/world.ts', "export { a } from '../live/runtime.ts';", /sim may not import live/],
-  ['src/sim/world.ts', "import type { Node } from '../core/node.ts';", /sim may not import core/],
-  ['src/live/runtime.ts', "const a = await import('../sim/world.ts');", /live may not import sim/],
-  ['src/check/check.ts', "type A = import('../sim/world.ts').A;", /check may not import sim/],
-  ['src/cli/main.ts', "import '../../test/tidy/rooms.ts';", /leaves src/],
-  ['src/cli/main.ts', 'const a = await import(name);', /cli may not touch \(computed\)/],
-  ['src/shed/main.ts', '', /no known room/],
+test('every listed package is imported', (t) => {
+  const unused = Object.entries(PACKAGES).flatMap(([folder, entries]) => {
+    const names = sourcesUnder(`src/${folder}`)
+      .flatMap(importsOf)
+      .map(({ to }) => to);
+    return entries
+      .filter((entry) => !names.some((name) => admits(entry, name)))
+      .map((entry) => `${folder}: ${entry}`);
+  });
+  t.deepEqual(unused, []);
+});
+
+test('only runner/run starts a simulation', (t) => {
+  const starters = sourcesUnder('src').filter(({ text }) => /new Simulation\b|playSimulation\(/.test(text));
+  t.deepEqual(starters.map(({ fileName }) => fileName).toSorted(), [
+    'src/runner/run/simulate.ts',
+    'src/runner/run/simulation.ts',
+  ]);
+});
+
+test('the pages load no built-in of Node', (t) => {
+  const files = new Set(
+    sourcesUnder('src/web')
+      .map(({ fileName }) => fileName)
+      .filter((file) => !file.endsWith('.config.ts')),
+  );
+  const found: string[] = [];
+  for (const file of files) {
+    for (const { to, typeOnly } of importsOf(sourceOf(file))) {
+      if (typeOnly) continue;
+      if (to.startsWith('node:')) found.push(`${file} imports ${to}`);
+      if (/^\..*\.(ts|vue)$/.test(to)) files.add(posix.join(posix.dirname(file), to));
+    }
+  }
+  t.true(files.has('src/sim/world/world.ts'));
+  t.deepEqual(found, []);
+});
+
+const violations: readonly (readonly [file: string, text: string, fault: RegExp])[] = [
+  [
+    'src/sim/world/world.ts',
+    "import type { Node } from '../../store/node/node.ts';",
+    /sim may not import store/,
+  ],
+  ['src/systems/node/a.ts', "export { a } from '../../store/node/a.ts';", /systems may not import store/],
+  ['src/check/a.ts', "type A = import('../store/node/a.ts').A;", /check may not import store/],
+  ['src/check/a.ts', "import { a } from '../sim/world/a.ts';", /check may not import sim.world/],
+  ['src/api/run.ts', "import { a } from '../cli/main.ts';", /api may not import cli/],
+  ['src/runner/search/a.ts', "import { a } from '../../store/node/a.ts';", /no further file of runner/],
+  [
+    'src/store/node/ring/ring.ts',
+    "import { a } from '../../../sim/trace/event.ts';",
+    /may not import sim.trace/,
+  ],
+  [
+    'src/store/server/a.ts',
+    "const a = await import('../../sim/world/world.ts');",
+    /may not import sim.world/,
+  ],
+  ['src/store/node/node.ts', "import seedrandom from 'seedrandom';", /may not import seedrandom/],
+  ['src/store/node/node.ts', "import { createHash } from 'node:crypto';", /may not import node:crypto/],
+  ['src/cli/main.ts', "import '../../test/tidy/folders.ts';", /leaves src/],
+  ['src/cli/main.ts', 'const a = await import(name);', /cli may not import \(computed\)/],
+  ['src/shed/main.ts', '', /no known folder/],
 ];
 
-for (const [file, text, fault] of planted) {
-  test(`a planted arrow is found: ${file}: ${text}`, (t) => {
+for (const [file, text, fault] of violations) {
+  test(`a forbidden import is found: ${file}: ${text}`, (t) => {
     const found = layerOffences(parse(file, text));
     t.is(found.length, 1);
     t.regex(found[0] ?? '', fault);
   });
 }
 
-test('permitted arrows are left in peace', (t) => {
+test('permitted imports are accepted', (t) => {
   const permitted = [
-    ['src/sim/world.ts', "import type { Scenario } from '../scenario/schema.ts';"],
+    ['src/sim/world/world.ts', "import type { Scenario } from '../scenario/scenario.ts';"],
     [
-      'src/sim/network/link.ts',
-      "import { must } from '../../lib/assert.ts'; import { Digest } from '../../trace/digest.ts';",
+      'src/store/checks/a.ts',
+      "import { a } from '../../base/lib/assert.ts'; import { b } from '../../check/verdict.ts';",
     ],
-    ['src/lib/random.ts', "import seedrandom from 'seedrandom';"],
-    ['src/live/grpc/peer.ts', "import grpc from '@grpc/grpc-js'; import { open } from 'node:fs/promises';"],
+    ['src/base/lib/random.ts', "import seedrandom from 'seedrandom';"],
+    [
+      'src/store/server/grpc/peer.ts',
+      "import grpc from '@grpc/grpc-js'; import { open } from 'node:fs/promises';",
+    ],
     ['src/cli/main.ts', "import { hideBin } from 'yargs/helpers';"],
   ] as const;
   for (const [file, text] of permitted) t.deepEqual(layerOffences(parse(file, text)), []);

@@ -1,16 +1,16 @@
 import { posix } from 'node:path';
 import ts from 'typescript';
+import { ARROWS, FORBIDDEN, PACKAGES, RUNNER_FILES_THAT_IMPORT_STORE } from './folders.ts';
 import { offence } from './offence.ts';
-import { ROOMS } from './rooms.ts';
 
-/** What the imports of one file of `src/` break, room by room. */
+/** The rules of `folders.ts` that the imports of one file of `src/` break. */
 export function layerOffences(source: ts.SourceFile): readonly string[] {
-  const [, home = ''] = source.fileName.split('/');
-  if (ROOMS[home] === undefined) return [`${source.fileName}:1 stands in no known room`];
-  return importsOf(source).flatMap(({ node, to, typeOnly }) => {
+  const file = posix.relative('src', source.fileName);
+  if (ARROWS[topOf(file)] === undefined) return [`${source.fileName}:1 is in no known folder`];
+  return importsOf(source).flatMap(({ node, to }) => {
     const what = to.startsWith('.')
-      ? relativeFault(source.fileName, home, to, typeOnly)
-      : packageFault(home, to);
+      ? relativeFault(file, posix.join(posix.dirname(file), to))
+      : packageFault(file, to);
     return what === undefined ? [] : [offence(node, what)];
   });
 }
@@ -48,20 +48,38 @@ function literalOf(argument: ts.TypeNode): ts.Node {
   return ts.isLiteralTypeNode(argument) ? argument.literal : argument;
 }
 
-function relativeFault(from: string, home: string, to: string, typeOnly: boolean): string | undefined {
-  const path = posix.join(posix.dirname(from), to);
-  const [top, room = '', folder] = path.split('/');
-  if (top !== 'src') return `leaves src for ${path}`;
-  if (room === home || room === 'lib') return undefined;
-  if (ROOMS[home]?.uses.some((open) => open === room || open === `${room}/${folder}`)) return undefined;
-  if (!ROOMS[home]?.names.includes(room)) return `${home} may not import ${room}`;
-  return typeOnly
-    ? undefined
-    : `${home} may name ${room}'s types, with \`import type\`, but not run its code`;
+function relativeFault(file: string, target: string): string | undefined {
+  const [home, other] = [topOf(file), topOf(target)];
+  if (other === '..') return `leaves src for ${target}`;
+  if (other !== home && !ARROWS[home]?.includes(other)) return `${home} may not import ${other}`;
+  if (
+    home === 'runner' &&
+    other === 'store' &&
+    !RUNNER_FILES_THAT_IMPORT_STORE.includes(posix.relative(home, file))
+  )
+    return 'no further file of runner may import store';
+  const isForbidden = FORBIDDEN.some(
+    ({ from, to }) =>
+      from.some((folder) => isUnder(file, folder)) && to.some((folder) => isUnder(target, folder)),
+  );
+  return isForbidden ? `${posix.dirname(file)} may not import ${posix.dirname(target)}` : undefined;
 }
 
-function packageFault(home: string, to: string): string | undefined {
-  const admits = (entry: string): boolean =>
-    /[:/]$/.test(entry) ? to.startsWith(entry) : to === entry || to.startsWith(`${entry}/`);
-  return ROOMS[home]?.touches.some(admits) ? undefined : `${home} may not touch ${to}`;
+function packageFault(file: string, to: string): string | undefined {
+  const isAdmitted = Object.entries(PACKAGES).some(
+    ([folder, entries]) => isUnder(file, folder) && entries.some((entry) => admits(entry, to)),
+  );
+  return isAdmitted ? undefined : `${posix.dirname(file)} may not import ${to}`;
+}
+
+export function admits(entry: string, name: string): boolean {
+  return /[:/]$/.test(entry) ? name.startsWith(entry) : name === entry || name.startsWith(`${entry}/`);
+}
+
+function topOf(path: string): string {
+  return path.split('/')[0] ?? '';
+}
+
+function isUnder(path: string, folder: string): boolean {
+  return path.startsWith(`${folder}/`);
 }

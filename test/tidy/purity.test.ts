@@ -1,29 +1,44 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import test from 'ava';
 import ts from 'typescript';
 import { offences } from './offence.ts';
 import { PURITY_RULES } from './purity.ts';
-import { foldersIn, repositoryRoot } from './repository.ts';
-import { PURE_ROOMS } from './rooms.ts';
-import { parse, sourcesUnder } from './sources.ts';
+import { repositoryRoot } from './repository.ts';
+import { parse, sourceOf } from './sources.ts';
 
-for (const room of PURE_ROOMS.filter((name) => foldersIn('src').includes(name))) {
-  test(`${room} depends on no clock, chance, locale, promise or inexact arithmetic`, (t) => {
+/** The projects of the code that must behave alike on every machine and in a browser. */
+const PURE_PROJECTS = ['tsconfig.sim.json', 'tsconfig.pure.json'];
+
+function readProject(name: string) {
+  const folder = join(repositoryRoot, 'src');
+  return ts.parseJsonConfigFileContent(
+    ts.readConfigFile(join(folder, name), ts.sys.readFile).config,
+    ts.sys,
+    folder,
+  );
+}
+
+for (const name of PURE_PROJECTS) {
+  test(`the files of ${name} depend on no clock, randomness, locale, promise or inexact arithmetic`, (t) => {
+    const { fileNames, options } = readProject(name);
+    t.deepEqual(options.types, []);
+    t.true(fileNames.length > 100);
     t.deepEqual(
-      sourcesUnder(`src/${room}`).flatMap((source) => offences(source, PURITY_RULES)),
+      fileNames.flatMap((file) => offences(sourceOf(relative(repositoryRoot, file)), PURITY_RULES)),
       [],
     );
   });
 }
 
-test('the compiler and the linter wall off the same rooms', (t) => {
-  const pure = ts.readConfigFile(join(repositoryRoot, 'src/tsconfig.pure.json'), ts.sys.readFile);
-  t.deepEqual(pure.config.include, PURE_ROOMS);
-  t.deepEqual(pure.config.compilerOptions.types, []);
-  t.true(
-    readFileSync(join(repositoryRoot, '.biome.json'), 'utf8').includes(`src/{${PURE_ROOMS.join(',')}}/**`),
-  );
+test('the compiler and the linter treat the same files as pure', (t) => {
+  const { overrides } = JSON.parse(readFileSync(join(repositoryRoot, '.biome.json'), 'utf8'));
+  const projects = PURE_PROJECTS.map((name) => readProject(name).raw);
+  const toPattern = (path: string) => (path.endsWith('.ts') ? `src/${path}` : `src/${path}/**`);
+  t.deepEqual(overrides[0].includes, [
+    ...projects.flatMap(({ include }) => include.map(toPattern)),
+    ...projects.flatMap(({ exclude }) => exclude.map((path: string) => `!${toPattern(path)}`)),
+  ]);
 });
 
 const planted: readonly (readonly [text: string, fault: string])[] = [
@@ -61,8 +76,8 @@ const planted: readonly (readonly [text: string, fault: string])[] = [
 
 for (const [text, fault] of planted) {
   test(`a planted impurity is found: ${text}`, (t) => {
-    t.deepEqual(offences(parse('src/core/planted.ts', text), PURITY_RULES), [
-      `src/core/planted.ts:1 ${fault}`,
+    t.deepEqual(offences(parse('src/store/node/planted.ts', text), PURITY_RULES), [
+      `src/store/node/planted.ts:1 ${fault}`,
     ]);
   });
 }
@@ -77,5 +92,5 @@ test('exact arithmetic and members of the same name are left in peace', (t) => {
     // Date.now() and 2 ** 3 in a comment, 'Date' in a string
     const word = 'Date';
   `;
-  t.deepEqual(offences(parse('src/core/innocent.ts', text), PURITY_RULES), []);
+  t.deepEqual(offences(parse('src/store/node/innocent.ts', text), PURITY_RULES), []);
 });

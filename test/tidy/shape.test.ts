@@ -36,18 +36,18 @@ const planted: readonly (readonly [title: string, text: string, fault: string])[
 
 for (const [title, text, fault] of planted) {
   test(`${title} is found when planted`, (t) => {
-    t.deepEqual(offences(parse('src/core/planted.ts', text), SHAPE_RULES), [
-      `src/core/planted.ts:1 ${fault}`,
+    t.deepEqual(offences(parse('src/store/node/planted.ts', text), SHAPE_RULES), [
+      `src/store/node/planted.ts:1 ${fault}`,
     ]);
   });
 }
 
 test('vague names are found at any depth, and words that merely contain them are not', (t) => {
   const vague = [
-    'src/core/utils.ts',
+    'src/store/node/utils.ts',
     'src/utils/a.ts',
-    'src/core/types.ts',
-    'src/core/index.ts',
+    'src/store/node/types.ts',
+    'src/store/node/index.ts',
     'src/a/ring-manager.ts',
   ];
   t.deepEqual(
@@ -55,7 +55,7 @@ test('vague names are found at any depth, and words that merely contain them are
     [],
   );
   t.deepEqual(
-    ['src/core/message-types.ts', 'src/core/uncommon.ts', 'src/sim/link-index.ts'].flatMap(
+    ['src/store/node/message-types.ts', 'src/store/node/uncommon.ts', 'src/sim/link-index.ts'].flatMap(
       (path) => nameFault(path) ?? [],
     ),
     [],

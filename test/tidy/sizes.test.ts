@@ -17,11 +17,13 @@ const examples: readonly (readonly [title: string, text: string, finding: string
 
 for (const [title, text, finding] of examples) {
   test(`${title} is reported`, (t) => {
-    t.deepEqual(offences(parse('src/core/large.ts', text), SIZE_RULES), [`src/core/large.ts:1 ${finding}`]);
+    t.deepEqual(offences(parse('src/store/node/large.ts', text), SIZE_RULES), [
+      `src/store/node/large.ts:1 ${finding}`,
+    ]);
   });
 }
 
 test('a file of 400 lines and a function of 70 are not reported', (t) => {
   const text = `const f = () => {\n${lines(68)}};\n${lines(330)}`;
-  t.deepEqual(offences(parse('src/core/small.ts', text), SIZE_RULES), []);
+  t.deepEqual(offences(parse('src/store/node/small.ts', text), SIZE_RULES), []);
 });

@@ -36,9 +36,9 @@ test('the top level holds what it must and nothing more', (t) => {
   );
 });
 
-test('every room has its page', (t) => {
+test('every top folder has its README', (t) => {
   t.deepEqual(
-    foldersIn('src').filter((room) => !existsSync(join(repositoryRoot, 'src', room, 'README.md'))),
+    foldersIn('src').filter((folder) => !existsSync(join(repositoryRoot, 'src', folder, 'README.md'))),
     [],
   );
 });

@@ -1,6 +1,6 @@
 import test from 'ava';
-import { openSimulation } from '../../src/runner/run/simulate.ts';
-import { Recorder } from '../../src/sim/trace/recorder.ts';
+import { openSimulation } from '../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../src/runner/run/trace.ts';
 import { getStore } from '../../src/store/simulated/store-node.ts';
 import type { WorldState } from '../../src/web/world/world-state.ts';
 import { WorldTimeline } from '../../src/web/world/world-timeline.ts';
@@ -15,7 +15,7 @@ for (const file of ['read.conf', 'msgdropsinglefailure.conf']) {
   test(`the world folded from the events of ${file} is, at each tick, what its nodes believe`, (t) => {
     const { playback, scenario } = playTestcase(file);
     const timeline = new WorldTimeline(playback);
-    const recorder = new Recorder();
+    const recorder = createRecorder();
     const simulation = openSimulation(scenario, recorder);
     while (!simulation.isOver) {
       simulation.playTick();
@@ -35,7 +35,7 @@ for (const file of ['read.conf', 'msgdropsinglefailure.conf']) {
 test('the owners of the ring follow from its epochs, through joins, crashes and lost disks', (t) => {
   const { playback, scenario } = playTestcase('ring/several-join-at-once.yaml', undefined);
   const timeline = new WorldTimeline(playback);
-  const recorder = new Recorder();
+  const recorder = createRecorder();
   const simulation = openSimulation({ ...scenario, expectations: [] }, recorder);
   while (!simulation.isOver) {
     simulation.playTick();

@@ -1,8 +1,8 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { waitForPipe } from '../../cli/output.ts';
 import { type FileDecoder, NotTextError, TextFileDecoder } from './decode-text.ts';
 import { describeSystemError, isSystemError } from './system-error.ts';
 import { badInput } from './user-error.ts';
+import { waitForPipe } from './wait-for-pipe.ts';
 
 const CHUNK_BYTES = 1 << 16;
 const STDIN_FD = 0;

@@ -5,10 +5,14 @@
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { OperationResult } from '../../base/model/operation.ts';
 import type { Tick } from '../../base/model/time.ts';
-import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import type { AnyNote } from '../../sim/trace/kinds.ts';
 
-type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
+export type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
+
+export type DataEvent = EventOf<
+  'surveyed' | `keys-${'requested' | 'replied'}` | `watch-${'opened' | 'told' | 'closed'}`
+>;
 
 /** An event with its 0-based position among all rare events. Positions also order events within a tick. */
 export interface IndexedEvent<Event extends RareEvent = RareEvent> {
@@ -23,21 +27,13 @@ export interface IndexedNote<Kind extends AnyNote['kind']> {
   readonly note: Extract<AnyNote, { readonly kind: Kind }>;
 }
 
-/** A coordinator's decision on the result of a request. */
-export type Decision = IndexedNote<'operation-decided'>;
-
-/** A live node's member list and records at the end of the run. */
-export type FinalState = EventOf<'surveyed'>;
-
 /**
  * All events of one client request, in order. They are lists so that `checkOneOutcome` can find duplicates.
- * In a correct run, only `replicaResults` has more than one entry, so other checkers take the first.
+ * In a correct run none has more than one entry, so other checkers take the first.
  */
 export interface RequestEvents {
   readonly id: RequestId;
   readonly requested: IndexedEvent<EventOf<'requested'>>[];
-  readonly replicaResults: IndexedNote<'operation-judged'>[];
-  readonly decided: Decision[];
   readonly replied: IndexedEvent<EventOf<'replied'>>[];
   /** The client stopped waiting for a reply. */
   readonly gaveUp: IndexedEvent<EventOf<'gave-up'>>[];
@@ -54,15 +50,8 @@ export interface CallEvents {
 export class TraceIndex {
   /** Key-value requests by ID. */
   readonly requests = new Map<RequestId, RequestEvents>();
-  readonly finalStates: FinalState[] = [];
   /** Host and network events, plus the `member-joined` and `member-removed` notes. */
   readonly faultAndMemberEvents: IndexedEvent[] = [];
-  /** The batches of records that nodes sent each other to rebalance. */
-  readonly transfers: IndexedNote<'records-sent'>[] = [];
-  readonly expiredRecords: IndexedNote<'record-expired'>[] = [];
-  readonly purgedTombstones: IndexedNote<'tombstone-purged'>[] = [];
-  /** Each node's adoption of each epoch, a numbered configuration of the ring. */
-  readonly adoptedEpochs: IndexedNote<'epoch-adopted'>[] = [];
   /** Final decisions reported by custom protocols. */
   readonly protocolDecisions: IndexedNote<'decided'>[] = [];
   /** Names of the `always` assertions that were reached and passed. */
@@ -71,10 +60,6 @@ export class TraceIndex {
   readonly failedAssertions: IndexedNote<'claim-failed'>[] = [];
   /** Restarts that found corrupt entries on disk. */
   readonly corruptDisks: IndexedEvent<EventOf<'disk-damaged'>>[] = [];
-  /** Key listing requests and their replies. */
-  readonly listings: IndexedEvent<EventOf<'keys-requested' | 'keys-replied'>>[] = [];
-  /** Watches being opened and closed, and the changes they delivered. */
-  readonly watches: IndexedEvent<EventOf<'watch-opened' | 'watch-told' | 'watch-closed'>>[] = [];
   /** Calls to external programs by call number, in order. */
   readonly calls = new Map<number, CallEvents>();
   /** The first `healed` event, which marks the end of all faults. */
@@ -91,31 +76,19 @@ export class TraceIndex {
     this.lastTick = event.tick;
     switch (event.kind) {
       case 'requested':
-        this.#findOrAddRequest(event.request).requested.push({ position, event });
+        this.findOrAddRequest(event.request).requested.push({ position, event });
         return;
       case 'replied':
-        this.#findOrAddRequest(event.request).replied.push({ position, event });
+        this.findOrAddRequest(event.request).replied.push({ position, event });
         return;
       case 'gave-up':
-        this.#findOrAddRequest(event.request).gaveUp.push({ position, event });
+        this.findOrAddRequest(event.request).gaveUp.push({ position, event });
         return;
       case 'noted':
-        this.#addNote(position, this.#attributeToOriginal(event));
+        this.addNote(position, this.#attributeToOriginal(event));
         return;
       case 'node-copied':
         this.#originalNodes.set(event.node, event.of);
-        return;
-      case 'surveyed':
-        this.finalStates.push(event);
-        return;
-      case 'keys-requested':
-      case 'keys-replied':
-        this.listings.push({ position, event });
-        return;
-      case 'watch-opened':
-      case 'watch-told':
-      case 'watch-closed':
-        this.watches.push({ position, event });
         return;
       case 'called':
         this.calls.set(event.call, { called: { position, event }, returned: undefined });
@@ -128,6 +101,14 @@ export class TraceIndex {
       case 'disk-damaged':
         // `rotten` counts corrupt entries, as opposed to entries that a crash left half-written.
         if (event.rotten > 0) this.corruptDisks.push({ position, event });
+        return;
+      case 'surveyed':
+      case 'keys-requested':
+      case 'keys-replied':
+      case 'watch-opened':
+      case 'watch-told':
+      case 'watch-closed':
+        this.addDataEvent?.(position, event);
         return;
       case 'disk-changed':
       case 'act-skipped':
@@ -145,24 +126,12 @@ export class TraceIndex {
     return node === undefined ? event : { ...event, node };
   }
 
-  #addNote(position: number, event: EventOf<'noted'>): void {
+  /** Lets the index of a key-value store keep its listings, watches and final states. */
+  protected addDataEvent?(position: number, event: DataEvent): void;
+
+  protected addNote(position: number, event: EventOf<'noted'>): void {
     const { note } = event;
     switch (note.kind) {
-      case 'operation-judged':
-        this.#findOrAddRequest(note.request).replicaResults.push({ position, event, note });
-        return;
-      case 'operation-decided':
-        this.#findOrAddRequest(note.request).decided.push({ position, event, note });
-        return;
-      case 'record-expired':
-        this.expiredRecords.push({ position, event, note });
-        return;
-      case 'tombstone-purged':
-        this.purgedTombstones.push({ position, event, note });
-        return;
-      case 'epoch-adopted':
-        this.adoptedEpochs.push({ position, event, note });
-        return;
       case 'decided':
         this.protocolDecisions.push({ position, event, note });
         return;
@@ -171,9 +140,6 @@ export class TraceIndex {
         return;
       case 'claim-failed':
         this.failedAssertions.push({ position, event, note });
-        return;
-      case 'records-sent':
-        this.transfers.push({ position, event, note });
         return;
       case 'member-joined':
       case 'member-removed':
@@ -184,19 +150,16 @@ export class TraceIndex {
     }
   }
 
-  #findOrAddRequest(id: RequestId): RequestEvents {
+  protected findOrAddRequest(id: RequestId): RequestEvents {
     const knownRequest = this.requests.get(id);
     if (knownRequest !== undefined) return knownRequest;
-    const request: RequestEvents = {
-      id,
-      requested: [],
-      replicaResults: [],
-      decided: [],
-      replied: [],
-      gaveUp: [],
-    };
+    const request = this.createRequest(id);
     this.requests.set(id, request);
     return request;
+  }
+
+  protected createRequest(id: RequestId): RequestEvents {
+    return { id, requested: [], replied: [], gaveUp: [] };
   }
 }
 

@@ -49,7 +49,7 @@ export const schemaCommand = defineCommand({
 });
 
 async function printScenarioFormat({ json }: { readonly json: boolean }): Promise<ExitStatus> {
-  const { formatScenarioHelp, scenarioJsonSchema } = await import('../../sim/scenario/file/help.ts');
+  const { formatScenarioHelp, scenarioJsonSchema } = await import('../../runner/open/parse/scenario-help.ts');
   if (json) out.json(scenarioJsonSchema());
   else out.write(wrapLines(formatScenarioHelp(), HELP_COLUMNS));
   return EXIT.ok;

@@ -1,6 +1,6 @@
 import { applicationCommand } from '../../base/os/home.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { DEFAULT_SEED } from '../../sim/scenario/read.ts';
+import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
 import { parseSeed } from '../parse-number.ts';
 import {
   DEFAULT_OUT,

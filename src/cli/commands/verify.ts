@@ -1,6 +1,6 @@
 import { badUsage } from '../../base/os/user-error.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
-import { DEFAULT_SEED } from '../../sim/scenario/read.ts';
+import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { defineCommand, formatExamples, textFlag } from './flags.ts';
 

@@ -6,7 +6,7 @@ import { makeFolder } from '../../base/os/make-folder.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { EXAMPLES_FOLDER, listExamples } from '../../runner/open/examples.ts';
 import { loadTestcase } from '../../runner/open/testcase.ts';
-import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../sim/scenario/read.ts';
+import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { out } from '../output.ts';
 
 /** Extensions of the source files that scenarios refer to: protocols, services and programs. */

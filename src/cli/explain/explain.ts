@@ -21,7 +21,7 @@ import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { DEFAULT_OUT } from '../commands/flags.ts';
-import { ERASE_LINE, err, out } from '../output.ts';
+import { ERASE_LINE, err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { type OddsEstimate, writeReport } from '../report/write-report.ts';
 
@@ -46,7 +46,7 @@ export interface ExplainOptions {
  * different randomness afterwards. Also writes an HTML report.
  */
 export async function explain(options: ExplainOptions): Promise<ExitStatus> {
-  const opened = openRun(options.target, options.seed);
+  const opened = openRun(options.target, options.seed, warn);
   const paint = await choosePaint(options.color);
   return runInMacrotask(() => explainAndWriteReport(opened, options, paint));
 }
@@ -57,7 +57,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   const recording = InternalError.guard(command, () => recordOrPrintError(opened, paint));
   const checkerResult = findCheckerResult(recording, options.checker);
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
-  warnIfRunDiffers(opened, recording.digest);
+  warnIfRunDiffers(opened, recording.digest, warn);
   const missedPoints = options.checker === undefined ? formatMissedPoints(recording.points, paint) : [];
   out.lines(missedPoints);
   const witness = checkerResult?.witness;

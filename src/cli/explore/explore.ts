@@ -4,12 +4,12 @@ import { writeFile } from '../../base/os/make-folder.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatRunCommand, openRun } from '../../runner/open/open-run.ts';
+import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { formatExploration } from '../../runner/report/terminal/exploration.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { exploreSchedules } from '../../runner/search/explore-schedules.ts';
-import { formatScenario } from '../../sim/scenario/format/format.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
-import { out } from '../output.ts';
+import { out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { run } from '../run/run.ts';
@@ -35,7 +35,7 @@ export interface ExploreOptions {
  */
 export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   const { maxDeviations, maxDelayTicks, firstTick, maxRuns, outFolder, color } = options;
-  const { name, file, scenario } = openRun(options.testcasePath, options.seed);
+  const { name, file, scenario } = openRun(options.testcasePath, options.seed, warn);
   const { seed } = scenario;
   if (scenario.grading !== undefined)
     throw badInput(

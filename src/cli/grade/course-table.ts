@@ -1,9 +1,9 @@
 /** The table that `grade --log` prints for a course: one row per student, one result per testcase. */
 
 import { must } from '../../base/lib/assert.ts';
+import { isMissed, type PointsTable } from '../../check/points-table.ts';
 import type { Verdict } from '../../runner/run/verdict.ts';
 import { CourseGrader } from '../../store/course/points/course/course-grader.ts';
-import { isMissed, type PointsTable } from '../../store/course/points/points-table.ts';
 import { findTestcaseKind } from '../../store/course/points/subject.ts';
 import type { LogResult } from './grade-log.ts';
 import { withoutPosition } from './read-log-file.ts';

@@ -6,6 +6,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { UserError } from '../../base/os/user-error.ts';
+import { isMissed, type PointsTable } from '../../check/points-table.ts';
 import { getPointsVerdict, type Verdict } from '../../runner/run/verdict.ts';
 import { type LineRange, LineRangeFilter } from '../../store/course/logs/line-range.ts';
 import type { LogRecord } from '../../store/course/logs/log-record.ts';
@@ -13,7 +14,6 @@ import { LogReader } from '../../store/course/logs/read-log.ts';
 import type { LoggedRun } from '../../store/course/logs/run-finder.ts';
 import { CourseGrader } from '../../store/course/points/course/course-grader.ts';
 import { Grader } from '../../store/course/points/grader.ts';
-import { isMissed, type PointsTable } from '../../store/course/points/points-table.ts';
 import { findTestcaseKind } from '../../store/course/points/subject.ts';
 import { mayBeOtherText, notALogError, readLogFile } from './read-log-file.ts';
 

@@ -2,17 +2,21 @@ import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import { isMissed } from '../../check/points-table.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/open-run.ts';
+import {
+  CLASSIC_EXTENSIONS,
+  FOLDER_SCAN_EXTENSIONS,
+  isScenarioFile,
+} from '../../runner/open/parse/testcase.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { loadTestcases, type Testcase } from '../../runner/open/testcase.ts';
 import { formatGrades, type Grade } from '../../runner/report/terminal/grade.ts';
+import { gradeRun } from '../../runner/run/judge-run.ts';
 import { getPointsVerdict } from '../../runner/run/verdict.ts';
-import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../sim/scenario/read.ts';
-import { isMissed } from '../../store/course/points/points-table.ts';
-import { gradeRun } from '../../store/course/run-grader.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
@@ -74,7 +78,7 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
   for (let seed = options.firstSeed; seed < options.firstSeed + options.seedCount; seed += 1) {
     const command = formatRunCommand(testcase.file, seed);
     const points = InternalError.guard(command, () =>
-      must(gradeRun(testcase.build(seed)), 'points of a classic testcase'),
+      must(gradeRun(testcase.build(seed)).points, 'points of a classic testcase'),
     );
     // Criteria that were met are counted too, as zero, so that the map keeps the order of the points table.
     for (const row of points.rows)

@@ -10,7 +10,7 @@ import type { ScenarioChange } from '../../runner/recording/change.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { serveFile } from '../../store/server/static-folder.ts';
 import { bundleProtocol, SOURCE_MAP_PREFIX } from '../../systems/protocol/load/bundle.ts';
-import { err, out } from '../output.ts';
+import { err, out, warn } from '../output.ts';
 import { formatFragment } from './link.ts';
 import { RunRoutes } from './run-routes.ts';
 import { findOrBuildSite } from './site.ts';
@@ -34,7 +34,7 @@ const PROTOCOL_PATH = '/protocol.js';
  * @throws UserError, ScenarioError
  */
 export async function playInBrowser({ target, seed, changes, port }: PlayOptions): Promise<ExitStatus> {
-  const run = target === undefined ? undefined : openRun(target, seed);
+  const run = target === undefined ? undefined : openRun(target, seed, warn);
   const pagePath = choosePagePath(run, changes);
   const server = createServer(createRequestHandler(run, changes, findOrBuildSite()));
   const stopped = new Promise<void>((resolve) => {

@@ -4,12 +4,12 @@ import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { recordRun } from '../../runner/explain/recording.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
+import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import type { ScenarioChange } from '../../runner/recording/change.ts';
 import { changeScenario } from '../../runner/recording/change-scenario.ts';
 import { describeRecording } from '../../runner/recording/describe-recording.ts';
 import { withoutExpectedViolations } from '../../runner/recording/played-run.ts';
 import { formatRecordedRun } from '../../runner/recording/recorded-run.ts';
-import { formatScenario } from '../../sim/scenario/format/format.ts';
 import { parseChanges } from './parse-changes.ts';
 
 /**

@@ -1,12 +1,11 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { suggestFile } from '../../base/os/missing-file.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { suggestFile } from '../../runner/open/find.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
 import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import type { ReplayedIncarnation } from '../../store/torture/replayed-incarnation.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
@@ -40,7 +39,7 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
   if (replayed === undefined) throw badInput(`${recordFile}: no such file${suggestFile(recordFile)}`);
   if (requestedNode !== undefined && requestedNode !== replayed.node)
     throw badUsage(`--node is n${requestedNode}; allowed: n${replayed.node}, which wrote this record`);
-  printAll(events, (event) => formatEventLine(event, TIMER_DECODERS, paint), paint);
+  printAll(events, (event) => formatEventLine(event, paint), paint);
   // `--node` also asks for the node's state.
   if (requestedNode !== undefined) {
     const lastTick = replayed.endedAt - replayed.startedAt;

@@ -15,11 +15,10 @@ import { simulate } from '../../runner/run/simulate.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
+import type { Digest } from '../../sim/trace/digest.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
-import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { out } from '../output.ts';
+import { out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { parseNodeId } from '../parse-number.ts';
 import { printAll, stepThrough } from './print-events.ts';
@@ -54,7 +53,7 @@ export async function replay(options: ReplayOptions): Promise<ExitStatus> {
 }
 
 async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed);
+  const run = openRun(options.target, options.seed, warn);
   const { scenario, file, name } = run;
   const command = formatRunCommand(file, scenario.seed, 'replay');
   const until = Math.min(options.until ?? scenario.endTick, scenario.endTick - 1);
@@ -74,7 +73,7 @@ async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<E
 
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
   const renameHosts = createRenamer(scenario);
-  const format = (event: TraceEvent) => renameHosts(formatEventLine(event, TIMER_DECODERS, paint));
+  const format = (event: TraceEvent) => renameHosts(formatEventLine(event, paint));
   if (process.stdin.isTTY === true && out.isTerminal)
     await stepThrough(events, format, describeNodeAt, paint);
   else printAll(events, format, paint);
@@ -107,7 +106,9 @@ function simulateAndCollect(
   const events: TraceEvent[] = [];
   const selection = new EventSelection(filter);
   let currentTick = 0;
-  const onEvent = (event: TraceEvent): void => {
+  let digestSoFar: Digest | undefined;
+  const onEvent = (event: TraceEvent, digest: Digest): void => {
+    digestSoFar = digest;
     currentTick = event.tick;
     if (selection.matches(event)) events.push(event);
   };
@@ -116,15 +117,14 @@ function simulateAndCollect(
   const scenarioToRun = needsFullRun
     ? scenario
     : { ...scenario, endTick: filter.until + 1, expectations: [] };
-  const recorder = new Recorder({ onEvent });
   try {
-    simulate(scenarioToRun, recorder);
+    warnIfRunDiffers(run, `${simulate(scenarioToRun, { onEvent }).digest}`, warn);
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
+    warnIfRunDiffers(run, `${digestSoFar}`, warn);
     // An error after --until is outside the requested range, and is ignored.
     if (currentTick <= filter.until) errors.push(error);
   }
-  warnIfRunDiffers(run, `${recorder.digest}`);
   return { events, lastTick: errors.length === 0 ? filter.until : currentTick - 1 };
 }
 

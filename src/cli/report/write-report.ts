@@ -4,10 +4,12 @@ import { deflateRawSync } from 'node:zlib';
 import { formatCount } from '../../base/lib/words.ts';
 import { version } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
+import type { PointsRow } from '../../check/points-table.ts';
 import { type FailureOdds, findSteepestRise } from '../../runner/explain/futures.ts';
 import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { formatPathFromRun } from '../../runner/open/saved-run.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import {
@@ -22,8 +24,6 @@ import { formatTotal } from '../../runner/report/terminal/points.ts';
 import type { JudgedRow } from '../../runner/run/judge.ts';
 import { createRenamer } from '../../runner/run/program-names.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
-import { formatScenario } from '../../sim/scenario/format/format.ts';
-import type { PointsRow } from '../../store/course/points/points-table.ts';
 import { pageParts } from './page-parts.ts';
 
 export interface RunReport {

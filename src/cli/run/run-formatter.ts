@@ -5,7 +5,7 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import type { ScenarioResult } from '../../runner/report/result.ts';
+import type { ScenarioResult } from '../../runner/run/result.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatPointsScore } from '../../runner/report/terminal/points.ts';
 import { formatClassicHeader, formatClassicResult } from '../../runner/report/terminal/run.ts';

@@ -7,6 +7,7 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import { isMissed } from '../../check/points-table.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
 import {
@@ -19,13 +20,12 @@ import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts
 import { formatDuration } from '../../runner/report/terminal/sweep.ts';
 import { type Failure, findFailures } from '../../runner/run/failures.ts';
 import { parseFingerprint } from '../../runner/run/fingerprint.ts';
-import { computeDigest } from '../../runner/run/simulate-run.ts';
+import { gradeRun } from '../../runner/run/judge-run.ts';
+import { simulate } from '../../runner/run/simulate.ts';
 import { formatRegression, formatRegressionName } from '../../runner/shrink/regression.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from '../../runner/shrink/shrink.ts';
-import { isMissed } from '../../store/course/points/points-table.ts';
-import { gradeRun } from '../../store/course/run-grader.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
-import { err, out } from '../output.ts';
+import { err, out, warn } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
 
 const FILE_ADVICE = 'choose another file with --out FILE';
@@ -45,7 +45,7 @@ export interface ShrinkCommandOptions {
 }
 
 export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed);
+  const run = openRun(options.target, options.seed, warn);
   const { name: testcase, scenario } = run;
   const command = formatRunCommand(options.target, scenario.seed, 'shrink');
   const failure = await runGuarded(command, () => chooseFailure(run, options.checker));
@@ -91,7 +91,7 @@ function explainNoFailure({ name, file, scenario }: OpenedRun, checker: string |
   const run = `${name} with seed ${scenario.seed}`;
   const allowed = 'allowed: a run that fails, or --checker with a checker that the testcase expects to fail';
   if (checker !== undefined) return `${run} does not break ${checker}; ${allowed}`;
-  if (!gradeRun(scenario)?.rows.some(isMissed)) return `${run} keeps all its claims; ${allowed}`;
+  if (!gradeRun(scenario).points?.rows.some(isMissed)) return `${run} keeps all its claims; ${allowed}`;
   return `${run} misses points, which cannot be shrunk; ${formatExplainHint(file, scenario.seed)}`;
 }
 
@@ -103,7 +103,8 @@ function chooseFailure(run: OpenedRun, checker: string | undefined): Failure {
   const failures = findFailures(run.scenario);
   // A failure without a checker's result (`row`) is an error that aborted the run, which then has no digest.
   const ranToCompletion = failures.every(({ row }) => row !== undefined);
-  if (run.saved !== undefined && ranToCompletion) warnIfRunDiffers(run, computeDigest(run.scenario));
+  if (run.saved !== undefined && ranToCompletion)
+    warnIfRunDiffers(run, `${simulate(run.scenario).digest}`, warn);
   const failure = failures.find(({ row, fingerprint }) =>
     checker === undefined
       ? row?.met === false || parseFingerprint(fingerprint).checker === 'protocol'

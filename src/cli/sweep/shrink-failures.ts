@@ -8,7 +8,7 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import type { SweepReport } from '../../runner/report/sweep-result.ts';
 import { parseFingerprint } from '../../runner/run/fingerprint.ts';
 import type { FailureGroup } from '../../runner/sweep/summary.ts';
-import { isScenarioFile } from '../../sim/scenario/read.ts';
+import { isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import { err } from '../output.ts';
 import { type ShrinkRequest, shrinkInWorker } from './shrink-in-worker.ts';
 

@@ -13,7 +13,7 @@ import type { Executor } from '../../runner/sweep/backlog.ts';
 import { Journal, type JournalHeader, type StoredJournal } from '../../runner/sweep/journal.ts';
 import type { Broker } from '../../runner/sweep/queue/broker.ts';
 import { type SweepSummary, sweep } from '../../runner/sweep/sweep.ts';
-import { FOLDER_SCAN_EXTENSIONS } from '../../sim/scenario/read.ts';
+import { FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';

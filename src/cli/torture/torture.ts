@@ -6,20 +6,20 @@ import { APPLICATION_FILE, applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { INJECTED_FAULTS_FILE } from '../../runner/open/saved-run.ts';
 import { loadTestcase, loadTestcases, type Testcase } from '../../runner/open/testcase.ts';
-import type { ScenarioResult } from '../../runner/report/result.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatComparison } from '../../runner/report/terminal/run-comparison.ts';
 import { formatScenarioHeader, formatScenarioResult } from '../../runner/report/terminal/scenario.ts';
+import type { ScenarioResult } from '../../runner/run/result.ts';
 import { RunMeasurer } from '../../runner/run/run-measurer.ts';
-import { type RunListeners, type SimulatedRun, simulateRun } from '../../runner/run/simulate-run.ts';
+import { type RunListeners, type SimulatedRun, simulate } from '../../runner/run/simulate.ts';
+import { createRecorder } from '../../runner/run/trace.ts';
 import type { Verdict } from '../../runner/run/verdict.ts';
-import { formatScenario } from '../../sim/scenario/format/format.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
 import { DEFAULT_STORAGE } from '../../store/server/storage/engine.ts';
 import { mergeTraces, type ReplayedProcessRun } from '../../store/torture/merge-traces.ts';
 import { planTorture } from '../../store/torture/plan.ts';
@@ -189,7 +189,7 @@ function compareWithSimulation(scenario: Scenario, run: RealRun, result: Scenari
   const real = new RunMeasurer();
   for (const event of run.trace) real.add(event);
   const simulated = new RunMeasurer();
-  const { messages } = simulateRun(scenario, { onEvent: (event) => simulated.add(event) });
+  const { messages } = simulate(scenario, { onEvent: (event) => simulated.add(event) });
   const tickCount = scenario.endTick;
   const runs = [
     { name: 'simulated', measured: simulated.end(), messageCount: messages.sent, tickCount },
@@ -216,9 +216,9 @@ function withInjectedFaults(
   };
 }
 
-/** Stands in for `simulateRun`: feeds the trace of the real run to the listeners, and computes its digest. */
+/** Stands in for `simulate`: feeds the trace of the real run to the listeners, and computes its digest. */
 function feedTrace({ trace, replays }: RealRun, listeners: RunListeners): SimulatedRun {
-  const recorder = new Recorder(listeners);
+  const recorder = createRecorder(listeners);
   for (const event of trace) recorder.recordRare(event);
   const sent = replays.reduce((sum, { replayed }) => sum + replayed.sentCount, 0);
   const received = replays.reduce((sum, { replayed }) => sum + replayed.receivedCount, 0);

@@ -3,9 +3,10 @@ import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../runner/open/testcase.ts';
 import type { DigestedEvent, EventRange, RunDigests } from '../../runner/run/find-divergence.ts';
 import { simulate } from '../../runner/run/simulate.ts';
-import { formatTraceLine } from '../../runner/run/trace-line.ts';
+import { formatTraceLine } from '../../runner/run/trace.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
+import type { Digest } from '../../sim/trace/digest.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 import { out } from '../output.ts';
 
 /** Implements the second process of `verify`: prints an `ObservedRun` as one line of JSON. */
@@ -30,19 +31,12 @@ export interface ObservedRun extends RunDigests {
 /** Simulates a scenario for comparison. `range` holds event numbers, and excludes its `from`. */
 export function observeRun(scenario: Scenario, range?: EventRange): ObservedRun {
   const lines: DigestedEvent[] = [];
-  const recorder: Recorder =
-    range === undefined
-      ? new Recorder()
-      : new Recorder({
-          onEvent: (event) => {
-            const { digest } = recorder;
-            // `digest.events` counts the events so far, and so is the 1-based number of this one.
-            const eventNumber = digest.events;
-            if (eventNumber <= range.from || eventNumber > range.to) return;
-            lines.push({ event: eventNumber, digest: `${digest}`, text: formatTraceLine(event) });
-          },
-        });
-  simulate(scenario, recorder);
-  const { digest } = recorder;
+  const onEvent = (event: TraceEvent, digestSoFar: Digest): void => {
+    // `events` counts the events so far, and so is the 1-based number of this one.
+    const eventNumber = digestSoFar.events;
+    if (range === undefined || eventNumber <= range.from || eventNumber > range.to) return;
+    lines.push({ event: eventNumber, digest: `${digestSoFar}`, text: formatTraceLine(event) });
+  };
+  const { digest } = simulate(scenario, range === undefined ? {} : { onEvent });
   return { digest: `${digest}`, events: digest.events, checkpoints: digest.checkpoints, lines };
 }

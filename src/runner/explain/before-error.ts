@@ -1,6 +1,5 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
 import { runUntilFailure } from '../run/failures.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import { simulate } from '../run/simulate.ts';
@@ -18,8 +17,12 @@ const HIDDEN_FOR_SERVICES = new Set<TraceEvent['kind']>(['sent', 'received', 'el
  */
 export function findEventsBeforeError(scenario: Scenario, maxEvents: number): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
-  const recorder = new Recorder({ onEvent: (event) => void events.push(event) });
-  if (runUntilFailure(() => simulate(scenario, recorder)) === undefined || events.length === 0) return [];
+  if (
+    runUntilFailure(() => simulate(scenario, { onEvent: (event) => void events.push(event) })) ===
+      undefined ||
+    events.length === 0
+  )
+    return [];
   // Every step of a node starts by recording an event, so the last event belongs to the node that threw.
   const isCausalAncestor = new CausalGraph(events).findPast([events.length - 1]);
   const isHidden = ({ kind }: TraceEvent) => runsServices(scenario) && HIDDEN_FOR_SERVICES.has(kind);

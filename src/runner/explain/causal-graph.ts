@@ -1,6 +1,6 @@
 import { assert } from '../../base/lib/assert.ts';
 import { addToList } from '../../check/collections.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 
 /** Sentinel for the index of an event that does not exist. */

@@ -1,6 +1,6 @@
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
+import type { AnyNote } from '../../sim/trace/kinds.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { isMembershipMessage } from '../../store/node/membership/membership-message.ts';
 import type { SingleMessage } from '../../store/node/message.ts';

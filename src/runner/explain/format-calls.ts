@@ -4,7 +4,8 @@ import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
 import { formatProgramBody, nodeName, sanitize } from '../../sim/trace/format/name.ts';
-import { draftServiceReplyLines, isService } from './format-maelstrom-services.ts';
+import { isService } from '../run/scenario-kind.ts';
+import { draftServiceReplyLines } from './format-maelstrom-services.ts';
 import { draftLine, type LineDraft } from './line.ts';
 
 /** The request fields that say what a call is about. Messages that contain the same value are related. */

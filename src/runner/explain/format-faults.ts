@@ -1,10 +1,10 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { formatRareEvent } from '../../sim/trace/format/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runsMaelstrom } from '../run/scenario-kind.ts';
+import { describeEvent } from '../run/trace.ts';
 import { describeFault } from './describe-fault.ts';
 import { findHostFault, formatHostFault } from './host-faults.ts';
 import { draftLine, draftMergeableLine, formatHosts, type LineDraft, type NodePosition } from './line.ts';
@@ -62,7 +62,7 @@ export function draftEarlierCrashLines(
     if (event.kind === 'host-crashed') crashedHosts.add(host);
     // The first start of a host is no restart.
     else if (!crashedHosts.has(host)) return [];
-    return [draftLine({ tick: event.tick, eventIndex }, formatRareEvent(event), 'strong')];
+    return [draftLine({ tick: event.tick, eventIndex }, describeEvent(event), 'strong')];
   });
 }
 
@@ -107,7 +107,7 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
     case 'disk-damaged':
     case 'healed':
     case 'loss-changed':
-      return formatRareEvent(event);
+      return describeEvent(event);
     default:
       return undefined;
   }

@@ -2,19 +2,13 @@ import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatProgramBody, nodeName } from '../../sim/trace/format/name.ts';
-import { hostNumber } from '../../sim/world/node-ids.ts';
+import { isService } from '../run/scenario-kind.ts';
 import { draftLine, type LineDraft } from './line.ts';
 
 /** Omitted from the output, since they say nothing about the content of a message. */
 const MESSAGE_ID_FIELDS = ['msg_id', 'in_reply_to'];
 /** Maximum number of replies to describe. The latest are kept, since they are closest to the failure. */
 const MAX_REPLIES = 60;
-
-/** Whether a node is one of Maelstrom's built-in services, such as `seq-kv`. */
-export function isService(node: number, { hosts }: Scenario): boolean {
-  const host = hostNumber(node, hosts.length);
-  return hosts[host - 1]?.service !== undefined;
-}
 
 /**
  * Describes the requests that Maelstrom's built-in services answered within a tick range, as lines of a

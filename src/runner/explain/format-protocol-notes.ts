@@ -1,5 +1,5 @@
 import type { NodeId } from '../../base/model/ids.ts';
-import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
+import type { AnyNote } from '../../sim/trace/kinds.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
 import { draftLine, draftMergeableLine, type LineDraft } from './line.ts';

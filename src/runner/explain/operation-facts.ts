@@ -1,7 +1,7 @@
 /** Answers questions about one client operation of a run, for the lines that explain a failure. */
 import type { NodeId } from '../../base/model/ids.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import { formatValue } from '../../sim/trace/format/name.ts';
 import type { Delivery, OperationTrace } from './operation-trace.ts';
 import { isStoreResult } from './replica-request.ts';

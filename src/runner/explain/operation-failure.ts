@@ -1,12 +1,12 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import { addToList } from '../../check/collections.ts';
-import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
+import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import { cutsLink } from '../../sim/scenario/faults/links/partition.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatKey, nodeName } from '../../sim/trace/format/name.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { type FaultInterval, FaultTimeline } from '../../store/checks/fault-timeline.ts';
+import type { StoreRequest, StoreTrace } from '../../store/checks/store-trace.ts';
 import { formatNodes } from './line.ts';
 
 /** A client operation that failed or timed out, with the faults that explain it. */
@@ -31,7 +31,7 @@ const RECENT_TICKS = 20;
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
 /** Explains each operation that was unavailable, timed out or has an unknown result, in request order. */
-export function explainOperationFailures(trace: TraceIndex, hostCount: number): readonly OperationFailure[] {
+export function explainOperationFailures(trace: StoreTrace, hostCount: number): readonly OperationFailure[] {
   const timeline = new FaultTimeline(trace);
   return [...trace.requests.values()].flatMap(
     (requestEvents) => explainFailure(requestEvents, timeline, hostCount) ?? [],
@@ -39,7 +39,7 @@ export function explainOperationFailures(trace: TraceIndex, hostCount: number): 
 }
 
 function explainFailure(
-  requestEvents: RequestEvents,
+  requestEvents: StoreRequest,
   timeline: FaultTimeline,
   hostCount: number,
 ): OperationFailure | undefined {
@@ -76,7 +76,7 @@ function explainFailure(
 }
 
 /** Returns undefined if the operation succeeded or was rejected, as a compare-and-set may be. */
-function describeEnding({ replied, gaveUp }: RequestEvents): string | undefined {
+function describeEnding({ replied, gaveUp }: StoreRequest): string | undefined {
   const [reply] = replied;
   const [gaveUpEvent] = gaveUp;
   // A reply after the client's timeout does not count.

@@ -1,6 +1,6 @@
 import type { StoredRecord } from '../../base/model/record.ts';
 import { compareVersion, type Version } from '../../base/model/version.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { Delivery, OperationTrace, ReplicaResult } from './operation-trace.ts';
 
 /** A coordinator's request to a replica: read a record, promise a Paxos ballot, or store a record. */

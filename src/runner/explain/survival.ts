@@ -1,7 +1,7 @@
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
+import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { FaultTimeline } from '../../store/checks/fault-timeline.ts';
 import { findSignal } from './signal-note.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, relative, resolve, sep } from 'node:path';
 import { INSTALL_ROOT } from '../../base/os/home.ts';
-import { FOLDER_SCAN_EXTENSIONS } from '../../sim/scenario/read.ts';
+import { FOLDER_SCAN_EXTENSIONS } from './parse/testcase.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
 export const EXAMPLES_FOLDER = join(INSTALL_ROOT, TESTCASES_FOLDER);

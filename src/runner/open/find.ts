@@ -1,10 +1,10 @@
 /** Expands command-line arguments to testcase files. */
 import { readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { compareText } from '../../base/lib/order.ts';
-import { findSimilarName } from '../../base/lib/similar-name.ts';
-import { explainSystemError, isSystemError } from '../../base/os/system-error.ts';
-import { badInput, type UserError } from '../../base/os/user-error.ts';
+import { suggestFile } from '../../base/os/missing-file.ts';
+import { explainSystemError } from '../../base/os/system-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { locateTestcase } from './examples.ts';
 
 /**
@@ -54,27 +54,4 @@ function listFilesBelow(folder: string, extensions: readonly string[]): string[]
 
 function formatWildcards(extensions: readonly string[]): string {
   return extensions.map((extension) => `*${extension}`).join(', ');
-}
-
-/** @param allowed describes the expected file */
-export function missingFileError(path: string, allowed: string): UserError {
-  const relativePath = relative('', path);
-  return badInput(`${relativePath}: no such file${suggestFile(relativePath)}; allowed: ${allowed}`);
-}
-
-/** Returns ` (did you mean …?)` if a similar name is next to the missing `path`, and '' otherwise. */
-export function suggestFile(path: string): string {
-  const similarName = findSimilarName(basename(path), listNames(dirname(path)));
-  return similarName === undefined
-    ? ''
-    : ` (did you mean ${path.includes('/') ? join(dirname(path), similarName) : similarName}?)`;
-}
-
-function listNames(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder).sort(compareText);
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    return [];
-  }
 }

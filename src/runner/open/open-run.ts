@@ -2,12 +2,11 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { applicationCommand, version } from '../../base/os/home.ts';
+import { suggestFile } from '../../base/os/missing-file.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { err } from '../../cli/output.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { locateTestcase, toExampleName } from './examples.ts';
-import { suggestFile } from './find.ts';
 import { findTestcaseOfRun, INJECTED_FAULTS_FILE, readSavedRun } from './saved-run.ts';
 import { loadTestcase } from './testcase.ts';
 
@@ -23,6 +22,9 @@ export interface OpenedRun {
   readonly folder?: string;
 }
 
+/** Prints one line of a warning. */
+type Warn = (line: string) => void;
+
 const ALLOWED_TARGETS = 'a testcase file, or the folder of a run with its result.json';
 
 /**
@@ -30,7 +32,7 @@ const ALLOWED_TARGETS = 'a testcase file, or the folder of a run with its result
  * @param seed overrides the seed of the folder or testcase
  * @throws UserError, ScenarioError
  */
-export function openRun(target: string, seed: number | undefined): OpenedRun {
+export function openRun(target: string, seed: number | undefined, warn: Warn): OpenedRun {
   const path = locateTestcase(target);
   if (!existsSync(path))
     throw badInput(`${path}: no such file or folder${suggestFile(path)}; allowed: ${ALLOWED_TARGETS}`);
@@ -38,7 +40,7 @@ export function openRun(target: string, seed: number | undefined): OpenedRun {
   const saved = readSavedRun(path);
   if (saved === undefined)
     throw badInput(`${path}: no result.json in this folder; allowed: ${ALLOWED_TARGETS}`);
-  if (existsSync(join(path, INJECTED_FAULTS_FILE))) return openRealRun(path, seed ?? saved.seed);
+  if (existsSync(join(path, INJECTED_FAULTS_FILE))) return openRealRun(path, seed ?? saved.seed, warn);
   const file = findTestcaseOfRun(path, saved);
   if (file === undefined)
     throw badInput(
@@ -49,12 +51,12 @@ export function openRun(target: string, seed: number | undefined): OpenedRun {
 }
 
 /** A run on real processes cannot be reproduced, so this says so, and opens a simulation of its faults. */
-function openRealRun(folder: string, seed: number): OpenedRun {
+function openRealRun(folder: string, seed: number, warn: Warn): OpenedRun {
   const file = join(folder, INJECTED_FAULTS_FILE);
-  err.lines([
+  warn(
     `${folder} is a run on real processes, which cannot be reproduced; its report is ${join(folder, 'report.html')}`,
-    `simulating the same faults instead, from ${file}; the outcome may differ`,
-  ]);
+  );
+  warn(`simulating the same faults instead, from ${file}; the outcome may differ`);
   return { ...buildRun(file, seed), folder: join(folder, 'simulated', `${seed}`) };
 }
 
@@ -63,11 +65,11 @@ function buildRun(file: string, seed: number | undefined): OpenedRun {
   return { file, name: testcase.name, scenario: testcase.build(seed ?? testcase.seed) };
 }
 
-/** Prints a warning if `digest`, from rerunning, differs from the digest of the saved run. */
-export function warnIfRunDiffers({ file, saved }: OpenedRun, digest: string): void {
+/** Warns if `digest`, from rerunning, differs from the digest of the saved run. */
+export function warnIfRunDiffers({ file, saved }: OpenedRun, digest: string, warn: Warn): void {
   if (saved === undefined || saved.digest === digest) return;
   const versions = saved.version === version ? '' : ` (from version ${saved.version} to ${version})`;
-  err.line(
+  warn(
     `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: either ${file} or Orrery${versions} has changed`,
   );
 }

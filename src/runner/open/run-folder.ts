@@ -2,7 +2,7 @@ import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { explainFailedWrite, isSystemError } from '../../base/os/system-error.ts';
-import type { WriteChunk } from '../run/simulate-run.ts';
+import type { WriteChunk } from '../run/simulate.ts';
 
 const RESULT_FILE = 'result.json';
 const WRITE_ERROR_ADVICE = 'choose another folder with --out DIR';

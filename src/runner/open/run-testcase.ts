@@ -3,15 +3,16 @@ import { must } from '../../base/lib/assert.ts';
 import { version } from '../../base/os/home.ts';
 import { formatHistoryEvent, type HistoryEvent } from '../../check/history/event.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { RareEvent } from '../../sim/trace/event.ts';
+import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import { LineBuffer } from '../../sim/trace/line-buffer.ts';
 import { LogGrader } from '../../store/course/run-grader.ts';
-import type { RequestCounts, ScenarioResult } from '../report/result.ts';
-import { formatClassicJson, formatScenarioJson } from '../report/result.ts';
 import { ClientHistory, chooseHistoryModel } from '../run/client-history.ts';
+import type { JudgedRun } from '../run/judge.ts';
 import { Judge } from '../run/judge.ts';
-import { type RunListeners, type SimulatedRun, simulateRun } from '../run/simulate-run.ts';
-import { formatTraceLine } from '../run/trace-line.ts';
+import type { RequestCounts, ScenarioResult } from '../run/result.ts';
+import { formatClassicJson, formatScenarioJson } from '../run/result.ts';
+import { type RunListeners, type SimulatedRun, simulate } from '../run/simulate.ts';
+import { formatTraceLine } from '../run/trace.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../run/verdict.ts';
 import { RunFolder } from './run-folder.ts';
 import { formatPathFromRun } from './saved-run.ts';
@@ -27,12 +28,16 @@ export interface RunPlan {
   readonly isTraced?: boolean | undefined;
   /** Called for each low-volume event, such as a fault, request or reply, but not for packets and timers. */
   readonly onRareEvent?: (event: RareEvent) => void;
+  /** Called for every event, including packets and timers. */
+  readonly onEvent?: (event: TraceEvent) => void;
+  /** Called for each entry of the clients' history. */
+  readonly onHistoryEvent?: (event: HistoryEvent) => void;
   /** Runs the scenario; by default in the simulator. */
   readonly execute?: (scenario: Scenario, listeners: RunListeners) => SimulatedRun;
 }
 
 /** Runs a scenario once and judges it. Shared by the CLI and the library. */
-export function runTestcase(plan: RunPlan): ScenarioResult {
+export function runTestcase(plan: RunPlan): ScenarioResult & { readonly judged: JudgedRun | undefined } {
   const { testcase, scenario } = plan;
   const judge = testcase.kind === 'classic' ? undefined : new Judge(scenario);
   // The user's code may throw, which must not cost them an earlier result, unless they asked for the trace.
@@ -65,7 +70,7 @@ export function runTestcase(plan: RunPlan): ScenarioResult {
     ...simulatedRun,
   };
   folder?.finish(judgement === undefined ? serializeClassicResult(result) : serializeScenarioResult(result));
-  return result;
+  return { ...result, judged: judgement };
 }
 
 interface ExecutedRun {
@@ -83,7 +88,7 @@ function executeAndRecord(
   judge: Judge | undefined,
   grader: LogGrader | undefined,
 ): ExecutedRun {
-  const { scenario, execute = simulateRun } = plan;
+  const { scenario, execute = simulate } = plan;
   // Converts trace events to client history events. A judge already does this, so reuse it if there is one.
   const historyBuilder = judge ?? new ClientHistory(chooseHistoryModel(scenario));
   const requestCounter = new RequestCounter();
@@ -99,18 +104,24 @@ function executeAndRecord(
     const clientEvent = historyBuilder.add(event);
     if (clientEvent !== undefined) {
       requestCounter.add(clientEvent);
+      plan.onHistoryEvent?.(clientEvent);
       files?.history?.add(formatHistoryEvent(clientEvent));
     }
     if (event.kind === 'act-skipped') skippedActs.push(event);
     plan.onRareEvent?.(event);
   };
+  const onEvent = (event: TraceEvent): void => {
+    files?.trace?.add(formatTraceLine(event));
+    plan.onEvent?.(event);
+  };
   try {
-    const simulatedRun = execute(scenario, {
+    const { digest, messages } = execute(scenario, {
       ...files?.listeners,
       ...(grader === undefined ? {} : { dbgLog: writeDebugLog }),
+      ...(files?.trace === undefined && plan.onEvent === undefined ? {} : { onEvent }),
       onRareEvent,
     });
-    return { simulatedRun, requestCounts: requestCounter.counts(), skippedActs };
+    return { simulatedRun: { digest, messages }, requestCounts: requestCounter.counts(), skippedActs };
   } finally {
     // Flush even if the run threw, since the preceding events show the cause.
     files?.history?.flush();
@@ -143,7 +154,6 @@ function openFiles(folder: RunFolder, { testcase, scenario, isTraced }: RunPlan)
     listeners: {
       ...(scenario.grading && { dbgLog: folder.open('dbg.log') }),
       ...(isClassic && { statsLog: folder.open('stats.log'), messageCountLog: folder.open('msgcount.log') }),
-      ...(trace && { onEvent: (event) => trace.add(formatTraceLine(event)) }),
     },
     history,
     trace,

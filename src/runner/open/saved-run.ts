@@ -5,7 +5,7 @@ import { tryParseJson } from '../../base/lib/json.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { explainSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { TESTCASE_EXTENSIONS } from '../../sim/scenario/read.ts';
+import { TESTCASE_EXTENSIONS } from './parse/testcase.ts';
 import { EXAMPLES_FOLDER } from './examples.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 

@@ -6,14 +6,14 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { readScenarioFile } from '../../sim/scenario/file/read.ts';
+import { readScenarioFile } from './parse/scenario-file.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import {
   DEFAULT_SEED,
   FOLDER_SCAN_EXTENSIONS,
   isScenarioFile,
   readTestcase,
-} from '../../sim/scenario/read.ts';
+} from './parse/testcase.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { ProgramError } from '../../systems/native/program-error.ts';

@@ -1,6 +1,6 @@
 import type { Act } from '../../sim/scenario/act.ts';
 import { endsFaultOf } from '../../sim/scenario/faults/end-acts.ts';
-import { readScenarioFile } from '../../sim/scenario/file/read.ts';
+import { readScenarioFile } from '../open/parse/scenario-file.ts';
 import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
 import { toFileFields } from '../../sim/scenario/format/scenario.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';

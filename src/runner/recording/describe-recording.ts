@@ -4,13 +4,12 @@
  */
 
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { formatEvent } from '../../sim/trace/format/event.ts';
-import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import type { Recording } from '../explain/recording.ts';
 import { formatSegment } from '../explain/segment.ts';
 import type { Story } from '../explain/story.ts';
 import { describeSurvival } from '../explain/survival.ts';
 import { createRenamer } from '../run/program-names.ts';
+import { describeEvent } from '../run/trace.ts';
 import { findFailures } from './find-failures.ts';
 import { explainFinding } from './finding-story.ts';
 import { convertRecording, type PlayedRun } from './played-run.ts';
@@ -90,7 +89,7 @@ function internEventTexts(
 
 /** The messages of services (kind `guest`) are TCP segments, which are shown in a readable form. */
 function formatEventText(event: TraceEvent): string {
-  const text = formatEvent(event, TIMER_DECODERS);
+  const text = describeEvent(event);
   if (!('message' in event) || event.message.kind !== 'guest') return text;
   const segment = formatSegment(event.message.text);
   // The replacement is a function, so that `$` in the segment is not read as a pattern.

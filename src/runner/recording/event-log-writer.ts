@@ -1,4 +1,4 @@
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { type EventLog, getKindCode, NO_EVENT, NO_MESSAGE, OUTCOMES } from './event-log.ts';
 

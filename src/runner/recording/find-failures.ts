@@ -1,11 +1,11 @@
 import { writtenValue } from '../../base/model/operation.ts';
+import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import { isFaultEnding } from '../../sim/scenario/faults/end-acts.ts';
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import { formatKey, formatValue, nodeName } from '../../sim/trace/format/name.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { FaultTimeline } from '../../store/checks/fault-timeline.ts';
 import { explainOperationFailures, type OperationFailure } from '../explain/operation-failure.ts';
 import type { Recording } from '../explain/recording.ts';
 import { findServedRequests, summarizeServedRequests } from '../explain/served-requests.ts';

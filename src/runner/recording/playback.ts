@@ -1,6 +1,6 @@
+import type { PointsTable } from '../../check/points-table.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import type { PointsTable } from '../../store/course/points/points-table.ts';
 import type { JudgedRow } from '../run/judge.ts';
 import type { Verdict } from '../run/verdict.ts';
 import type { EventLog } from './event-log.ts';

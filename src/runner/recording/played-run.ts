@@ -1,10 +1,9 @@
 import { compareText } from '../../base/lib/order.ts';
-import { TraceIndex } from '../../check/trace/trace-index.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
+import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import { assignSeats } from '../../store/simulated/assign-seats.ts';
@@ -31,7 +30,7 @@ export interface PlayedRun {
   readonly judged: JudgedRun;
   /** All events; undefined if there are too many to keep. */
   readonly events: readonly TraceEvent[] | undefined;
-  readonly trace: TraceIndex;
+  readonly trace: StoreTrace;
   /** Returns the trace index of an event other than a packet or timer, or -1 if it is not from this run. */
   getEventIndex(event: RareEvent): number;
 }
@@ -52,7 +51,7 @@ export function playScenario(
   const grader = isGraded ? new RunGrader(scenario.grading) : undefined;
   const collector = new RunCollector();
   let eventCount = 0;
-  const recorder = new Recorder({
+  const { digest } = simulate(scenario, {
     onRareEvent: (event) => {
       judge.add(event);
       grader?.add(event);
@@ -64,12 +63,11 @@ export function playScenario(
       if (eventCount % EVENTS_PER_PROGRESS_REPORT === 0) onProgress(event.tick / scenario.endTick);
     },
   });
-  simulate(scenario, recorder);
   return collector.finish({
     scenario,
     judged: judge.end(),
     points: grader?.end(),
-    digest: `${recorder.digest}`,
+    digest: `${digest}`,
   });
 }
 
@@ -94,7 +92,7 @@ export function toRecording(
 
 /** Builds a `PlayedRun` from a stream of events. */
 class RunCollector {
-  readonly #trace = new TraceIndex();
+  readonly #trace = new StoreTrace();
   readonly #indexByRareEvent = new Map<RareEvent, number>();
   readonly #log = new EventLogWriter();
   readonly #worldEvents: WorldEvent[] = [];

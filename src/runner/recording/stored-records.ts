@@ -1,9 +1,9 @@
 import type { Key } from '../../base/model/ids.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { formatVersion } from '../../sim/trace/format/name.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
 import { getStore } from '../../store/simulated/store-node.ts';
-import { openSimulation } from '../run/simulate.ts';
+import { openSimulation } from '../run/simulation.ts';
+import { createRecorder } from '../run/trace.ts';
 
 /** The record that a node holds for a key from `tick` on. */
 export interface Holding {
@@ -54,7 +54,7 @@ export function simulateStoredRecords(scenario: Scenario, keys: readonly string[
     lastRecordByNode: new Map<number, unknown>(),
     holdings: [] as Holding[],
   }));
-  const simulation = openSimulation(scenario, new Recorder());
+  const simulation = openSimulation(scenario, createRecorder());
   const { world } = simulation;
   while (!simulation.isOver) {
     const tick = world.now;

@@ -2,7 +2,6 @@
 
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import { findEventsBeforeError } from '../explain/before-error.ts';
 import { formatFault } from '../explain/format-faults.ts';
 import { createRenamer } from '../run/program-names.ts';
@@ -34,9 +33,7 @@ export function formatEvents(
     const isFault = FAULT_EVENTS.includes(event.kind);
     // Replaces the event's default description, unless it is undefined.
     const description = isFault ? formatFault(event, scenario) : formatHttpEvent(event, scenario);
-    return isFault && description === undefined
-      ? []
-      : [formatEventLine(event, TIMER_DECODERS, paint, description)];
+    return isFault && description === undefined ? [] : [formatEventLine(event, paint, description)];
   });
   // Show hosts under the names that the user knows, such as shop1 instead of n1.
   return lines.map(createRenamer(scenario));

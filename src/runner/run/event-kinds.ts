@@ -18,6 +18,7 @@ export const FREQUENT_EVENTS = [
  */
 export const EVENT_KINDS: readonly string[] = [
   ...FREQUENT_EVENTS,
+  'noted',
   ...Object.keys({ ...RARE_EVENTS, ...NOTES, ...MESSAGES }),
   // A bundle of store messages, and a custom protocol message.
   'bundle',

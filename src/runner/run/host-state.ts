@@ -1,9 +1,8 @@
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
-import { timerInstance, timerPurpose } from '../../store/node/timer.ts';
 import { simulate } from './simulate.ts';
+import { TRACE_FORMAT } from './trace.ts';
 
 /** A simulated host and its node at the end of a tick, as shown by `replay` and the dashboard. */
 export interface HostState {
@@ -34,7 +33,7 @@ export interface HostState {
  */
 export function simulateHostState(scenario: Scenario, tick: Tick, node: number): HostState | undefined {
   // `endTick` is exclusive. Stopping there leaves the hosts as they were at the end of `tick`.
-  const world = simulate({ ...scenario, endTick: tick + 1, expectations: [] }, new Recorder());
+  const { world } = simulate({ ...scenario, endTick: tick + 1, expectations: [] });
   const host = world.hosts.find(({ nodeId, number }) => nodeId === node || number === node);
   if (host === undefined) return undefined;
   const { number, nodeId, state, clock, timers, node: hostedNode } = host;
@@ -55,8 +54,10 @@ export function simulateHostState(scenario: Scenario, tick: Tick, node: number):
         // its number. Any other timer has no name to show.
         const name = hostedNode?.timerName?.(timer);
         if (name !== undefined) return [{ purpose: name, instance: 0, due }];
-        const purpose = timerPurpose(timer);
-        return purpose === undefined ? [] : [{ purpose, instance: timerInstance(timer), due }];
+        const purpose = TRACE_FORMAT.getTimerPurpose(timer);
+        return purpose === undefined
+          ? []
+          : [{ purpose, instance: TRACE_FORMAT.getTimerInstance(timer), due }];
       })
       .sort((a, b) => a.due - b.due || a.instance - b.instance),
   };

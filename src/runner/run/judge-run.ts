@@ -1,7 +1,20 @@
+import type { PointsTable } from '../../check/points-table.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { RunGrader } from '../../store/course/run-grader.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 import { simulate } from './simulate.ts';
+
+/** All that is known about the outcome of a run. */
+export interface RunVerdicts {
+  readonly scenario: Scenario;
+  readonly judged: JudgedRun;
+  /** The points, if the scenario is graded (as classic testcases are). */
+  readonly points: PointsTable | undefined;
+  readonly digest: string;
+  /** The `sometimes` assertions of a custom protocol that the run did not reach. */
+  readonly unreachedGoals: readonly string[];
+}
 
 /**
  * Simulates a scenario and returns its checker verdicts. The checkers read only the "rare" events (faults,
@@ -9,7 +22,37 @@ import { simulate } from './simulate.ts';
  */
 export function judgeRun(scenario: Scenario): JudgedRun {
   const judge = new Judge(scenario);
-  const recorder = new Recorder({ onRareEvent: (event) => judge.add(event) });
-  simulate(scenario, recorder);
+  simulate(scenario, { onRareEvent: (event) => judge.add(event) });
   return judge.end();
+}
+
+/** Simulates a scenario without its checkers. `points` is undefined if the scenario is not graded. */
+export function gradeRun(scenario: Scenario): Pick<RunVerdicts, 'points' | 'digest'> {
+  const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
+  const { digest } = simulate(scenario, { onRareEvent: (event) => grader?.add(event) });
+  return { points: grader?.end(), digest: `${digest}` };
+}
+
+/** Simulates a scenario, runs its checkers, and grades it if applicable. Events only go to `onEvent`. */
+export function runAndJudge(scenario: Scenario, onEvent?: (event: TraceEvent) => void): RunVerdicts {
+  const judge = new Judge(scenario);
+  const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
+  const unreachedGoals = new Set(scenario.protocol?.program?.goals);
+  const { digest } = simulate(scenario, {
+    // Gets every event but the high-volume ones, such as packets and timers.
+    onRareEvent: (event) => {
+      // A protocol reports a goal that it has reached as a log line.
+      if (event.kind === 'noted' && event.note.kind === 'said') unreachedGoals.delete(event.note.text);
+      judge.add(event);
+      grader?.add(event);
+    },
+    ...(onEvent === undefined ? {} : { onEvent }),
+  });
+  return {
+    scenario,
+    judged: judge.end(),
+    points: grader?.end(),
+    digest: `${digest}`,
+    unreachedGoals: [...unreachedGoals],
+  };
 }

@@ -2,7 +2,6 @@
 import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import type { History } from '../../check/history/history.ts';
-import { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
@@ -13,6 +12,7 @@ import {
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { formatFingerprint } from './fingerprint.ts';
@@ -48,7 +48,7 @@ export interface JudgedRun {
 export class Judge {
   readonly #scenario: Scenario;
   readonly #clients: ClientHistory;
-  readonly #trace = new TraceIndex();
+  readonly #trace = new StoreTrace();
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;

@@ -1,6 +1,6 @@
 import { addToList } from '../../check/collections.ts';
 import type { SinglePacket } from '../../sim/scenario/faults/links/packet.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 

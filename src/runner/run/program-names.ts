@@ -3,8 +3,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { rewordForServices } from '../../sim/scenario/services.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { isService } from '../explain/format-maelstrom-services.ts';
-import { runsMaelstrom, runsServices } from './scenario-kind.ts';
+import { isService, runsMaelstrom, runsServices } from './scenario-kind.ts';
 
 /** Matches `n5` (but not in an escaped newline before a digit), `node 5`, and `nodes 1–3 and 5`. */
 const NODE_REFERENCE =

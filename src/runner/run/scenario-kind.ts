@@ -1,4 +1,5 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** Whether the hosts run external programs that speak Maelstrom's protocol. */
 export function runsMaelstrom({ protocol }: Scenario): boolean {
@@ -8,4 +9,10 @@ export function runsMaelstrom({ protocol }: Scenario): boolean {
 /** Whether the hosts run the user's services, such as web servers. */
 export function runsServices({ hosts }: Scenario): boolean {
   return hosts[0]?.process !== undefined;
+}
+
+/** Whether a node is one of Maelstrom's built-in services, such as `seq-kv`. */
+export function isService(node: number, { hosts }: Scenario): boolean {
+  const host = hostNumber(node, hosts.length);
+  return hosts[host - 1]?.service !== undefined;
 }

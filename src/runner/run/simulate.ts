@@ -1,101 +1,85 @@
-import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
-import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
-import type { Hosting } from '../../sim/world/hosting.ts';
-import { Simulation } from '../../sim/world/simulation.ts';
+import type { Digest } from '../../sim/trace/digest.ts';
+import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
+import { LineBuffer } from '../../sim/trace/line-buffer.ts';
 import type { World } from '../../sim/world/world.ts';
-import { StoreHosting } from '../../store/simulated/store-hosting.ts';
-import type { StoreNode } from '../../store/simulated/store-node.ts';
-import { MaelstromHosting } from '../../systems/maelstrom/maelstrom-hosting.ts';
-import type { MaelstromNode } from '../../systems/maelstrom/maelstrom-protocol.ts';
-import { ProtocolHosting } from '../../systems/protocol/protocol-hosting.ts';
-import { ProtocolNode } from '../../systems/protocol/protocol-node.ts';
-import { simulateWithTimeLimit } from '../../systems/protocol/time-limit.ts';
+import { DbgLog } from '../../store/course/logs/dbg-log.ts';
+import { MessageCount } from '../../store/course/logs/message-count.ts';
+import { formatStatsLine } from '../../store/course/logs/stats-log.ts';
+import { playSimulation } from './simulation.ts';
+import { createRecorder } from './trace.ts';
 
-/**
- * Sets up a simulation that the caller advances tick by tick. Afterward, call `endSimulation` if the run went
- * well, and then `closeSimulation` in any case. `simulate` does all of this for a whole run.
- */
-export function openSimulation(scenario: Scenario, recorder: Recorder): Simulation<ServingNode> {
-  return new Simulation<ServingNode>(scenario, recorder, (world) => createHosting(scenario, world, recorder));
+/** Appends a chunk of text to a file. */
+export type WriteChunk = (chunk: string) => void;
+
+/** Callbacks that receive a run's logs and events as they are produced. */
+export interface RunListeners {
+  /** These three receive `dbg.log`, `stats.log` and `msgcount.log`, the logs of the course assignment. */
+  readonly dbgLog?: WriteChunk;
+  readonly statsLog?: WriteChunk;
+  readonly messageCountLog?: WriteChunk;
+  /** Called for low-volume events, such as faults, requests and replies. */
+  readonly onRareEvent?: (event: RareEvent) => void;
+  /** Called for every event, including packets and timers, with the digest of the events up to it. */
+  readonly onEvent?: (event: TraceEvent, digest: Digest) => void;
 }
 
-/** Chooses what the hosts run: the built-in store, a custom protocol, or external Maelstrom programs. */
-function createHosting(
+/** Counts of the messages sent between nodes during a run. */
+export interface MessageCounts {
+  readonly sent: number;
+  readonly received: number;
+  /** Messages that were lost, sent to a failed node, or still in transit at the end. */
+  readonly undelivered: number;
+}
+
+export interface SimulatedRun {
+  readonly digest: Digest;
+  readonly messages: MessageCounts;
+}
+
+/**
+ * Simulates a scenario to its end. Every whole run starts here; one that is advanced tick by tick starts at
+ * `openSimulation`. Only logs that have a listener are produced, and listeners cannot affect the run.
+ */
+export function simulate(
   scenario: Scenario,
-  world: World<ServingNode>,
-  recorder: Recorder,
-): Hosting<ServingNode> {
-  const { protocol, hosts } = scenario;
-  const queue = startClients(scenario, world, recorder);
-  // The casts are safe because a world holds only the nodes that its hosting boots.
-  if (protocol === undefined) return new StoreHosting(scenario, world as World<StoreNode>, queue);
-  if (protocol.speaks === 'maelstrom')
-    return new MaelstromHosting(scenario, protocol, world as World<MaelstromNode>, { queue, recorder });
-  return new ProtocolHosting(protocol, hosts, world as World<ProtocolNode>, queue);
-}
-
-/** Runs a scenario to its end and returns the final world. All events are passed to `recorder`. */
-export function simulate(scenario: Scenario, recorder: Recorder): World<ServingNode> {
-  const protocolCode = scenario.protocol?.program;
-  if (scenario.protocol?.speaks === 'maelstrom' || protocolCode === undefined) {
-    const simulation = openSimulation(scenario, recorder);
-    try {
-      return simulation.run();
-    } finally {
-      stopMaelstromPrograms(simulation);
-    }
-  }
-  // A custom protocol runs under a watchdog, which opens a second simulation to locate an endless loop.
-  const simulations: Simulation<ServingNode>[] = [];
-  const openRun = (runRecorder = new Recorder()) => {
-    const simulation = openSimulation(scenario, runRecorder);
-    simulations.push(simulation);
-    return simulation;
-  };
-  try {
-    const simulation = simulateWithTimeLimit(openRun, protocolCode, scenario.seed, recorder);
-    endSimulation(simulation);
-    return simulation.world;
-  } finally {
-    for (const simulation of simulations) closeSimulation(simulation);
-  }
-}
-
-/**
- * Finishes a run at its current tick: records the final state, and stops any Maelstrom programs.
- * @throws CustomProtocolError if an `eventually` condition never became true
- */
-export function endSimulation(simulation: Simulation<ServingNode>): void {
-  const world = simulation.end();
-  stopMaelstromPrograms(simulation);
-  for (const { node } of world.liveHosts()) if (node instanceof ProtocolNode) node.checkEventually();
-}
-
-/** Releases the resources of all custom protocol nodes. Call it last, however the run ended. */
-export function closeSimulation({ world }: Simulation<ServingNode>): void {
-  for (const { node } of world.hosts) if (node instanceof ProtocolNode) node.discard({ isRunOver: true });
-}
-
-function stopMaelstromPrograms({ world: { hosting } }: Simulation<ServingNode>): void {
-  if (hosting instanceof MaelstromHosting) hosting.end();
-}
-
-/** Starts the clients of the workload, if there is one. Returns the queue that connects them to the nodes. */
-function startClients(scenario: Scenario, world: World<ServingNode>, recorder: Recorder): RequestQueue {
-  const requests = new RequestQueue(world, recorder);
-  const { workload, acts, hosts } = scenario;
-  if (workload === undefined) return requests;
-  const clients = new Clients(workload, requests, {
-    random: world.random,
-    hostCount: hosts.length,
-    // The scenario's scripted requests take the first IDs.
-    firstRequestId: acts.filter((act) => act.kind === 'request').length,
-    lastTick: getLastOperationTick(scenario),
+  listeners: RunListeners = {},
+): SimulatedRun & { readonly world: World<ServingNode> } {
+  const { statsLog, messageCountLog, onEvent } = listeners;
+  const dbgLog = listeners.dbgLog === undefined ? undefined : new DbgLog(listeners.dbgLog);
+  const stats = statsLog === undefined ? undefined : new LineBuffer(statsLog);
+  const messageCounter = messageCountLog === undefined ? undefined : new MessageCount(scenario.hosts.length);
+  const recorder = createRecorder({
+    onRareEvent: (event) => {
+      dbgLog?.add(event);
+      const line = stats === undefined ? undefined : formatStatsLine(event);
+      if (line !== undefined) stats?.add(line);
+      listeners.onRareEvent?.(event);
+    },
+    ...(onEvent === undefined ? {} : { onEvent }),
+    // A `reader` gets all events in batches, which is much faster than `onEvent`.
+    ...(messageCounter === undefined ? {} : { reader: messageCounter }),
   });
-  requests.setClients(clients);
-  clients.start(workload.startTick);
-  return requests;
+  let world: World<ServingNode>;
+  try {
+    world = playSimulation(scenario, recorder);
+  } finally {
+    dbgLog?.end();
+    stats?.flush();
+  }
+  if (messageCountLog !== undefined && messageCounter !== undefined) {
+    // The digest owns the buffer of those batches, so flushing it delivers the last one.
+    recorder.digest.flush();
+    const lines = new LineBuffer(messageCountLog);
+    // Strip each chunk's trailing newline, since `LineBuffer` adds its own.
+    for (const chunk of messageCounter.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
+    lines.flush();
+  }
+  const { sentCount, receivedCount } = recorder;
+  return {
+    world,
+    digest: recorder.digest,
+    messages: { sent: sentCount, received: receivedCount, undelivered: sentCount - receivedCount },
+  };
 }

@@ -1,5 +1,5 @@
 /** Combines the checkers and the points of a run into the one verdict that decides its exit status. */
-import type { PointsTable } from '../../store/course/points/points-table.ts';
+import type { PointsTable } from '../../check/points-table.ts';
 import type { JudgedRun } from './judge.ts';
 
 export type Verdict = 'holds' | 'broken' | 'undecided';

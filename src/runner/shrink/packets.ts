@@ -4,8 +4,7 @@ import type { Act } from '../../sim/scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import type { PacketEffect, SinglePacket } from '../../sim/scenario/faults/links/packet.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import { runUntilFailure } from '../run/failures.ts';
 import { PacketTracker, type TrackedPacket } from '../run/packet-tracker.ts';
 import { simulate } from '../run/simulate.ts';
@@ -78,8 +77,7 @@ function findPacketFaults(
   includeHeartbeats: boolean,
 ): readonly SinglePacket[] {
   const tracker = new PacketTracker(scenario.hosts.length);
-  const recorder = new Recorder({ onEvent: (event) => tracker.add(event) });
-  runUntilFailure(() => simulate(scenario, recorder));
+  runUntilFailure(() => simulate(scenario, { onEvent: (event) => tracker.add(event) }));
   return tracker.packets.flatMap((tracked) => {
     const { packet, message } = tracked;
     const ignoresDelay = !includeHeartbeats && isHeartbeat(message);

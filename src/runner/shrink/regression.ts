@@ -2,7 +2,7 @@
  * Turns a shrunk scenario (a failing one, reduced to what the failure needs) into the text and file name of a
  * regression testcase. The caller writes the file.
  */
-import { formatScenario } from '../../sim/scenario/format/format.ts';
+import { formatScenario } from '../open/parse/format-scenario.ts';
 import type { Failure } from '../run/failures.ts';
 import { parseFingerprint } from '../run/fingerprint.ts';
 import type { ShrinkResult } from './shrink.ts';

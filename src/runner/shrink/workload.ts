@@ -5,7 +5,6 @@ import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runUntilFailure } from '../run/failures.ts';
 import { simulate } from '../run/simulate.ts';
@@ -45,12 +44,13 @@ const MAX_REQUESTS = 600;
 export function replaceWorkload(scenario: Scenario): Scenario | undefined {
   if (scenario.workload === undefined) return undefined;
   const requests: Extract<RareEvent, { kind: 'requested' }>[] = [];
-  const recorder = new Recorder({
-    onRareEvent: (event) => {
-      if (event.kind === 'requested' && event.client !== undefined) requests.push(event);
-    },
-  });
-  runUntilFailure(() => simulate(scenario, recorder));
+  runUntilFailure(() =>
+    simulate(scenario, {
+      onRareEvent: (event) => {
+        if (event.kind === 'requested' && event.client !== undefined) requests.push(event);
+      },
+    }),
+  );
   if (requests.length > MAX_REQUESTS) return undefined;
   const firstBlock = findFirstFreeBlock(scenario.acts);
   const scriptedRequestCount = scenario.acts.filter(({ kind }) => kind === 'request').length;

@@ -3,15 +3,13 @@
  * equal for runs that fail in the same way. A check is vacuous if the run gave it nothing to judge.
  */
 
+import { must } from '../../base/lib/assert.ts';
+import { isMissed, type PointsRow } from '../../check/points-table.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
-import { isMissed, type PointsRow } from '../../store/course/points/points-table.ts';
-import { RunGrader } from '../../store/course/run-grader.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { runAndJudge } from '../explain/recording.ts';
 import { formatFingerprint } from '../run/fingerprint.ts';
 import { fingerprint } from '../run/judge.ts';
-import { simulate } from '../run/simulate.ts';
+import { gradeRun, runAndJudge } from '../run/judge-run.ts';
 import { crashedOutcome, NO_DIGEST, type SeedOutcome } from './batch.ts';
 
 /** A classic testcase is graded by points; a scenario is judged by its expectations. */
@@ -37,19 +35,15 @@ export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutco
 
 /** Runs a classic testcase, which passes unless its log misses points. */
 function runClassic(scenario: Scenario): SeedOutcome {
-  const { grading } = scenario;
-  if (grading === undefined) throw new Error('a classic testcase must have a grading');
-  const grader = new RunGrader(grading);
-  const recorder = new Recorder({ onRareEvent: (event) => grader.add(event) });
-  simulate(scenario, recorder);
-  const { rows, gradable } = grader.end();
+  const { points, digest } = gradeRun(scenario);
+  const { rows, gradable } = must(points, 'points of a classic testcase');
   const missedRows = rows.filter(isMissed);
   return {
     verdict: missedRows.length === 0 ? 'passed' : 'broken',
     failures: missedRows.map(identifyPointsRow),
     // If no points at all could be graded, every criterion was vacuous.
     vacuous: gradable === 0 ? rows.map(identifyPointsRow) : [],
-    digest: `${recorder.digest}`,
+    digest,
   };
 }
 

@@ -1,17 +1,17 @@
 import { must } from '../../base/lib/assert.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
+import type { BatchedRequest, ClientInput } from '../../base/model/client-input.ts';
 import { type RequestId, requestId } from '../../base/model/ids.ts';
 import type { KeyPage, Listing } from '../../base/model/listing.ts';
 import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
-import type { BatchedRequest } from '../../store/node/input.ts';
 import type { Act } from '../scenario/act.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { Host } from '../world/host.ts';
 import type { ExternalRequests } from '../world/hosting.ts';
 import type { World } from '../world/world.ts';
 import type { ClientOperation, Clients, ClientsWorld } from './clients.ts';
-import type { ClientInput, ServingNode } from './serving-node.ts';
+import type { ServingNode } from './serving-node.ts';
 import type { WatcherTimer, WatchRequest } from './watchers.ts';
 
 type ServingHost = Host<ServingNode>;

@@ -1,11 +1,11 @@
-import type { ServiceProcess } from '../../systems/node/process/service-process.ts';
 import type { Segment } from './segment.ts';
+import type { SocketOwner } from './socket-owner.ts';
 
 /** Receives the events of a connection. Usually a socket. */
 export interface ConnectionHandler {
   onOpen?(): void;
   /** @returns false to pause the connection until `resume` is called */
-  onData(bytes: Buffer): boolean;
+  onData(bytes: string): boolean;
   onEnd(): void;
   onError(code: 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT'): void;
 }
@@ -52,7 +52,7 @@ export class Connection {
   readonly remoteHost: number;
   readonly remotePort: number;
   readonly localPort: number;
-  readonly #process: ServiceProcess;
+  readonly #process: SocketOwner;
   readonly #identity: ConnectionIdentity;
   /** The in-flight segments, followed by those that are not sent yet. */
   #outbox: OutgoingSegment[] = [];
@@ -80,7 +80,7 @@ export class Connection {
   #hasReceivedSinceTimer = false;
 
   constructor(
-    process: ServiceProcess,
+    process: SocketOwner,
     options: { identity: ConnectionIdentity; remoteHost: number; remotePort: number; localPort: number },
   ) {
     this.#process = process;
@@ -94,8 +94,8 @@ export class Connection {
   }
 
   /** Queues data. `onSent` is called when it is first transmitted, not when it is acknowledged. */
-  write(bytes: Buffer, onSent: () => void): void {
-    this.#queue('data', onSent, bytes.toString('latin1'));
+  write(bytes: string, onSent: () => void): void {
+    this.#queue('data', onSent, bytes);
   }
 
   /** Shuts down the writing side, after all queued data. */
@@ -195,7 +195,7 @@ export class Connection {
   #deliver(segment: Segment): void {
     if (!this.#isReading) this.#unreadSegments.push(segment);
     else if (segment.kind === 'end') this.handler?.onEnd();
-    else this.#isReading = this.handler?.onData(Buffer.from(segment.data ?? '', 'latin1')) ?? true;
+    else this.#isReading = this.handler?.onData(segment.data ?? '') ?? true;
   }
 
   #open(): void {

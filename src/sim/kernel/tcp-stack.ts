@@ -1,6 +1,6 @@
-import type { ServiceProcess } from '../../systems/node/process/service-process.ts';
 import { Connection, type ConnectionHandler, type ConnectionIdentity } from './connection.ts';
 import type { Segment } from './segment.ts';
+import type { SocketOwner } from './socket-owner.ts';
 
 /** Called for each incoming connection. Returns the handler for the connection's events. */
 export type Accept = (connection: Connection) => ConnectionHandler;
@@ -16,7 +16,7 @@ const MAX_NONCE = 0x20_0000;
  * connections. A restarted host gets a new stack.
  */
 export class TcpStack {
-  readonly #process: ServiceProcess;
+  readonly #process: SocketOwner;
   readonly #connections = new Map<string, Connection>();
   readonly #acceptByPort = new Map<number, Accept>();
   /** Connections that may owe an acknowledgement when the process finishes its step, or current event. */
@@ -26,7 +26,7 @@ export class TcpStack {
   readonly #awaitedPorts = new Map<() => void, number>();
   #portOffset: number;
 
-  constructor(process: ServiceProcess) {
+  constructor(process: SocketOwner) {
     this.#process = process;
     this.#portOffset = process.randomBelow(CLIENT_PORT_COUNT);
     process.onStepEnd = () => this.#endStep();

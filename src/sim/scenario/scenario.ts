@@ -1,5 +1,6 @@
-import type { Profile } from '../../store/node/profiles.ts';
-import type { Settings } from '../../store/node/settings.ts';
+import type { Level } from '../../base/model/operation.ts';
+import type { Profile } from '../../base/model/profile.ts';
+import type { Ticks } from '../../base/model/time.ts';
 import type { Act } from './act.ts';
 import type { Expectation } from './expectation.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
@@ -81,5 +82,18 @@ export interface HostPlan {
   readonly service?: ServiceName;
 }
 
-/** The settings in which a scenario differs from its profile. */
-export type SettingsOverrides = Partial<Settings>;
+/**
+ * The settings in which a scenario differs from its profile. These are the ones that shorthands and swarms
+ * set. The store adds the others with `declare module`, and hands the parser the schema of them all.
+ */
+export interface SettingsOverrides {
+  readonly replicas?: number;
+  readonly quorum?: number;
+  readonly tokensPerNode?: number;
+  readonly level?: Level;
+  readonly agreedRing?: boolean;
+  readonly gossipIntervalTicks?: Ticks;
+  readonly gossipFanout?: number;
+  readonly suspectAfterTicks?: Ticks;
+  readonly removeAfterTicks?: Ticks;
+}

@@ -1,3 +1,4 @@
+import type { Timer } from '../../base/lib/numbers.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { KeyPage, Listing } from '../../base/model/listing.ts';
@@ -5,8 +6,7 @@ import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { Selection, WatchEvent, WatchPosition } from '../../base/model/watch-event.ts';
-import type { Timer } from '../../store/node/timer.ts';
-import type { AnyMessage, AnyNote } from './custom-protocol.ts';
+import type { AnyMessage, AnyNote } from './kinds.ts';
 
 /** Why a packet was dropped: random loss, a receiver that is down, a partition, a bad checksum or a full link queue. */
 export type DropReason = 'loss' | 'receiver-down' | 'partition' | 'corrupt' | 'queue-full';
@@ -22,6 +22,9 @@ export type RareEvent = { readonly tick: Tick } & (
   | RunEvent
   | ({ readonly node: NodeId } & (HostEvent | ClientEvent))
 );
+
+/** The rare events whose form the simulator defines: all but notes. */
+export type SimulatorEvent = Exclude<RareEvent, { readonly kind: 'noted' }>;
 
 /** Events that concern no single node. */
 type RunEvent =

@@ -1,16 +1,9 @@
 import { text, trueIfPresent, uint } from '../../base/codec/basic.ts';
 import { list, optional } from '../../base/codec/compound.ts';
 import { object } from '../../base/codec/object.ts';
-import {
-  createUnionHasher,
-  formatByTable,
-  unionFromTable,
-  type VariantTable,
-} from '../../base/codec/table.ts';
+import { createUnionHasher, unionFromTable, type VariantTable } from '../../base/codec/table.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
-import { LEGACY_EVENT_HASHES } from '../../store/format/legacy-hashes.ts';
-import { hashNote, NOTES, noteField } from '../../store/format/note.ts';
-import type { PlacedRecord, RareEvent } from './event.ts';
+import type { PlacedRecord, SimulatorEvent } from './event.ts';
 import { node, request } from './fields/ids.ts';
 import { listing, selection, watchPosition } from './fields/listing.ts';
 import { keyPage, operation, outcome, watchEvent } from './fields/operation.ts';
@@ -18,6 +11,7 @@ import { RECORD_FIELDS, value } from './fields/record.ts';
 import { formatListing, formatSelection } from './format/listing.ts';
 import { formatProgramBody, nodeName } from './format/name.ts';
 import { formatOperation, formatOutcome, formatWatchEvent } from './format/operation.ts';
+import { LEGACY_EVENT_HASHES } from './legacy-hashes.ts';
 
 const ratio = object<Ratio>(
   { numerator: uint, denominator: uint },
@@ -26,12 +20,12 @@ const ratio = object<Ratio>(
 const surveyedRecord = object<PlacedRecord>({ ...RECORD_FIELDS, replicas: list(node) });
 
 /**
- * The code, fields and text of every `RareEvent`: all events but the far more frequent packets, timers and
- * disk syncs. `event.ts` documents the fields. The hash and JSON form are derived from this table; `kind`,
+ * The code, fields and text of every `SimulatorEvent`: all events but notes, packets, timers and disk
+ * syncs. `event.ts` documents the fields. The hash and JSON form are derived from this table; `kind`,
  * `tick` and `node` are handled separately. Digests depend on the codes, so a new kind takes one above the
  * highest.
  */
-export const RARE_EVENTS: VariantTable<RareEvent, 'kind' | 'tick' | 'node'> = {
+export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node'> = {
   'host-created': { code: 1, fields: {}, format: ({ node }) => `${nodeName(node)} is set up` },
   'host-started': { code: 2, fields: {}, format: ({ node }) => `${nodeName(node)} starts` },
   'node-copied': {
@@ -78,11 +72,6 @@ export const RARE_EVENTS: VariantTable<RareEvent, 'kind' | 'tick' | 'node'> = {
     fields: { loss: ratio },
     format: ({ loss: { numerator, denominator } }) =>
       numerator === 0 ? 'packet loss ends' : `every link loses ${numerator}/${denominator} of its packets`,
-  },
-  noted: {
-    code: 13,
-    fields: { note: noteField },
-    format: (event) => `${nodeName(event.node)} notes: ${formatByTable(NOTES, event.note)}`,
   },
   requested: {
     code: 14,
@@ -160,16 +149,16 @@ export const RARE_EVENTS: VariantTable<RareEvent, 'kind' | 'tick' | 'node'> = {
   },
 };
 
+/** The code of the event `noted`, whose content a `TraceFormat` handles. */
+export const NOTED_CODE = 13;
+
 const rareEventField = unionFromTable(RARE_EVENTS);
 
 /** Returns a 32-bit hash of an event's fields other than `kind`, `tick` and `node`. */
-export const hashRareEvent = createUnionHasher(RARE_EVENTS, {
-  ...LEGACY_EVENT_HASHES,
-  noted: (event) => hashNote(event.note),
-});
+export const hashRareEvent = createUnionHasher(RARE_EVENTS, LEGACY_EVENT_HASHES);
 
 /** Converts an event to its form in `trace.ndjson`. */
-export function rareEventToJson(event: RareEvent): object {
+export function rareEventToJson(event: SimulatorEvent): object {
   const { kind, tick } = event;
   const node = 'node' in event ? event.node : undefined;
   return { kind, tick, node, ...(rareEventField.toJson(event) as object) };

@@ -1,18 +1,17 @@
+import type { Timer } from '../../base/lib/numbers.ts';
 import type { NodeId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
-import { hashMessage } from '../../store/format/message.ts';
-import { hashNote } from '../../store/format/note.ts';
-import type { Timer } from '../../store/node/timer.ts';
-import type { AnyMessage, AnyNote } from './custom-protocol.ts';
 import { Digest, type EventReader } from './digest.ts';
 import type { DropReason, RareEvent, TraceEvent } from './event.ts';
-import { hashRareEvent, RARE_EVENTS } from './rare-event.ts';
+import type { AnyMessage, AnyNote } from './kinds.ts';
+import { hashRareEvent, NOTED_CODE, RARE_EVENTS } from './rare-event.ts';
+import type { TraceFormat } from './trace-format.ts';
 
 export interface RecorderOptions {
   /** Called in order for every rare event: faults, requests, replies and notes, but not packets or timers. */
   readonly onRareEvent?: (event: RareEvent) => void;
   /** Called in order for every event. Setting it makes the recorder allocate an object for each packet. */
-  readonly onEvent?: (event: TraceEvent) => void;
+  readonly onEvent?: (event: TraceEvent, digest: Digest) => void;
   /** Receives all events in packed form, in batches. Call `digest.flush()` to deliver the last batch. */
   readonly reader?: EventReader;
 }
@@ -47,14 +46,17 @@ export class Recorder {
   sentCount = 0;
   /** The number of packets delivered to a node. */
   receivedCount = 0;
+  readonly #format: TraceFormat;
   #lastSentMessage: AnyMessage | undefined;
   #lastSentHash = 0;
   readonly #onRareEvent: ((event: RareEvent) => void) | undefined;
   readonly #onEvent: ((event: TraceEvent) => void) | undefined;
 
-  constructor(options: RecorderOptions = {}) {
+  constructor(format: TraceFormat, options: RecorderOptions = {}) {
+    this.#format = format;
     this.#onRareEvent = options.onRareEvent;
-    this.#onEvent = options.onEvent;
+    const { onEvent } = options;
+    this.#onEvent = onEvent && ((event) => onEvent(event, this.digest));
     this.digest = new Digest(options.reader);
   }
 
@@ -62,7 +64,7 @@ export class Recorder {
     // Cache the hash, because a gossip round sends the same message to several peers.
     if (message !== this.#lastSentMessage) {
       this.#lastSentMessage = message;
-      this.#lastSentHash = hashMessage(message);
+      this.#lastSentHash = this.#format.hashMessage(message);
     }
     this.digest.add(SENT, tick, node, to, this.#lastSentHash);
     this.sentCount += 1;
@@ -101,14 +103,10 @@ export class Recorder {
     this.#onEvent?.({ kind: 'appended', tick, node, index });
   }
 
-  /**
-   * Records a note: an event that a node reports about itself. Large clusters produce millions of suspicion
-   * notes, so those skip `onRareEvent`, like packets do.
-   */
+  /** Records a note: an event that a node reports about itself. Frequent notes skip `onRareEvent`. */
   recordNote(tick: Tick, node: NodeId, note: AnyNote): void {
-    this.digest.add(RARE, tick, node, RARE_EVENTS.noted.code, hashNote(note));
-    const isFrequent = note.kind === 'member-suspected' || note.kind === 'member-cleared';
-    const onRareEvent = isFrequent ? undefined : this.#onRareEvent;
+    this.digest.add(RARE, tick, node, NOTED_CODE, this.#format.hashNote(note));
+    const onRareEvent = this.#format.isFrequentNote(note) ? undefined : this.#onRareEvent;
     if (onRareEvent === undefined && this.#onEvent === undefined) return;
     // Both listeners get the same object, so that they can compare events by identity.
     const event: RareEvent = { kind: 'noted', tick, node, note };
@@ -116,10 +114,12 @@ export class Recorder {
     this.#onEvent?.(event);
   }
 
-  /** Records any event other than a packet, a timer, a durable log entry or a note. */
+  /** Records any event other than a packet, a timer or a durable log entry. */
   recordRare(event: RareEvent): void {
     const node = 'node' in event ? event.node : NONE;
-    this.digest.add(RARE, event.tick, node, RARE_EVENTS[event.kind].code, hashRareEvent(event));
+    if (event.kind === 'noted')
+      this.digest.add(RARE, event.tick, node, NOTED_CODE, this.#format.hashNote(event.note));
+    else this.digest.add(RARE, event.tick, node, RARE_EVENTS[event.kind].code, hashRareEvent(event));
     this.#onRareEvent?.(event);
     this.#onEvent?.(event);
   }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../base/lib/numbers.ts';
-import type { AnyMessage } from '../trace/custom-protocol.ts';
+import type { AnyMessage } from '../trace/kinds.ts';
 
 /**
  * The kinds of events in `EventQueue`. Values must be below 32, since the queue packs a kind into 5 bits.

@@ -1,5 +1,5 @@
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
-import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/custom-protocol.ts';
+import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/kinds.ts';
 import type { PlacedRecord } from '../trace/event.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import type { Act, ProgramCall, RingChangeCommand } from '../scenario/act.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
-import type { AnyLogEntry } from '../trace/custom-protocol.ts';
+import type { AnyLogEntry } from '../trace/kinds.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
 import type { HostedNode } from './hosted-node.ts';

@@ -1,6 +1,6 @@
 import { missing } from '../../base/lib/assert.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
-import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/custom-protocol.ts';
+import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/kinds.ts';
 import type { DropReason } from '../trace/event.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { DueWrite } from './disk/host-disk.ts';

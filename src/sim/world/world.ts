@@ -3,7 +3,7 @@ import type { NodeId, Tick, Timer } from '../../base/lib/numbers.ts';
 import type { Act } from '../scenario/act.ts';
 import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import type { AnyMessage } from '../trace/custom-protocol.ts';
+import type { AnyMessage } from '../trace/kinds.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { prepareAndRecoverDisk } from './boot.ts';
 import { countDamage, type Recovery } from './disk/disk-content.ts';

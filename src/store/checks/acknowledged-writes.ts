@@ -1,11 +1,11 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Version } from '../../base/model/version.ts';
 import { findMax, groupBy } from '../../check/collections.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../../check/verdict.ts';
 import { type FinalCopy, findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';
 import { PurgedTombstones } from './purged-tombstones.ts';
+import type { StoreTrace } from './store-trace.ts';
 import type { AcknowledgedWrite } from './writes.ts';
 import {
   compareVersions,
@@ -26,14 +26,14 @@ import {
  * Needs the versions that coordinators record in the trace, and each live node's final records. Records on
  * nodes that are not replicas of the key do not count, since no read would find them.
  */
-export function checkAcknowledgedWrites(trace: TraceIndex): Judgement {
+export function checkAcknowledgedWrites(trace: StoreTrace): Judgement {
   const { writes, unversionedCount } = findAcknowledgedWrites(trace);
   const seen = formatCount(writes.length + unversionedCount, 'acknowledged write');
   return { verdict: checkEachKey(trace, writes, unversionedCount), seen };
 }
 
 function checkEachKey(
-  trace: TraceIndex,
+  trace: StoreTrace,
   writes: readonly AcknowledgedWrite[],
   unversionedCount: number,
 ): Verdict<TraceWitness> {

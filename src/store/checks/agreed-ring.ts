@@ -1,10 +1,11 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
 import { findMax, groupBy } from '../../check/collections.ts';
-import type { IndexedNote, TraceIndex } from '../../check/trace/trace-index.ts';
+import type { IndexedNote } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, type Verdict, vacuous } from '../../check/verdict.ts';
 import type { AgreementOptions } from './ring-agreement.ts';
+import type { StoreTrace } from './store-trace.ts';
 
 type AdoptedEpoch = IndexedNote<'epoch-adopted'>;
 
@@ -20,7 +21,7 @@ type AdoptedEpoch = IndexedNote<'epoch-adopted'>;
  * Source: Lamport, Malkhi, Zhou, Reconfiguring a state machine, SIGACT News 2010.
  */
 export function checkAgreedRing(
-  trace: TraceIndex,
+  trace: StoreTrace,
   { clusterOf = () => '' }: AgreementOptions = {},
 ): Judgement {
   const adoptionsByCluster = groupBy(trace.adoptedEpochs, ({ event }) => clusterOf(event.node));
@@ -64,7 +65,7 @@ function findConflict(
 
 function findRegression(
   adoptions: readonly AdoptedEpoch[],
-  { corruptDisks }: TraceIndex,
+  { corruptDisks }: StoreTrace,
 ): TraceWitness | undefined {
   const latestAdoptions = new Map<NodeId, AdoptedEpoch>();
   for (const adoption of adoptions) {
@@ -96,7 +97,7 @@ function findUnannouncedOwners(firstAdoptions: ReadonlyMap<number, AdoptedEpoch>
 }
 
 /** Returns a witness if the run ends with a pending change, or with live owners in different epochs. */
-function findUnsettledEnd(adoptions: readonly AdoptedEpoch[], trace: TraceIndex): TraceWitness | undefined {
+function findUnsettledEnd(adoptions: readonly AdoptedEpoch[], trace: StoreTrace): TraceWitness | undefined {
   const latestAdoptions = new Map(adoptions.map((adoption) => [adoption.event.node, adoption]));
   // Only live nodes report a final state.
   const finalAdoptions = trace.finalStates.flatMap(({ node }) => latestAdoptions.get(node) ?? []);

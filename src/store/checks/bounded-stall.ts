@@ -1,8 +1,9 @@
 import { formatCount } from '../../base/lib/words.ts';
-import { isDefiniteAnswer, type RequestEvents, type TraceIndex } from '../../check/trace/trace-index.ts';
+import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timeline.ts';
+import { isDefiniteAnswer } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict } from '../../check/verdict.ts';
-import { type FaultInterval, FaultTimeline } from './fault-timeline.ts';
+import type { StoreRequest, StoreTrace } from './store-trace.ts';
 
 export interface StallOptions {
   /** The time limit for one operation, in ticks. */
@@ -18,7 +19,7 @@ const COORDINATOR_FAULTS: readonly FaultInterval['kind'][] = ['down', 'paused', 
  * not `unknown` or `unavailable`. Skips operations still within their limit when the run ends, and those sent
  * to a new node that does not know the ring yet.
  */
-export function checkBoundedStall(trace: TraceIndex, { maxTicks }: StallOptions): Judgement {
+export function checkBoundedStall(trace: StoreTrace, { maxTicks }: StallOptions): Judgement {
   const timeline = new FaultTimeline(trace);
   // Reversed, so that each node's first epoch wins. Empty if the protocol has no epochs.
   const firstEpochTicks = new Map(
@@ -48,7 +49,7 @@ export function checkBoundedStall(trace: TraceIndex, { maxTicks }: StallOptions)
   return { verdict, seen: `${seen}, the slowest took ${formatCount(slowestTicks, 'tick')}` };
 }
 
-function checkRequest(request: RequestEvents, maxTicks: number): Verdict<TraceWitness> {
+function checkRequest(request: StoreRequest, maxTicks: number): Verdict<TraceWitness> {
   const [requested] = request.requested;
   const [reply] = request.replied;
   if (requested === undefined) return holds;

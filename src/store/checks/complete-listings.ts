@@ -1,10 +1,11 @@
 import { compareText } from '../../base/lib/order.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
-import type { IndexedEvent, TraceIndex } from '../../check/trace/trace-index.ts';
+import type { IndexedEvent } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../../check/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import type { StoreTrace } from './store-trace.ts';
 import { type AcknowledgedWrite, findAcknowledgedWrites } from './writes.ts';
 
 type ListRequestEvent = Extract<RareEvent, { readonly kind: 'keys-requested' }>;
@@ -20,7 +21,7 @@ export interface ListingOptions {
  * keys that a client wrote. After the settling time, a page must also contain every key in its range whose
  * write was acknowledged before the request. Keys that were ever deleted or given a TTL are exempt from that.
  */
-export function checkCompleteListings(trace: TraceIndex, { settleTicks }: ListingOptions): Judgement {
+export function checkCompleteListings(trace: StoreTrace, { settleTicks }: ListingOptions): Judgement {
   const pages = collectPages(trace);
   const seen = formatCount(pages.length, 'page');
   if (pages.length === 0) return { verdict: undecided('no listing of keys was answered'), seen };
@@ -49,7 +50,7 @@ interface Page {
   readonly next: Key | undefined;
 }
 
-function collectPages(trace: TraceIndex): readonly Page[] {
+function collectPages(trace: StoreTrace): readonly Page[] {
   const requests = new Map<number, IndexedEvent<ListRequestEvent>>();
   const pages: Page[] = [];
   for (const { position, event } of trace.listings) {
@@ -63,7 +64,7 @@ function collectPages(trace: TraceIndex): readonly Page[] {
   return pages;
 }
 
-function findMalformedPage(pages: readonly Page[], trace: TraceIndex): TraceWitness | undefined {
+function findMalformedPage(pages: readonly Page[], trace: StoreTrace): TraceWitness | undefined {
   const writtenKeys = new Set<Key>();
   for (const { operation } of requestedEvents(trace))
     if (operation.kind !== 'read') writtenKeys.add(operation.key);
@@ -77,7 +78,7 @@ function findMalformedPage(pages: readonly Page[], trace: TraceIndex): TraceWitn
 }
 
 /** Returns the acknowledged writes to keys that are never deleted and never given a TTL. */
-function findPermanentWrites(trace: TraceIndex): readonly AcknowledgedWrite[] {
+function findPermanentWrites(trace: StoreTrace): readonly AcknowledgedWrite[] {
   const temporaryKeys = new Set<Key>();
   for (const { operation } of requestedEvents(trace)) {
     const deletes = operation.kind === 'delete' || (operation.kind === 'cas' && operation.value === null);
@@ -88,7 +89,7 @@ function findPermanentWrites(trace: TraceIndex): readonly AcknowledgedWrite[] {
 }
 
 /** Returns the `requested` event of each single-key operation. */
-function requestedEvents({ requests }: TraceIndex) {
+function requestedEvents({ requests }: StoreTrace) {
   return [...requests.values()].flatMap(({ requested }) => requested.slice(0, 1).map(({ event }) => event));
 }
 

@@ -1,11 +1,11 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key, NodeId } from '../../base/model/ids.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import { PurgedTombstones } from './purged-tombstones.ts';
 import { checkRingAgreement } from './ring-agreement.ts';
+import type { StoreTrace } from './store-trace.ts';
 import { compareVersions, formatVersion } from './writes.ts';
 
 /**
@@ -13,7 +13,7 @@ import { compareVersions, formatVersion } from './writes.ts';
  * replicas of each key have the same version and value, and no other node has the key. A replica may lack a
  * tombstone that it has already purged. `checkExactReplicas` also checks the number of replicas.
  */
-export function checkConvergence(trace: TraceIndex): Judgement {
+export function checkConvergence(trace: StoreTrace): Judgement {
   const liveNodes = new Set(trace.finalStates.map(({ node }) => node));
   return checkEachFinalKey(trace, (key, copies, tombstones) => {
     // Each copy lists the nodes that its holder takes for the key's replicas.
@@ -30,7 +30,7 @@ export function checkConvergence(trace: TraceIndex): Judgement {
 
 /** Checks that the live nodes agree on the ring at the end, and then their copies of each key. */
 export function checkEachFinalKey(
-  trace: TraceIndex,
+  trace: StoreTrace,
   findViolation: (
     key: Key,
     copies: readonly FinalCopy[],

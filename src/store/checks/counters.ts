@@ -1,15 +1,16 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import { findMax, getOrAdd } from '../../check/collections.ts';
-import { listRequestAndReply, type RequestEvents, type TraceIndex } from '../../check/trace/trace-index.ts';
+import { listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../../check/verdict.ts';
 import { type FinalCopy, findCopiesByKey, findNewestReplicaCopy, toFinalStateEvent } from './final-copies.ts';
+import type { StoreRequest, StoreTrace } from './store-trace.ts';
 
 /** The increments of one key that succeeded, and those with an unknown outcome. */
 interface Increments {
-  readonly ok: RequestEvents[];
-  readonly unknown: RequestEvents[];
+  readonly ok: StoreRequest[];
+  readonly unknown: StoreRequest[];
 }
 
 /**
@@ -18,7 +19,7 @@ interface Increments {
  * a key's final value must lie between the number of successful increments and the number that may have
  * succeeded.
  */
-export function checkCounters(trace: TraceIndex): Judgement {
+export function checkCounters(trace: StoreTrace): Judgement {
   const incrementsByKey = collectIncrements(trace);
   const allIncrements = [...incrementsByKey.values()];
   const okCount = allIncrements.reduce((sum, { ok }) => sum + ok.length, 0);
@@ -30,7 +31,7 @@ export function checkCounters(trace: TraceIndex): Judgement {
 }
 
 function checkEachCounter(
-  trace: TraceIndex,
+  trace: StoreTrace,
   incrementsByKey: ReadonlyMap<Key, Increments>,
 ): Verdict<TraceWitness> {
   if (incrementsByKey.size === 0) return vacuous('no client incremented a counter');
@@ -44,7 +45,7 @@ function checkEachCounter(
   return holds;
 }
 
-function collectIncrements(trace: TraceIndex): ReadonlyMap<Key, Increments> {
+function collectIncrements(trace: StoreTrace): ReadonlyMap<Key, Increments> {
   const incrementsByKey = new Map<Key, Increments>();
   for (const request of trace.requests.values()) {
     const operation = request.requested[0]?.event.operation;
@@ -60,7 +61,7 @@ function collectIncrements(trace: TraceIndex): ReadonlyMap<Key, Increments> {
 }
 
 function findDuplicate({ ok }: Increments): TraceWitness | undefined {
-  const requestsByNewValue = new Map<string | null, RequestEvents>();
+  const requestsByNewValue = new Map<string | null, StoreRequest>();
   for (const request of ok) {
     const value = getNewValue(request);
     const previousRequest = requestsByNewValue.get(value);
@@ -95,7 +96,7 @@ function findMiscount(
 }
 
 /** Returns the value that the increment tries to store. */
-function getNewValue({ requested }: RequestEvents): string | null {
+function getNewValue({ requested }: StoreRequest): string | null {
   const operation = requested[0]?.event.operation;
   return operation?.kind === 'cas' ? operation.value : null;
 }

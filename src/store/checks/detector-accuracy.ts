@@ -1,10 +1,14 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import {
+  type FaultInterval,
+  FaultTimeline,
+  type LinkFaultInterval,
+} from '../../check/trace/fault-timeline.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, type Verdict } from '../../check/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { type FaultInterval, FaultTimeline, type LinkFaultInterval } from './fault-timeline.ts';
+import type { StoreTrace } from './store-trace.ts';
 
 export interface AccuracyOptions {
   /**
@@ -27,7 +31,7 @@ export interface AccuracyOptions {
  * slow or had a clock fault, or the network between them was faulty. A restart of the observer is not an
  * excuse.
  */
-export function checkDetectorAccuracy(trace: TraceIndex, options: AccuracyOptions): Judgement {
+export function checkDetectorAccuracy(trace: StoreTrace, options: AccuracyOptions): Judgement {
   const timeline = new FaultTimeline(trace);
   const isExcusedBy = options.isExcusedBy ?? (({ name }) => name !== 'duplicate');
   const observerFaults: readonly FaultInterval['kind'][] =
@@ -65,7 +69,7 @@ function createWitness(
 }
 
 /** Returns the event of the node's latest start at or before `maxTick`. */
-function findStart(trace: TraceIndex, node: NodeId, maxTick: number): RareEvent | undefined {
+function findStart(trace: StoreTrace, node: NodeId, maxTick: number): RareEvent | undefined {
   return trace.faultAndMemberEvents.findLast(
     ({ event }) => event.kind === 'host-started' && event.node === node && event.tick <= maxTick,
   )?.event;

@@ -1,10 +1,10 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, type Verdict, vacuous } from '../../check/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { type FaultInterval, FaultTimeline } from './fault-timeline.ts';
+import type { StoreTrace } from './store-trace.ts';
 
 export interface CompletenessOptions {
   /** A node that is down for at least this many ticks must be removed. Shorter outages may go unnoticed. */
@@ -23,7 +23,7 @@ interface MembershipNote {
  * node that loses its disk comes back under a new ID, so its old ID stays down. The summary reports how long
  * removals took.
  */
-export function checkDetectorCompleteness(trace: TraceIndex, options: CompletenessOptions): Judgement {
+export function checkDetectorCompleteness(trace: StoreTrace, options: CompletenessOptions): Judgement {
   const timeline = new FaultTimeline(trace);
   const outages = timeline.nodes.flatMap((node) =>
     timeline
@@ -80,7 +80,7 @@ class MembershipHistory {
   /** The latest note, by tick, observer and member. */
   readonly #snapshots = new Map<number, ReadonlyMap<NodeId, ReadonlyMap<NodeId, MembershipNote>>>();
 
-  constructor(trace: TraceIndex, ticks: readonly number[]) {
+  constructor(trace: StoreTrace, ticks: readonly number[]) {
     const remainingTicks = [...new Set(ticks)].sort((a, b) => a - b);
     const currentMembers = new Map<NodeId, Map<NodeId, MembershipNote>>();
     const takeSnapshotsBefore = (endTick: number): void => {

@@ -1,5 +1,4 @@
 import type { Key } from '../../base/model/ids.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import {
   checkEachFinalKey,
@@ -9,6 +8,7 @@ import {
   findSurplusCopy,
 } from './convergence.ts';
 import type { FinalCopy } from './final-copies.ts';
+import type { StoreTrace } from './store-trace.ts';
 
 export interface ReplicaOptions {
   /** The replication factor, N. */
@@ -21,7 +21,7 @@ export interface ReplicaOptions {
  * settle after the last fault. `checkConvergence` is the weaker form that does not check the number of
  * replicas.
  */
-export function checkExactReplicas(trace: TraceIndex, { replicas }: ReplicaOptions): Judgement {
+export function checkExactReplicas(trace: StoreTrace, { replicas }: ReplicaOptions): Judgement {
   // Used only once all nodes are known to agree on the members, so any node's list will do.
   const expectedCount = Math.min(replicas, trace.finalStates[0]?.members.length ?? 0);
   return checkEachFinalKey(

@@ -3,8 +3,8 @@
 import { compareText } from '../../base/lib/order.ts';
 import type { Key, NodeId } from '../../base/model/ids.ts';
 import { addToList, findMax } from '../../check/collections.ts';
-import type { FinalState, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { PlacedRecord } from '../../sim/trace/event.ts';
+import type { FinalState, StoreTrace } from './store-trace.ts';
 import { compareVersions } from './writes.ts';
 
 /** One live node's record for a key at the end of the run. */
@@ -17,7 +17,7 @@ export interface FinalCopy {
 }
 
 /** Groups the final records of all live nodes by key, with the keys sorted. */
-export function findCopiesByKey(trace: TraceIndex): ReadonlyMap<Key, readonly FinalCopy[]> {
+export function findCopiesByKey(trace: StoreTrace): ReadonlyMap<Key, readonly FinalCopy[]> {
   const copies = new Map<Key, FinalCopy[]>();
   for (const finalState of trace.finalStates) {
     const { node } = finalState;

@@ -1,10 +1,10 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { findMax } from '../../check/collections.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';
 import { countMissedWrites, countNewReplicas } from './movement-needs.ts';
 import type { CreatePreferenceLists } from './preference-lists.ts';
+import type { StoreTrace } from './store-trace.ts';
 
 export interface MovementOptions {
   readonly createPreferenceLists: CreatePreferenceLists;
@@ -21,7 +21,7 @@ const MAX_SENT_PERCENT = 105;
  * Needs the `records-sent` notes and the notes about writes, and assumes that the same members imply the same
  * ring. Records that a restarted node still has on disk are not deducted from the minimum.
  */
-export function checkMinimalMovement(trace: TraceIndex, options: MovementOptions): Judgement {
+export function checkMinimalMovement(trace: StoreTrace, options: MovementOptions): Judgement {
   const newReplicaCount = countNewReplicas(trace, options.createPreferenceLists);
   const missedWriteCount = countMissedWrites(trace);
   const necessaryCount = newReplicaCount + missedWriteCount;

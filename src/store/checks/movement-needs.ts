@@ -1,15 +1,15 @@
 /** Counts the records that rebalancing has to send, by reason, for `checkMinimalMovement`. */
 import type { Key, NodeId } from '../../base/model/ids.ts';
 import { groupBy } from '../../check/collections.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { type CreatePreferenceLists, cacheByRing } from './preference-lists.ts';
+import type { StoreTrace } from './store-trace.ts';
 
 /**
  * Counts the (write, replica) pairs in which the replica missed the write. Includes writes that were still in
  * flight to a replica when it was sent records, since the sender could not know about them.
  */
-export function countMissedWrites({ requests, transfers }: TraceIndex): number {
+export function countMissedWrites({ requests, transfers }: StoreTrace): number {
   const transfersByTarget = groupBy(transfers, ({ note }) => note.target);
   let missedCount = 0;
   for (const { requested, replicaResults, decided } of requests.values()) {
@@ -33,7 +33,7 @@ export function countMissedWrites({ requests, transfers }: TraceIndex): number {
  * Replays each live node's member list tick by tick, and counts the times that a node becomes a replica of an
  * existing key without already being one in another node's view.
  */
-export function countNewReplicas(trace: TraceIndex, createPreferenceLists: CreatePreferenceLists): number {
+export function countNewReplicas(trace: StoreTrace, createPreferenceLists: CreatePreferenceLists): number {
   const views = new RingViews(createPreferenceLists);
   const replicaResults = [...trace.requests.values()].flatMap((request) => request.replicaResults);
   const events = [...trace.faultAndMemberEvents, ...replicaResults].sort((a, b) => a.position - b.position);

@@ -1,13 +1,14 @@
 import { formatCount } from '../../base/lib/words.ts';
-import { listRequestAndReply, type TraceIndex } from '../../check/trace/trace-index.ts';
+import { listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, type Verdict } from '../../check/verdict.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import type { StoreTrace } from './store-trace.ts';
 import { formatVersion } from './writes.ts';
 import { WrittenValues } from './written-values.ts';
 
 /** Checks that every record on a live node at the end of the run comes from a write that did not fail. */
-export function checkNoFabricatedRecord(trace: TraceIndex): Judgement {
+export function checkNoFabricatedRecord(trace: StoreTrace): Judgement {
   const copies = [...findCopiesByKey(trace).values()].flat();
   return {
     verdict: checkEachCopy(copies, new WrittenValues(trace)),

@@ -1,11 +1,11 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
-import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../../check/verdict.ts';
 import type { PlacedRecord, RareEvent } from '../../sim/trace/event.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import type { StoreRequest, StoreTrace } from './store-trace.ts';
 import type { AcknowledgedWrite } from './writes.ts';
 import { compareVersions, findAcknowledgedWrites, formatVersion, newestWriteByKey } from './writes.ts';
 
@@ -18,7 +18,7 @@ import { compareVersions, findAcknowledgedWrites, formatVersion, newestWriteByKe
  * final record with a newer version, unless every write of its value finished before the delete was
  * requested.
  */
-export function checkNoResurrection(trace: TraceIndex): Judgement {
+export function checkNoResurrection(trace: StoreTrace): Judgement {
   const deletions = findDeletions(trace);
   return { verdict: checkDeletions(trace, deletions), seen: formatCount(deletions.size, 'deleted key') };
 }
@@ -35,7 +35,7 @@ interface Deletion {
   readonly readableUntilPosition: number;
 }
 
-function checkDeletions(trace: TraceIndex, deletions: ReadonlyMap<Key, Deletion>): Verdict<TraceWitness> {
+function checkDeletions(trace: StoreTrace, deletions: ReadonlyMap<Key, Deletion>): Verdict<TraceWitness> {
   if (trace.finalStates.length === 0) return undecided('no live node reported its state at the end');
   if (deletions.size === 0) return vacuous('no key was deleted for good');
   const copies = findCopiesByKey(trace);
@@ -51,7 +51,7 @@ function checkDeletions(trace: TraceIndex, deletions: ReadonlyMap<Key, Deletion>
 }
 
 /** Returns the keys that must stay deleted, each with its deletion. */
-function findDeletions(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
+function findDeletions(trace: StoreTrace): ReadonlyMap<Key, Deletion> {
   const newestWrites = newestWriteByKey(findAcknowledgedWrites(trace).writes);
   const deletions = new Map<Key, Deletion>();
   for (const [key, write] of newestWrites) if (write.isDeletion) deletions.set(key, toDeletion(write));
@@ -66,7 +66,7 @@ function findDeletions(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
 }
 
 /** Drops the keys that any replica overwrote with a newer version. */
-function dropRewrittenKeys(deletions: Map<Key, Deletion>, { requests }: TraceIndex): void {
+function dropRewrittenKeys(deletions: Map<Key, Deletion>, { requests }: StoreTrace): void {
   for (const { replicaResults } of requests.values()) {
     for (const { note } of replicaResults) {
       const deletion = deletions.get(note.key);
@@ -78,7 +78,7 @@ function dropRewrittenKeys(deletions: Map<Key, Deletion>, { requests }: TraceInd
 }
 
 /** Drops the keys that have a newer final record, unless that record is an old value under a new version. */
-function dropKeysWithNewerCopy(deletions: Map<Key, Deletion>, trace: TraceIndex): void {
+function dropKeysWithNewerCopy(deletions: Map<Key, Deletion>, trace: StoreTrace): void {
   for (const [key, copies] of findCopiesByKey(trace)) {
     const deletion = deletions.get(key);
     if (deletion === undefined) continue;
@@ -90,7 +90,7 @@ function dropKeysWithNewerCopy(deletions: Map<Key, Deletion>, trace: TraceIndex)
 
 /** Returns true if every write of the record's value finished before the delete was requested. */
 function isOldValue(
-  { requests }: TraceIndex,
+  { requests }: StoreTrace,
   { key, value }: PlacedRecord,
   { requestedPosition }: Deletion,
 ): boolean {
@@ -102,7 +102,7 @@ function isOldValue(
   });
   // A sloppy-quorum write never counts as finished, because a node that stood in for a replica may deliver it
   // at any later time. A write with an unknown outcome may also still take effect.
-  const hasEnded = ({ requested, replied: [reply] }: RequestEvents) =>
+  const hasEnded = ({ requested, replied: [reply] }: StoreRequest) =>
     reply !== undefined &&
     requested[0]?.event.operation.sloppy !== true &&
     reply.event.outcome.kind !== 'unknown' &&
@@ -122,7 +122,7 @@ function toDeletion(write: AcknowledgedWrite): Deletion {
 }
 
 /** Returns the expiries that primary replicas recorded in the trace. */
-function findReplicaExpiries({ expiredRecords }: TraceIndex): readonly (readonly [Key, Deletion])[] {
+function findReplicaExpiries({ expiredRecords }: StoreTrace): readonly (readonly [Key, Deletion])[] {
   return expiredRecords.map(({ event, note: { key, version } }) => [
     key,
     {
@@ -137,7 +137,7 @@ function findReplicaExpiries({ expiredRecords }: TraceIndex): readonly (readonly
 }
 
 /** Returns the expiries that a read reported to a client. By then a quorum had stored the tombstone. */
-function findReadExpiries({ requests }: TraceIndex): readonly (readonly [Key, Deletion])[] {
+function findReadExpiries({ requests }: StoreTrace): readonly (readonly [Key, Deletion])[] {
   const expiries: [Key, Deletion][] = [];
   for (const { decided, replied } of requests.values()) {
     const [reply] = replied;
@@ -169,9 +169,9 @@ function createCopyWitness(deletion: Deletion, copy: FinalCopy): TraceWitness {
 
 /** Returns a witness if this request is a read that returned a value for a deleted key. */
 function findResurrectedRead(
-  { healed }: TraceIndex,
+  { healed }: StoreTrace,
   deletions: ReadonlyMap<Key, Deletion>,
-  { requested: [request], decided: [decision], replied: [reply] }: RequestEvents,
+  { requested: [request], decided: [decision], replied: [reply] }: StoreRequest,
 ): TraceWitness | undefined {
   if (request?.event.operation.kind !== 'read' || reply?.event.outcome.kind !== 'ok') return undefined;
   const { value } = reply.event.outcome;

@@ -1,7 +1,8 @@
 import { formatCount } from '../../base/lib/words.ts';
-import type { IndexedEvent, IndexedNote, RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
+import type { IndexedEvent, IndexedNote } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds } from '../../check/verdict.ts';
+import type { StoreRequest, StoreTrace } from './store-trace.ts';
 import { compareVersions } from './writes.ts';
 
 /**
@@ -9,7 +10,7 @@ import { compareVersions } from './writes.ts';
  * reply, they agree, and the reply comes from the node that got the request. A write reported as `failed` was
  * not applied by any replica. A client never times out after its reply. Having no reply at all is allowed.
  */
-export function checkOneOutcome(trace: TraceIndex): Judgement {
+export function checkOneOutcome(trace: StoreTrace): Judgement {
   const seen = formatCount(trace.requests.size, 'operation');
   for (const request of trace.requests.values()) {
     const violation = findViolation(request);
@@ -26,7 +27,7 @@ interface Violation {
   readonly events: readonly (IndexedEvent | undefined)[];
 }
 
-function findViolation(request: RequestEvents): Violation | undefined {
+function findViolation(request: StoreRequest): Violation | undefined {
   const { requested, replied, decided, gaveUp } = request;
   const [reply, secondReply] = replied;
   if (requested.length > 1) return { kind: 'asked twice under one number', events: requested };
@@ -47,7 +48,7 @@ function findContradiction({
   replied,
   decided,
   replicaResults,
-}: RequestEvents): Violation | undefined {
+}: StoreRequest): Violation | undefined {
   const [reply] = replied;
   const [decision] = decided;
   if (reply === undefined) return undefined;
@@ -77,10 +78,7 @@ function isSuperseded({ note }: ReplicaResult, replicaResults: readonly ReplicaR
   );
 }
 
-function createWitness(
-  { id, requested }: RequestEvents,
-  { kind, events: evidence }: Violation,
-): TraceWitness {
+function createWitness({ id, requested }: StoreRequest, { kind, events: evidence }: Violation): TraceWitness {
   const byPosition = new Map(
     [requested[0], ...evidence].flatMap((event) =>
       event === undefined ? [] : [[event.position, event.event]],

@@ -1,8 +1,8 @@
 import type { Key, NodeId } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import { findMax, getOrAdd } from '../../check/collections.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { FinalCopy } from './final-copies.ts';
+import type { StoreTrace } from './store-trace.ts';
 import { compareVersions } from './writes.ts';
 
 /**
@@ -13,7 +13,7 @@ export class PurgedTombstones {
   /** The highest purged version, by key and node. */
   readonly #purgedVersions = new Map<Key, Map<NodeId, Version>>();
 
-  constructor(trace: TraceIndex) {
+  constructor(trace: StoreTrace) {
     for (const { event, note } of trace.purgedTombstones) {
       const byNode = getOrAdd(this.#purgedVersions, note.key, () => new Map());
       const knownVersion = byNode.get(event.node);

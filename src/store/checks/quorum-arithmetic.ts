@@ -1,11 +1,12 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Operation } from '../../base/model/operation.ts';
-import type { Decision, IndexedNote, RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
+import type { IndexedNote } from '../../check/trace/trace-index.ts';
 import { listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, type Verdict } from '../../check/verdict.ts';
 import type { CreatePreferenceLists } from './preference-lists.ts';
 import { type Quorum, RequiredReplicas } from './required-replicas.ts';
+import type { Decision, StoreRequest, StoreTrace } from './store-trace.ts';
 import { compareVersions } from './writes.ts';
 
 export interface QuorumOptions {
@@ -27,7 +28,7 @@ export interface QuorumOptions {
  * Sloppy-quorum writes and cached reads promise no quorum and are skipped. Relies on each replica recording
  * its result in the trace before it replies.
  */
-export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions): Judgement {
+export function checkQuorumArithmetic(trace: StoreTrace, options: QuorumOptions): Judgement {
   const { requiredReplies, usesSingleReplica = () => false, createPreferenceLists } = options;
   const required = new RequiredReplicas(trace.adoptedEpochs, createPreferenceLists);
   const findQuorums = (decision: Decision, operation: Operation | undefined): readonly Quorum[] =>
@@ -53,14 +54,14 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
   return { verdict, seen: formatCount(successCount, 'success', 'successes') };
 }
 
-function createMissingDecisionWitness(request: RequestEvents): TraceWitness {
+function createMissingDecisionWitness(request: StoreRequest): TraceWitness {
   const why = `operation ${request.id} was answered with ok, and no coordinator noted a decision`;
   return { kind: 'ok without a decision', why, events: listRequestAndReply(request) };
 }
 
 /** Checks that all voters are replicas, that each quorum has enough, and that one had the value read. */
 function findViolation(
-  request: RequestEvents,
+  request: StoreRequest,
   decision: Decision,
   quorums: readonly Quorum[],
   required: RequiredReplicas,

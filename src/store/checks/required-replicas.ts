@@ -1,5 +1,5 @@
-import type { Decision, TraceIndex } from '../../check/trace/trace-index.ts';
 import { type CreatePreferenceLists, cacheByRing } from './preference-lists.ts';
+import type { Decision, StoreTrace } from './store-trace.ts';
 
 /** A set of replicas and how many of them must reply. */
 export interface Quorum {
@@ -14,10 +14,10 @@ export interface Quorum {
  * are indexes into the trace, not places on the ring.
  */
 export class RequiredReplicas {
-  readonly #adoptedEpochs: TraceIndex['adoptedEpochs'];
+  readonly #adoptedEpochs: StoreTrace['adoptedEpochs'];
   readonly #createPreferenceLists: CreatePreferenceLists;
 
-  constructor(adoptedEpochs: TraceIndex['adoptedEpochs'], createPreferenceLists: CreatePreferenceLists) {
+  constructor(adoptedEpochs: StoreTrace['adoptedEpochs'], createPreferenceLists: CreatePreferenceLists) {
     this.#adoptedEpochs = adoptedEpochs;
     this.#createPreferenceLists = cacheByRing(createPreferenceLists);
   }

@@ -1,9 +1,9 @@
 import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { groupBy } from '../../check/collections.ts';
-import type { FinalState, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided } from '../../check/verdict.ts';
+import type { FinalState, StoreTrace } from './store-trace.ts';
 
 export interface AgreementOptions {
   /** Returns the name of a node's cluster. By default all nodes are in one cluster. */
@@ -17,7 +17,7 @@ export interface AgreementOptions {
  * removed.
  */
 export function checkRingAgreement(
-  trace: TraceIndex,
+  trace: StoreTrace,
   { clusterOf = () => '' }: AgreementOptions = {},
 ): Judgement {
   const seen = formatCount(trace.finalStates.length, 'ring view');

@@ -2,14 +2,10 @@ import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import { addToList, findMax } from '../../check/collections.ts';
-import {
-  type Decision,
-  getReadValue,
-  type RequestEvents,
-  type TraceIndex,
-} from '../../check/trace/trace-index.ts';
+import { getReadValue } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided } from '../../check/verdict.ts';
+import type { Decision, StoreRequest, StoreTrace } from './store-trace.ts';
 import { compareVersions } from './writes.ts';
 
 export interface StalenessOptions {
@@ -19,7 +15,7 @@ export interface StalenessOptions {
 
 /** An acknowledged write. Unlike `AcknowledgedWrite`, this includes sloppy-quorum writes. */
 interface CompletedWrite {
-  readonly request: RequestEvents;
+  readonly request: StoreRequest;
   readonly version: Version;
   readonly value: string | null;
   readonly replyPosition: number;
@@ -30,7 +26,7 @@ interface CompletedWrite {
 
 /** A read that returned a value that was already out of date when the read was requested. */
 interface StaleRead {
-  readonly read: RequestEvents;
+  readonly read: StoreRequest;
   /** The first acknowledged write that superseded the returned value. */
   readonly write: CompletedWrite;
   readonly ageTicks: number;
@@ -43,7 +39,7 @@ interface StaleRead {
  *
  * Needs the versions that coordinators record with their decisions.
  */
-export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOptions): Judgement {
+export function checkStaleness(trace: StoreTrace, { maxAgeTicks }: StalenessOptions): Judgement {
   const { reads: readCount, stale: staleReads } = measureStaleness(trace);
   if (readCount === 0) return { verdict: undecided('no read was answered'), seen: '' };
   const stalestRead = findMax(staleReads, (a, b) => a.ageTicks - b.ageTicks);
@@ -56,7 +52,7 @@ export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOpti
 }
 
 /** Returns the number of answered reads, and the stale reads among them. */
-export function measureStaleness(trace: TraceIndex): {
+export function measureStaleness(trace: StoreTrace): {
   readonly reads: number;
   readonly stale: readonly StaleRead[];
 } {
@@ -74,7 +70,7 @@ export function measureStaleness(trace: TraceIndex): {
   return { reads, stale };
 }
 
-function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly CompletedWrite[]> {
+function collectWrites(trace: StoreTrace): ReadonlyMap<Key, readonly CompletedWrite[]> {
   const writes = new Map<Key, CompletedWrite[]>();
   for (const request of trace.requests.values()) {
     const operation = request.requested[0]?.event.operation;
@@ -99,9 +95,9 @@ function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly CompletedWr
 
 /** Returns the details if `read` is stale, and undefined if it is fresh or the trace cannot tell. */
 function measureRead(
-  read: RequestEvents,
+  read: StoreRequest,
   writes: ReadonlyMap<Key, readonly CompletedWrite[]>,
-  trace: TraceIndex,
+  trace: StoreTrace,
 ): StaleRead | undefined {
   const [requested] = read.requested;
   // The coordinator's last decision says which value and version the read returned.
@@ -126,7 +122,7 @@ function measureRead(
 }
 
 /** A read may find nothing after a delete, an expiry, or the purge of a tombstone newer than `write`. */
-function mayBeMissing({ purgedTombstones }: TraceIndex, write: CompletedWrite, read: Decision): boolean {
+function mayBeMissing({ purgedTombstones }: StoreTrace, write: CompletedWrite, read: Decision): boolean {
   if (write.value === null || write.expires) return true;
   return purgedTombstones.some(
     ({ position, note }) =>

@@ -3,11 +3,11 @@ import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import { getOrAdd, groupBy } from '../../check/collections.ts';
-import type { Decision, RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds } from '../../check/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import type { Decision, StoreRequest, StoreTrace } from './store-trace.ts';
 import { compareVersions, formatVersion } from './writes.ts';
 
 /**
@@ -20,7 +20,7 @@ import { compareVersions, formatVersion } from './writes.ts';
  *
  * Writes for which the trace records no version are ignored.
  */
-export function checkUniqueVersions(trace: TraceIndex): Judgement {
+export function checkUniqueVersions(trace: StoreTrace): Judgement {
   const { versionCount, reuse } = findReusedVersion(trace);
   const decisions = listDecidedWrites(trace);
   const witness = reuse ?? findWrongWriter(decisions) ?? findDecreasingVersion(decisions);
@@ -34,12 +34,12 @@ export function checkUniqueVersions(trace: TraceIndex): Judgement {
 interface VersionUse {
   readonly record: { readonly key: Key; readonly version: Version; readonly value: string | null };
   /** Undefined for a node's final record. */
-  readonly request?: RequestEvents;
+  readonly request?: StoreRequest;
   readonly event: RareEvent;
 }
 
 /** Lists the versions that replicas and coordinators reported for writes, and then those of final records. */
-function* listVersionUses(trace: TraceIndex): Iterable<VersionUse> {
+function* listVersionUses(trace: StoreTrace): Iterable<VersionUse> {
   for (const request of trace.requests.values())
     for (const { note, event } of [...request.replicaResults, ...request.decided]) {
       const { verb, key, version, value } = note;
@@ -50,7 +50,7 @@ function* listVersionUses(trace: TraceIndex): Iterable<VersionUse> {
 }
 
 /** Counts distinct versions, up to the first one that two writes or two values share. */
-function findReusedVersion(trace: TraceIndex): {
+function findReusedVersion(trace: StoreTrace): {
   readonly versionCount: number;
   readonly reuse?: TraceWitness;
 } {
@@ -70,7 +70,7 @@ function findReusedVersion(trace: TraceIndex): {
 type DecidedWrite = Decision & { readonly version: Version; readonly requestPosition: number };
 
 /** Returns the coordinators' decisions on writes, in trace order. */
-function listDecidedWrites(trace: TraceIndex): readonly DecidedWrite[] {
+function listDecidedWrites(trace: StoreTrace): readonly DecidedWrite[] {
   const writes: DecidedWrite[] = [];
   for (const { requested, decided } of trace.requests.values()) {
     const requestPosition = requested[0]?.position;

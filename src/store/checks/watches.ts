@@ -2,11 +2,12 @@ import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import { addToList, getOrAdd } from '../../check/collections.ts';
-import { listRequestAndReply, type TraceIndex } from '../../check/trace/trace-index.ts';
+import { listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict } from '../../check/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { type FinalCopy, findCopiesByKey, findNewestCopy, toFinalStateEvent } from './final-copies.ts';
+import type { StoreTrace } from './store-trace.ts';
 import { compareVersions, formatVersion } from './writes.ts';
 import { WrittenValues } from './written-values.ts';
 
@@ -36,7 +37,7 @@ interface Watcher {
  * - No received change is lost: at the end of the run, some node has that version or a newer version.
  * - If the run healed all faults, the last change received is the newest version on any node.
  */
-export function checkWatches(trace: TraceIndex): Judgement {
+export function checkWatches(trace: StoreTrace): Judgement {
   const watchers = collectWatchers(trace);
   const changes = [...watchers.values()].flatMap(({ received }) => [...received.values()].flat());
   const seen = `${formatCount(changes.length, 'change')} sent to ${formatCount(watchers.size, 'watcher')}`;
@@ -44,7 +45,7 @@ export function checkWatches(trace: TraceIndex): Judgement {
   return { verdict: checkEachWatcher(trace, [...watchers.values()]), seen };
 }
 
-function collectWatchers(trace: TraceIndex): ReadonlyMap<number, Watcher> {
+function collectWatchers(trace: StoreTrace): ReadonlyMap<number, Watcher> {
   const watchers = new Map<number, Watcher>();
   const watcherByWatch = new Map<number, Watcher>();
   for (const { event } of trace.watches) {
@@ -59,7 +60,7 @@ function collectWatchers(trace: TraceIndex): ReadonlyMap<number, Watcher> {
   return watchers;
 }
 
-function checkEachWatcher(trace: TraceIndex, watchers: readonly Watcher[]): Verdict<TraceWitness> {
+function checkEachWatcher(trace: StoreTrace, watchers: readonly Watcher[]): Verdict<TraceWitness> {
   const writtenValues = new WrittenValues(trace);
   const copies = findCopiesByKey(trace);
   for (const watcher of watchers) {

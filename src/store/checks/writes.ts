@@ -1,7 +1,8 @@
 /** Helpers for trace checkers: extract client writes from a trace, and compare and format their versions. */
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
-import type { Decision, IndexedEvent, RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
+import type { IndexedEvent } from '../../check/trace/trace-index.ts';
+import type { Decision, StoreRequest, StoreTrace } from './store-trace.ts';
 
 /** A write that was acknowledged to its client. Excludes sloppy-quorum writes, which are not durable. */
 export interface AcknowledgedWrite {
@@ -11,14 +12,14 @@ export interface AcknowledgedWrite {
   readonly value: string | null;
   readonly isDeletion: boolean;
   /** All events of the request. The next three are those that make it an acknowledged write. */
-  readonly request: RequestEvents;
+  readonly request: StoreRequest;
   readonly requested: IndexedEvent;
   readonly decision: Decision;
   readonly replied: IndexedEvent;
 }
 
 /** Returns the acknowledged writes in reply order, and the count of those left out for lack of a version. */
-export function findAcknowledgedWrites(trace: TraceIndex): {
+export function findAcknowledgedWrites(trace: StoreTrace): {
   readonly writes: readonly AcknowledgedWrite[];
   readonly unversionedCount: number;
 } {
@@ -56,9 +57,9 @@ export function newestWriteByKey(writes: readonly AcknowledgedWrite[]): Readonly
 
 /** Maps each version of a key to the request that wrote it, as coordinators and replicas recorded it. */
 export class RequestsByVersion {
-  readonly #requests = new Map<string, RequestEvents>();
+  readonly #requests = new Map<string, StoreRequest>();
 
-  constructor(trace: TraceIndex) {
+  constructor(trace: StoreTrace) {
     for (const request of trace.requests.values()) {
       for (const { note } of [...request.replicaResults, ...request.decided]) {
         if (note.verb === 'read' || note.version === undefined) continue;
@@ -68,7 +69,7 @@ export class RequestsByVersion {
     }
   }
 
-  find(key: Key, version: Version): RequestEvents | undefined {
+  find(key: Key, version: Version): StoreRequest | undefined {
     return this.#requests.get(toMapKey(key, version));
   }
 }

@@ -1,7 +1,7 @@
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
-import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
+import type { StoreRequest, StoreTrace } from './store-trace.ts';
 import { RequestsByVersion } from './writes.ts';
 
 /** Why a record should not exist: no client wrote its value, or every write of that value failed. */
@@ -9,9 +9,9 @@ export type Fabrication =
   | {
       readonly kind: 'never-written';
       /** The request that produced the record's version, if the trace shows it. */
-      readonly writer: RequestEvents | undefined;
+      readonly writer: StoreRequest | undefined;
     }
-  | { readonly kind: 'failed'; readonly request: RequestEvents };
+  | { readonly kind: 'failed'; readonly request: StoreRequest };
 
 /**
  * An index of all values that clients tried to write, used to check that a stored or reported record has a
@@ -20,9 +20,9 @@ export type Fabrication =
 export class WrittenValues {
   readonly #requestsByVersion: RequestsByVersion;
   /** Writes with a TTL are listed twice, under `toValueKey` and under `toExpiryKey`. */
-  readonly #writes = new Map<string, RequestEvents[]>();
+  readonly #writes = new Map<string, StoreRequest[]>();
 
-  constructor(trace: TraceIndex) {
+  constructor(trace: StoreTrace) {
     this.#requestsByVersion = new RequestsByVersion(trace);
     for (const request of trace.requests.values()) {
       const event = request.requested[0]?.event;
@@ -58,7 +58,7 @@ export class WrittenValues {
   }
 }
 
-function hasFailed({ replied }: RequestEvents): boolean {
+function hasFailed({ replied }: StoreRequest): boolean {
   return replied[0]?.event.outcome.kind === 'failed';
 }
 

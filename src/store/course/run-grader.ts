@@ -3,14 +3,11 @@
  * treats a simulated run exactly like the log of an external program.
  */
 
-import { simulate } from '../../runner/run/simulate.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { PointsTable } from '../../check/points-table.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
 import { DbgLog } from './logs/dbg-log.ts';
 import { LogReader } from './logs/read-log.ts';
 import { Grader } from './points/grader.ts';
-import type { PointsTable } from './points/points-table.ts';
 import type { ClassicTestcaseKind } from './points/subject.ts';
 
 /** Grades the text of a `dbg.log`, which is fed in chunks. */
@@ -51,12 +48,4 @@ export class RunGrader {
     this.#log.end();
     return this.#logGrader.end();
   }
-}
-
-/** Simulates a scenario and returns its points, or undefined if the scenario is not graded. */
-export function gradeRun(scenario: Scenario): PointsTable | undefined {
-  if (scenario.grading === undefined) return undefined;
-  const grader = new RunGrader(scenario.grading);
-  simulate(scenario, new Recorder({ onRareEvent: (event) => grader.add(event) }));
-  return grader.end();
 }

@@ -1,10 +1,11 @@
 import { flag, uint } from '../../base/codec/basic.ts';
 import { list, maybe } from '../../base/codec/compound.ts';
 import { unionByIndex } from '../../base/codec/object.ts';
-import { key, node, seat, tick } from '../../sim/trace/fields/ids.ts';
+import { key, node, tick } from '../../sim/trace/fields/ids.ts';
 import { storedRecord, version } from '../../sim/trace/fields/record.ts';
 import type { LogEntry } from '../node/log-entry.ts';
 import { epoch, ringChangeRequest, vote } from './ring.ts';
+import { seat } from './seat.ts';
 
 /**
  * The on-disk codec for entries of the store's write-ahead log; see `LogEntry` for their meaning. Kinds are

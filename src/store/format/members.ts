@@ -1,16 +1,15 @@
 import { positiveInt } from '../../base/codec/basic.ts';
 import type { ByteReader, Field } from '../../base/codec/field.ts';
 import { hashColumns, mixHash } from '../../base/lib/hash.ts';
-import { node, seat, tick } from '../../sim/trace/fields/ids.ts';
-import type { HeartbeatList, NO_NEWS as NoNews } from '../node/membership/heartbeat-list.ts';
+import { node, tick } from '../../sim/trace/fields/ids.ts';
+import { type HeartbeatList, NO_NEWS } from '../node/membership/heartbeat-list.ts';
 import type { Waves } from '../node/membership/waves/waves.ts';
 import { memberRecordsToJson, wavesToJson } from './membership-json.ts';
+import { seat } from './seat.ts';
 
 const INT32_BYTES = 4;
 /** The smallest encoded row: three one-byte varints (node, incarnation, seat) and two int32s. */
 const MIN_ROW_BYTES = 3 + 2 * INT32_BYTES;
-/** The heartbeat of a member of which nothing recent is known. `trace` may import only types from `core`. */
-const NO_NEWS: typeof NoNews = -1;
 /** A seat packs a member's zone and weight. The default is no zone and weight 1. */
 const DEFAULT_SEAT = 1;
 

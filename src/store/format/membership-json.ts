@@ -1,9 +1,11 @@
 /** Unpacks the payloads of the `swim` and `waves` failure detectors, for JSON and for explanations. */
-import type { RECORD_WORDS as RecordWords } from '../node/membership/swim/record.ts';
+
+import { nodeName } from '../../sim/trace/format/name.ts';
+import { formatShortList } from '../../sim/trace/format/record.ts';
+import { RECORD_WORDS } from '../node/membership/swim/record.ts';
 import type { Waves } from '../node/membership/waves/waves.ts';
 
-/** Duplicated from `core`, because `trace` may import only its types. The type annotation keeps the two in sync. */
-const RECORD_WORDS: typeof RecordWords = 6;
+const NO_ACCUSER = 0;
 const MEMBERS_PER_WORD = 32;
 /** A member's states in the SWIM failure detector, indexed by their encoding. */
 const STANDINGS = ['alive', 'suspected', 'down'] as const;
@@ -57,4 +59,19 @@ export function wavesToJson(waves: Waves): number[][] {
     if (sentAt !== undefined) members.push([member, waves.newestTick - sentAt]);
   }
   return members;
+}
+
+/**
+ * Formats the member updates in a SWIM message, skipping the sender's own (always first). For example, `n3
+ * suspected by n5 (1.0)` means that n3, in its first boot and after 0 refutations, did not answer n5.
+ */
+export function formatMembers(packedRecords: Int32Array): string {
+  return formatShortList(
+    memberRecordsToJson(packedRecords)
+      .slice(1)
+      .map(({ member, standing, incarnation, refutation, accuser }) => {
+        const accuserText = accuser === NO_ACCUSER ? '' : ` by ${nodeName(accuser)}`;
+        return `${nodeName(member)} ${standing}${accuserText} (${incarnation}.${refutation})`;
+      }),
+  );
 }

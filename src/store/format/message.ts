@@ -7,9 +7,10 @@ import {
   unionFromTable,
   type VariantTable,
 } from '../../base/codec/table.ts';
-import { hashText, mixHash } from '../../base/lib/hash.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import { mixHash } from '../../base/lib/hash.ts';
 import { formatShortList } from '../../sim/trace/format/record.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
+import { customMessageToJson, hashCustomMessage } from '../../sim/trace/trace-format.ts';
 import type { Message, SingleMessage } from '../node/message.ts';
 import { LEGACY_MESSAGE_HASHES } from './legacy-hashes.ts';
 import { MEMBERSHIP_MESSAGES } from './messages/membership.ts';
@@ -78,14 +79,13 @@ export const messageField: Field<Message> = {
 
 // Arbitrary hash seeds. Recorded digests depend on them.
 const MESSAGE_SEED_OFFSET = 0x100;
-const CUSTOM_MESSAGE_SEED = 90;
 const BUNDLE_SEED = 43;
 
 const hashSingleMessage = createUnionHasher(MESSAGES, LEGACY_MESSAGE_HASHES, MESSAGE_SEED_OFFSET);
 
 /** Returns a 32-bit hash of a message, for the run's digest. Kind `guest` is a message of a custom protocol. */
 export function hashMessage(message: AnyMessage): number {
-  if (message.kind === 'guest') return hashText(message.text, CUSTOM_MESSAGE_SEED);
+  if (message.kind === 'guest') return hashCustomMessage(message);
   const hash =
     message.kind === 'bundle'
       ? message.messages.reduce((seed, part) => mixHash(seed, hashMessage(part)), BUNDLE_SEED)
@@ -102,7 +102,5 @@ export function formatMessage(message: AnyMessage): string {
 
 /** Converts a message to its form in `trace.ndjson`. */
 export function messageToJson(message: AnyMessage): unknown {
-  return message.kind === 'guest'
-    ? { kind: message.kind, body: JSON.parse(message.text) }
-    : messageField.toJson(message);
+  return message.kind === 'guest' ? customMessageToJson(message) : messageField.toJson(message);
 }

@@ -1,11 +1,12 @@
 import { flag, oneOf, text, trueIfPresent, uint } from '../../base/codec/basic.ts';
 import { list, omittedFromJson, optional } from '../../base/codec/compound.ts';
 import { createUnionHasher, unionFromTable, type VariantTable } from '../../base/codec/table.ts';
-import type { AnyNote } from '../../sim/trace/custom-protocol.ts';
 import { key, node, request } from '../../sim/trace/fields/ids.ts';
 import { verb } from '../../sim/trace/fields/operation.ts';
 import { value, version } from '../../sim/trace/fields/record.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from '../../sim/trace/format/name.ts';
+import type { AnyNote } from '../../sim/trace/kinds.ts';
+import { COMMON_NOTES } from '../../sim/trace/trace-format.ts';
 import type { Note } from '../node/note.ts';
 import { LEGACY_NOTE_HASHES } from './legacy-hashes.ts';
 
@@ -60,11 +61,6 @@ export const NOTES: VariantTable<AnyNote> = {
     fields: { incarnation: uint },
     format: () => 'is superseded: a majority of the owners knows a later process of this node',
   },
-  'member-joined': {
-    code: 0x13,
-    fields: { member: node },
-    format: ({ member }) => `${nodeName(member)} has joined`,
-  },
   'member-suspected': {
     code: 0x14,
     fields: { member: node },
@@ -74,11 +70,6 @@ export const NOTES: VariantTable<AnyNote> = {
     code: 0x15,
     fields: { member: node },
     format: ({ member }) => `${nodeName(member)} is no longer suspected`,
-  },
-  'member-removed': {
-    code: 0x16,
-    fields: { member: node },
-    format: ({ member }) => `${nodeName(member)} is removed`,
   },
   'operation-judged': {
     code: 0x17,
@@ -176,20 +167,7 @@ export const NOTES: VariantTable<AnyNote> = {
     fields: { key, holder: node },
     format: (note) => `waited until the lease of ${nodeName(note.holder)} on ${formatKey(note.key)} was over`,
   },
-  // The remaining kinds come from custom protocols. Here a `claim` is the message of an assertion.
-  said: { code: 0x60, fields: { text }, format: (note) => note.text },
-  decided: {
-    code: 0x61,
-    // The outcome is stored as JSON text, and appears in the trace as the value itself.
-    fields: { matter: text, outcome: { ...text, toJson: JSON.parse } },
-    format: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
-  },
-  'claim-held': { code: 0x63, fields: { claim: text }, format: ({ claim }) => `assertion '${claim}' holds` },
-  'claim-failed': {
-    code: 0x62,
-    fields: { claim: text, place: text },
-    format: ({ claim, place }) => `assertion '${claim}' fails (${place})`,
-  },
+  ...COMMON_NOTES,
 };
 
 /** The codec of a note. */

@@ -5,11 +5,12 @@ import { list, optional } from '../../base/codec/compound.ts';
 import type { Field } from '../../base/codec/field.ts';
 import { object, unionByIndex } from '../../base/codec/object.ts';
 import { hashText, mixHash } from '../../base/lib/hash.ts';
-import { node, seat } from '../../sim/trace/fields/ids.ts';
+import { node } from '../../sim/trace/fields/ids.ts';
 import { version } from '../../sim/trace/fields/record.ts';
 import type { Epoch, Owner } from '../node/ownership/epoch.ts';
 import type { EpochVote } from '../node/ownership/epoch-proposal.ts';
 import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
+import { seat } from './seat.ts';
 
 /** A ring owner: its zone and weight, and the epochs in which it joined and last had a removal cancelled. */
 const owner = object<Owner>({ id: node, seat, since: uint, stays: optional(uint) });

@@ -1,4 +1,5 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
+import type { Profile } from '../../base/model/profile.ts';
 import { type Ticks, ticks } from '../../base/model/time.ts';
 import { CLASSIC_CACHE, LAN_CACHE } from './cache/cache-settings.ts';
 import { PROTECTED } from './protections.ts';
@@ -216,9 +217,6 @@ export const DRILL: Settings = {
 function speedUp(duration: Ticks): Ticks {
   return ticks(Math.ceil(duration / DRILL_SPEEDUP));
 }
-
-/** The name of a set of default settings. */
-export type Profile = 'classic' | 'lan' | 'drill';
 
 const PROFILES: Readonly<Record<Profile, Settings>> = { classic: CLASSIC, lan: LAN, drill: DRILL };
 

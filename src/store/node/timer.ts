@@ -38,7 +38,3 @@ export function timerPurpose(timer: Timer): TimerPurpose | undefined {
 export function timerInstance(timer: Timer): number {
   return Math.floor(timer / PURPOSES.length);
 }
-
-/** For the event formatters of `src/sim/trace`, which may import only types from the core. */
-export const TIMER_DECODERS = { getPurpose: timerPurpose, getInstance: timerInstance };
-export type TimerDecoders = typeof TIMER_DECODERS;

@@ -3,11 +3,11 @@
  * and which network faults excuse a false positive.
  */
 
+import type { LinkFaultInterval } from '../../check/trace/fault-timeline.ts';
 import { getLinkFault, getLinks, type LinkFault } from '../../sim/scenario/faults/link-faults.ts';
 import { cutsLink } from '../../sim/scenario/faults/links/partition.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import type { LinkFaultInterval } from '../checks/fault-timeline.ts';
 import { maxRemovalTicks } from '../node/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../node/profiles.ts';
 

@@ -6,6 +6,10 @@ import { withCheck } from '../../sim/scenario/file/with-check.ts';
 import type { SettingsOverrides } from '../../sim/scenario/scenario.ts';
 import type { Settings } from '../node/settings.ts';
 
+declare module '../../sim/scenario/scenario.ts' {
+  interface SettingsOverrides extends Partial<Settings> {}
+}
+
 const TEBIBYTE = 1_099_511_627_776;
 const MAX_INT32 = 0x7fff_ffff;
 

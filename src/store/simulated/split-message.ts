@@ -1,6 +1,6 @@
 /** Looks into the messages of a trace, for the modules that filter events and explain failures. */
 
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { SingleMessage } from '../node/message.ts';
 import { unbundle } from '../node/outbox.ts';
 

@@ -4,7 +4,7 @@ import { draw } from '../../base/lib/random.ts';
 import { type Key, nodeId } from '../../base/model/ids.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { AnyLogEntry } from '../../sim/trace/custom-protocol.ts';
+import type { AnyLogEntry } from '../../sim/trace/kinds.ts';
 import type { Recovery } from '../../sim/world/disk/disk-content.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';

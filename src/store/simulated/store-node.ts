@@ -1,5 +1,6 @@
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
-import type { ClientInput, ServingNode } from '../../sim/clients/serving-node.ts';
+import type { ClientInput } from '../../base/model/client-input.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { HostedNode, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import type { Effects } from '../node/effect.ts';
 import type { GatedNode } from '../node/identity/gated-node.ts';

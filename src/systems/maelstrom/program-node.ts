@@ -1,10 +1,10 @@
 import { assert } from '../../base/lib/assert.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
+import type { ClientInput } from '../../base/model/client-input.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
-import type { ClientInput } from '../../sim/clients/serving-node.ts';
 import type { SteppedProgram } from '../../sim/scenario/stepped-program.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { HostEffects, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import type { Callers } from './callers.ts';

@@ -1,6 +1,6 @@
 import { assert } from '../../base/lib/assert.ts';
 import type { NodeId } from '../../base/lib/numbers.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { HostEffects } from '../../sim/world/hosted-node.ts';
 import { type MaelstromNode, parseMessage } from './maelstrom-protocol.ts';
 import type { Service } from './services/service.ts';

@@ -112,7 +112,9 @@ export class CommandProcess {
     const socket = this.#sockets.get(id);
     if (socket === undefined) return;
     socket.unsentBytes += bytes.length;
-    socket.connection.write(Buffer.from(bytes), () => this.#handleSent(id, socket, bytes.length));
+    socket.connection.write(Buffer.from(bytes).toString('latin1'), () =>
+      this.#handleSent(id, socket, bytes.length),
+    );
   }
 
   #setPaused(id: number, isPaused: boolean): void {
@@ -177,7 +179,8 @@ export class CommandProcess {
     this.#sockets.set(id, socket);
     return {
       onOpen,
-      onData: (bytes) => {
+      onData: (text) => {
+        const bytes = Buffer.from(text, 'latin1');
         this.#sendInput('data', id, 0, bytes);
         return !socket.isPaused;
       },

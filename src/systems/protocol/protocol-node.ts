@@ -1,13 +1,13 @@
 import { assert, InvariantError } from '../../base/lib/assert.ts';
 import type { NodeId, Tick, Timer } from '../../base/lib/numbers.ts';
+import type { BatchedRequest, ClientInput } from '../../base/model/client-input.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
-import type { ClientInput, ServingNode } from '../../sim/clients/serving-node.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { Handlers } from '../../sim/scenario/protocol.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
-import type { AnyMessage } from '../../sim/trace/custom-protocol.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { HostInput, NodeView } from '../../sim/world/hosted-node.ts';
-import type { BatchedRequest } from '../../store/node/input.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import { formatValue } from '../sandbox/globals/format-value.ts';
 import { stringify } from './json-text.ts';

@@ -1,5 +1,5 @@
+import { isMissed } from '../../check/points-table.ts';
 import type { RunOutcome } from '../../runner/recording/playback.ts';
-import { isMissed } from '../../store/course/points/points-table.ts';
 
 /**
  * Builds the headline for a run that failed although no operation did. It lists the grading criteria that

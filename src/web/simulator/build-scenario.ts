@@ -1,6 +1,6 @@
 import { changeScenario } from '../../runner/recording/change-scenario.ts';
-import { readScenarioFile } from '../../sim/scenario/file/read.ts';
-import { readTestcase } from '../../sim/scenario/read.ts';
+import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
+import { readTestcase } from '../../runner/open/parse/testcase.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { addProgram } from './fetch-protocol.ts';
 import type { RunRequest } from './simulator.ts';

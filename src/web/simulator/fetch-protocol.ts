@@ -1,6 +1,6 @@
-import { readScenarioFile } from '../../sim/scenario/file/read.ts';
+import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
-import { readTestcase } from '../../sim/scenario/read.ts';
+import { readTestcase } from '../../runner/open/parse/testcase.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Bundle, createProgram, parseProtocolName } from '../../systems/protocol/create-program.ts';
 import type { RunRequest } from './simulator.ts';

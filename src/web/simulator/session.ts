@@ -5,6 +5,7 @@ import { EventReader } from '../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import type { Story } from '../../runner/explain/story.ts';
 import { describeSurvival } from '../../runner/explain/survival.ts';
+import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { findFailures } from '../../runner/recording/find-failures.ts';
 import type { Finding, RunFindings } from '../../runner/recording/finding.ts';
 import { explainFinding } from '../../runner/recording/finding-story.ts';
@@ -14,12 +15,9 @@ import { canFollowAllKeys, simulateStoredRecords } from '../../runner/recording/
 import { createHistoryReport, type HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { simulateHostState } from '../../runner/run/host-state.ts';
 import { simulate } from '../../runner/run/simulate.ts';
-import { formatScenario } from '../../sim/scenario/format/format.ts';
+import { describeEvent } from '../../runner/run/trace.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { formatEvent } from '../../sim/trace/format/event.ts';
 import { formatVersion } from '../../sim/trace/format/name.ts';
-import { Recorder } from '../../sim/trace/recorder.ts';
-import { TIMER_DECODERS } from '../../store/node/timer.ts';
 import { buildScenario } from './build-scenario.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
@@ -57,9 +55,7 @@ export class Session implements Simulator {
 
   describeEventRange(runId: number, from: number, to: number): readonly string[] {
     const texts: string[] = [];
-    this.#visitEvents(this.#getRun(runId), from, to, (event) =>
-      texts.push(formatEvent(event, TIMER_DECODERS)),
-    );
+    this.#visitEvents(this.#getRun(runId), from, to, (event) => texts.push(describeEvent(event)));
     return texts;
   }
 
@@ -69,7 +65,7 @@ export class Session implements Simulator {
     // The indexes are ascending.
     const [from, to] = [eventIndexes[0] ?? 0, (eventIndexes.at(-1) ?? -1) + 1];
     this.#visitEvents(this.#getRun(runId), from, to, (event, index) => {
-      if (requested.has(index)) texts.push(formatEvent(event, TIMER_DECODERS));
+      if (requested.has(index)) texts.push(describeEvent(event));
     });
     return texts;
   }
@@ -79,7 +75,7 @@ export class Session implements Simulator {
     const query = text.toLowerCase();
     const matches: number[] = [];
     this.#visitEvents(playedRun, 0, playedRun.playback.log.length, (event, index) => {
-      if (formatEvent(event, TIMER_DECODERS).toLowerCase().includes(query)) matches.push(index);
+      if (describeEvent(event).toLowerCase().includes(query)) matches.push(index);
     });
     return Int32Array.from(matches);
   }
@@ -169,7 +165,7 @@ export class Session implements Simulator {
       if (index >= from && index < to) visitor(event, index);
       index += 1;
     };
-    simulate(scenario, new Recorder({ onEvent }));
+    simulate(scenario, { onEvent });
   }
 
   #getRun(runId: number): PlayedRun {

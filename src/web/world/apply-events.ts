@@ -2,6 +2,8 @@ import { must } from '../../base/lib/assert.ts';
 import { getKindCode } from '../../runner/recording/event-log.ts';
 import type { Playback } from '../../runner/recording/playback.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+// Adds the store's kinds of notes to the types of the trace.
+import type {} from '../../store/format/trace-format.ts';
 import type { NodeRows } from './node-rows.ts';
 import { type NodeState, OPINION, type WorldState } from './world-state.ts';
 

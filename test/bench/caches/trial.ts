@@ -1,10 +1,9 @@
 import { ticks } from '../../../src/base/model/time.ts';
-import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { measureStaleness } from '../../../src/store/checks/staleness.ts';
+import { StoreTrace } from '../../../src/store/checks/store-trace.ts';
 import type { Settings } from '../../../src/store/node/settings.ts';
 import { createScenario } from '../../runner/run/drills.ts';
 
@@ -35,15 +34,12 @@ const OF_READS = ['borrow', 'lent', 'fetch', 'fetched', 'store', 'stored', 'hot-
 
 /** Five hosts, a client at each, one packet in a hundred lost; one host starts again half-way. */
 export function trial(load: (typeof LOADS)[number], coherence: Coherence, prefetch: Prefetch): Trial {
-  const book = new TraceIndex();
+  const book = new StoreTrace();
   const tally = new Tally();
-  simulate(
-    scenarioOf(load, coherence, prefetch),
-    new Recorder({
-      onRareEvent: (event) => book.add(event),
-      onEvent: (event) => tally.add(event),
-    }),
-  );
+  simulate(scenarioOf(load, coherence, prefetch), {
+    onRareEvent: (event) => book.add(event),
+    onEvent: (event) => tally.add(event),
+  });
   const { reads, stale } = measureStaleness(book);
   const spans = { read: [] as number[], put: [] as number[] };
   let hits = 0;

@@ -1,7 +1,6 @@
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import type { DetectorName } from '../../../src/store/node/settings.ts';
 import { messageBytes } from './message-bytes.ts';
 
@@ -35,10 +34,7 @@ faults: [{ at: ${CRASH}, crash: n${VICTIM} }]
 end: ${CRASH + WATCHED}
 `;
   const watch = new Watch();
-  simulate(
-    readScenarioFile(text, 'detector.yaml').build(seed),
-    new Recorder({ onEvent: (event) => watch.see(event) }),
-  );
+  simulate(readScenarioFile(text, 'detector.yaml').build(seed), { onEvent: (event) => watch.see(event) });
   const quietSeconds = ((CRASH - SETTLED) / 1_000) * nodes;
   return {
     suspected: [...watch.suspected.values()],

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../src/base/model/ids.ts';
 import type { Tick } from '../../../src/base/model/time.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { DropReason } from '../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { EventQueue } from '../../../src/sim/world/event-queue.ts';
 import { Network, type PacketSink } from '../../../src/sim/world/network/network.ts';
 import { RandomStreams } from '../../../src/sim/world/random-streams.ts';
@@ -23,7 +23,7 @@ class Traffic implements PacketSink {
   readonly #load: Load;
   readonly #queue = new EventQueue();
   readonly #network: Network;
-  readonly #recorder = new Recorder();
+  readonly #recorder = createRecorder();
   readonly #heard: Int32Array;
   #deliveries = 0;
 

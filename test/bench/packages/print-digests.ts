@@ -2,14 +2,14 @@
 
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../../src/runner/open/testcase.ts';
-import { simulate } from '../../../src/runner/run/simulate.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import { playSimulation } from '../../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
 
 const [file = '', seeds] = process.argv.slice(2);
 const { build } = loadTestcase(file);
 for (let seed = 1; seed <= Number(seeds); seed += 1) {
-  const recorder = new Recorder();
-  const outcome = await runInMacrotask(() => simulate(build(seed), recorder)).then(
+  const recorder = createRecorder();
+  const outcome = await runInMacrotask(() => playSimulation(build(seed), recorder)).then(
     () => 'ended',
     (error: Error) => error.message,
   );

@@ -3,13 +3,12 @@
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../../src/runner/open/testcase.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 
 const [file = '', count] = process.argv.slice(2);
 const runs = Number(count);
 const { build } = loadTestcase(file);
 for (let seed = 1; seed <= runs; seed += 1) {
-  await runInMacrotask(() => simulate(build(seed), new Recorder()));
+  await runInMacrotask(() => simulate(build(seed)));
   if (seed !== Math.ceil(runs / 10) && seed !== runs) continue;
   globalThis.gc?.();
   const { heapUsed, rss } = process.memoryUsage();

@@ -2,13 +2,13 @@ import { key, nodeId } from '../../../src/base/model/ids.ts';
 import type { Operation } from '../../../src/base/model/operation.ts';
 import { tick } from '../../../src/base/model/time.ts';
 import type { Version } from '../../../src/base/model/version.ts';
-import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
-import type { AnyNote } from '../../../src/sim/trace/custom-protocol.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
+import type { AnyNote } from '../../../src/sim/trace/kinds.ts';
+import { StoreTrace } from '../../../src/store/checks/store-trace.ts';
 
 /** Creates the trace of a run with these events. They happen at tick 0, unless `atTick` moves them. */
-export function createTrace(...events: readonly (RareEvent | readonly RareEvent[])[]): TraceIndex {
-  const trace = new TraceIndex();
+export function createTrace(...events: readonly (RareEvent | readonly RareEvent[])[]): StoreTrace {
+  const trace = new StoreTrace();
   for (const event of events.flat()) trace.add(event);
   return trace;
 }

@@ -1,8 +1,8 @@
 import { must } from '../../../src/base/lib/assert.ts';
+import { createFileSchema } from '../../../src/runner/open/parse/scenario-file.ts';
 import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts';
 import { createEntrySchemas } from '../../../src/sim/scenario/file/fault-field.ts';
 import { createOutline, type Outline, type OutlineField } from '../../../src/sim/scenario/file/outline.ts';
-import { createScenarioSchema } from '../../../src/sim/scenario/file/scenario-fields.ts';
 import { code, plain, table } from './table.ts';
 
 const HEAD = ['field', 'meaning', 'allowed', 'default'];
@@ -13,7 +13,7 @@ const SHARED = ['at', 'until', 'number', 'fault'];
 
 /** The fields of a scenario file, or those below one of them. */
 export function fieldTable(below?: string): string {
-  const all = fieldsOf(createOutline(createScenarioSchema(MAX_HOST_COUNT)));
+  const all = fieldsOf(createOutline(createFileSchema(MAX_HOST_COUNT)));
   if (below === undefined)
     return table(
       HEAD,

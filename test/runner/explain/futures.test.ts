@@ -3,7 +3,8 @@ import { must } from '../../../src/base/lib/assert.ts';
 import type { Key } from '../../../src/base/model/ids.ts';
 import { findOdds, findSteepestRise } from '../../../src/runner/explain/futures.ts';
 import { chooseRowToExplain, recordRun } from '../../../src/runner/explain/recording.ts';
-import { simulate } from '../../../src/runner/run/simulate.ts';
+import { playSimulation } from '../../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { createScenario } from '../run/drills.ts';
@@ -67,12 +68,12 @@ test('the probability of a failure rises most at its cause', (t) => {
 
 function digestsOf(scenario: Scenario): readonly string[] {
   const digests: string[] = [];
-  const recorder: Recorder = new Recorder({
+  const recorder: Recorder = createRecorder({
     onEvent: ({ tick }) => {
       digests[tick] = `${recorder.digest}`;
     },
   });
-  simulate(scenario, recorder);
+  playSimulation(scenario, recorder);
   return digests;
 }
 

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { changeScenario } from '../../../src/runner/recording/change-scenario.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
-import { readTestcase } from '../../../src/sim/scenario/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import { readTestcase } from '../../../src/runner/open/parse/testcase.ts';
 
 for (const nodes of [10, 26, 1001])
   test(`a fork of a classic testcase with ${nodes} nodes keeps its settings`, (t) => {

@@ -2,8 +2,7 @@ import test from 'ava';
 import { recordRun } from '../../../src/runner/explain/recording.ts';
 import { describeRecording } from '../../../src/runner/recording/describe-recording.ts';
 import { formatRecordedRun, parseRecordedRun } from '../../../src/runner/recording/recorded-run.ts';
-import { formatEvent } from '../../../src/sim/trace/format/event.ts';
-import { timerInstance, timerPurpose } from '../../../src/store/node/timer.ts';
+import { describeEvent } from '../../../src/runner/run/trace.ts';
 import { staleRead } from '../explain/counterexample.ts';
 
 const recording = recordRun(staleRead());
@@ -28,10 +27,8 @@ test('a recorded run is the same after formatting and parsing, also with operati
 });
 
 test('a recorded run has the text of every event, and explains its failure', (t) => {
-  const names = { getPurpose: timerPurpose, getInstance: timerInstance };
   const { texts, textOf, findings, stories } = described;
-  for (const [at, event] of recording.events.entries())
-    t.is(texts[textOf[at] ?? -1], formatEvent(event, names));
+  for (const [at, event] of recording.events.entries()) t.is(texts[textOf[at] ?? -1], describeEvent(event));
   t.regex(findings.findings[0]?.what ?? '', /^A read of .* returned/);
   t.true((stories[0]?.lines.length ?? 0) > 5);
 });

@@ -8,7 +8,6 @@ import type { Expectation } from '../../../src/sim/scenario/expectation.ts';
 import type { HostSelector } from '../../../src/sim/scenario/host-selector.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { createScenario, expectToHold, type ScenarioOptions } from './drills.ts';
 
 const numbers = (...of: readonly number[]): HostSelector => ({ kind: 'numbers', numbers: of });
@@ -153,7 +152,7 @@ test('a run and its recorded events get the same verdicts', (t) => {
 
 function eventsOf(scenario: Scenario): readonly RareEvent[] {
   const events: RareEvent[] = [];
-  simulate(scenario, new Recorder({ onRareEvent: (event) => events.push(event) }));
+  simulate(scenario, { onRareEvent: (event) => events.push(event) });
   return events;
 }
 

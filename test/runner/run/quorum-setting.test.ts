@@ -1,13 +1,12 @@
 import test from 'ava';
 import { formatSettings } from '../../../src/runner/explain/format-settings.ts';
 import { recordRun } from '../../../src/runner/explain/recording.ts';
+import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { judge } from '../../../src/runner/run/judge.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
-import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
 import { toFileFields } from '../../../src/sim/scenario/format/scenario.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
 
 /** A put at n1 after the given hosts have crashed. */
@@ -62,7 +61,7 @@ test('the checker demands a majority wherever the nodes need one', (t) => {
   // The nodes use a quorum of one; only the settings that the checker sees differ.
   const scenario = build('quorum: 1, agreedRing: off', 'n2, n3');
   const events: RareEvent[] = [];
-  simulate(scenario, new Recorder({ onRareEvent: (event) => void events.push(event) }));
+  simulate(scenario, { onRareEvent: (event) => void events.push(event) });
   for (const change of [{ agreedRing: true }, { level: 'linearizable' }] as const) {
     const { rows } = judge({ ...scenario, settings: { ...scenario.settings, ...change } }, events);
     t.regex(rows[0]?.witness?.why ?? '', /succeeded with 1 replica of 2 required/);

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { findFailures } from '../../../src/runner/run/failures.ts';
 import { type ExploreOptions, exploreSchedules } from '../../../src/runner/search/explore-schedules.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import type { Protocol } from '../../../src/sim/scenario/protocol.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 

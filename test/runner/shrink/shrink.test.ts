@@ -4,7 +4,7 @@ import { findFailures } from '../../../src/runner/run/failures.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { formatRegression, formatRegressionName } from '../../../src/runner/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../src/runner/shrink/shrink.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { BAD_SEED, GOOD_SEED, storm, WANTED } from './storm.ts';
 

@@ -1,5 +1,5 @@
 import type { ExecutionContext } from 'ava';
-import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
+import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { ScenarioError } from '../../../src/sim/scenario/scenario-error.ts';
 
 /** A file that is right as far as it goes; the next line is the fourth. */

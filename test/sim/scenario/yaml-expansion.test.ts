@@ -1,9 +1,8 @@
 import test from 'ava';
+import { parseScenario, readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import { isScenarioFile, readTestcase } from '../../../src/runner/open/parse/testcase.ts';
 import type { Act } from '../../../src/sim/scenario/act.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
-import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
-import { isScenarioFile, readTestcase } from '../../../src/sim/scenario/read.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 
 function build(text: string, seed = 1): Scenario {

@@ -1,8 +1,8 @@
 import test from 'ava';
+import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
+import { formatScenarioHelp, scenarioJsonSchema } from '../../../src/runner/open/parse/scenario-help.ts';
 import { CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../../../src/sim/scenario/expectation.ts';
 import { EXAMPLE } from '../../../src/sim/scenario/file/guide.ts';
-import { formatScenarioHelp, scenarioJsonSchema } from '../../../src/sim/scenario/file/help.ts';
-import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
 import { LEVELS } from '../../../src/sim/scenario/file/scalars.ts';
 import { CLASSIC, DRILL, LAN } from '../../../src/store/node/profiles.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
+import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { ScenarioError } from '../../../src/sim/scenario/scenario-error.ts';
 import { assertRefused, BASE, fault, type Row } from './bad-file.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
+import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
-import { parseScenario } from '../../../src/sim/scenario/file/parse.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { assertSame } from './assert-same.ts';
 

@@ -1,6 +1,7 @@
 import { assert } from '../../../src/base/lib/assert.ts';
-import type { AnyMessage } from '../../../src/sim/trace/custom-protocol.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import type { AnyMessage } from '../../../src/sim/trace/kinds.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { freezeDeep, hashArrays } from '../../store/node/freeze.ts';
 
@@ -29,5 +30,5 @@ export function createAuditedRecorder(): Audit {
       );
     }
   };
-  return { recorder: new Recorder({ onEvent }), events };
+  return { recorder: createRecorder({ onEvent }), events };
 }

@@ -1,9 +1,9 @@
 import test from 'ava';
 import type { NodeId, Tick, Ticks, Timer } from '../../../src/base/lib/numbers.ts';
 import { key } from '../../../src/base/model/ids.ts';
-import type { AnyMessage } from '../../../src/sim/trace/custom-protocol.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import type { AnyMessage } from '../../../src/sim/trace/kinds.ts';
 import type { HostEffects, HostedNode, HostInput } from '../../../src/sim/world/hosted-node.ts';
 import { Simulation } from '../../../src/sim/world/simulation.ts';
 import { type Draft, plainScenario } from './plain-scenario.ts';
@@ -30,7 +30,7 @@ class Greeter implements HostedNode {
 
 function run(drafts: readonly Draft[]): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
-  const recorder = new Recorder({ onEvent: (event) => events.push(event) });
+  const recorder = createRecorder({ onEvent: (event) => events.push(event) });
   new Simulation<Greeter>(plainScenario(3, drafts), recorder, (world) => ({
     requests: { sendScripted: () => {}, onClientTimer: () => {} },
     boot: ({ number }) => new Greeter(world.effects, world.host((number % 3) + 1).nodeId),

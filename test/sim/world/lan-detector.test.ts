@@ -1,7 +1,7 @@
 import test from 'ava';
-import { simulate } from '../../../src/runner/run/simulate.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import { playSimulation } from '../../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
 
 const CRASH_TICK = 20_000;
 
@@ -16,7 +16,7 @@ faults: [{ at: ${at}, crash: n2 }]\nend: ${at + 9_000 / speed}\n`;
   const suspected = new Map<number, number>();
   const removed = new Map<number, number>();
   const removedByMistake: number[] = [];
-  const recorder = new Recorder({
+  const recorder = createRecorder({
     onEvent: (event) => {
       if (event.kind !== 'noted') return;
       const { note } = event;
@@ -26,7 +26,7 @@ faults: [{ at: ${at}, crash: n2 }]\nend: ${at + 9_000 / speed}\n`;
       if (note.kind === 'member-removed') removed.set(event.node, event.tick - at);
     },
   });
-  simulate(readScenarioFile(text, 'lan.yaml').build(1), recorder);
+  playSimulation(readScenarioFile(text, 'lan.yaml').build(1), recorder);
   return { suspected: [...suspected.values()], removed: [...removed.values()], wrongly: removedByMistake };
 }
 

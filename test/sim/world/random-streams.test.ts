@@ -1,7 +1,7 @@
 import test from 'ava';
 import { ratio } from '../../../src/base/lib/ratio.ts';
 import { key } from '../../../src/base/model/ids.ts';
-import { simulate } from '../../../src/runner/run/simulate.ts';
+import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { buildClassic } from '../../../src/store/course/conf/build.ts';
@@ -10,7 +10,7 @@ import { type Draft, plainScenario, testcaseWith } from './plain-scenario.ts';
 
 function run(scenario: Scenario): readonly TraceEvent[] {
   const { recorder, events } = createAuditedRecorder();
-  simulate(scenario, recorder);
+  playSimulation(scenario, recorder);
   return events;
 }
 

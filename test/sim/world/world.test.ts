@@ -1,7 +1,7 @@
 import test from 'ava';
 import { ratio } from '../../../src/base/lib/ratio.ts';
 import { key } from '../../../src/base/model/ids.ts';
-import { simulate } from '../../../src/runner/run/simulate.ts';
+import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { getStore } from '../../../src/store/simulated/store-node.ts';
@@ -10,7 +10,7 @@ import { type Draft, plainScenario } from './plain-scenario.ts';
 
 function run(scenario: Scenario) {
   const { recorder, events } = createAuditedRecorder();
-  return { world: simulate(scenario, recorder), events };
+  return { world: playSimulation(scenario, recorder), events };
 }
 
 const crash = (at: number, ...numbers: readonly number[]): Draft => {

@@ -1,7 +1,7 @@
 import test from 'ava';
-import type { TraceIndex } from '../../../src/check/trace/trace-index.ts';
 import type { Judgement } from '../../../src/check/trace/witness.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
+import type { StoreTrace } from '../../../src/store/checks/store-trace.ts';
 import { createTrace } from '../../check/trace/trace-events.ts';
 
 /** Events of a run, and the expected verdict. For a violation, `broken` is the kind of its witness. */
@@ -14,7 +14,7 @@ export interface CheckerCase {
 /** Registers a test for each case. Every witness must contain at least one event of the run. */
 export function testChecker(
   checkerName: string,
-  check: (trace: TraceIndex) => Judgement,
+  check: (trace: StoreTrace) => Judgement,
   cases: readonly CheckerCase[],
 ): void {
   for (const { title, events, expected } of cases) {

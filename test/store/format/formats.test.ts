@@ -3,14 +3,12 @@ import { join } from 'node:path';
 import test from 'ava';
 import { nodeId } from '../../../src/base/model/ids.ts';
 import { tick } from '../../../src/base/model/time.ts';
+import { createRecorder, formatTraceLine } from '../../../src/runner/run/trace.ts';
 import type { RareEvent, TraceEvent } from '../../../src/sim/trace/event.ts';
-import { formatEventLine } from '../../../src/sim/trace/ndjson.ts';
 import { RARE_EVENTS } from '../../../src/sim/trace/rare-event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { logEntryField } from '../../../src/store/format/log-entry.ts';
 import { messageField } from '../../../src/store/format/message.ts';
 import type { Message } from '../../../src/store/node/message.ts';
-import { TIMER_DECODERS } from '../../../src/store/node/timer.ts';
 import { Reader } from '../../../src/store/server/codec/reader.ts';
 import { Writer } from '../../../src/store/server/codec/writer.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
@@ -79,7 +77,7 @@ const EVENTS_OF_ALL_KINDS: readonly TraceEvent[] = [
 
 test('events are formatted in trace.ndjson as in release 0.1.0', (t) => {
   t.deepEqual(
-    EVENTS_OF_ALL_KINDS.map((event) => formatEventLine(event, TIMER_DECODERS)),
+    EVENTS_OF_ALL_KINDS.map((event) => formatTraceLine(event)),
     RECORDED.lines,
   );
 });
@@ -93,7 +91,7 @@ test('digests are those of release 0.1.0, so that its flight records can be repl
  * content only then.
  */
 function computeDigest(event: TraceEvent): string {
-  const recorder = new Recorder();
+  const recorder = createRecorder();
   if (event.kind === 'received') recorder.recordSent(event.tick, event.from, event.node, event.message);
   else if (event.kind === 'noted') recorder.recordNote(event.tick, event.node, event.note);
   else if (isRare(event)) recorder.recordRare(event);
@@ -101,5 +99,5 @@ function computeDigest(event: TraceEvent): string {
 }
 
 function isRare(event: TraceEvent): event is RareEvent {
-  return event.kind in RARE_EVENTS;
+  return event.kind === 'noted' || event.kind in RARE_EVENTS;
 }

@@ -1,11 +1,11 @@
 import test from 'ava';
 import { type Key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { tick } from '../../../src/base/model/time.ts';
+import { formatTraceLine } from '../../../src/runner/run/trace.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
-import { formatEventLine } from '../../../src/sim/trace/ndjson.ts';
 import { createMemberRows, NO_NEWS } from '../../../src/store/node/membership/heartbeat-list.ts';
 import type { Message } from '../../../src/store/node/message.ts';
-import { createTimerId, TIMER_DECODERS } from '../../../src/store/node/timer.ts';
+import { createTimerId } from '../../../src/store/node/timer.ts';
 
 const tickAndNode = { tick: tick(1), node: nodeId(2) };
 const to = nodeId(3);
@@ -14,7 +14,7 @@ const version = { counter: 5, writer: nodeId(2), incarnation: 1 };
 const record = { key, version, value: 'v' };
 
 function formatLine(event: TraceEvent): string {
-  return formatEventLine(event, TIMER_DECODERS);
+  return formatTraceLine(event);
 }
 
 const EVENTS: readonly (readonly [TraceEvent, string])[] = [

@@ -1,5 +1,6 @@
 import { assert } from '../../../src/base/lib/assert.ts';
 import { openStream } from '../../../src/base/lib/random.ts';
+import type { WatchOptions } from '../../../src/base/model/client-input.ts';
 import {
   type Key,
   key,
@@ -18,7 +19,6 @@ import { Node } from '../../../src/store/node/node.ts';
 import { CLASSIC } from '../../../src/store/node/profiles.ts';
 import type { Settings } from '../../../src/store/node/settings.ts';
 import type { Timer } from '../../../src/store/node/timer.ts';
-import type { WatchOptions } from '../../../src/store/node/watch/watch.ts';
 import { EMPTY_LOG } from './empty-log.ts';
 import { freezeDeep, hashArrays } from './freeze.ts';
 import { type Effect, RecordedEffects } from './recorded-effects.ts';

@@ -1,10 +1,9 @@
 import test from 'ava';
 import { key } from '../../../src/base/model/ids.ts';
-import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
+import { FaultTimeline } from '../../../src/check/trace/fault-timeline.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { LinkFault } from '../../../src/sim/scenario/faults/link-faults.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
-import { FaultTimeline } from '../../../src/store/checks/fault-timeline.ts';
+import { StoreTrace } from '../../../src/store/checks/store-trace.ts';
 import { createFaultExcusePredicate } from '../../../src/store/simulated/detector-limits.ts';
 import { createScenario } from '../../runner/run/drills.ts';
 
@@ -65,8 +64,8 @@ test('an isolation excuses only removals across its cut', (t) => {
   const isolate = { kind: 'isolate', fault: 7, oneWay: false } as const;
   const hosts = { kind: 'replicas', key: key('k'), ranks: [0] } as const;
   const scenario = createScenario({ actions: [{ ...isolate, at: 400, hosts }], end: 500 });
-  const trace = new TraceIndex();
-  simulate(scenario, new Recorder({ onRareEvent: (event) => trace.add(event) }));
+  const trace = new StoreTrace();
+  simulate(scenario, { onRareEvent: (event) => trace.add(event) });
   const [fault] = new FaultTimeline(trace).linkFaults;
   const alone = fault?.groups?.[0]?.[0] ?? 0;
   const [one = 0, other = 0] = fault?.groups?.[1] ?? [];

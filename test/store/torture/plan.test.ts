@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { judgeRun } from '../../../src/runner/run/judge-run.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { planTorture } from '../../../src/store/torture/plan.ts';
 import { TortureError } from '../../../src/store/torture/torture-error.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';

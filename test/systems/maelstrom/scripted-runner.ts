@@ -1,5 +1,6 @@
-import { type RunVerdicts, runAndJudge } from '../../../src/runner/explain/recording.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import type { RunVerdicts } from '../../../src/runner/run/judge-run.ts';
+import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type {
   ProgramOptions,

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { runAndJudge } from '../../../src/runner/explain/recording.ts';
-import { readScenarioFile } from '../../../src/sim/scenario/file/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { WORKLOAD_NAMES } from '../../../src/sim/scenario/maelstrom/call-workload.ts';
 import { CommandRunner } from '../../../src/systems/native/program-runner.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { runAndJudge } from '../../../src/runner/explain/recording.ts';
+import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { loadPrograms } from './run-programs.ts';
 
 const SHOP = `import http from 'node:http';

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../../src/runner/open/testcase.ts';
-import { simulate } from '../../../src/runner/run/simulate.ts';
+import { playSimulation } from '../../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../src/sim/scenario/services.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 
 /** What the hosts of a run have printed, as `client1: text`. */
 export interface PrintedRun {
@@ -54,7 +54,7 @@ export async function runScenario(scenario: Scenario): Promise<PrintedRun> {
     if (!/^(asks|asked|waits) /.test(event.note.text))
       printed.push(`${names[event.node - 1]}: ${event.note.text}`);
   };
-  const recorder = new Recorder({ onRareEvent });
-  await runInMacrotask(() => simulate(scenario, recorder));
+  const recorder = createRecorder({ onRareEvent });
+  await runInMacrotask(() => playSimulation(scenario, recorder));
   return { printed, digest: `${recorder.digest}` };
 }

@@ -1,6 +1,6 @@
 import test from 'ava';
-import { runAndJudge } from '../../../src/runner/explain/recording.ts';
 import { prepareTestcase } from '../../../src/runner/open/testcase.ts';
+import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { runFiles, writeFiles } from '../sandbox/globals/run-files.ts';
 
 const claiming = (text: string) => ({

@@ -2,11 +2,11 @@ import test from 'ava';
 import { key, nodeId } from '../../../src/base/model/ids.ts';
 import { tick } from '../../../src/base/model/time.ts';
 import { simulateHostState } from '../../../src/runner/run/host-state.ts';
-import { simulate } from '../../../src/runner/run/simulate.ts';
+import { playSimulation } from '../../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/sim/scenario/protocol.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { type Draft, plainScenario } from '../../sim/world/plain-scenario.ts';
 
 const OK: Answer = { kind: 'ok', value: null };
@@ -19,8 +19,8 @@ function run(start: Protocol, drafts: readonly Draft[] = [], change: Partial<Sce
   const program = { start, locateError: () => 'mine.ts:1:2' };
   const protocol = { file: 'mine.ts', program };
   const events: TraceEvent[] = [];
-  const recorder = new Recorder({ onEvent: (event) => events.push(event) });
-  simulate(plainScenario(3, drafts, { protocol, ...change }), recorder);
+  const recorder = createRecorder({ onEvent: (event) => events.push(event) });
+  playSimulation(plainScenario(3, drafts, { protocol, ...change }), recorder);
   const said = events.flatMap((event) =>
     event.kind === 'noted' && event.note.kind === 'said'
       ? [`${event.tick} n${event.node} ${event.note.text}`]

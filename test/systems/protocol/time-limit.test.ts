@@ -5,7 +5,6 @@ import { must } from '../../../src/base/lib/assert.ts';
 import { prepareTestcase } from '../../../src/runner/open/testcase.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { ProtocolProgram } from '../../../src/sim/scenario/protocol-program.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { runWithTimeLimit } from '../../../src/systems/sandbox/load/watchdog.ts';
 import { writeFiles } from '../sandbox/globals/run-files.ts';
 
@@ -23,7 +22,7 @@ function open(t: ExecutionContext, protocol: string, change: Partial<ProtocolPro
   const scenario = prepareTestcase({ file, text }).build(1);
   const own = must(scenario.protocol, 'a protocol');
   const program = { ...must(own.program, 'a program'), ...change };
-  return () => simulate({ ...scenario, protocol: { ...own, program } }, new Recorder());
+  return () => simulate({ ...scenario, protocol: { ...own, program } });
 }
 
 test('a run of many slow steps is played to its end, however long it takes', (t) => {

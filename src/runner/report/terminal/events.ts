@@ -1,9 +1,9 @@
 import { formatCount, formatRanges, joinWithAnd } from '../../../base/lib/words.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
-import { formatNote, formatRareEvent } from '../../../sim/trace/format/event.ts';
 import { formatListing, formatSelection } from '../../../sim/trace/format/listing.ts';
 import { formatVersion } from '../../../sim/trace/format/name.ts';
 import { formatWatchEvent } from '../../../sim/trace/format/operation.ts';
+import { describeEvent, TRACE_FORMAT } from '../../run/trace.ts';
 import { formatDamage } from './node-actions.ts';
 import type { Paint } from './paint.ts';
 
@@ -50,7 +50,7 @@ function formatEventText(event: RareEvent, failureText: string): string {
       // A note is an event that a node reports about its own state.
       const { note } = event;
       const isOperation = note.kind === 'operation-judged' || note.kind === 'operation-decided';
-      return `node ${event.node}: ${isOperation ? formatOperationNote(note) : formatNote(note)}`;
+      return `node ${event.node}: ${isOperation ? formatOperationNote(note) : TRACE_FORMAT.formatNote(note)}`;
     }
     case 'surveyed':
       return `node ${event.node} at the end: ${formatFinalState(event, failureText)}`;
@@ -75,7 +75,7 @@ function formatEventText(event: RareEvent, failureText: string): string {
     case 'act-skipped':
       return `skipped: ${event.act}, because ${event.reason}`;
     default:
-      return formatRareEvent(event);
+      return describeEvent(event);
   }
 }
 

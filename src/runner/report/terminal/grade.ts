@@ -1,5 +1,5 @@
 import { formatCount } from '../../../base/lib/words.ts';
-import type { PointsTable } from '../../../store/course/points/points-table.ts';
+import type { PointsTable } from '../../../check/points-table.ts';
 import type { Paint } from './paint.ts';
 import { formatPointsScore } from './points.ts';
 import { type Cell, createStatusCell, formatTable, INDENT_CELL } from './table.ts';

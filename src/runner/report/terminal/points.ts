@@ -1,5 +1,5 @@
+import { isMissed, type PointsTable } from '../../../check/points-table.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import { isMissed, type PointsTable } from '../../../store/course/points/points-table.ts';
 import type { Paint } from './paint.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
 

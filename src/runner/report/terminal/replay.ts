@@ -1,9 +1,8 @@
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
-import { formatEvent } from '../../../sim/trace/format/event.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from '../../../sim/trace/format/name.ts';
-import type { TimerDecoders } from '../../../sim/trace/ndjson.ts';
 import type { HostState } from '../../run/host-state.ts';
+import { describeEvent } from '../../run/trace.ts';
 import type { Paint } from './paint.ts';
 
 const TICK_WIDTH = 7;
@@ -14,12 +13,7 @@ const LABEL_WIDTH = 7;
  * Formats a trace event as one line for `orrery replay`, with drops and crashes highlighted.
  * @param text overrides the event's default description
  */
-export function formatEventLine(
-  event: TraceEvent,
-  timerNames: TimerDecoders,
-  paint: Paint,
-  text = formatEvent(event, timerNames),
-): string {
+export function formatEventLine(event: TraceEvent, paint: Paint, text = describeEvent(event)): string {
   const tick = paint.faint(`${event.tick}`.padStart(TICK_WIDTH));
   const isFault = event.kind === 'dropped' || event.kind === 'host-crashed';
   return `${tick}  ${isFault ? paint.bad(text) : text}`;

@@ -1,6 +1,6 @@
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import type { ClassicResult, CommonResult } from '../result.ts';
+import type { ClassicResult, CommonResult } from '../../run/result.ts';
 import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';
 import { type Cell, formatLabeledRows, formatTable, INDENT_CELL, type LabeledRow } from './table.ts';

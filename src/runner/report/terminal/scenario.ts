@@ -1,6 +1,6 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import type { RequestCounts, ScenarioResult } from '../result.ts';
+import type { RequestCounts, ScenarioResult } from '../../run/result.ts';
 import { formatCallStatistics } from './calls.ts';
 import { type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';

@@ -1,4 +1,4 @@
-import type { Profile } from '../../../store/node/profiles.ts';
+import type { Profile } from '../../../base/model/profile.ts';
 import { estimateMaxLatency } from '../faults/links/latency.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { WorkloadPlan } from '../workload.ts';

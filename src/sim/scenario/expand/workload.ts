@@ -1,5 +1,5 @@
+import type { Profile } from '../../../base/model/profile.ts';
 import type { Selection } from '../../../base/model/watch-event.ts';
-import type { Profile } from '../../../store/node/profiles.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 

@@ -6,6 +6,7 @@ import { throwIfErrors } from '../scenario-error.ts';
 import { checkAcrossFields } from './check.ts';
 import { DEFAULT_NODE_COUNT, MAX_HOST_COUNT } from './cluster-fields.ts';
 import { convertIssue, removeFollowOnErrors } from './diagnostics.ts';
+import type { SettingsField } from './scenario-fields.ts';
 import { createScenarioSchema, type ScenarioFile } from './scenario-fields.ts';
 import { findHostNames } from './service-fields.ts';
 import { DEFAULT_NODE_RANGE } from './swarm-fields.ts';
@@ -16,9 +17,13 @@ import { readYaml } from './yaml-text.ts';
  * @param fileName the name to show in error messages
  * @throws ScenarioError listing all errors found
  */
-export function parseScenario(text: string, fileName: string): ScenarioFile {
+export function parseScenarioFile(
+  text: string,
+  fileName: string,
+  settingsField: SettingsField,
+): ScenarioFile {
   const { value: content, positions, diagnostics } = readYaml(text, fileName);
-  const result = v.safeParse(getSchema(content), content);
+  const result = v.safeParse(getSchema(content, settingsField), content);
   if (!result.success)
     throwIfErrors([
       ...diagnostics,
@@ -39,16 +44,21 @@ export function parseScenario(text: string, fileName: string): ScenarioFile {
   return scenarioFile;
 }
 
+type ScenarioSchema = ReturnType<typeof createScenarioSchema>;
+
 /** The most recently built schema. Shrinking and sweeps parse many files with the same hosts. */
-let schemaCache = { cacheKey: `${DEFAULT_NODE_COUNT}`, schema: createScenarioSchema(DEFAULT_NODE_COUNT) };
+let cached:
+  | { readonly key: string; readonly settingsField: SettingsField; readonly schema: ScenarioSchema }
+  | undefined;
 
 /** Returns the schema for a file. It validates host names, so the hosts must first be read from the raw content. */
-function getSchema(content: unknown): ReturnType<typeof createScenarioSchema> {
+function getSchema(content: unknown, settingsField: SettingsField): ScenarioSchema {
   const names = findHostNames(content) ?? findMaelstromNodeNames(content);
-  const cacheKey = names?.join(' ') ?? `${guessHostCount(content)}`;
-  if (cacheKey !== schemaCache.cacheKey)
-    schemaCache = { cacheKey, schema: createScenarioSchema(names?.length ?? guessHostCount(content), names) };
-  return schemaCache.schema;
+  const hostCount = names?.length ?? guessHostCount(content);
+  const key = names?.join(' ') ?? `${hostCount}`;
+  if (cached?.key !== key || cached.settingsField !== settingsField)
+    cached = { key, settingsField, schema: createScenarioSchema(settingsField, hostCount, names) };
+  return cached.schema;
 }
 
 /** Returns the node names (n0, n1, …) in host order if the file has `speaks`, which marks a Maelstrom program. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { MAX_SEED } from '../../../base/lib/random.ts';
-import { settingsField } from '../../../store/simulated/settings-fields.ts';
+import type { SettingsOverrides } from '../scenario.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
 import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';
@@ -38,13 +38,20 @@ const onErrorField = valueOrObject(
   objectOf({ restart: required(duration, 'delay from the crash to the restart') }),
 );
 
+/** The schema of the section `settings`, which belongs to the system that has the settings. */
+export type SettingsField = v.GenericSchema<unknown, SettingsOverrides>;
+
 /**
  * Builds the top-level schema of a scenario file. Validation, defaults, `help scenario` and the JSON Schema
  * for editors are all derived from it.
  * @param hostCount the number of hosts in the file, against which host names are checked
  * @param hostNames the hosts' custom names, if they run services or Maelstrom programs
  */
-export function createScenarioSchema(hostCount: number, hostNames?: readonly string[]) {
+export function createScenarioSchema(
+  settingsField: SettingsField,
+  hostCount: number,
+  hostNames?: readonly string[],
+) {
   const hosts = createHostSchemas(hostCount, hostNames);
   return objectOf({
     title: required(text(1, 200), 'the claim that the scenario tests'),

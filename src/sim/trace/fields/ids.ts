@@ -1,5 +1,5 @@
 /**
- * Codecs for the store's identifier types; decoding validates their ranges. Each is named after the property
+ * Codecs for identifier types; decoding validates their ranges. Each is named after the property
  * that usually holds it, so that a table can say `fields: { request, key }`.
  */
 
@@ -9,19 +9,13 @@ import type { Field } from '../../../base/codec/field.ts';
 import { hashText, mixHash } from '../../../base/lib/hash.ts';
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
-import type { Seat } from '../../../store/node/membership/seat.ts';
 
 const MAX_NODE_ID = 0x7fff_ffff;
-/** A seat packs a node's zone (below 2^20) and weight as `zone * WEIGHT_LIMIT + weight`. */
-const SEAT_LIMIT = 0x4000_0000;
-const WEIGHT_LIMIT = 1024;
 
 const isNode = (value: number): value is NodeId => value >= 1 && value <= MAX_NODE_ID;
-const isSeat = (value: number): value is Seat => value % WEIGHT_LIMIT >= 1 && value < SEAT_LIMIT;
 const isNotNegative = <T extends number>(value: number): value is T => value >= 0;
 
 export const node = narrow(uint, isNode, 'a node');
-export const seat = narrow(uint, isSeat, 'a seat');
 export const tick: Field<Tick> = narrow(uint, isNotNegative<Tick>, 'a tick');
 
 export const request: Field<RequestId> = narrow(uint, isNotNegative<RequestId>, 'a request');

@@ -1,13 +1,12 @@
 /** Codecs for records and versions, named after their properties so that tables can say `{ key, version }`. */
 
 import { text, trueIfPresent, uint } from '../../../base/codec/basic.ts';
-import { list, omittedFromJson, optional } from '../../../base/codec/compound.ts';
+import { list, optional } from '../../../base/codec/compound.ts';
 import type { Field } from '../../../base/codec/field.ts';
 import { type Fields, object } from '../../../base/codec/object.ts';
 import { hashText, mixHash } from '../../../base/lib/hash.ts';
 import type { Lineage, StoredRecord } from '../../../base/model/record.ts';
 import type { KeyVersion, Version } from '../../../base/model/version.ts';
-import type { NodeIncarnation } from '../../../store/node/replication/target-incarnations.ts';
 import { key, node, tick } from './ids.ts';
 
 export const version = object<Version>(
@@ -63,8 +62,3 @@ export function hashRecord({ key, version, value, expires }: StoredRecord): numb
 }
 
 export const keyVersion = object<KeyVersion>({ key, version });
-
-/** The incarnation (boot) of each node that a request is meant for. Not part of the released JSON trace. */
-export const targetIncarnations = optional(
-  omittedFromJson(list(object<NodeIncarnation>({ node, incarnation: uint }))),
-);

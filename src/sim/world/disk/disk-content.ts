@@ -1,5 +1,5 @@
 import { draw, type RandomStream } from '../../../base/lib/random.ts';
-import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
+import type { AnyLogEntry } from '../../trace/kinds.ts';
 
 /**
  * What a booting node reads from its disk, plus a report of the damage. A "torn" write was cut short by a

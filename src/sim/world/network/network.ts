@@ -5,7 +5,7 @@ import { NEVER, type Ratio } from '../../../base/lib/ratio.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../scenario/faults/links/latency-shape.ts';
 import type { Packet } from '../../scenario/faults/links/link-rule.ts';
-import type { AnyMessage } from '../../trace/custom-protocol.ts';
+import type { AnyMessage } from '../../trace/kinds.ts';
 import type { DropReason } from '../../trace/event.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { ActiveRules, createLinkRule, PERMANENT } from './active-rules.ts';

@@ -1,5 +1,5 @@
 import type { Operation } from '../../../base/model/operation.ts';
-import type { AnyNote } from '../../../sim/trace/custom-protocol.ts';
+import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { LineBuffer } from '../../../sim/trace/line-buffer.ts';
 import type { Note } from '../../node/note.ts';

@@ -2,12 +2,13 @@
  * Grades the classic key-value testcases (CREATE, DELETE, READ and UPDATE) for the strict `Grader`; see
  * docs/guide/grading.md. `grade…` returns rows of points, `judge…` the result of one claim, `find…` a violation.
  */
+
+import { type ClaimResult, createGradedRow, NO_NODES, type PointsRow } from '../../../check/points-table.ts';
 import type { RequestRecord, ResultRecord } from '../logs/log-record.ts';
 import { getStartDelay } from './deadlines.ts';
 import { type ExpectedResults, judgeOperation } from './judge-operation.ts';
 import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
 import type { LoggedOperation, OperationLog } from './operation-log.ts';
-import { type ClaimResult, createGradedRow, NO_NODES, type PointsRow } from './points-table.ts';
 import type { GradedStep, StoreClaim } from './store-rubric.ts';
 import {
   CREATE_CLAIM,

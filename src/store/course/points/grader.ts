@@ -1,3 +1,4 @@
+import { createPointsTable, type PointsRow, type PointsTable } from '../../../check/points-table.ts';
 import type { LogRecord } from '../logs/log-record.ts';
 import { getStartDelay } from './deadlines.ts';
 import {
@@ -11,7 +12,6 @@ import { CREATE_TICK, DELETE_TICK, gradeCreate, gradeDelete, gradeReadsOrUpdates
 import { LoggedCluster } from './logged-cluster.ts';
 import { MembershipLog } from './membership-log.ts';
 import { OperationLog } from './operation-log.ts';
-import { createPointsTable, type PointsRow, type PointsTable } from './points-table.ts';
 import { listGradedSteps } from './store-rubric.ts';
 import type { ClassicTestcaseKind } from './subject.ts';
 

@@ -1,8 +1,8 @@
+import type { ClaimResult } from '../../../check/points-table.ts';
 import type { ResultRecord } from '../logs/log-record.ts';
 import { RESULT_TICKS } from './deadlines.ts';
 import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
 import type { LoggedOperation } from './operation-log.ts';
-import type { ClaimResult } from './points-table.ts';
 
 /** The result lines that a `dbg.log` must contain for one operation. The log calls a replica a "server". */
 export interface ExpectedResults {

@@ -1,6 +1,12 @@
 /** The grading rubric for the classic key-value testcases. Shared by `Grader` and `CourseGrader`. */
+
+import {
+  type ClaimResult,
+  createGradedRow,
+  createUngradableRow,
+  type PointsRow,
+} from '../../../check/points-table.ts';
 import type { ExpectedResults } from './judge-operation.ts';
-import { type ClaimResult, createGradedRow, createUngradableRow, type PointsRow } from './points-table.ts';
 
 /** One graded requirement, called a claim. */
 export interface StoreClaim {

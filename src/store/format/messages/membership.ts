@@ -1,11 +1,12 @@
 import { text, uint } from '../../../base/codec/basic.ts';
 import { optional } from '../../../base/codec/compound.ts';
 import type { VariantTable } from '../../../base/codec/table.ts';
-import { node, seat } from '../../../sim/trace/fields/ids.ts';
+import { node } from '../../../sim/trace/fields/ids.ts';
 import { nodeName } from '../../../sim/trace/format/name.ts';
-import { formatMembers } from '../../../sim/trace/format/record.ts';
 import type { SingleMessage } from '../../node/message.ts';
 import { heartbeatsField, memberRecordsField as records, wavesField } from '../members.ts';
+import { formatMembers } from '../membership-json.ts';
+import { seat } from '../seat.ts';
 
 /** The sender's cluster name, so that nodes of other clusters can be refused. */
 const cluster = optional(text);

@@ -4,11 +4,12 @@ import type { VariantTable } from '../../../base/codec/table.ts';
 import { key, maybeRequest, node, request } from '../../../sim/trace/fields/ids.ts';
 import { listedKey, listing } from '../../../sim/trace/fields/listing.ts';
 import { verb } from '../../../sim/trace/fields/operation.ts';
-import { storedRecord, targetIncarnations, version } from '../../../sim/trace/fields/record.ts';
+import { storedRecord, version } from '../../../sim/trace/fields/record.ts';
 import { formatListing } from '../../../sim/trace/format/listing.ts';
 import { formatKey, formatVersion } from '../../../sim/trace/format/name.ts';
 import { formatRecord, formatShortList } from '../../../sim/trace/format/record.ts';
 import type { SingleMessage } from '../../node/message.ts';
+import { targetIncarnations } from '../target-incarnations.ts';
 
 /**
  * What a replica did with a write: applied it, or refused it because the key is `absent` or `exists`, or

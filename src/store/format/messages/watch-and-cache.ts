@@ -3,11 +3,12 @@ import { list, optional, orNull } from '../../../base/codec/compound.ts';
 import type { VariantTable } from '../../../base/codec/table.ts';
 import { keyByCharacters as key, request, signedRequest } from '../../../sim/trace/fields/ids.ts';
 import { selection } from '../../../sim/trace/fields/listing.ts';
-import { keyVersion, storedRecord, targetIncarnations, version } from '../../../sim/trace/fields/record.ts';
+import { keyVersion, storedRecord, version } from '../../../sim/trace/fields/record.ts';
 import { formatSelection } from '../../../sim/trace/format/listing.ts';
 import { formatKey, formatValue, formatVersion } from '../../../sim/trace/format/name.ts';
 import { formatRecord } from '../../../sim/trace/format/record.ts';
 import type { SingleMessage } from '../../node/message.ts';
+import { targetIncarnations } from '../target-incarnations.ts';
 
 /**
  * Wire codes, fields and trace texts for two groups of messages. Watches poll nodes for changed keys

@@ -1,6 +1,7 @@
-import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
-import { compareVersion, type KeyVersion, type Version } from '../../../base/model/version.ts';
-import type { ChangeCursor, Selection, WatchPosition } from '../../../base/model/watch-event.ts';
+import type { WatchOptions } from '../../../base/model/client-input.ts';
+import type { Key, NodeId } from '../../../base/model/ids.ts';
+import { compareVersion, type Version } from '../../../base/model/version.ts';
+import type { ChangeCursor, WatchPosition } from '../../../base/model/watch-event.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import { buildQuorum } from '../replication/key-quorum.ts';
@@ -20,27 +21,6 @@ const MAX_POLLED_KEYS = 16;
  */
 const CHECKPOINT_INTERVAL_TICKS = 600_000;
 const NO_CHANGES_YET: ChangeCursor = { incarnation: 0, upTo: 0 };
-
-/** A client's request to watch keys. */
-export interface WatchOptions {
-  /** The ID of the watch. Shares its number space with the node's request IDs. */
-  readonly watch: RequestId;
-  readonly selection: Selection;
-  /** How many events may be sent before the client asks for more. */
-  readonly credit: number;
-  /**
-   * Resumes from a position that an earlier watch with the same selection reached, on any node. If absent,
-   * all existing keys are reported.
-   */
-  readonly after?: WatchPosition;
-  /** Skips the existing records, and reports only changes after the first `reached` event. */
-  readonly fromNow?: true;
-  /**
-   * Versions that the client already has. These and older ones are not reported. At most `watchMemoryKeys`
-   * entries are remembered.
-   */
-  readonly known?: readonly KeyVersion[];
-}
 
 /**
  * The coordinator side of one watch, which streams changes of the selected keys to a client.

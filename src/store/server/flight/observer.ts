@@ -2,6 +2,7 @@ import type { NodeId, RequestId } from '../../../base/model/ids.ts';
 import type { OperationResult } from '../../../base/model/operation.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { Recorder, type RecorderOptions } from '../../../sim/trace/recorder.ts';
+import { STORE_TRACE_FORMAT } from '../../format/trace-format.ts';
 import type { Input } from '../../node/input.ts';
 import type { Message } from '../../node/message.ts';
 import type { Note } from '../../node/note.ts';
@@ -18,7 +19,7 @@ export class EffectObserver {
 
   constructor(node: NodeId, listeners: RecorderOptions = {}) {
     this.#node = node;
-    this.#recorder = new Recorder(listeners);
+    this.#recorder = new Recorder(STORE_TRACE_FORMAT, listeners);
   }
 
   get digest(): string {

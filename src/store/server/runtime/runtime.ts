@@ -1,6 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { assert } from '../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
+import type { WatchOptions } from '../../../base/model/client-input.ts';
 import { type Key, type NodeId, type RequestId, requestId } from '../../../base/model/ids.ts';
 import type { GetVersion, KeyPage, Listing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
@@ -19,7 +20,6 @@ import type { Note } from '../../node/note.ts';
 import type { Epoch } from '../../node/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
 import type { Timer } from '../../node/timer.ts';
-import type { WatchOptions } from '../../node/watch/watch.ts';
 import type { FlightRecorder } from '../flight/flight-recorder.ts';
 import type { Clock } from './clock.ts';
 import { Timers } from './timers.ts';

@@ -1,7 +1,7 @@
 import { must } from '../../../base/lib/assert.ts';
+import type { WatchOptions } from '../../../base/model/client-input.ts';
 import type { RequestId } from '../../../base/model/ids.ts';
 import type { WatchEvent, WatchPosition } from '../../../base/model/watch-event.ts';
-import type { WatchOptions } from '../../node/watch/watch.ts';
 import { ReportedVersions } from '../../node/watch/watch-progress.ts';
 import type { Runtime } from './runtime.ts';
 

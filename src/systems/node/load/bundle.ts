@@ -3,8 +3,8 @@ import { builtinModules } from 'node:module';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
+import { missingFileError } from '../../../base/os/missing-file.ts';
 import { badInput } from '../../../base/os/user-error.ts';
-import { missingFileError } from '../../../runner/open/find.ts';
 import {
   formatErrorPosition,
   getOutputText,

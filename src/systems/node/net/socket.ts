@@ -165,7 +165,8 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   }
 
   // `onData`, `onEnd` and `onError` are called by the connection, and are not part of Node's API.
-  onData(bytes: Buffer): boolean {
+  onData(text: string): boolean {
+    const bytes = Buffer.from(text, 'latin1');
     this.#restartIdleTimer();
     this.bytesRead += bytes.length;
     this.#httpTrace?.recordReceived(bytes);
@@ -197,7 +198,7 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
     this.#restartIdleTimer();
     this.bytesWritten += bytes.length;
     this.#httpTrace?.recordSent(bytes);
-    must(this.#connection, 'an open connection').write(bytes, done);
+    must(this.#connection, 'an open connection').write(bytes.toString('latin1'), done);
   }
 
   override _writev(chunks: { chunk: Buffer; encoding: BufferEncoding }[], done: () => void): void {

@@ -6,8 +6,8 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
+import { missingFileError } from '../../../base/os/missing-file.ts';
 import { badInput } from '../../../base/os/user-error.ts';
-import { missingFileError } from '../../../runner/open/find.ts';
 import { createGlobals } from '../../sandbox/globals/create-globals.ts';
 import { EventLoop } from '../../sandbox/globals/event-loop.ts';
 import {

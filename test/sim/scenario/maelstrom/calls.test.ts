@@ -1,5 +1,5 @@
 import test from 'ava';
-import { readScenarioFile } from '../../../../src/sim/scenario/file/read.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { TOPOLOGIES, WORKLOAD_NAMES } from '../../../../src/sim/scenario/maelstrom/call-workload.ts';
 import { findHost, getNodeName, listNodeNames } from '../../../../src/sim/scenario/maelstrom/node-names.ts';
 import { createTopology, withoutNode } from '../../../../src/sim/scenario/maelstrom/topology.ts';

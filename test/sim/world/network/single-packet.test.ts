@@ -1,9 +1,8 @@
 import test from 'ava';
+import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
-import { readScenarioFile } from '../../../../src/sim/scenario/file/read.ts';
-import { formatScenario } from '../../../../src/sim/scenario/format/format.ts';
 import type { TraceEvent } from '../../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../../src/sim/trace/recorder.ts';
 
 /** Node 2 sends a write to nodes 1 and 3 at tick 410. The fault affects its packet to node 3. */
 const scenarioWith = (fate: string) => `
@@ -21,7 +20,7 @@ type Ending = Extract<TraceEvent, { kind: 'received' | 'dropped' }>;
 function findFates(fate: string): readonly Ending[] {
   const events: TraceEvent[] = [];
   const scenario = readScenarioFile(scenarioWith(fate), 'one.yaml').build();
-  simulate(scenario, new Recorder({ onEvent: (event) => events.push(event) }));
+  simulate(scenario, { onEvent: (event) => events.push(event) });
   return events.flatMap((event) =>
     (event.kind === 'received' || event.kind === 'dropped') && event.message.kind === 'replicate'
       ? [event]

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { nodeId } from '../../../../src/base/model/ids.ts';
 import { tick } from '../../../../src/base/model/time.ts';
-import { Recorder } from '../../../../src/sim/trace/recorder.ts';
+import { createRecorder } from '../../../../src/runner/run/trace.ts';
 import { MessageCount } from '../../../../src/store/course/logs/message-count.ts';
 
 const MESSAGE = { kind: 'fetch', request: 0, key: 'k' } as never;
@@ -13,7 +13,7 @@ function countMessages(
   received: readonly (readonly [tick: number, node: number, times: number])[] = [],
 ): MessageCount {
   const count = new MessageCount(nodes);
-  const recorder = new Recorder({ reader: count });
+  const recorder = createRecorder({ reader: count });
   for (const [at, node] of sent) recorder.recordSent(tick(at), nodeId(node), nodeId(1), MESSAGE);
   for (const [at, node, times] of received)
     for (let n = 0; n < times; n += 1) recorder.recordReceived(tick(at), nodeId(node), nodeId(1), MESSAGE);
@@ -63,7 +63,7 @@ test('with more than 1 000 nodes only the totals are counted', (t) => {
 
 test('every packet is counted when it is sent, even if it is lost', (t) => {
   const count = new MessageCount(2);
-  const recorder = new Recorder({ reader: count });
+  const recorder = createRecorder({ reader: count });
   recorder.recordSentToAll(tick(1), nodeId(1), [nodeId(2), nodeId(2)], MESSAGE);
   recorder.recordDropped(tick(1), nodeId(1), nodeId(2), MESSAGE, 'loss');
   recorder.recordReceived(tick(2), nodeId(2), nodeId(1), MESSAGE);

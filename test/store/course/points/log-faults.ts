@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava';
+import type { PointsTable } from '../../../../src/check/points-table.ts';
 import { Grader } from '../../../../src/store/course/points/grader.ts';
-import type { PointsTable } from '../../../../src/store/course/points/points-table.ts';
 import type { ClassicTestcaseKind } from '../../../../src/store/course/points/subject.ts';
 import { readLog } from '../logs/read-whole-log.ts';
 import type { ExampleLog } from './example-logs.ts';

@@ -1,14 +1,13 @@
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
+import type { PointsTable } from '../../../../src/check/points-table.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { ClassicGrading, Scenario } from '../../../../src/sim/scenario/scenario.ts';
-import { Recorder } from '../../../../src/sim/trace/recorder.ts';
 import { buildClassic } from '../../../../src/store/course/conf/build.ts';
 import { SWIM_SETTINGS } from '../../../../src/store/course/conf/settings.ts';
 import { parseClassic } from '../../../../src/store/course/conf/testcase.ts';
 import { DbgLog } from '../../../../src/store/course/logs/dbg-log.ts';
 import { Grader } from '../../../../src/store/course/points/grader.ts';
-import type { PointsTable } from '../../../../src/store/course/points/points-table.ts';
 import type { ClassicTestcaseKind } from '../../../../src/store/course/points/subject.ts';
 import { findTestcaseKind, TESTCASE_KIND_BY_FILE_NAME } from '../../../../src/store/course/points/subject.ts';
 import { readLog } from '../logs/read-whole-log.ts';
@@ -33,7 +32,7 @@ function run(scenario: Scenario): string {
   const log = new DbgLog((chunk) => {
     text += chunk;
   });
-  simulate(scenario, new Recorder({ onRareEvent: (event) => log.add(event) }));
+  simulate(scenario, { onRareEvent: (event) => log.add(event) });
   log.end();
   return text;
 }

@@ -1,5 +1,5 @@
 import { key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
-import type { AnyNote } from '../../../../src/sim/trace/custom-protocol.ts';
+import type { AnyNote } from '../../../../src/sim/trace/kinds.ts';
 import { version } from './values.ts';
 
 const node = nodeId(3);

@@ -5,7 +5,6 @@ import { key } from '../../../../src/base/model/ids.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../../src/sim/trace/recorder.ts';
 import { CLASSIC } from '../../../../src/store/node/profiles.ts';
 import { Ring } from '../../../../src/store/node/ring/ring.ts';
 import { getStore } from '../../../../src/store/simulated/store-node.ts';
@@ -82,7 +81,7 @@ function build({ seed, nodes, changes }: Plan): {
 }
 
 /** The nodes that hold each key at the end of the run. */
-function holders(world: ReturnType<typeof simulate>): ReadonlyMap<string, readonly number[]> {
+function holders(world: ReturnType<typeof simulate>['world']): ReadonlyMap<string, readonly number[]> {
   const found = new Map<string, number[]>();
   for (const host of world.liveHosts())
     for (const k of getStore(host.node)?.allKeys() ?? [])
@@ -126,7 +125,7 @@ test('when the ring is quiet, exactly the replicas of a key hold it', (t) => {
   fc.assert(
     fc.property(plans(wait, 2), (plan) => {
       const { scenario, rings } = build(plan);
-      const world = simulate(scenario, new Recorder());
+      const { world } = simulate(scenario);
       t.deepEqual(
         world.liveHosts().map(({ number }) => number),
         rings.at(-1)?.toSorted((a, b) => a - b),
@@ -147,7 +146,7 @@ test('stabilization sends a record only to a new replica, and only once', (t) =>
       const onRareEvent = (event: RareEvent): void => {
         if (event.kind === 'noted' && event.note.kind === 'records-sent') records += event.note.records;
       };
-      simulate(scenario, new Recorder({ onRareEvent }));
+      simulate(scenario, { onRareEvent });
       const ideal = newcomers(rings);
       t.true(records <= ideal, `${records} records sent, ${ideal} were enough: ${JSON.stringify(plan)}`);
     }),

@@ -4,7 +4,6 @@ import type { Level, Operation } from '../../../../src/base/model/operation.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../../src/sim/trace/event.ts';
-import { Recorder } from '../../../../src/sim/trace/recorder.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { Ring } from '../../../../src/store/node/ring/ring.ts';
 import { createScenario } from '../../../runner/run/drills.ts';
@@ -46,7 +45,7 @@ function measureCost(level: Level, operation: Operation): Cost {
     'a bystander',
   );
   const events: TraceEvent[] = [];
-  simulate(createQuietScenario(operation, by), new Recorder({ onEvent: (event) => events.push(event) }));
+  simulate(createQuietScenario(operation, by), { onEvent: (event) => events.push(event) });
   const answer = must(
     events.find((event) => event.kind === 'replied' && event.request === 1),
     'an answer',

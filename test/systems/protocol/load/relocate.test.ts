@@ -1,6 +1,6 @@
 import test from 'ava';
+import { parseScenario } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../../../src/sim/scenario/build.ts';
-import { parseScenario } from '../../../../src/sim/scenario/file/parse.ts';
 import { relocateScenarioPaths } from '../../../../src/systems/protocol/load/relocate.ts';
 
 test('a scenario in another folder finds the files of its services, and keeps its servers', (t) => {

@@ -2,8 +2,8 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { prepareTestcase } from '../../../../src/runner/open/testcase.ts';
-import { simulate } from '../../../../src/runner/run/simulate.ts';
-import { Recorder } from '../../../../src/sim/trace/recorder.ts';
+import { playSimulation } from '../../../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../../../src/runner/run/trace.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 
@@ -38,12 +38,12 @@ export function runFiles(
   const text = JSON.stringify({ ...SCENARIO, ...change });
   const testcase = prepareTestcase({ file: join(folder, 'scenario.json'), text });
   const said: string[] = [];
-  const recorder = new Recorder({
+  const recorder = createRecorder({
     onEvent: (event) => {
       if (event.kind === 'noted' && event.note.kind === 'said')
         said.push(`${event.tick} n${event.node} ${event.note.text}`);
     },
   });
-  simulate(testcase.build(seed), recorder);
+  playSimulation(testcase.build(seed), recorder);
   return { said, digest: `${recorder.digest}` };
 }

@@ -1,6 +1,11 @@
 import { formatCount } from '../../../../base/lib/words.ts';
+import {
+  type ClaimResult,
+  createGradedRow,
+  createUngradableRow,
+  type PointsRow,
+} from '../../../../check/points-table.ts';
 import { MAX_DETAILED_GROUP, type MembershipPoints } from '../grade-membership.ts';
-import { type ClaimResult, createGradedRow, createUngradableRow, type PointsRow } from '../points-table.ts';
 import type { MemberLines } from './member-lines.ts';
 
 export interface MembershipTestcase {

@@ -1,6 +1,6 @@
 /** Grades the key-value testcases for the `CourseGrader`, by counting success and failure lines. */
 import type { OperationKind } from '../../../../base/model/operation.ts';
-import type { ClaimResult, PointsRow } from '../points-table.ts';
+import type { ClaimResult, PointsRow } from '../../../../check/points-table.ts';
 import {
   CREATE_CLAIM,
   DELETE_CLAIM,

@@ -1,8 +1,8 @@
+import { createPointsTable, type PointsRow, type PointsTable } from '../../../../check/points-table.ts';
 import type { LogRecord } from '../../logs/log-record.ts';
 import { getStartDelay } from '../deadlines.ts';
 import { LOSSLESS_POINTS, LOSSY_POINTS } from '../grade-membership.ts';
 import { findLastActTick } from '../grader.ts';
-import { createPointsTable, type PointsRow, type PointsTable } from '../points-table.ts';
 import type { ClassicTestcaseKind } from '../subject.ts';
 import { gradeMembershipLines } from './count-membership.ts';
 import { gradeCreateLines, gradeDeleteLines, gradeStepLines } from './count-results.ts';

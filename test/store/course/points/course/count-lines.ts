@@ -1,6 +1,6 @@
+import type { PointsTable } from '../../../../../src/check/points-table.ts';
 import { LogReader } from '../../../../../src/store/course/logs/read-log.ts';
 import { CourseGrader } from '../../../../../src/store/course/points/course/course-grader.ts';
-import type { PointsTable } from '../../../../../src/store/course/points/points-table.ts';
 import type { ClassicTestcaseKind } from '../../../../../src/store/course/points/subject.ts';
 
 /** What the counts of the course make of a log. */

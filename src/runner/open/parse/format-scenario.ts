@@ -3,11 +3,11 @@ import type { Document, YAMLMap } from 'yaml';
 import { isCollection, isMap, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
 import { assert } from '../../../base/lib/assert.ts';
 import { canonicalJson } from '../../../base/lib/json.ts';
-import { buildScenario } from '../build.ts';
-import { parseScenario } from '../file/parse.ts';
-import type { Scenario } from '../scenario.ts';
-import { ScenarioError } from '../scenario-error.ts';
-import { type FileStyle, toFileFields } from './scenario.ts';
+import { buildScenario } from '../../../sim/scenario/build.ts';
+import { type FileStyle, toFileFields } from '../../../sim/scenario/format/scenario.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { ScenarioError } from '../../../sim/scenario/scenario-error.ts';
+import { parseScenario } from './scenario-file.ts';
 
 const LINE_WIDTH = 120;
 /** A collection is written on one line if its JSON is at most this long. */

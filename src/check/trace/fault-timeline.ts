@@ -1,7 +1,7 @@
 import type { NodeId } from '../../base/model/ids.ts';
-import { addToList } from '../../check/collections.ts';
-import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { addToList } from '../collections.ts';
+import type { TraceIndex } from './trace-index.ts';
 
 /** An inclusive range of ticks in which a node is faulty. */
 export interface FaultInterval {

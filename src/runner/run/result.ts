@@ -1,22 +1,15 @@
 import type { CallMeasures } from '../../check/calls/measure-calls.ts';
+import type { PointsTable } from '../../check/points-table.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import type { PointsTable } from '../../store/course/points/points-table.ts';
-import type { JudgedRow } from '../run/judge.ts';
-import type { Verdict } from '../run/verdict.ts';
+import type { JudgedRow } from './judge.ts';
+import type { MessageCounts } from './simulate.ts';
+import type { Verdict } from './verdict.ts';
 
 /** Incremented on each incompatible change to `result.json`. */
 const SCHEMA_VERSION = 1;
 
 type SkippedAction = Extract<RareEvent, { kind: 'act-skipped' }>;
-
-/** Counts of the messages sent between nodes during a run. */
-export interface MessageCounts {
-  readonly sent: number;
-  readonly received: number;
-  /** Messages that were lost, sent to a failed node, or still in transit at the end. */
-  readonly undelivered: number;
-}
 
 /**
  * The result fields shared by both kinds of testcase: YAML scenarios, and classic `*.conf` files that are

@@ -2,12 +2,17 @@
  * Generates the text of `help scenario` and the JSON Schema for editors. Both come from the `Outline` of the
  * schema of scenario files: its structure as plain data.
  */
-import { MAX_HOST_COUNT } from './cluster-fields.ts';
-import { COMMON_FIELD_NAMES, createEntrySchemas } from './fault-field.ts';
-import { formatGuide } from './guide.ts';
-import { createOutline, type Outline, type OutlineField, toJsonSchema } from './outline.ts';
-import { createScenarioSchema } from './scenario-fields.ts';
-import type { Json } from './schema-builders.ts';
+import { MAX_HOST_COUNT } from '../../../sim/scenario/file/cluster-fields.ts';
+import { COMMON_FIELD_NAMES, createEntrySchemas } from '../../../sim/scenario/file/fault-field.ts';
+import { formatGuide } from '../../../sim/scenario/file/guide.ts';
+import {
+  createOutline,
+  type Outline,
+  type OutlineField,
+  toJsonSchema,
+} from '../../../sim/scenario/file/outline.ts';
+import type { Json } from '../../../sim/scenario/file/schema-builders.ts';
+import { createFileSchema } from './scenario-file.ts';
 
 const JSON_SCHEMA_DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 /** An object with more fields than this gets a line for each. */
@@ -18,7 +23,7 @@ const HOST_COUNT = MAX_HOST_COUNT;
 
 /** Returns the text of `help scenario`, with one unwrapped line per field. */
 export function formatScenarioHelp(): string {
-  const outline = createOutline(createScenarioSchema(HOST_COUNT));
+  const outline = createOutline(createFileSchema(HOST_COUNT));
   const entrySchemas = Object.entries(createEntrySchemas(HOST_COUNT));
   return [
     'A scenario file is YAML or JSON. Times are ticks of one millisecond: 5 for 5 ms.',
@@ -48,7 +53,7 @@ export function scenarioJsonSchema(): Json {
   return {
     $schema: JSON_SCHEMA_DIALECT,
     title: 'Orrery scenario',
-    ...toJsonSchema(createOutline(createScenarioSchema(HOST_COUNT))),
+    ...toJsonSchema(createOutline(createFileSchema(HOST_COUNT))),
   };
 }
 

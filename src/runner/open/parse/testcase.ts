@@ -1,8 +1,8 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
-import { buildClassic } from '../../store/course/conf/build.ts';
-import { parseClassic } from '../../store/course/conf/testcase.ts';
-import type { Scenario } from './scenario.ts';
-import type { ProcessPlan } from './services.ts';
+import { buildClassic } from '../../../store/course/conf/build.ts';
+import { parseClassic } from '../../../store/course/conf/testcase.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 
 /** A validated testcase, which can build a scenario for any seed. */
 export interface ParsedTestcase {

@@ -1,0 +1,40 @@
+import { buildScenario } from '../../../sim/scenario/build.ts';
+import { parseScenarioFile } from '../../../sim/scenario/file/parse.ts';
+import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
+import { createScenarioSchema } from '../../../sim/scenario/file/scenario-fields.ts';
+import { planServices } from '../../../sim/scenario/file/service-fields.ts';
+import { getProgramKey } from '../../../sim/scenario/services.ts';
+import { settingsField } from '../../../store/simulated/settings-fields.ts';
+import type { ParsedTestcase } from './testcase.ts';
+
+/**
+ * Parses a YAML or JSON scenario file. The result lists the programs that the caller must load, and builds a
+ * scenario for any seed.
+ * @throws ScenarioError if the file is invalid
+ */
+export function readScenarioFile(text: string, fileName: string): ParsedTestcase {
+  const scenarioFile = parseScenario(text, fileName);
+  const { seed, protocol } = scenarioFile;
+  // Services that run the same program share one entry.
+  const serviceByProgram = new Map(
+    planServices(scenarioFile).flatMap(({ process }) => (process ? [[getProgramKey(process), process]] : [])),
+  );
+  return {
+    ...(serviceByProgram.size === 0 ? {} : { services: [...serviceByProgram.values()] }),
+    // A string is the path of a custom protocol's module, and an object describes an external program.
+    ...(typeof protocol === 'string' ? { protocol } : {}),
+    ...(typeof protocol === 'object' ? { command: protocol.command } : {}),
+    seed,
+    build: (runSeed = seed) => buildScenario(scenarioFile, runSeed),
+  };
+}
+
+/** Parses and validates a scenario file, with the settings of the store. Throws a `ScenarioError`. */
+export function parseScenario(text: string, fileName: string): ScenarioFile {
+  return parseScenarioFile(text, fileName, settingsField);
+}
+
+/** Returns the schema of a scenario file with this many hosts, with the settings of the store. */
+export function createFileSchema(hostCount: number): ReturnType<typeof createScenarioSchema> {
+  return createScenarioSchema(settingsField, hostCount);
+}

@@ -1,0 +1,102 @@
+import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
+import { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { Hosting } from '../../sim/world/hosting.ts';
+import { Simulation } from '../../sim/world/simulation.ts';
+import type { World } from '../../sim/world/world.ts';
+import { StoreHosting } from '../../store/simulated/store-hosting.ts';
+import type { StoreNode } from '../../store/simulated/store-node.ts';
+import { MaelstromHosting } from '../../systems/maelstrom/maelstrom-hosting.ts';
+import type { MaelstromNode } from '../../systems/maelstrom/maelstrom-protocol.ts';
+import { ProtocolHosting } from '../../systems/protocol/protocol-hosting.ts';
+import { ProtocolNode } from '../../systems/protocol/protocol-node.ts';
+import { simulateWithTimeLimit } from '../../systems/protocol/time-limit.ts';
+import { createRecorder } from './trace.ts';
+
+/**
+ * Sets up a simulation that the caller advances tick by tick. Afterward, call `endSimulation` if the run went
+ * well, and then `closeSimulation` in any case. `playSimulation` does all of this for a whole run.
+ */
+export function openSimulation(scenario: Scenario, recorder: Recorder): Simulation<ServingNode> {
+  return new Simulation<ServingNode>(scenario, recorder, (world) => createHosting(scenario, world, recorder));
+}
+
+/** Chooses what the hosts run: the built-in store, a custom protocol, or external Maelstrom programs. */
+function createHosting(
+  scenario: Scenario,
+  world: World<ServingNode>,
+  recorder: Recorder,
+): Hosting<ServingNode> {
+  const { protocol, hosts } = scenario;
+  const queue = startClients(scenario, world, recorder);
+  // The casts are safe because a world holds only the nodes that its hosting boots.
+  if (protocol === undefined) return new StoreHosting(scenario, world as World<StoreNode>, queue);
+  if (protocol.speaks === 'maelstrom')
+    return new MaelstromHosting(scenario, protocol, world as World<MaelstromNode>, { queue, recorder });
+  return new ProtocolHosting(protocol, hosts, world as World<ProtocolNode>, queue);
+}
+
+/** Runs a scenario to its end and returns the final world. All events are passed to `recorder`. */
+export function playSimulation(scenario: Scenario, recorder: Recorder): World<ServingNode> {
+  const protocolCode = scenario.protocol?.program;
+  if (scenario.protocol?.speaks === 'maelstrom' || protocolCode === undefined) {
+    const simulation = openSimulation(scenario, recorder);
+    try {
+      return simulation.run();
+    } finally {
+      stopMaelstromPrograms(simulation);
+    }
+  }
+  // A custom protocol runs under a watchdog, which opens a second simulation to locate an endless loop.
+  const simulations: Simulation<ServingNode>[] = [];
+  const openRun = (runRecorder = createRecorder()) => {
+    const simulation = openSimulation(scenario, runRecorder);
+    simulations.push(simulation);
+    return simulation;
+  };
+  try {
+    const simulation = simulateWithTimeLimit(openRun, protocolCode, scenario.seed, recorder);
+    endSimulation(simulation);
+    return simulation.world;
+  } finally {
+    for (const simulation of simulations) closeSimulation(simulation);
+  }
+}
+
+/**
+ * Finishes a run at its current tick: records the final state, and stops any Maelstrom programs.
+ * @throws CustomProtocolError if an `eventually` condition never became true
+ */
+export function endSimulation(simulation: Simulation<ServingNode>): void {
+  const world = simulation.end();
+  stopMaelstromPrograms(simulation);
+  for (const { node } of world.liveHosts()) if (node instanceof ProtocolNode) node.checkEventually();
+}
+
+/** Releases the resources of all custom protocol nodes. Call it last, however the run ended. */
+export function closeSimulation({ world }: Simulation<ServingNode>): void {
+  for (const { node } of world.hosts) if (node instanceof ProtocolNode) node.discard({ isRunOver: true });
+}
+
+function stopMaelstromPrograms({ world: { hosting } }: Simulation<ServingNode>): void {
+  if (hosting instanceof MaelstromHosting) hosting.end();
+}
+
+/** Starts the clients of the workload, if there is one. Returns the queue that connects them to the nodes. */
+function startClients(scenario: Scenario, world: World<ServingNode>, recorder: Recorder): RequestQueue {
+  const requests = new RequestQueue(world, recorder);
+  const { workload, acts, hosts } = scenario;
+  if (workload === undefined) return requests;
+  const clients = new Clients(workload, requests, {
+    random: world.random,
+    hostCount: hosts.length,
+    // The scenario's scripted requests take the first IDs.
+    firstRequestId: acts.filter((act) => act.kind === 'request').length,
+    lastTick: getLastOperationTick(scenario),
+  });
+  requests.setClients(clients);
+  clients.start(workload.startTick);
+  return requests;
+}

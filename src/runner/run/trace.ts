@@ -1,0 +1,24 @@
+/** Records and formats the events of a run, whichever system its hosts run. */
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatEvent } from '../../sim/trace/format/event.ts';
+import { formatEventLine } from '../../sim/trace/ndjson.ts';
+import { Recorder, type RecorderOptions } from '../../sim/trace/recorder.ts';
+import type { TraceFormat } from '../../sim/trace/trace-format.ts';
+import { STORE_TRACE_FORMAT } from '../../store/format/trace-format.ts';
+
+/** Only the store has kinds of its own, so its format covers every run. */
+export const TRACE_FORMAT: TraceFormat = STORE_TRACE_FORMAT;
+
+export function createRecorder(options?: RecorderOptions): Recorder {
+  return new Recorder(TRACE_FORMAT, options);
+}
+
+/** Formats an event for people, without its tick. */
+export function describeEvent(event: TraceEvent): string {
+  return formatEvent(event, TRACE_FORMAT);
+}
+
+/** Formats an event as a line of `trace.ndjson`. */
+export function formatTraceLine(event: TraceEvent): string {
+  return formatEventLine(event, TRACE_FORMAT);
+}

@@ -1,0 +1,48 @@
+/**
+ * The messages, notes and log entries that the simulator carries without looking inside. Each of the three
+ * unions is open: a system with kinds of its own adds a member to the interface with `declare module`, and
+ * supplies a `TraceFormat` for them.
+ */
+import type { Key, NodeId } from '../../base/model/ids.ts';
+
+/**
+ * A message of a user's system. `text` is arbitrary JSON. The kind name `guest` is part of the released trace
+ * format.
+ */
+export interface CustomMessage {
+  readonly kind: 'guest';
+  readonly text: string;
+  /** Custom protocols have no epochs. Declared so that `inEpoch` can be read from any `AnyMessage`. */
+  readonly inEpoch?: never;
+}
+
+/** What any system can add to the trace: free text, members, decisions and assertion results. */
+export type CommonNote =
+  | { readonly kind: 'said'; readonly text: string }
+  | { readonly kind: 'member-joined'; readonly member: NodeId }
+  | { readonly kind: 'member-removed'; readonly member: NodeId }
+  /** The node has decided a question, such as who leads. A checker requires all nodes to agree. */
+  | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
+  /** An `always` assertion passed; `claim` is its message. Recorded once per assertion and boot. */
+  | { readonly kind: 'claim-held'; readonly claim: string }
+  /** An `always` assertion failed. `place` is its source position. */
+  | { readonly kind: 'claim-failed'; readonly claim: string; readonly place: string };
+
+export interface MessageKinds {
+  readonly custom: CustomMessage;
+}
+
+export interface NoteKinds {
+  readonly common: CommonNote;
+}
+
+export interface LogEntryKinds {
+  /** An entry that a user's system writes to disk, as JSON. */
+  readonly custom: { readonly kind: 'guest'; readonly text: string };
+  /** What a disk returns in place of a corrupted entry. */
+  readonly lost: { readonly kind: 'lost'; readonly key: Key | undefined };
+}
+
+export type AnyMessage = MessageKinds[keyof MessageKinds];
+export type AnyNote = NoteKinds[keyof NoteKinds];
+export type AnyLogEntry = LogEntryKinds[keyof LogEntryKinds];

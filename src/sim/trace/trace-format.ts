@@ -1,0 +1,63 @@
+import { text } from '../../base/codec/basic.ts';
+import type { VariantTable } from '../../base/codec/table.ts';
+import { hashText } from '../../base/lib/hash.ts';
+import type { Timer } from '../../base/lib/numbers.ts';
+import { node } from './fields/ids.ts';
+import { nodeName } from './format/name.ts';
+import type { AnyMessage, AnyNote, CommonNote, CustomMessage } from './kinds.ts';
+
+/** How the open kinds of `kinds.ts` and the IDs of timers are hashed, and written as text and as JSON. */
+export interface TraceFormat {
+  /** Returns a 32-bit hash, for the run's digest. */
+  readonly hashMessage: (message: AnyMessage) => number;
+  readonly formatMessage: (message: AnyMessage) => string;
+  /** Returns the form in `trace.ndjson`. */
+  readonly messageToJson: (message: AnyMessage) => unknown;
+  readonly hashNote: (note: AnyNote) => number;
+  /** Returns text that is written to follow the node's name. */
+  readonly formatNote: (note: AnyNote) => string;
+  readonly noteToJson: (note: AnyNote) => unknown;
+  /** Whether a run may have millions of such notes. Like packets, they are not passed on as rare events. */
+  readonly isFrequentNote: (note: AnyNote) => boolean;
+  /** These two decode the ID of a timer that has no name. */
+  readonly getTimerPurpose: (timer: Timer) => string | undefined;
+  readonly getTimerInstance: (timer: Timer) => number;
+}
+
+/** An arbitrary hash seed. Recorded digests depend on it. */
+const CUSTOM_MESSAGE_SEED = 90;
+
+export function hashCustomMessage(message: CustomMessage): number {
+  return hashText(message.text, CUSTOM_MESSAGE_SEED);
+}
+
+export function customMessageToJson(message: CustomMessage): unknown {
+  return { kind: message.kind, body: JSON.parse(message.text) };
+}
+
+/** The code, fields and text of the notes that any system may record. A code seeds the note's hash. */
+export const COMMON_NOTES: VariantTable<CommonNote> = {
+  'member-joined': {
+    code: 0x13,
+    fields: { member: node },
+    format: ({ member }) => `${nodeName(member)} has joined`,
+  },
+  'member-removed': {
+    code: 0x16,
+    fields: { member: node },
+    format: ({ member }) => `${nodeName(member)} is removed`,
+  },
+  said: { code: 0x60, fields: { text }, format: (note) => note.text },
+  decided: {
+    code: 0x61,
+    // The outcome is stored as JSON text, and appears in the trace as the value itself.
+    fields: { matter: text, outcome: { ...text, toJson: JSON.parse } },
+    format: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
+  },
+  'claim-held': { code: 0x63, fields: { claim: text }, format: ({ claim }) => `assertion '${claim}' holds` },
+  'claim-failed': {
+    code: 0x62,
+    fields: { claim: text, place: text },
+    format: ({ claim, place }) => `assertion '${claim}' fails (${place})`,
+  },
+};

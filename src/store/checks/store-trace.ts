@@ -1,0 +1,78 @@
+/** The input to the store's checkers: the index of a trace, with the notes that only the store records. */
+import type { RequestId } from '../../base/model/ids.ts';
+import {
+  type DataEvent,
+  type EventOf,
+  type IndexedEvent,
+  type IndexedNote,
+  type RequestEvents,
+  TraceIndex,
+} from '../../check/trace/trace-index.ts';
+
+/** A coordinator's decision on the result of a request. */
+export type Decision = IndexedNote<'operation-decided'>;
+
+/** A live node's member list and records at the end of the run. */
+export type FinalState = EventOf<'surveyed'>;
+
+/** All events of one client request. In a correct run, only `replicaResults` has more than one entry. */
+export interface StoreRequest extends RequestEvents {
+  readonly replicaResults: IndexedNote<'operation-judged'>[];
+  readonly decided: Decision[];
+}
+
+export class StoreTrace extends TraceIndex {
+  declare readonly requests: Map<RequestId, StoreRequest>;
+  readonly finalStates: FinalState[] = [];
+  /** The batches of records that nodes sent each other to rebalance. */
+  readonly transfers: IndexedNote<'records-sent'>[] = [];
+  readonly expiredRecords: IndexedNote<'record-expired'>[] = [];
+  readonly purgedTombstones: IndexedNote<'tombstone-purged'>[] = [];
+  /** Each node's adoption of each epoch, a numbered configuration of the ring. */
+  readonly adoptedEpochs: IndexedNote<'epoch-adopted'>[] = [];
+  /** Key listing requests and their replies. */
+  readonly listings: IndexedEvent<EventOf<'keys-requested' | 'keys-replied'>>[] = [];
+  /** Watches being opened and closed, and the changes they delivered. */
+  readonly watches: IndexedEvent<EventOf<'watch-opened' | 'watch-told' | 'watch-closed'>>[] = [];
+
+  protected override addDataEvent(position: number, event: DataEvent): void {
+    if (event.kind === 'surveyed') this.finalStates.push(event);
+    else if (event.kind === 'keys-requested' || event.kind === 'keys-replied')
+      this.listings.push({ position, event });
+    else this.watches.push({ position, event });
+  }
+
+  protected override addNote(position: number, event: EventOf<'noted'>): void {
+    const { note } = event;
+    switch (note.kind) {
+      case 'operation-judged':
+        this.#getRequest(note.request).replicaResults.push({ position, event, note });
+        return;
+      case 'operation-decided':
+        this.#getRequest(note.request).decided.push({ position, event, note });
+        return;
+      case 'record-expired':
+        this.expiredRecords.push({ position, event, note });
+        return;
+      case 'tombstone-purged':
+        this.purgedTombstones.push({ position, event, note });
+        return;
+      case 'epoch-adopted':
+        this.adoptedEpochs.push({ position, event, note });
+        return;
+      case 'records-sent':
+        this.transfers.push({ position, event, note });
+        return;
+      default:
+        super.addNote(position, event);
+    }
+  }
+
+  protected override createRequest(id: RequestId): StoreRequest {
+    return { id, requested: [], replicaResults: [], decided: [], replied: [], gaveUp: [] };
+  }
+
+  #getRequest(id: RequestId): StoreRequest {
+    return this.findOrAddRequest(id) as StoreRequest;
+  }
+}

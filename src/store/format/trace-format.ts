@@ -1,0 +1,34 @@
+/** Adds the store's messages, notes and log entries to the kinds that the simulator and its trace carry. */
+import { formatByTable } from '../../base/codec/table.ts';
+import type { TraceFormat } from '../../sim/trace/trace-format.ts';
+import type { LogEntry } from '../node/log-entry.ts';
+import type { Message } from '../node/message.ts';
+import type { Note } from '../node/note.ts';
+import { timerInstance, timerPurpose } from '../node/timer.ts';
+import { formatMessage, hashMessage, messageToJson } from './message.ts';
+import { hashNote, NOTES, noteField } from './note.ts';
+
+declare module '../../sim/trace/kinds.ts' {
+  interface MessageKinds {
+    readonly store: Message;
+  }
+  interface NoteKinds {
+    readonly store: Note;
+  }
+  interface LogEntryKinds {
+    readonly store: LogEntry;
+  }
+}
+
+/** The format of the store's kinds, and of those that all systems have. */
+export const STORE_TRACE_FORMAT: TraceFormat = {
+  hashMessage,
+  formatMessage,
+  messageToJson,
+  hashNote,
+  formatNote: (note) => formatByTable(NOTES, note),
+  noteToJson: noteField.toJson,
+  isFrequentNote: ({ kind }) => kind === 'member-suspected' || kind === 'member-cleared',
+  getTimerPurpose: timerPurpose,
+  getTimerInstance: timerInstance,
+};

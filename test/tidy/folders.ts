@@ -1,0 +1,83 @@
+/** The import rules of `src/`. `src/README.md` draws the same arrows. */
+
+const BELOW_RUNNER = ['base', 'sim', 'systems', 'check', 'store'];
+
+/** The top folders, each with the others that it may import. */
+export const ARROWS: Readonly<Record<string, readonly string[]>> = {
+  base: [],
+  sim: ['base'],
+  systems: ['base', 'sim'],
+  check: ['base', 'sim'],
+  store: ['base', 'sim', 'check'],
+  runner: BELOW_RUNNER,
+  cli: [...BELOW_RUNNER, 'runner'],
+  api: [...BELOW_RUNNER, 'runner'],
+  web: [...BELOW_RUNNER, 'runner'],
+};
+
+/** Narrower rules: a file under one of `from` imports nothing under one of `to`. */
+export const FORBIDDEN: readonly { readonly from: readonly string[]; readonly to: readonly string[] }[] = [
+  // The store runs without the simulator, and checkers judge traces, not the simulator's insides.
+  {
+    from: ['store/node', 'store/format', 'store/server', 'store/client', 'check'],
+    to: ['sim/world', 'sim/kernel', 'sim/clients', 'sim/scenario'],
+  },
+  { from: ['store/node'], to: ['sim', 'check'] },
+];
+
+/** The only files of `runner` that import `store`. Remove entries; do not add any. */
+export const RUNNER_FILES_THAT_IMPORT_STORE: readonly string[] = [
+  'explain/focus.ts',
+  'explain/format-members.ts',
+  'explain/format-replica.ts',
+  'explain/format-settings.ts',
+  'explain/operation-failure.ts',
+  'explain/operation-trace.ts',
+  'explain/story.ts',
+  'open/parse/scenario-file.ts',
+  'open/parse/testcase.ts',
+  'open/run-testcase.ts',
+  'recording/played-run.ts',
+  'recording/stored-records.ts',
+  'run/checker-input.ts',
+  'run/checker-table.ts',
+  'run/event-kinds.ts',
+  'run/judge-run.ts',
+  'run/judge.ts',
+  'run/select-events.ts',
+  'run/simulate.ts',
+  'run/simulation.ts',
+  'run/trace.ts',
+];
+
+/** The packages that the files under a folder may import. `node:` admits the built-ins, `@scope/` a scope. */
+export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  'base/lib': ['seedrandom'],
+  'base/os': ['node:'],
+  'sim/scenario': ['yaml', 'valibot'],
+  'systems/native': ['node:'],
+  'systems/node': ['node:', 'esbuild'],
+  'systems/redis': ['node:'],
+  'systems/protocol/load': ['node:', 'esbuild'],
+  'systems/sandbox/load': ['node:', 'esbuild'],
+  'store/simulated': ['valibot'],
+  'store/server': [
+    'node:',
+    '@grpc/',
+    '@opentelemetry/',
+    'socket.io',
+    'lmdb',
+    'pino',
+    'prom-client',
+    'valibot',
+    'yaml',
+  ],
+  'store/client': ['node:', 'undici'],
+  'store/torture': ['node:'],
+  'runner/open': ['node:', 'yaml'],
+  'runner/sweep': ['node:', 'bullmq', 'ioredis'],
+  cli: ['node:', 'yargs', 'chalk', 'yaml', 'valibot', 'esbuild'],
+  api: ['node:'],
+  // Computed: the protocol that `orrery play` serves beside the page.
+  web: ['vue', 'vite', '@vitejs/', 'uplot', 'd3-selection', 'd3-zoom', '@tanstack/', '(computed)'],
+};
