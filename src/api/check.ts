@@ -5,20 +5,20 @@ import { addRecord } from '../check/formats/record.ts';
 import { EventTable } from '../check/history/event-table.ts';
 import { HistoryError } from '../check/history/history-error.ts';
 import { judgeEvents } from '../check/judge-events.ts';
+import { type ModelName, modelNames } from '../check/judge-model.ts';
 import { CHECK_OPTION_NAMES, type CheckOptions } from '../check/judged-events.ts';
-import { type ModelName, modelNames } from '../check/models/judge.ts';
+import { ISOLATION_LEVELS } from '../check/models/isolation.ts';
 import type { ClientOperation } from '../check/operation.ts';
-import { ISOLATION_LEVELS } from '../check/transactions/isolation.ts';
 import { formatCheck } from '../runner/report/terminal/check.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { rejectUnknownOptions } from './options.ts';
 import { toPlainRecord } from './plain-record.ts';
 
 export type { Json } from '../base/lib/json.ts';
+export type { ModelName } from '../check/judge-model.ts';
 export type { CheckOptions } from '../check/judged-events.ts';
-export type { ModelName } from '../check/models/judge.ts';
+export type { IsolationLevel } from '../check/models/isolation.ts';
 export type { ClientOperation } from '../check/operation.ts';
-export type { IsolationLevel } from '../check/transactions/isolation.ts';
 export { HistoryError };
 
 /** The result of `checkHistory`. */

@@ -1,6 +1,6 @@
 import { canonicalJson, type Json } from '../base/lib/json.ts';
 import { compareText } from '../base/lib/order.ts';
-import { findCanonicalName, type RawRecord } from '../check/formats/field-names.ts';
+import { findCanonicalName, type RawRecord } from '../check/history/field-names.ts';
 import { formatShortValue, HistoryError } from '../check/history/history-error.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { isList } from '../base/lib/json.ts';
 import { getOrAdd } from './collections.ts';
 import { isObject } from './json-shapes.ts';
-import type { ModelName } from './models/judge.ts';
+import type { ModelName } from './judge-model.ts';
 import type { ClientOperation } from './operation.ts';
 import { toMapKey } from './transactions/transaction.ts';
 

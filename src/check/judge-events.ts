@@ -9,9 +9,9 @@ import { forEachSuccess, type PairedEvents, pairEvents } from './history/pair-ev
 import { isReadVerb } from './history/verb.ts';
 import { commonFamily, normalizeVerbs } from './history/verb-names.ts';
 import { isPresent } from './json-shapes.ts';
+import { createNoModelError, guessModel, judgeModel, type ModelName } from './judge-model.ts';
 import { canJudgeAsRegisters, judgeRegisters } from './judge-registers.ts';
 import type { CheckOptions, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
-import { createNoModelError, guessModel, judgeModel, type ModelName } from './models/judge.ts';
 import type { ModelVerdict } from './models/object-model.ts';
 import type { ClientOperation } from './operation.ts';
 

@@ -11,9 +11,9 @@ import { toHistory } from './history/to-history.ts';
 import { ABSENT } from './history/value-table.ts';
 import { isReadVerb, MISMATCH, verbCode } from './history/verb.ts';
 import { isPresent } from './json-shapes.ts';
+import type { ModelName } from './judge-model.ts';
 import type { CheckOptions, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
 import { addLongestOrder, checkLinearizable } from './linearizable/check.ts';
-import type { ModelName } from './models/judge.ts';
 import type { ClientOperation } from './operation.ts';
 import type { HistoryWitness } from './verdict.ts';
 

@@ -1,6 +1,6 @@
 /** The options and the result of `judgeEvents` in `judge-events.ts`. The library exposes their fields. */
 import type { Operation } from './history/history.ts';
-import type { ModelName } from './models/judge.ts';
+import type { ModelName } from './judge-model.ts';
 import type { ObjectOptions, Violation } from './models/object-model.ts';
 import type { ClientOperation } from './operation.ts';
 

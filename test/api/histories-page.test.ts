@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { checkHistory } from '../../src/api/check.ts';
 import { must } from '../../src/base/lib/assert.ts';
-import { modelNames } from '../../src/check/models/judge.ts';
+import { modelNames } from '../../src/check/judge-model.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const PAGE = readFileSync(join(repositoryRoot, 'docs/guide/histories.md'), 'utf8');

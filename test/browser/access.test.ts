@@ -1,4 +1,4 @@
-import { TABS } from '../../src/web/panels/tabs.ts';
+import { TABS } from '../../src/web/player/tabs.ts';
 import { axe, barriers } from './barriers.ts';
 import { inBrowser, open, timeIs } from './page.ts';
 

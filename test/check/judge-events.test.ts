@@ -1,8 +1,8 @@
 import test from 'ava';
 import type { Json } from '../../src/base/lib/json.ts';
-import type { RawRecord } from '../../src/check/formats/field-names.ts';
 import { addRecord } from '../../src/check/formats/record.ts';
 import { EventTable } from '../../src/check/history/event-table.ts';
+import type { RawRecord } from '../../src/check/history/field-names.ts';
 import { HistoryError } from '../../src/check/history/history-error.ts';
 import { judgeEvents } from '../../src/check/judge-events.ts';
 import type { CheckOptions, HistoryCheckResult } from '../../src/check/judged-events.ts';

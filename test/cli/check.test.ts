@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
-import { modelNames } from '../../src/check/models/judge.ts';
+import { modelNames } from '../../src/check/judge-model.ts';
 import { MODELS } from '../../src/cli/commands/check.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { type CommandResult, runShell, temporaryFolder } from './application.ts';

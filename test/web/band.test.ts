@@ -2,9 +2,9 @@ import test from 'ava';
 import fc from 'fast-check';
 import type { OperationBar } from '../../src/runner/recording/playback.ts';
 import { placeFaultLabels } from '../../src/web/band/band-painter.ts';
-import { listFaultIntervals } from '../../src/web/band/fault-intervals.ts';
 import { placeBars } from '../../src/web/band/place-bars.ts';
 import { describeChangedResults, findChangedResults } from '../../src/web/branches/changed-results.ts';
+import { listFaultIntervals } from '../../src/web/world/fault-intervals.ts';
 import { playTestcase } from './play-testcase.ts';
 
 test('nodes that crash together are one fault, which lasts until they restart', (t) => {

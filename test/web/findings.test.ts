@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import test from 'ava';
 import { labelVerdict } from '../../src/runner/report/terminal/verdict-label.ts';
 import { markViolations } from '../../src/web/findings/finding-events.ts';
-import { EventTimes } from '../../src/web/player/event-times.ts';
 import { Session } from '../../src/web/simulator/session.ts';
+import { EventTimes } from '../../src/web/world/event-times.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const session = new Session();

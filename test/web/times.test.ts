@@ -1,8 +1,8 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { getKindCode } from '../../src/runner/recording/event-log.ts';
-import { PacketIndex } from '../../src/web/diagram/packet-index.ts';
-import { EventTimes } from '../../src/web/player/event-times.ts';
+import { EventTimes } from '../../src/web/world/event-times.ts';
+import { PacketIndex } from '../../src/web/world/packet-index.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const { playback, scenario } = playTestcase('read.conf');

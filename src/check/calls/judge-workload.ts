@@ -1,10 +1,10 @@
 import type { Json } from '../../base/lib/json.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { HistoryError } from '../history/history-error.ts';
+import { judgeModel, type ModelName } from '../judge-model.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
-import { judgeModel, type ModelName } from '../models/judge.ts';
+import type { IsolationLevel } from '../models/isolation.ts';
 import type { Judgement, TraceWitness } from '../trace/witness.ts';
-import type { IsolationLevel } from '../transactions/isolation.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import { type CallRecord, createCallWitness, type OperationFields, toOperations } from './call-history.ts';
 import { findMalformedReply, findRepeatedId, findWrongEcho, type ReadReplyShape } from './check-replies.ts';

@@ -1,7 +1,7 @@
 import { type Json, tryParseJson } from '../../base/lib/json.ts';
 import { wouldBeRounded } from '../../base/lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { findCanonicalName } from './field-names.ts';
+import { findCanonicalName } from '../history/field-names.ts';
 import { type FormatReader, isTruncatedRecord, LineSplitter } from './format-reader.ts';
 import { addRecord } from './record.ts';
 

@@ -1,7 +1,7 @@
 import { EventTable } from '../history/event-table.ts';
+import { type CanonicalName, findCanonicalName } from '../history/field-names.ts';
 import { CsvReader, findDelimiter } from './csv-reader.ts';
 import { EdnReader } from './edn-reader.ts';
-import { type CanonicalName, findCanonicalName } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { JepsenLogReader } from './jepsen-log-reader.ts';
 import { JsonReader } from './json-reader.ts';

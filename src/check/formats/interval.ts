@@ -1,7 +1,7 @@
 /** Parses the start and end of an operation, from either two timestamps or a timestamp and a duration. */
 import type { Json } from '../../base/lib/json.ts';
+import type { CanonicalFields } from '../history/field-names.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
-import type { CanonicalFields } from './field-names.ts';
 import { readTime, readTimeRemainder } from './time.ts';
 
 /**

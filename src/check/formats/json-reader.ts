@@ -1,10 +1,10 @@
 import { isList, type Json, tryParseJson } from '../../base/lib/json.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
+import { type CanonicalFields, canonicalizeFields, type RawRecord } from '../history/field-names.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
 import { FastLineParser, NO_MATCH } from './fast-line.ts';
-import { type CanonicalFields, canonicalizeFields, type RawRecord } from './field-names.ts';
 import { type FormatReader, isTruncatedRecord } from './format-reader.ts';
 import { addRecord } from './record.ts';
 

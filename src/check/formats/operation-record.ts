@@ -1,11 +1,11 @@
 import type { Json } from '../../base/lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
+import { type CanonicalFields, canonicalizeFields } from '../history/field-names.ts';
+import { isCas, isProcess, parseKey, toCasPair } from '../history/field-values.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isReadVerb } from '../history/verb.ts';
 import { isObject, isPresent } from '../json-shapes.ts';
-import { type CanonicalFields, canonicalizeFields } from './field-names.ts';
-import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { type Instant, parseInterval } from './interval.ts';
 import { isError, parseStatus, type Status } from './status.ts';
 

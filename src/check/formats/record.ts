@@ -1,11 +1,11 @@
 import { isList, type Json } from '../../base/lib/json.ts';
 import type { EventType, ProcessName } from '../history/event.ts';
 import { type EventTable, eventTypes } from '../history/event-table.ts';
+import { canonicalizeFields, type RawRecord } from '../history/field-names.ts';
+import { isCas, isProcess, parseKey, toCasPair } from '../history/field-values.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isReadVerb } from '../history/verb.ts';
 import { isPresent } from '../json-shapes.ts';
-import { canonicalizeFields, type RawRecord } from './field-names.ts';
-import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { hasDuration } from './interval.ts';
 import { addOperation } from './operation-record.ts';
 import { isError, parseStatus } from './status.ts';

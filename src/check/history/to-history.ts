@@ -1,7 +1,7 @@
 import type { Json } from '../../base/lib/json.ts';
-import { findCasPair } from '../formats/field-values.ts';
 import { isPair } from '../json-shapes.ts';
 import { type EventTable, UNNAMED } from './event-table.ts';
+import { findCasPair } from './field-values.ts';
 import { createColumns, type History, NO_RETURN, outcomeCode } from './history.ts';
 import type { HistoryError } from './history-error.ts';
 import { createErrorAt, NO_END, type PairedEvents } from './pair-events.ts';

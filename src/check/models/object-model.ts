@@ -2,8 +2,7 @@
 import type { Json } from '../../base/lib/json.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { ClientOperation } from '../operation.ts';
-import type { DependencyStep } from '../transactions/anomaly.ts';
-import type { IsolationLevel } from '../transactions/isolation.ts';
+import type { IsolationLevel } from './isolation.ts';
 
 /** The operations on one object (one key), in call order. Each operation's `f` is its verb. */
 export type ObjectHistory = readonly ClientOperation[];
@@ -45,7 +44,14 @@ export interface Violation {
   readonly cycle?: readonly DependencyStep[];
 }
 
-/** An object type and the checker for its histories. All models are listed in `judge.ts`. */
+/** One edge of a dependency cycle. `from` and `to` are indexes into `Violation.operations`. */
+export interface DependencyStep {
+  readonly from: number;
+  readonly to: number;
+  readonly why: string;
+}
+
+/** An object type and the checker for its histories. All models are listed in `judge-model.ts`. */
 export interface ObjectModel {
   readonly name: string;
   /** The guarantee that the model checks, as a clause such as "no element that was added is lost". */

@@ -7,7 +7,7 @@ import { judgeAsRegisters } from './search/judge-as-registers.ts';
 /**
  * The `register` model, as in Knossos. By default the register starts as `null`, which is an ordinary value
  * here: reading `null` after a write has completed is a stale read. (Knossos treats such a read as having an
- * unknown result.) It precedes `cas-register` in `judge.ts`, so it is picked for histories without a `cas`.
+ * unknown result.) It precedes `cas-register` in `judge-model.ts`, so it is picked if there is no `cas`.
  */
 export const register = {
   name: 'register',

@@ -1,8 +1,7 @@
 /** Constructors and combinators for `ModelVerdict`. */
 import type { ClientOperation } from '../operation.ts';
-import type { DependencyStep } from '../transactions/anomaly.ts';
 import { holds } from '../verdict.ts';
-import type { ModelVerdict, Violation } from './object-model.ts';
+import type { DependencyStep, ModelVerdict, Violation } from './object-model.ts';
 
 /**
  * Creates the verdict for a violation.

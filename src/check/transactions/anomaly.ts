@@ -1,13 +1,7 @@
+import type { IsolationLevel } from '../models/isolation.ts';
+import type { DependencyStep } from '../models/object-model.ts';
 import type { ClientOperation } from '../operation.ts';
-import type { IsolationLevel } from './isolation.ts';
 import type { Transaction } from './transaction.ts';
-
-/** One edge of a dependency cycle. `from` and `to` are indexes into `Anomaly.operations`. */
-export interface DependencyStep {
-  readonly from: number;
-  readonly to: number;
-  readonly why: string;
-}
 
 /** A violation of some isolation level, with the transactions that prove it. */
 export interface Anomaly {

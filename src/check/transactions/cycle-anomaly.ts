@@ -1,9 +1,9 @@
 import { must } from '../../base/lib/assert.ts';
+import type { IsolationLevel } from '../models/isolation.ts';
 import type { Anomaly } from './anomaly.ts';
 import { findCycle, findSingleReadWriteCycle, type Path } from './cycles.ts';
 import { DEPENDENCY, type DependencyGraph } from './dependency-graph.ts';
 import { FilteredGraph } from './filtered-graph.ts';
-import type { IsolationLevel } from './isolation.ts';
 import type { Transaction } from './transaction.ts';
 
 const { writeWrite, writeRead, readWrite, realTime, readUpdate } = DEPENDENCY;

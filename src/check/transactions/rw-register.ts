@@ -1,13 +1,13 @@
 import type { Json } from '../../base/lib/json.ts';
 import { isObject } from '../json-shapes.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
+import { type IsolationLevel, isWeaker } from '../models/isolation.ts';
 import { GUESSED_NOTE, multiRegister } from '../models/multi-register.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../models/object-model.ts';
 import { formatRegisterName, parseAccesses } from '../models/registers/accesses.ts';
 import { guessInitialRegisters } from '../models/registers/initial-registers.ts';
 import { judgeEach } from '../models/verdicts.ts';
 import { findCycleAnomalies } from './cycle-anomaly.ts';
-import { type IsolationLevel, isWeaker } from './isolation.ts';
 import { findRegisterAnomalies } from './register-anomalies.ts';
 import { buildRegisterGraph } from './register-dependencies.ts';
 import { collectRegisters, type Registers } from './register-history.ts';

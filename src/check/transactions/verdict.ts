@@ -1,9 +1,9 @@
 import { findMax } from '../collections.ts';
+import { ISOLATION_LEVELS, type IsolationLevel, isWeaker, levelBelow } from '../models/isolation.ts';
 import type { ModelVerdict } from '../models/object-model.ts';
 import { createBrokenVerdict } from '../models/verdicts.ts';
 import { holds } from '../verdict.ts';
 import type { Anomaly } from './anomaly.ts';
-import { ISOLATION_LEVELS, type IsolationLevel, isWeaker, levelBelow } from './isolation.ts';
 
 const STRONGEST_LEVEL: IsolationLevel = 'strict-serializable';
 

@@ -1,7 +1,7 @@
 import type { Json } from '../../base/lib/json.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import type { ModelName } from '../../check/models/judge.ts';
-import { ISOLATION_LEVELS } from '../../check/transactions/isolation.ts';
+import type { ModelName } from '../../check/judge-model.ts';
+import { ISOLATION_LEVELS } from '../../check/models/isolation.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
 import { defineCommand, switchFlag, textFlag } from './flags.ts';
 

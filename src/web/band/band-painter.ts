@@ -1,8 +1,8 @@
+import type { TimeRange } from '../player/time-range.ts';
 import { makeLegible } from '../style/legible.ts';
 import type { Palette } from '../style/palette.ts';
-import type { FaultInterval } from './fault-intervals.ts';
+import type { FaultInterval } from '../world/fault-intervals.ts';
 import type { PlacedBar } from './place-bars.ts';
-import type { TimeRange } from './time-range.ts';
 
 export const LANE_COUNT = 3;
 const LANE_HEIGHT_PX = 17;

@@ -1,5 +1,5 @@
 import type { OperationBar } from '../../runner/recording/playback.ts';
-import type { TimeRange } from './time-range.ts';
+import type { TimeRange } from '../player/time-range.ts';
 
 /** The position of a client operation's bar on the timeline, in pixels. */
 export interface PlacedBar {

@@ -7,14 +7,14 @@ import type { OperationBar } from '../../runner/recording/playback.ts';
 import type { Branch } from '../branches/branch.ts';
 import { markViolations } from '../findings/finding-events.ts';
 import { usePlayer } from '../player/player.ts';
+import { listAxisTicks } from '../player/time-range.ts';
 import { useAsync } from '../player/use-async.ts';
 import LegibleText from '../style/legible-text.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
+import { listFaultIntervals } from '../world/fault-intervals.ts';
 import { findBarAt, getBandHeight, joinSimultaneous, LANE_COUNT, paintBand } from './band-painter.ts';
-import { listFaultIntervals } from './fault-intervals.ts';
 import { placeBars } from './place-bars.ts';
-import { listAxisTicks } from './time-range.ts';
 import { useTimeZoom } from './use-time-zoom.ts';
 
 const props = defineProps<{

@@ -2,7 +2,7 @@ import { select } from 'd3-selection';
 import { type D3ZoomEvent, ZoomTransform, zoom } from 'd3-zoom';
 import { onBeforeUnmount, onMounted, type Ref, watch } from 'vue';
 import type { Player } from '../player/player.ts';
-import { MIN_VIEW_TICKS, type TimeRange } from './time-range.ts';
+import { MIN_VIEW_TICKS, type TimeRange } from '../player/time-range.ts';
 
 /** Describes the zoomable area of an element. */
 interface TimeArea {

@@ -1,9 +1,9 @@
 import type { ScenarioChange } from '../../runner/recording/change.ts';
 import type { EventLog } from '../../runner/recording/event-log.ts';
 import type { Playback } from '../../runner/recording/playback.ts';
-import { PacketIndex } from '../diagram/packet-index.ts';
-import { EventTimes } from '../player/event-times.ts';
 import type { OpenedRun } from '../simulator/simulator.ts';
+import { EventTimes } from '../world/event-times.ts';
+import { PacketIndex } from '../world/packet-index.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';
 
 /**

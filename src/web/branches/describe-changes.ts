@@ -2,7 +2,7 @@ import { formatCount } from '../../base/lib/words.ts';
 import { isRemoval, type ScenarioChange } from '../../runner/recording/change.ts';
 import type { Playback } from '../../runner/recording/playback.ts';
 import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
-import { findRemovedFaults } from '../band/fault-intervals.ts';
+import { findRemovedFaults } from '../world/fault-intervals.ts';
 import { HOST_BUTTONS } from './fault-changes.ts';
 
 /** The number of changes that a name spells out. The rest are only counted. */

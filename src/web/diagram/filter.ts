@@ -1,5 +1,5 @@
 import { ref, shallowRef } from 'vue';
-import type { Family } from './families.ts';
+import type { Family } from '../world/families.ts';
 
 /** The filter of the message diagram and the event list. It is page-wide, so it survives switching tabs. */
 export const filter = {

@@ -6,17 +6,17 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { Story } from '../../runner/explain/story.ts';
 import { useTimeZoom } from '../band/use-time-zoom.ts';
 import type { Branch } from '../branches/branch.ts';
+import ActionMenu from '../controls/action-menu.vue';
 import { usePlayer } from '../player/player.ts';
 import { createPacketMenu } from '../ring/actions.ts';
-import ActionMenu from '../shell/action-menu.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
-import { FAMILIES, familyIndexOf } from './families.ts';
+import { FAMILIES, familyIndexOf } from '../world/families.ts';
+import { PacketIndex } from '../world/packet-index.ts';
 import { filter } from './filter.ts';
 import { listLifelines } from './lifelines.ts';
 import MessageFilter from './message-filter.vue';
 import { findPacketAt } from './packet-at.ts';
-import { PacketIndex } from './packet-index.ts';
 import { type DiagramContent, DiagramPainter, LEFT_MARGIN, RIGHT_MARGIN, xToTick } from './painter.ts';
 
 const props = defineProps<{

@@ -4,7 +4,7 @@
 
 import { computed } from 'vue';
 import { usePlayer } from '../player/player.ts';
-import { FAMILIES, type Family } from './families.ts';
+import { FAMILIES, type Family } from '../world/families.ts';
 import { filter } from './filter.ts';
 
 const player = usePlayer();

@@ -2,12 +2,12 @@ import { lowerBound } from '../../base/lib/lower-bound.ts';
 import { type EventLog, getKindCode, NO_EVENT } from '../../runner/recording/event-log.ts';
 import { getNodeName } from '../../runner/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { listAxisTicks, type TimeRange } from '../band/time-range.ts';
 import type { Branch } from '../branches/branch.ts';
+import { listAxisTicks, type TimeRange } from '../player/time-range.ts';
 import { hostColorName, type Palette } from '../style/palette.ts';
-import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from './families.ts';
+import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from '../world/families.ts';
+import type { PacketIndex } from '../world/packet-index.ts';
 import type { LifelineSegment } from './lifelines.ts';
-import type { PacketIndex } from './packet-index.ts';
 import { Raster, toPixelColor } from './raster.ts';
 
 /** Margins around the plot area, in pixels. */

@@ -5,10 +5,10 @@
 
 import { computed } from 'vue';
 import { describeChangedResults } from '../branches/changed-results.ts';
+import { useCopy } from '../controls/use-copy.ts';
 import type { UrlSync } from '../link/use-url-sync.ts';
 import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
-import { useCopy } from '../shell/use-copy.ts';
 import LegibleText from '../style/legible-text.vue';
 import { describeUnmetExpectations } from './unmet-expectations.ts';
 import type { Findings } from './use-findings.ts';

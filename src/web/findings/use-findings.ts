@@ -1,8 +1,8 @@
 import { type ComputedRef, computed, type ShallowRef, shallowRef, watch } from 'vue';
 import type { Story } from '../../runner/explain/story.ts';
 import type { RunFindings } from '../../runner/recording/finding.ts';
-import { listFaultIntervals } from '../band/fault-intervals.ts';
 import type { Player } from '../player/player.ts';
+import { listFaultIntervals } from '../world/fault-intervals.ts';
 import type { ShownFinding } from './finding-events.ts';
 
 /** The findings of the current run, its failed operations and violated checks, of which one is selected. */

@@ -3,7 +3,7 @@
 // to the reason for each edge.
 
 import { computed } from 'vue';
-import type { DependencyStep } from '../../check/transactions/anomaly.ts';
+import type { DependencyStep } from '../../check/models/object-model.ts';
 import LegibleText from '../style/legible-text.vue';
 
 const props = defineProps<{ steps: readonly DependencyStep[] }>();

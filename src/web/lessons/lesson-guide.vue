@@ -3,8 +3,8 @@
 // moving the player to each step.
 
 import { computed, ref, watch } from 'vue';
-import type { Tab } from '../panels/tabs.ts';
 import { usePlayer } from '../player/player.ts';
+import type { Tab } from '../player/tabs.ts';
 import { LESSONS, type Lesson } from './lessons.ts';
 
 const emit = defineEmits<{ close: []; run: [file: string]; selectTab: [tab: Tab] }>();

@@ -1,4 +1,4 @@
-import type { Tab } from '../panels/tabs.ts';
+import type { Tab } from '../player/tabs.ts';
 
 /** A guided tour of one testcase. */
 export interface Lesson {

@@ -1,8 +1,8 @@
 import { nextTick, onMounted, type Ref, ref, watch } from 'vue';
 import type { Branch } from '../branches/branch.ts';
-import { TABS, type Tab } from '../panels/tabs.ts';
+import { useWindowEvent } from '../controls/use-window-event.ts';
 import type { Player } from '../player/player.ts';
-import { useWindowEvent } from '../shell/use-window-event.ts';
+import { TABS, type Tab } from '../player/tabs.ts';
 import { formatFragment, parseChanges, parseFragment } from './fragment.ts';
 import { formatViewState, parseViewState } from './view-state.ts';
 

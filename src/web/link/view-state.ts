@@ -1,4 +1,4 @@
-import type { TimeRange } from '../band/time-range.ts';
+import type { TimeRange } from '../player/time-range.ts';
 
 /** The UI state stored in a link next to the run itself: the playback time, selection, tab and zoom. */
 export interface ViewState {

@@ -1,4 +1,4 @@
-import type { FaultInterval } from '../band/fault-intervals.ts';
+import type { FaultInterval } from '../world/fault-intervals.ts';
 import type { Fault } from './faults.ts';
 
 const FAULT_LABELS = { paused: 'paused', ended: 'down' } as const;

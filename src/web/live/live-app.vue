@@ -5,9 +5,9 @@
 
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
-import BrandMark from '../shell/brand-mark.vue';
-import ConfirmDialog from '../shell/confirm-dialog.vue';
-import ThemeButton from '../shell/theme-button.vue';
+import BrandMark from '../controls/brand-mark.vue';
+import ConfirmDialog from '../controls/confirm-dialog.vue';
+import ThemeButton from '../controls/theme-button.vue';
 import LegibleText from '../style/legible-text.vue';
 import { findLostOwners } from './card.ts';
 import { ClusterDetails } from './cluster-details.ts';

@@ -3,14 +3,14 @@
 // key's replicas. Clicking a node opens a menu to inspect, pause, kill or remove it.
 
 import { computed, ref, watch } from 'vue';
-import type { MenuAction } from '../ring/actions.ts';
+import ActionMenu from '../controls/action-menu.vue';
+import type { MenuAction } from '../controls/menu-action.ts';
 import { type Arcs, paintArcs } from '../ring/arc-painter.ts';
 import { CENTER, ORBIT_RADIUS, placeNodes, SIDE } from '../ring/layout.ts';
 import { formatReplicaRole } from '../ring/placement.ts';
 import ReplicaLinks from '../ring/replica-links.vue';
 import RingNodes from '../ring/ring-nodes.vue';
 import { useRingCanvas } from '../ring/use-ring-canvas.ts';
-import ActionMenu from '../shell/action-menu.vue';
 import { makeLegible } from '../style/legible.ts';
 import { hostColorName, Palette } from '../style/palette.ts';
 import '../ring/ring.css';

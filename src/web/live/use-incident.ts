@@ -1,5 +1,5 @@
 import { type Ref, ref } from 'vue';
-import { useWindowEvent } from '../shell/use-window-event.ts';
+import { useWindowEvent } from '../controls/use-window-event.ts';
 
 /** Identifies an incident, a past fault of the live cluster, by its node and the Unix time of its start. */
 export interface IncidentId {

@@ -4,9 +4,9 @@
 
 import { type Component, computed, defineAsyncComponent } from 'vue';
 import type { Findings } from '../findings/use-findings.ts';
+import { TABS, type Tab } from '../player/tabs.ts';
 import StoryPanel from '../story/story-panel.vue';
 import EventList from './event-list.vue';
-import { TABS, type Tab } from './tabs.ts';
 
 const MessageDiagram = defineAsyncComponent(() => import('../diagram/message-diagram.vue'));
 

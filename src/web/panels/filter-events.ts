@@ -1,5 +1,5 @@
 import { type EventLog, getKindCode, NO_MESSAGE } from '../../runner/recording/event-log.ts';
-import { FAMILIES, type Family, familyIndexOf } from '../diagram/families.ts';
+import { FAMILIES, type Family, familyIndexOf } from '../world/families.ts';
 
 /** The filter of the event list. */
 export interface EventFilter {

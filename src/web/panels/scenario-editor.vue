@@ -3,8 +3,8 @@
 // the user can also edit and rerun it.
 
 import { ref, watch } from 'vue';
+import { useCopy } from '../controls/use-copy.ts';
 import { usePlayer } from '../player/player.ts';
-import { useCopy } from '../shell/use-copy.ts';
 
 const player = usePlayer();
 /** The current run as a testcase file; '' while loading. */

@@ -3,7 +3,6 @@ import { must } from '../../base/lib/assert.ts';
 import type { ScenarioChange } from '../../runner/recording/change.ts';
 import { getNodeName } from '../../runner/recording/playback.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
-import { clampView, followTime, type TimeRange, viewAround, zoomView } from '../band/time-range.ts';
 import { type Branch, createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
 import { describeChanges } from '../branches/describe-changes.ts';
@@ -12,6 +11,7 @@ import type { OpenedRun, RunRequest, Simulator } from '../simulator/simulator.ts
 import { CancelledRun } from '../simulator/simulator-threads.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
+import { clampView, followTime, type TimeRange, viewAround, zoomView } from './time-range.ts';
 
 /** Limits for auto-playing a new fork: the time before a late effect and after it, and the length. */
 const FORK_TICKS = { leadIn: 10, leadOut: 5, min: 30, max: 120 };

@@ -2,11 +2,11 @@
 // Root component of the HTML report that `orrery check` writes for an operation history.
 
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
+import ThemeButton from '../controls/theme-button.vue';
 import HistoryView from '../histories/history-view.vue';
-import ThemeButton from '../shell/theme-button.vue';
 import LegibleText from '../style/legible-text.vue';
 import './header.css';
-import '../player/page.css';
+import '../style/page.css';
 
 defineProps<{ history: HistoryReport }>();
 </script>

@@ -1,7 +1,7 @@
 import type { RecordedRun } from '../../runner/recording/recorded-run.ts';
-import { EventTimes } from '../player/event-times.ts';
 import { getRingView } from '../ring/views.ts';
 import type { HostDetail, StoredValue } from '../simulator/simulator.ts';
+import { EventTimes } from '../world/event-times.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';
 
 /**

@@ -4,18 +4,18 @@
 
 import { computed, provide, ref, watch } from 'vue';
 import NodeCards from '../cards/node-cards.vue';
+import ThemeButton from '../controls/theme-button.vue';
 import { useFindings } from '../findings/use-findings.ts';
 import { useUrlSync } from '../link/use-url-sync.ts';
 import KeyHolders from '../panels/key-holders.vue';
 import ScenarioEditor from '../panels/scenario-editor.vue';
-import type { Tab } from '../panels/tabs.ts';
 import { PLAYER, Player } from '../player/player.ts';
-import RunView from '../player/run-view.vue';
 import { REAL_SPEED } from '../player/speeds.ts';
+import type { Tab } from '../player/tabs.ts';
 import { useClock } from '../player/use-clock.ts';
 import CommandDialog from '../shell/command-dialog.vue';
 import RunVerdict from '../shell/run-verdict.vue';
-import ThemeButton from '../shell/theme-button.vue';
+import RunView from '../shell/run-view.vue';
 import { useKeyboardShortcuts } from '../shell/use-keyboard-shortcuts.ts';
 import type { RunSource } from '../simulator/run-source.ts';
 import LegibleText from '../style/legible-text.vue';

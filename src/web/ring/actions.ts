@@ -4,16 +4,9 @@ import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../branches/packet-changes.ts';
+import type { MenuAction } from '../controls/menu-action.ts';
 import type { Player } from '../player/player.ts';
 import type { NodeState } from '../world/world-state.ts';
-
-/** An entry of a context menu. */
-export interface MenuAction {
-  readonly label: string;
-  readonly onSelect: () => void;
-  /** Whether the action causes a fault. Such entries are shown in red. */
-  readonly isDestructive?: boolean;
-}
 
 /** The kinds of `HOST_BUTTONS` that apply to a node in each state. */
 const BUTTON_KINDS_BY_STATE: Readonly<Partial<Record<NodeState, readonly string[]>>> = {

@@ -1,7 +1,7 @@
 import { getKindCode, NO_EVENT } from '../../runner/recording/event-log.ts';
 import type { Branch } from '../branches/branch.ts';
-import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from '../diagram/families.ts';
 import type { Palette } from '../style/palette.ts';
+import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from '../world/families.ts';
 import { CENTER, type PlacedNode } from './layout.ts';
 
 const DROPPED_KIND_CODE = getKindCode('dropped');

@@ -5,8 +5,8 @@
 
 import { computed, ref, watch } from 'vue';
 import type { Branch } from '../branches/branch.ts';
+import ActionMenu from '../controls/action-menu.vue';
 import { usePlayer } from '../player/player.ts';
-import ActionMenu from '../shell/action-menu.vue';
 import { Palette } from '../style/palette.ts';
 import { createPacketMenu, listNodeActions } from './actions.ts';
 import { paintRing } from './arc-painter.ts';

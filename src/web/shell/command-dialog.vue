@@ -3,9 +3,9 @@
 // the shell command that runs the fork.
 
 import { ref, watch } from 'vue';
+import { useCopy } from '../controls/use-copy.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
-import { useCopy } from './use-copy.ts';
 
 const player = usePlayer();
 const dialog = ref<HTMLDialogElement>();

@@ -3,13 +3,13 @@
 // buttons.
 
 import { computed, ref } from 'vue';
+import BrandMark from '../controls/brand-mark.vue';
+import ThemeButton from '../controls/theme-button.vue';
+import { useWindowEvent } from '../controls/use-window-event.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
-import BrandMark from './brand-mark.vue';
 import RunVerdict from './run-verdict.vue';
 import SearchBox from './search-box.vue';
-import ThemeButton from './theme-button.vue';
-import { useWindowEvent } from './use-window-event.ts';
 
 const emit = defineEmits<{ run: [file: string, seed: number | undefined]; lessons: [] }>();
 

@@ -1,6 +1,6 @@
 import { type Ref, ref } from 'vue';
+import { useWindowEvent } from '../controls/use-window-event.ts';
 import type { Player } from '../player/player.ts';
-import { useWindowEvent } from './use-window-event.ts';
 
 /** File size limit. Reading a larger file would freeze the page for too long. */
 const MAX_BYTES = 64_000_000;

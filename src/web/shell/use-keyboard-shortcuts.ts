@@ -1,6 +1,6 @@
+import { useWindowEvent } from '../controls/use-window-event.ts';
 import type { Findings } from '../findings/use-findings.ts';
 import type { Player } from '../player/player.ts';
-import { useWindowEvent } from './use-window-event.ts';
 
 const ZOOM_FACTOR = 0.6;
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { judgeModel, type ModelName } from '../../../src/check/models/judge.ts';
+import { judgeModel, type ModelName } from '../../../src/check/judge-model.ts';
 import { parseOperations } from './parse-operations.ts';
 
 /** Histories with an anomaly. The operations of its witness are marked with `*`. */

@@ -1,6 +1,6 @@
 import test from 'ava';
 import type { Json } from '../../../src/base/lib/json.ts';
-import { judgeModel } from '../../../src/check/models/judge.ts';
+import { judgeModel } from '../../../src/check/judge-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { compareVerdicts } from './compare-verdicts.ts';
 import { smallBank } from './small-objects.ts';

@@ -1,5 +1,5 @@
 import type { ExecutionContext } from 'ava';
-import { judgeModel, type ModelName } from '../../../src/check/models/judge.ts';
+import { judgeModel, type ModelName } from '../../../src/check/judge-model.ts';
 import type { ModelOptions, ModelVerdict } from '../../../src/check/models/object-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { createRandomOperations, type SmallObject } from './small-operations.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { judgeModel } from '../../../src/check/models/judge.ts';
+import { judgeModel } from '../../../src/check/judge-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { compareVerdicts } from './compare-verdicts.ts';
 import { hasOrder } from './every-order.ts';

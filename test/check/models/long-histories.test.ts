@@ -1,6 +1,6 @@
 import test from 'ava';
 import type { Json } from '../../../src/base/lib/json.ts';
-import { judgeModel, type ModelName } from '../../../src/check/models/judge.ts';
+import { judgeModel, type ModelName } from '../../../src/check/judge-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { smallBank, smallCounter, smallLock, smallQueue, smallRegisters, smallSet } from './small-objects.ts';
 import { createRandomOperations, type SmallObject } from './small-operations.ts';

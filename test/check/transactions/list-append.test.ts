@@ -1,8 +1,8 @@
 import test from 'ava';
 import type { Json } from '../../../src/base/lib/json.ts';
-import { judgeModel } from '../../../src/check/models/judge.ts';
+import { judgeModel } from '../../../src/check/judge-model.ts';
+import type { IsolationLevel } from '../../../src/check/models/isolation.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import type { IsolationLevel } from '../../../src/check/transactions/isolation.ts';
 import { createRandom } from '../small-history.ts';
 import { isSerializable, withoutTime } from './every-serial-order.ts';
 import { hasSnapshots } from './every-snapshot.ts';

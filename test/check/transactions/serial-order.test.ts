@@ -1,5 +1,5 @@
 import test from 'ava';
-import { judgeModel } from '../../../src/check/models/judge.ts';
+import { judgeModel } from '../../../src/check/judge-model.ts';
 import { createRandom } from '../small-history.ts';
 import { createRegisterHistory } from './long-register-history.ts';
 

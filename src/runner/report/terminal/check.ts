@@ -1,6 +1,6 @@
 import { formatCount } from '../../../base/lib/words.ts';
+import { getModelClaim } from '../../../check/judge-model.ts';
 import type { HistoryCheckResult, HistoryCheckVerdict } from '../../../check/judged-events.ts';
-import { getModelClaim } from '../../../check/models/judge.ts';
 import type { ClientOperation } from '../../../check/operation.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { formatClientOperation } from './client-operation.ts';

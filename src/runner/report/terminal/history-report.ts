@@ -1,7 +1,7 @@
 import { operationsNear } from '../../../check/history/client-operations.ts';
 import type { EventTable } from '../../../check/history/event-table.ts';
+import type { DependencyStep } from '../../../check/models/object-model.ts';
 import type { ClientOperation } from '../../../check/operation.ts';
-import type { DependencyStep } from '../../../check/transactions/anomaly.ts';
 import { type CheckedHistory, formatClaim } from './check.ts';
 import { formatClientOperation } from './client-operation.ts';
 

@@ -2,28 +2,28 @@
  * The registry of models, the object types (register, lock, queue, ...) that `--model` can name. Guesses the
  * model of a history and dispatches to its checker.
  */
-import { must } from '../../base/lib/assert.ts';
-import { groupBy } from '../collections.ts';
-import { HistoryError } from '../history/history-error.ts';
-import { isObject } from '../json-shapes.ts';
-import type { ClientOperation } from '../operation.ts';
-import { listAppend } from '../transactions/list-append.ts';
-import { rwRegister } from '../transactions/rw-register.ts';
-import { undecided } from '../verdict.ts';
-import { bank, overdraftBank } from './bank.ts';
-import { counter } from './counter.ts';
-import { fifoQueue } from './fifo-queue.ts';
-import { kv } from './kv.ts';
-import { linearizableCounter } from './linearizable-counter.ts';
-import { linearizableSet } from './linearizable-set.ts';
-import { multiRegister } from './multi-register.ts';
-import { mutex } from './mutex.ts';
-import type { ModelOptions, ModelVerdict, ObjectModel } from './object-model.ts';
-import { ownerMutex, reentrantMutex } from './owner-mutex.ts';
-import { casRegister, register } from './register.ts';
-import { gSet, set, setFull } from './set.ts';
-import { totalQueue } from './total-queue.ts';
-import { unorderedQueue } from './unordered-queue.ts';
+import { must } from '../base/lib/assert.ts';
+import { groupBy } from './collections.ts';
+import { HistoryError } from './history/history-error.ts';
+import { isObject } from './json-shapes.ts';
+import { bank, overdraftBank } from './models/bank.ts';
+import { counter } from './models/counter.ts';
+import { fifoQueue } from './models/fifo-queue.ts';
+import { kv } from './models/kv.ts';
+import { linearizableCounter } from './models/linearizable-counter.ts';
+import { linearizableSet } from './models/linearizable-set.ts';
+import { multiRegister } from './models/multi-register.ts';
+import { mutex } from './models/mutex.ts';
+import type { ModelOptions, ModelVerdict, ObjectModel } from './models/object-model.ts';
+import { ownerMutex, reentrantMutex } from './models/owner-mutex.ts';
+import { casRegister, register } from './models/register.ts';
+import { gSet, set, setFull } from './models/set.ts';
+import { totalQueue } from './models/total-queue.ts';
+import { unorderedQueue } from './models/unordered-queue.ts';
+import type { ClientOperation } from './operation.ts';
+import { listAppend } from './transactions/list-append.ts';
+import { rwRegister } from './transactions/rw-register.ts';
+import { undecided } from './verdict.ts';
 
 /** All models. The order matters: `guessModel` picks the first that fits. */
 const models = [

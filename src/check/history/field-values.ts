@@ -1,9 +1,9 @@
 /** Parses the key, process and compare-and-set fields of third-party history records. */
 import type { Json } from '../../base/lib/json.ts';
-import type { ProcessName } from '../history/event.ts';
-import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
+import type { ProcessName } from './event.ts';
 import { type CanonicalFields, canonicalizeFields } from './field-names.ts';
+import { formatShortValue, HistoryError } from './history-error.ts';
 
 /** Returns a record's key as a string. Throws a `HistoryError` if it is neither a string nor an integer. */
 export function parseKey(key: Json | undefined, line: number): string | undefined {

@@ -1,17 +1,17 @@
 import test from 'ava';
-import { HistoryError } from '../../../src/check/history/history-error.ts';
-import type { ModelName } from '../../../src/check/models/judge.ts';
+import { HistoryError } from '../../src/check/history/history-error.ts';
+import type { ModelName } from '../../src/check/judge-model.ts';
 import {
   createNoModelError,
   getModelClaim,
   guessModel,
   judgeModel,
   modelNames,
-} from '../../../src/check/models/judge.ts';
-import type { ModelOptions } from '../../../src/check/models/object-model.ts';
-import { parseOperations } from './parse-operations.ts';
-import { smallCounter } from './small-objects.ts';
-import { createRandomOperations } from './small-operations.ts';
+} from '../../src/check/judge-model.ts';
+import type { ModelOptions } from '../../src/check/models/object-model.ts';
+import { parseOperations } from './models/parse-operations.ts';
+import { smallCounter } from './models/small-objects.ts';
+import { createRandomOperations } from './models/small-operations.ts';
 
 const guesses: readonly (readonly [ModelName | undefined, readonly string[]])[] = [
   ['register', ['a write 1', 'b read = 1']],

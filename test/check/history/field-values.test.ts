@@ -1,5 +1,5 @@
 import test from 'ava';
-import { judgeText } from './judge-text.ts';
+import { judgeText } from '../formats/judge-text.ts';
 
 const asOperation = (
   cas: string,

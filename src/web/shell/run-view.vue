@@ -5,16 +5,16 @@
 import type { Component } from 'vue';
 import type { OperationBar } from '../../runner/recording/playback.ts';
 import TimeSection from '../band/time-section.vue';
-import BranchBar from '../branches/branch-bar.vue';
 import { isAboutOperation } from '../findings/finding-events.ts';
 import RunHeadline from '../findings/run-headline.vue';
 import type { Findings } from '../findings/use-findings.ts';
 import type { UrlSync } from '../link/use-url-sync.ts';
 import DetailTabs from '../panels/detail-tabs.vue';
-import type { Tab } from '../panels/tabs.ts';
+import { usePlayer } from '../player/player.ts';
+import type { Tab } from '../player/tabs.ts';
 import RingView from '../ring/ring-view.vue';
-import { usePlayer } from './player.ts';
-import './page.css';
+import BranchBar from './branch-bar.vue';
+import '../style/page.css';
 
 const tab = defineModel<Tab>({ required: true });
 const props = defineProps<{

@@ -4,8 +4,8 @@
 
 import { computed } from 'vue';
 import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
+import { type Branch, findFirstDifference } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
-import { type Branch, findFirstDifference } from './branch.ts';
 
 const player = usePlayer();
 /** Where the compared runs diverge, as an event and as text; undefined unless two runs are compared. */

@@ -2,8 +2,8 @@
 // A keyboard-accessible context menu. The parent shows it by calling the exposed `open` method.
 
 import { nextTick, ref } from 'vue';
-import type { MenuAction } from '../ring/actions.ts';
 import LegibleText from '../style/legible-text.vue';
+import type { MenuAction } from './menu-action.ts';
 
 const popover = ref<HTMLElement>();
 const title = ref('');
