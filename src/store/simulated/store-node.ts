@@ -8,7 +8,7 @@ import type { Node } from '../node/node.ts';
 import type { Epoch } from '../node/ownership/epoch.ts';
 import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
 
-/** Adapts a node of the built-in store (`core/`) to the simulator, passing it each input and the effects. */
+/** Adapts a node of the built-in store (`store/node`) to the simulator, passing it each input and the effects. */
 export class StoreNode implements ServingNode {
   /** The store node behind a gate, which opens once the peers have confirmed the process's identity. */
   readonly #gatedNode: GatedNode;

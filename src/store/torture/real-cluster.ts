@@ -218,7 +218,7 @@ export class RealCluster {
     ];
   }
 
-  /** Returns the `FaultInjectionOptions` of `live/`, which a node reads from `ORRERY_DRILL`. */
+  /** Returns the `FaultInjectionOptions` of `store/server`, which a node reads from `ORRERY_DRILL`. */
   #createFaultOptions(host: Host): object {
     const ownProxies = this.#proxies.filter(({ from }) => from === host);
     return {
