@@ -10,7 +10,7 @@ src := $(shell find src -mindepth 1 -path src/web -prune -o -print)
 page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
 tests := $(shell find test -name '*.test.ts')
 # Tests that start processes: commands, clusters, servers, browsers and workers.
-real := $(shell find $(patsubst %,test/%,browser cli docs/follow.test.ts package runner/open runner/sweep \
+real := $(shell find $(patsubst %,test/%,api/sweep-in-workers.test.ts browser cli docs/follow.test.ts package runner/open runner/sweep \
   store/client store/server store/torture systems/native systems/protocol/load systems/sandbox/load) -name '*.test.ts')
 # One test file or folder: `make test FILE=test/core/ring.test.ts`. What ava is told besides: `make test AVA=--tap`.
 FILE ?=

@@ -1,12 +1,11 @@
 import { join } from 'node:path';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
-import { canShrink } from '../cli/sweep/shrink-failures.ts';
-import { type ShrinkResult, shrinkInWorker, shrinkSeed } from '../cli/sweep/shrink-in-worker.ts';
 import { recordRun } from '../runner/explain/recording.ts';
 import { formatLeadUp } from '../runner/report/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { parseFingerprint } from '../runner/run/fingerprint.ts';
 import { simulate } from '../runner/run/simulate.ts';
+import type { ShrinkPolicy, ShrunkFailure } from '../runner/sweep/shrink-failures.ts';
 import type { FailureGroup, TestcaseSummary } from '../runner/sweep/summary.ts';
 import { STUCK_WORKER } from '../runner/sweep/worker-pool.ts';
 import { readYaml } from '../sim/scenario/file/yaml-text.ts';
@@ -18,7 +17,6 @@ import { DEFAULT_FILE_NAME, type OpenedScenario, openScenario } from './open.ts'
 import type { Scenario } from './scenario.ts';
 import { MAX_FAILURES_SHOWN, type SweepFailure } from './sweep-error.ts';
 
-const MAX_SHRINK_RUNS = 1_000;
 /** Target length of each failure's event list. Short, because one message shows several failures. */
 const MAX_STORY_LINES = 12;
 /** Time limit for shrinking in a worker process. */
@@ -26,25 +24,36 @@ const SHRINK_TIMEOUT_MS = 10_000;
 /** Time limit for shrinking in the test's own process. Shorter, because it blocks the event loop. */
 const IN_PROCESS_SHRINK_TIMEOUT_MS = 2_000;
 
+/** Shrinks the failures that a `SweepError` shows, all at once, and writes no file. */
+export function createShrinkPolicy(
+  { folder, inProcessProtocol }: OpenedScenario,
+  signal: AbortSignal | undefined,
+): ShrinkPolicy {
+  const isInProcess = inProcessProtocol !== undefined;
+  return {
+    select: (failures) => failures.filter(({ groupIndex }) => groupIndex < MAX_FAILURES_SHOWN),
+    pathFor: () => join(folder, DEFAULT_FILE_NAME),
+    writesFiles: false,
+    timeBudgetMs: isInProcess ? IN_PROCESS_SHRINK_TIMEOUT_MS : SHRINK_TIMEOUT_MS,
+    workers: isInProcess
+      ? undefined
+      : { count: MAX_FAILURES_SHOWN, timeoutMs: 2 * SHRINK_TIMEOUT_MS, stderr: 'ignore', signal },
+  };
+}
+
 /**
  * Converts the summary of a sweep to the public `SweepFailure` list: one entry per failure group, the first
  * few with a shrunk scenario, followed by one per check that had nothing to judge in any run.
  */
-export async function shrinkAndDescribeFailures(
+export function describeFailures(
   opened: OpenedScenario,
   { groups, unjudged: idleChecks, runs: runCount }: TestcaseSummary,
-  signal: AbortSignal | undefined,
+  shrunk: readonly ShrunkFailure[],
 ): Promise<readonly SweepFailure[]> {
-  const shrinkResults = await Promise.all(
-    groups.map((group, index) =>
-      index < MAX_FAILURES_SHOWN && canShrink(group) && opened.testcase.kind === 'scenario'
-        ? shrinkGroup(opened, group, signal)
-        : undefined,
-    ),
-  );
+  const shrunkTexts = new Map(shrunk.map(({ groupIndex, text }) => [groupIndex, text]));
   // Describing a failure reruns it, which for services is impossible inside a promise callback.
   return runInMacrotask(() => [
-    ...groups.map((group, index) => describeGroup(opened, group, shrinkResults[index]?.text)),
+    ...groups.map((group, index) => describeGroup(opened, group, shrunkTexts.get(index))),
     ...idleChecks.map((name) => describeIdleCheck(opened, name, runCount)),
   ]);
 }
@@ -72,25 +81,6 @@ function describeIdleCheck(
     : `${name} is undecided: there was nothing to judge under any seed`;
   const command = commandFor(testcase.seed);
   return { why, seeds: [], count, command, shrunk: undefined, text: undefined, story: undefined };
-}
-
-/** Shrinks the first seed of a failure group. Returns `undefined` if nothing smaller was found in time. */
-async function shrinkGroup(
-  { testcase, folder, inProcessProtocol }: OpenedScenario,
-  { failure: fingerprint, seeds: [seed = 0] }: FailureGroup,
-  signal: AbortSignal | undefined,
-): Promise<ShrinkResult | undefined> {
-  const { checker } = parseFingerprint(fingerprint);
-  const plan = { seed, checker, outputPath: join(folder, DEFAULT_FILE_NAME), maxRuns: MAX_SHRINK_RUNS };
-  if (inProcessProtocol !== undefined)
-    return shrinkSeed(testcase, { ...plan, timeBudgetMs: IN_PROCESS_SHRINK_TIMEOUT_MS });
-  const { source, name } = testcase;
-  return shrinkInWorker(
-    { ...plan, kind: 'shrink', testcase: source, name, timeBudgetMs: SHRINK_TIMEOUT_MS },
-    // Hard limit, for a worker that overruns its own time limit.
-    2 * SHRINK_TIMEOUT_MS,
-    { stderr: 'ignore', signal },
-  );
 }
 
 /** Runs a shrunk scenario, and formats the events that lead to its failure or to its protocol's error. */

@@ -1,20 +1,16 @@
 /** Implements the library's `sweep`: runs one scenario under many seeds. */
 import { availableParallelism } from 'node:os';
 import { must } from '../base/lib/assert.ts';
-import { MAX_DURATION_MS, MAX_WORKERS, parseDuration } from '../cli/parse-number.ts';
-import { defaultSeeds } from '../cli/sweep/resume.ts';
-import { createLocalExecutor } from '../cli/sweep/spawn-worker.ts';
+import { MAX_DURATION_MS, parseDuration } from '../base/os/parse-number.ts';
 import { computeDigest } from '../runner/run/simulate-run.ts';
-import type { Executor } from '../runner/sweep/backlog.ts';
-import { runSeed } from '../runner/sweep/run-seed.ts';
-import { sweep } from '../runner/sweep/sweep.ts';
-import { type RunSeed, runBatch } from '../runner/sweep/worker.ts';
+import { defaultSeeds, MAX_WORKERS } from '../runner/sweep/bounds.ts';
+import { sweepAndShrink } from '../runner/sweep/sweep-and-shrink.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
 import { type OpenedScenario, openScenario, type ScenarioSource } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
 import { SweepError, type SweepSummary } from './sweep-error.ts';
-import { shrinkAndDescribeFailures } from './sweep-failures.ts';
+import { createShrinkPolicy, describeFailures } from './sweep-failures.ts';
 
 export interface SweepOptions {
   /** A number of seeds starting at 1, or `[first, last]`. Default: 1000, or with `time` as many as fit. */
@@ -71,30 +67,30 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   const { testcase, inProcessProtocol } = opened;
   if (inProcessProtocol !== undefined) requireDeterministic(opened, seeds.from);
 
-  const { testcases, ended: endReason } = await sweep({
-    testcaseCount: 1,
+  const { summary: swept, shrunk } = await sweepAndShrink({
+    testcases: [testcase],
     seeds,
-    workerCount: workers,
     timeLimitMs,
-    executor:
+    target:
       inProcessProtocol === undefined
-        ? createLocalExecutor([testcase], { workers, runTimeoutMs: timeout, stderr: 'ignore' })
-        : createInProcessExecutor((_, seed) => runSeed(testcase, seed)),
+        ? { kind: 'workers', workers, runTimeoutMs: timeout, stderr: 'ignore' }
+        : { kind: 'in-process' },
     signal: signal ?? new AbortController().signal,
     // The library's sweeps cannot be resumed, so they keep no journal.
     journal: { add: () => {} },
     resumedJournal: undefined,
     onProgress: ({ done, planned, failed }) => onProgress({ done, wanted: planned, failed }),
+    onSwept: () => signal?.throwIfAborted(),
+    shrinking: createShrinkPolicy(opened, signal),
   });
 
-  signal?.throwIfAborted();
-  const testcaseSummary = must(testcases[0], 'summary');
+  const testcaseSummary = must(swept.testcases[0], 'summary');
   const { title } = testcase.build(seeds.from);
   const { runs, held, digest } = testcaseSummary;
   // An aborted sweep has already thrown.
-  const ended = endReason === 'time' ? 'time' : 'finished';
+  const ended = swept.ended === 'time' ? 'time' : 'finished';
   const summary: SweepSummary = { title, runs, failed: runs - held, ended, digest };
-  const failures = await shrinkAndDescribeFailures(opened, testcaseSummary, signal);
+  const failures = await describeFailures(opened, testcaseSummary, shrunk);
   signal?.throwIfAborted();
   if (failures.length > 0 || runs === 0) throw new SweepError(summary, failures);
   return summary;
@@ -115,31 +111,4 @@ function parseTimeLimit({ time }: SweepOptions): number | undefined {
   return time === undefined
     ? undefined
     : parseDuration(typeof time === 'number' ? `${time}ms` : time, 'time');
-}
-
-/**
- * Creates an executor that runs all batches in this process, for protocols that cannot be sent to workers. It
- * yields to the event loop after each progress report.
- */
-function createInProcessExecutor(run: RunSeed): Executor {
-  return (backlog, onResult) => {
-    let isStopped = false;
-    const runAll = async (): Promise<void> => {
-      while (!isStopped) {
-        const assignment = backlog.take();
-        if (assignment === undefined) return;
-        await runBatch(assignment.batch, run, {
-          send: (report) => {
-            if (report.kind === 'ran' && !isStopped) onResult(report.result, report.durationMs);
-          },
-        });
-      }
-    };
-    return {
-      ended: runAll(),
-      stop: () => {
-        isStopped = true;
-      },
-    };
-  };
 }

@@ -66,7 +66,8 @@ export const sweepCommand = defineCommand({
       outFolder: out,
     };
     const { sweepTestcases } = await import('../sweep/sweep.ts');
-    return sweepTestcases(options);
+    const runTimeoutMs = parseDuration(DEFAULT_RUN_TIMEOUT, '--patience');
+    return sweepTestcases(options, { outFolder: DEFAULT_OUT, runTimeoutMs });
   },
 });
 
@@ -75,7 +76,7 @@ export const sweepWorkerCommand = defineCommand({
   command: 'sweep-worker',
   describe: false,
   run: async () => {
-    const { runSweepWorker } = await import('../sweep/worker-main.ts');
+    const { runSweepWorker } = await import('../../runner/sweep/worker-main.ts');
     return runSweepWorker();
   },
 });

@@ -1,7 +1,6 @@
 /** The `shrink` command: reduces a failing run to a minimal scenario, and saves it as a testcase. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { must } from '../../base/lib/assert.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
@@ -20,11 +19,11 @@ import { formatDuration } from '../../runner/report/terminal/sweep.ts';
 import { type Failure, findFailures } from '../../runner/run/failures.ts';
 import { parseFingerprint } from '../../runner/run/fingerprint.ts';
 import { computeDigest } from '../../runner/run/simulate-run.ts';
-import { formatRegression, formatRegressionName } from '../../runner/shrink/regression.ts';
-import { type ShrinkOptions, type ShrinkResult, shrink } from '../../runner/shrink/shrink.ts';
+import { formatRegressionName } from '../../runner/shrink/regression.ts';
+import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
+import { shrinkFailure } from '../../runner/shrink/shrink-run.ts';
 import { isMissed } from '../../store/course/points/points-table.ts';
 import { gradeRun } from '../../store/course/run-grader.ts';
-import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import { err, out } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
 
@@ -111,24 +110,4 @@ function chooseFailure(run: OpenedRun, checker: string | undefined): Failure {
   );
   if (failure === undefined) throw badInput(`nothing to shrink: ${explainNoFailure(run, checker)}`);
   return failure;
-}
-
-/** A shrunk scenario, and the text of its testcase file. */
-export interface ShrunkTestcase extends ShrinkResult {
-  readonly text: string;
-}
-
-/**
- * Finds the smallest scenario that fails in the same way as the given run.
- * @param outputPath where the testcase will be saved, so that its relative paths resolve
- */
-export function shrinkFailure(
-  { file, name, scenario }: Pick<OpenedRun, 'file' | 'name' | 'scenario'>,
-  { fingerprint }: Failure,
-  outputPath: string,
-  options: ShrinkOptions,
-): ShrunkTestcase {
-  const shrunk = must(shrink(scenario, fingerprint, options), 'the same failure when the run is repeated');
-  const relocated = { ...shrunk, scenario: relocateScenarioPaths(shrunk.scenario, file, outputPath) };
-  return { ...shrunk, text: formatRegression(relocated, { testcase: name, seed: scenario.seed }) };
 }

@@ -1,11 +1,8 @@
-/** The flags of `sweep`, and what follows from them: its name, and the commands to join or resume it. */
+/** The flags of `sweep`, and the commands to join or resume a sweep that was started with them. */
 
 import { applicationCommand } from '../../base/os/home.ts';
 import { quote, quotePath } from '../../base/os/quote.ts';
-import { testcaseName } from '../../runner/open/testcase-name.ts';
 import type { SeedRange } from '../../runner/sweep/seed-range.ts';
-import { DEFAULT_OUT, DEFAULT_RUN_TIMEOUT } from '../commands/flags.ts';
-import { parseDuration } from '../parse-number.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
 
 export interface SweepFlags {
@@ -30,18 +27,8 @@ export interface SweepFlags {
   readonly color: boolean | undefined;
 }
 
-/** How many testcase names go into a sweep's name, and how long each may be. */
-const MAX_NAMES = 3;
-const MAX_NAME_LENGTH = 60;
-
-/** Derives the sweep's name, such as `read+quorum+2-more`, which is also its folder in `out/sweep/`. */
-export function formatSweepName(paths: readonly string[]): string {
-  const names = paths
-    .slice(0, MAX_NAMES)
-    .map((path) => testcaseName(path).replaceAll('/', '-').slice(0, MAX_NAME_LENGTH));
-  const omittedCount = paths.length - names.length;
-  return [...names, ...(omittedCount > 0 ? [`${omittedCount}-more`] : [])].join('+');
-}
+/** The defaults of flags, which the command to resume a sweep leaves out. */
+export type SweepDefaults = Pick<SweepFlags, 'outFolder' | 'runTimeoutMs'>;
 
 /** Formats the command that joins another machine to the sweep. */
 export function formatWorkerCommand({ queueUrl = '' }: SweepFlags): string {
@@ -49,7 +36,7 @@ export function formatWorkerCommand({ queueUrl = '' }: SweepFlags): string {
 }
 
 /** Formats the command that resumes the sweep with the same settings. */
-export function formatResumeCommand(flags: SweepFlags): string {
+export function formatResumeCommand(flags: SweepFlags, defaults: SweepDefaults): string {
   const {
     paths,
     queueUrl,
@@ -63,7 +50,7 @@ export function formatResumeCommand(flags: SweepFlags): string {
     seeds,
     color,
   } = flags;
-  const hasDefaultTimeout = runTimeoutMs === parseDuration(DEFAULT_RUN_TIMEOUT, '--patience');
+  const hasDefaultTimeout = runTimeoutMs === defaults.runTimeoutMs;
   // Must match the default of `--shrink` in `commands/sweep.ts`: on only with `--queue`.
   const shrinksByDefault = queueUrl !== undefined;
   const command = [
@@ -75,7 +62,7 @@ export function formatResumeCommand(flags: SweepFlags): string {
     ...(queueUrl === undefined ? ['--workers', `${workers}`] : ['--queue', quote(maskPassword(queueUrl))]),
     ...(hasDefaultTimeout ? [] : ['--patience', formatExactDuration(runTimeoutMs)]),
     ...(shrink === shrinksByDefault ? [] : [shrink ? '--shrink' : '--no-shrink']),
-    ...(outFolder === DEFAULT_OUT ? [] : ['--out', quote(outFolder)]),
+    ...(outFolder === defaults.outFolder ? [] : ['--out', quote(outFolder)]),
     ...(json ? ['--json'] : []),
     ...(junit === undefined ? [] : ['--junit', quote(junit)]),
     ...(color === undefined ? [] : [color ? '--color' : '--no-color']),

@@ -1,10 +1,10 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import { identifyBuild } from '../../runner/sweep/build.ts';
 import { OtherBuildError, runQueueWorker } from '../../runner/sweep/queue/queue-worker.ts';
+import { spawnWorker } from '../../runner/sweep/spawn-worker.ts';
 import { err } from '../output.ts';
-import { identifyBuild } from './build.ts';
 import { connectToRedis } from './redis.ts';
-import { spawnWorker } from './spawn-worker.ts';
 
 export interface WorkerFlags {
   readonly queueUrl: string;

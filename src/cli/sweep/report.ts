@@ -3,9 +3,9 @@ import { version } from '../../base/os/home.ts';
 import { formatRunCommand } from '../../runner/open/open-run.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { SweepReport } from '../../runner/report/sweep-result.ts';
+import { isUnlimited } from '../../runner/sweep/bounds.ts';
 import { combineDigests } from '../../runner/sweep/summary.ts';
 import type { SweepSummary } from '../../runner/sweep/sweep.ts';
-import { isUnlimited } from './resume.ts';
 
 /** Adds testcase names, reproduction commands and an overall verdict to the counts of a sweep. */
 export function createSweepReport(summary: SweepSummary, loadedTestcases: readonly Testcase[]): SweepReport {

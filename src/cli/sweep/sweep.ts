@@ -1,63 +1,62 @@
-import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
-import { makeFolder } from '../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { findTestcases } from '../../runner/open/find.ts';
+import { formatExplainHint } from '../../runner/open/open-run.ts';
 import { loadTestcase, type Testcase } from '../../runner/open/testcase.ts';
 import { formatJUnit } from '../../runner/report/junit.ts';
-import { formatSweepJson } from '../../runner/report/sweep-result.ts';
+import { formatSweepJson, type SweepReport } from '../../runner/report/sweep-result.ts';
 import { formatSweep } from '../../runner/report/terminal/sweep.ts';
 import type { Executor } from '../../runner/sweep/backlog.ts';
-import { Journal, type JournalHeader, type StoredJournal } from '../../runner/sweep/journal.ts';
+import type { JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
 import type { Broker } from '../../runner/sweep/queue/broker.ts';
-import { type SweepSummary, sweep } from '../../runner/sweep/sweep.ts';
-import { FOLDER_SCAN_EXTENSIONS } from '../../sim/scenario/read.ts';
-import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
-import { err, out } from '../output.ts';
-import { choosePaint } from '../paint.ts';
-import { formatResumeCommand, formatSweepName, formatWorkerCommand, type SweepFlags } from './flags.ts';
-import { ProgressPrinter } from './progress.ts';
 import {
   createQueueExecutor,
   createQueueName,
   drainAndDeleteQueue,
   readQueueName,
-} from './queue-executor.ts';
+} from '../../runner/sweep/queue/executor.ts';
+import {
+  createHeader,
+  openJournal,
+  readJournalToResume,
+  requireNoInterruptedSweep,
+  summaryPath,
+} from '../../runner/sweep/resume.ts';
+import type { ShrinkPolicy } from '../../runner/sweep/shrink-failures.ts';
+import { type SweepOutcome, sweepAndShrink } from '../../runner/sweep/sweep-and-shrink.ts';
+import { formatSweepName } from '../../runner/sweep/sweep-name.ts';
+import { FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../sim/scenario/read.ts';
+import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
+import { err, out } from '../output.ts';
+import { choosePaint } from '../paint.ts';
+import { formatResumeCommand, formatWorkerCommand, type SweepDefaults, type SweepFlags } from './flags.ts';
+import { ProgressPrinter } from './progress.ts';
 import { connectToRedis } from './redis.ts';
 import { createSweepReport } from './report.ts';
-import { createHeader, readJournalToResume, requireNoInterruptedSweep, summaryPath } from './resume.ts';
-import { shrinkFailures } from './shrink-failures.ts';
-import { createLocalExecutor } from './spawn-worker.ts';
+
+const MAX_SHRUNK_GROUPS = 20;
 
 /**
  * Implements the `sweep` command: runs testcases under many seeds, in local worker processes or on other
  * machines through a Redis queue. Results are appended to a journal as they arrive, so that `--resume` can
  * continue later.
  */
-export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
+export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults): Promise<ExitStatus> {
   const paint = await choosePaint(flags.color);
   const prepared = await prepareSweep(flags);
-  const { testcases, folder, broker } = prepared;
+  const { testcases, folder } = prepared;
   for (const { name, seed, build } of testcases)
     for (const remark of listSettingRemarks(build(seed))) err.line(`${name}: ${remark}`);
   const progress = new ProgressPrinter(flags.timeLimitMs);
-  const summary = await withIoErrorMessage(folder, () => runSweep(flags, prepared, progress)).finally(() => {
-    progress.end();
-    broker?.close();
-  });
+  const { summary, shrunk } = await withIoErrorMessage(folder, () => runSweep(flags, prepared, progress));
 
   const report = createSweepReport(summary, testcases);
-  const write = (path: string, text: string) => withIoErrorMessage(path, () => writeFileSync(path, text));
-  await write(summaryPath(folder), formatSweepJson(report));
-  if (flags.junit !== undefined) await write(flags.junit, formatJUnit(report, progress.throughput.elapsedMs));
-  const shouldShrink = flags.shrink && summary.ended !== 'stopped';
-  const shrunkPaths = shouldShrink
-    ? await withIoErrorMessage(folder, () => shrinkFailures(report, testcases, folder, flags))
-    : [];
-
-  const hints = { folder, resumeCommand: formatResumeCommand(flags), shrunkPaths };
+  // These include the files left by an earlier sweep.
+  const shrunkPaths = shrunk.map(({ outputPath }) => outputPath).filter((path) => existsSync(path));
+  const hints = { folder, resumeCommand: formatResumeCommand(flags, defaults), shrunkPaths };
   if (flags.json) out.write(formatSweepJson(report));
   else out.lines(formatSweep(report, progress.throughput, hints, paint));
   return report.verdict === 'crashed' ? EXIT.internalError : EXIT_BY_VERDICT[report.verdict];
@@ -93,50 +92,91 @@ async function prepareSweep(flags: SweepFlags): Promise<PreparedSweep> {
   return { testcases, header, resumedJournal, folder, broker };
 }
 
-/** Runs until all seeds are done, time is up, or Ctrl-C is pressed. A second Ctrl-C kills the process. */
+/**
+ * Runs until all seeds are done, time is up, or Ctrl-C is pressed, then writes the reports and shrinks. A second
+ * Ctrl-C, or one while shrinking, kills the process.
+ */
 async function runSweep(
   flags: SweepFlags,
   prepared: PreparedSweep,
   progress: ProgressPrinter,
-): Promise<SweepSummary> {
+): Promise<SweepOutcome> {
   const { testcases, header, resumedJournal, folder, broker } = prepared;
   const abortController = new AbortController();
   const abort = (): void => abortController.abort();
-  makeFolder(folder);
-  // Read this before the journal gets a new header, which names a new queue.
-  const previousQueue = readQueueName(folder);
-  // A summary marks the sweep as ended, so remove the one from an earlier sweep.
-  rmSync(summaryPath(folder), { force: true });
-  const journal =
-    resumedJournal === undefined
-      ? Journal.create(folder, header)
-      : Journal.resume(folder, resumedJournal, header);
-  process.once('SIGINT', abort);
-  process.once('SIGTERM', abort);
+  // What only the runs need is released before shrinking starts, or after an error; each of them once.
+  const cleanups = [() => progress.end(), () => broker?.close()];
+  const release = (): void => {
+    for (const cleanUp of cleanups.splice(0)) cleanUp();
+  };
   try {
+    // Read this before the journal gets a new header, which names a new queue.
+    const previousQueue = readQueueName(folder);
+    const journal = openJournal(folder, header, resumedJournal);
+    process.once('SIGINT', abort).once('SIGTERM', abort);
+    cleanups.push(
+      () => process.off('SIGINT', abort).off('SIGTERM', abort),
+      () => journal.close(),
+    );
     const previous =
       broker !== undefined && previousQueue !== undefined
         ? await drainAndDeleteQueue(broker, previousQueue, journal, resumedJournal)
         : resumedJournal;
-    return await sweep({
-      testcaseCount: testcases.length,
+    return await sweepAndShrink({
+      testcases,
       seeds: header.seeds,
       journal,
       timeLimitMs: flags.timeLimitMs,
       resumedJournal: previous,
-      // With a queue, the real count is only known once workers connect.
-      workerCount: broker === undefined ? flags.workers : 1,
-      executor:
+      target:
         broker === undefined
-          ? createLocalExecutor(testcases, flags)
-          : startQueueExecutor(flags, header, broker, progress),
+          ? { kind: 'workers', workers: flags.workers, runTimeoutMs: flags.runTimeoutMs }
+          : { kind: 'queue', executor: startQueueExecutor(flags, header, broker, progress) },
       signal: abortController.signal,
       onProgress: (state) => progress.update(state),
+      onSwept: async (summary) => {
+        release();
+        const report = createSweepReport(summary, testcases);
+        await writeReports(report, folder, flags.junit, progress.throughput.elapsedMs);
+        if (flags.shrink && summary.ended !== 'stopped') printMissedPoints(report);
+      },
+      shrinking: flags.shrink ? createShrinkPolicy(folder, flags) : undefined,
     });
   } finally {
-    journal.close();
-    process.off('SIGINT', abort);
-    process.off('SIGTERM', abort);
+    release();
+  }
+}
+
+async function writeReports(
+  report: SweepReport,
+  folder: string,
+  junit: string | undefined,
+  elapsedMs: number,
+): Promise<void> {
+  const write = (path: string, text: string) => withIoErrorMessage(path, () => writeFileSync(path, text));
+  await write(summaryPath(folder), formatSweepJson(report));
+  if (junit !== undefined) await write(junit, formatJUnit(report, elapsedMs));
+}
+
+/** `--shrink` writes a minimal testcase for each group of similar failures to `shrunk/` in the sweep's folder. */
+function createShrinkPolicy(folder: string, { workers, runTimeoutMs }: SweepFlags): ShrinkPolicy {
+  return {
+    select: (failures) => failures.slice(0, MAX_SHRUNK_GROUPS),
+    pathFor: ({ testcase: { name }, seed, checker }) =>
+      join(folder, 'shrunk', `${name.replaceAll('/', '-')}-${seed}-${checker}.yaml`),
+    writesFiles: true,
+    timeBudgetMs: runTimeoutMs,
+    workers: { count: workers, timeoutMs: runTimeoutMs },
+  };
+}
+
+/** Classic testcases fail by missing points, which cannot be shrunk. Points to `explain` instead. */
+function printMissedPoints({ testcases }: SweepReport): void {
+  for (const { file, testcase, groups } of testcases) {
+    const brokenGroup = groups.find(({ kind }) => kind === 'broken');
+    if (brokenGroup === undefined || isScenarioFile(file)) continue;
+    const [seed = 0] = brokenGroup.seeds;
+    err.line(`${testcase}: missed points cannot be shrunk; ${formatExplainHint(file, seed)}`);
   }
 }
 
@@ -149,7 +189,9 @@ function startQueueExecutor(
 ): Executor {
   err.line(`workers: ${formatWorkerCommand(flags)}`);
   const { runTimeoutMs } = flags;
-  return createQueueExecutor(broker, header, { name: formatSweepName(flags.paths), runTimeoutMs }, progress);
+  return createQueueExecutor(broker, header, { name: formatSweepName(flags.paths), runTimeoutMs }, (count) =>
+    progress.updateWorkers(count),
+  );
 }
 
 /** Runs `action`, and converts file system and Redis errors to user errors that say what to change. */

@@ -21,10 +21,17 @@ import { CommandRunner } from '../../systems/native/program-runner.ts';
 import { bundleServices, loadServices } from '../../systems/node/load/load.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
-import type { TestcaseText } from '../sweep/worker.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { testcaseName } from './testcase-name.ts';
+
+/** A testcase as sent to workers: a snapshot of its file from when the sweep began. */
+export interface TestcaseText {
+  readonly file: string;
+  readonly text: string;
+  /** The bundled code of its custom protocol or services, if any. */
+  readonly program?: string;
+}
 
 /** A loaded and validated testcase. */
 export interface Testcase {

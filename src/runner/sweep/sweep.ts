@@ -43,8 +43,8 @@ export interface SweepSummary {
 }
 
 /**
- * The core of a sweep, shared by the CLI and the library: runs every testcase once under every seed, skipping
- * runs already in the journal, and aggregates the results.
+ * The core of a sweep: runs every testcase once under every seed, skipping runs already in the journal, and
+ * aggregates the results.
  */
 export async function sweep(options: SweepOptions): Promise<SweepSummary> {
   const { testcaseCount, seeds, workerCount, resumedJournal, journal, signal } = options;

@@ -1,8 +1,9 @@
 import type { ChildProcess } from 'node:child_process';
+import type { TestcaseText } from '../open/testcase.ts';
 import type { BatchSource, Execution, OnBatchResult } from './backlog.ts';
 import type { Batch } from './batch.ts';
 import { CrashIsolation } from './crash-isolation.ts';
-import type { TestcaseText, WorkerReport, WorkerRequest } from './worker.ts';
+import type { WorkerReport, WorkerRequest } from './worker.ts';
 
 export interface WorkerPoolOptions {
   readonly size: number;

@@ -1,15 +1,8 @@
 /** The main loop of a sweep's worker process, and the messages it exchanges with `WorkerPool`. */
 
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import type { TestcaseText } from '../open/testcase.ts';
 import { type Batch, type BatchResult, BatchTally, type SeedOutcome } from './batch.ts';
-
-/** A testcase as sent to workers: a snapshot of its file from when the sweep began. */
-export interface TestcaseText {
-  readonly file: string;
-  readonly text: string;
-  /** The bundled code of its custom protocol or services, if any. */
-  readonly program?: string;
-}
 
 export type WorkerRequest =
   | { readonly kind: 'prepare'; readonly testcases: readonly TestcaseText[] }

@@ -1,8 +1,9 @@
 import { fork } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { TestcaseText } from '../../../src/runner/open/testcase.ts';
 import type { SeedOutcome } from '../../../src/runner/sweep/batch.ts';
-import type { TestcaseText, WorkerReport, WorkerRequest } from '../../../src/runner/sweep/worker.ts';
+import type { WorkerReport, WorkerRequest } from '../../../src/runner/sweep/worker.ts';
 import { serveRequests } from '../../../src/runner/sweep/worker.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 

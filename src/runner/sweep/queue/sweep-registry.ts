@@ -1,5 +1,5 @@
 import { compareText } from '../../../base/lib/order.ts';
-import type { TestcaseText } from '../worker.ts';
+import type { TestcaseText } from '../../open/testcase.ts';
 import type { Broker } from './broker.ts';
 
 /** A distributed sweep, as advertised to workers. Stored as JSON, so other versions rely on these names. */

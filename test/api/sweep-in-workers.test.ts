@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { run, sweep } from '../../../src/api/index.ts';
-import { must } from '../../../src/base/lib/assert.ts';
-import { shrinkInWorker } from '../../../src/cli/sweep/shrink-in-worker.ts';
-import { hermits } from '../../api/hermits.ts';
-import { sweepErrorOf } from '../../api/sweep-error-of.ts';
-import { temporaryFolder } from '../../cli/application.ts';
+import { run, sweep } from '../../src/api/index.ts';
+import { must } from '../../src/base/lib/assert.ts';
+import { shrinkInWorker } from '../../src/runner/sweep/shrink-in-worker.ts';
+import { temporaryFolder } from '../cli/application.ts';
+import { hermits } from './hermits.ts';
+import { sweepErrorOf } from './sweep-error-of.ts';
 
 const CALM = {
   title: 'Nothing happens',

@@ -1,8 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
-import type { Executor } from '../../runner/sweep/backlog.ts';
-import type { TestcaseText } from '../../runner/sweep/worker.ts';
-import { WorkerPool } from '../../runner/sweep/worker-pool.ts';
+import type { TestcaseText } from '../open/testcase.ts';
+import type { Executor } from './backlog.ts';
+import { WorkerPool } from './worker-pool.ts';
 
 export interface SpawnOptions {
   readonly stderr?: 'inherit' | 'ignore' | undefined;

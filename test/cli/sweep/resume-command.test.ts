@@ -1,5 +1,5 @@
 import test from 'ava';
-import { formatResumeCommand, type SweepFlags } from '../../src/cli/sweep/flags.ts';
+import { formatResumeCommand, type SweepFlags } from '../../../src/cli/sweep/flags.ts';
 
 const DEFAULT_FLAGS: SweepFlags = {
   paths: ['a.yaml'],
@@ -18,7 +18,9 @@ const DEFAULT_FLAGS: SweepFlags = {
 
 /** Returns the part of the command between the testcase and `--resume`. */
 function formatFlags(flags: Partial<SweepFlags>): string | undefined {
-  return / sweep a\.yaml (.*) --resume$/.exec(formatResumeCommand({ ...DEFAULT_FLAGS, ...flags }))?.[1];
+  return / sweep a\.yaml (.*) --resume$/.exec(
+    formatResumeCommand({ ...DEFAULT_FLAGS, ...flags }, DEFAULT_FLAGS),
+  )?.[1];
 }
 
 test('the resume command leaves out settings that have their default', (t) => {

@@ -1,14 +1,13 @@
 /** The coordinating side of `sweep --queue`: submits batches of seeds to Redis, and collects results. */
 import { randomBytes } from 'node:crypto';
-import { must } from '../../base/lib/assert.ts';
-import type { Executor } from '../../runner/sweep/backlog.ts';
-import type { Journal, JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
-import type { Broker } from '../../runner/sweep/queue/broker.ts';
-import { QueueDispatcher } from '../../runner/sweep/queue/dispatcher.ts';
-import { deleteSweep, fetchStoredResults } from '../../runner/sweep/queue/leftovers.ts';
-import { identifyBuild } from './build.ts';
-import type { ProgressPrinter } from './progress.ts';
-import { readJournalIfValid } from './resume.ts';
+import { must } from '../../../base/lib/assert.ts';
+import type { Executor } from '../backlog.ts';
+import { identifyBuild } from '../build.ts';
+import type { Journal, JournalHeader, StoredJournal } from '../journal.ts';
+import { readJournalIfValid } from '../resume.ts';
+import type { Broker } from './broker.ts';
+import { QueueDispatcher } from './dispatcher.ts';
+import { deleteSweep, fetchStoredResults } from './leftovers.ts';
 
 /** Creates a unique queue name. A resumed sweep gets a new queue too. */
 export function createQueueName(): string {
@@ -43,11 +42,10 @@ export function createQueueExecutor(
   broker: Broker,
   { queue, testcases }: JournalHeader,
   { name, runTimeoutMs }: { readonly name: string; readonly runTimeoutMs: number },
-  progress: ProgressPrinter,
+  onWorkerCount: (count: number) => void,
 ): Executor {
   // Workers identify a sweep by the name of its queue. `name` is only for display.
   const id = must(queue, 'the name of the queue');
   const sweep = { id, name, build: identifyBuild(), testcases, runTimeoutMs, since: Date.now() };
-  return (backlog, onResult) =>
-    new QueueDispatcher(broker, sweep, backlog, onResult, (count) => progress.updateWorkers(count));
+  return (backlog, onResult) => new QueueDispatcher(broker, sweep, backlog, onResult, onWorkerCount);
 }

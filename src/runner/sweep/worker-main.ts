@@ -3,10 +3,10 @@ import { Worker } from 'node:worker_threads';
 import { must } from '../../base/lib/assert.ts';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { prepareTestcase } from '../../runner/open/testcase.ts';
-import { runSeed } from '../../runner/sweep/run-seed.ts';
-import { serveRequests, type WorkerReport, type WorkerRequest } from '../../runner/sweep/worker.ts';
+import { prepareTestcase } from '../open/testcase.ts';
+import { runSeed } from './run-seed.ts';
 import { handleShrinkRequest, type ShrinkRequest, type ShrinkResult } from './shrink-in-worker.ts';
+import { serveRequests, type WorkerReport, type WorkerRequest } from './worker.ts';
 
 /** Main function of a process spawned by `sweep` or `worker`: serves requests until its parent is gone. */
 export async function runSweepWorker(): Promise<never> {

@@ -2,36 +2,23 @@
  * Decides whether a sweep resumes or starts over, and with which seeds, from the files in its folder: the
  * journal, to which results are appended, and the summary, which marks a sweep that has ended.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { MAX_SEED } from '../../base/lib/random.ts';
+import { makeFolder } from '../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import type { Testcase } from '../../runner/open/testcase.ts';
-import type { JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
-import { JournalError, journalPath, readJournal } from '../../runner/sweep/journal.ts';
-import type { SeedRange } from '../../runner/sweep/seed-range.ts';
+import type { Testcase } from '../open/testcase.ts';
+import { defaultSeeds } from './bounds.ts';
 import { hashProgram } from './build.ts';
-import type { SweepFlags } from './flags.ts';
+import type { JournalHeader, StoredJournal } from './journal.ts';
+import { Journal, JournalError, journalPath, readJournal } from './journal.ts';
+import type { SeedRange } from './seed-range.ts';
 
 const JOURNAL_FORMAT_VERSION = 1;
-/** The seeds used when neither --seeds nor --time is given. */
-const DEFAULT_SEEDS: SeedRange = { from: 1, to: 1_000 };
-const UNLIMITED_SEEDS: SeedRange = { from: 1, to: MAX_SEED };
-
-/** Returns the seeds to use without --seeds. With a time limit, as many are run as fit. */
-export function defaultSeeds(timeLimitMs: number | undefined): SeedRange {
-  return timeLimitMs === undefined ? DEFAULT_SEEDS : UNLIMITED_SEEDS;
-}
 
 /** Returns the path of the summary, which is written next to the journal when a sweep ends. */
 export function summaryPath(folder: string): string {
   return join(folder, 'summary.json');
-}
-
-/** Whether the range is open-ended, so that only the time limit ends the sweep. */
-export function isUnlimited({ to }: SeedRange): boolean {
-  return to === MAX_SEED;
 }
 
 /** Reads the journal for --resume, if there is one. Throws a `UserError` if it is unreadable or invalid. */
@@ -48,7 +35,7 @@ export function readJournalToResume(folder: string): StoredJournal | undefined {
 
 /** Creates the journal's header, and throws a `UserError` if `previous` is from a different sweep. */
 export function createHeader(
-  { seeds, timeLimitMs }: Pick<SweepFlags, 'seeds' | 'timeLimitMs'>,
+  { seeds, timeLimitMs }: { readonly seeds: SeedRange | undefined; readonly timeLimitMs: number | undefined },
   loadedTestcases: readonly Testcase[],
   previous: StoredJournal | undefined,
 ): JournalHeader {
@@ -62,6 +49,18 @@ export function createHeader(
   };
   if (previous !== undefined) requireSameSweep(previous.header, header);
   return header;
+}
+
+/** Prepares the folder for a sweep that starts or resumes, and opens its journal for appending. */
+export function openJournal(
+  folder: string,
+  header: JournalHeader,
+  resumed: StoredJournal | undefined,
+): Journal {
+  makeFolder(folder);
+  // A summary marks the sweep as ended, so remove the one from an earlier sweep.
+  rmSync(summaryPath(folder), { force: true });
+  return resumed === undefined ? Journal.create(folder, header) : Journal.resume(folder, resumed, header);
 }
 
 /** Reads the folder's journal. Returns `undefined` if it is missing or invalid. */

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
-import { application, runApplication, temporaryFolder } from '../../cli/application.ts';
-import { follow } from '../../cli/follow.ts';
-import { faultOfXml } from '../../cli/xml.ts';
+import { application, runApplication, temporaryFolder } from '../application.ts';
+import { follow } from '../follow.ts';
+import { faultOfXml } from '../xml.ts';
 
 const SOUND = `
 title: a register is linearizable in a group of three

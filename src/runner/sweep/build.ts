@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { INSTALL_ROOT, version } from '../../base/os/home.ts';
-import { prepareTestcase } from '../../runner/open/testcase.ts';
-import type { Build } from '../../runner/sweep/queue/sweep-registry.ts';
-import { runSeed } from '../../runner/sweep/run-seed.ts';
+import { prepareTestcase } from '../open/testcase.ts';
+import type { Build } from './queue/sweep-registry.ts';
+import { runSeed } from './run-seed.ts';
 
 /**
  * A short scenario that exercises most of the simulator. Two machines may share a sweep only if they get the

@@ -7,10 +7,10 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Broker } from '../../../src/runner/sweep/queue/broker.ts';
 import { SweepRegistry } from '../../../src/runner/sweep/queue/sweep-registry.ts';
-import { application, temporaryFolder } from '../../cli/application.ts';
-import { follow } from '../../cli/follow.ts';
+import { redisFor } from '../../runner/sweep/redis-server.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { redisFor } from './redis-server.ts';
+import { application, temporaryFolder } from '../application.ts';
+import { follow } from '../follow.ts';
 
 /** The register is linearizable in every run, but the scenario expects the opposite. */
 const FAILING = `

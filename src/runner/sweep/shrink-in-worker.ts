@@ -1,10 +1,9 @@
 /** Shrinks a failing run in a worker process, which can be killed if a candidate run hangs. */
 
-import { prepareTestcase, type Testcase } from '../../runner/open/testcase.ts';
-import { findFailures } from '../../runner/run/failures.ts';
-import { parseFingerprint } from '../../runner/run/fingerprint.ts';
-import type { TestcaseText } from '../../runner/sweep/worker.ts';
-import { type ShrunkTestcase, shrinkFailure } from '../shrink/shrink.ts';
+import { prepareTestcase, type Testcase, type TestcaseText } from '../open/testcase.ts';
+import { findFailures } from '../run/failures.ts';
+import { parseFingerprint } from '../run/fingerprint.ts';
+import { type ShrunkTestcase, shrinkFailure } from '../shrink/shrink-run.ts';
 import { type SpawnOptions, spawnWorker } from './spawn-worker.ts';
 
 /** Identifies the run to shrink, and limits the effort. */
