@@ -11,7 +11,7 @@ const SOUND = "export { failuresOf } from './src/explore/failures.ts';";
 /** The entry of the core with the bug, which runs the job of a worker. */
 const MUTANT = `
 import { parentPort, workerData } from 'node:worker_threads';
-import { runJob } from './test/mutants/worker.ts';
+import { runJob } from './worker.ts';
 runJob(workerData, (finding) => parentPort.postMessage(finding), sound.failuresOf);
 `;
 

@@ -6,14 +6,7 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { readScenarioFile } from './parse/scenario-file.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
-import {
-  DEFAULT_SEED,
-  FOLDER_SCAN_EXTENSIONS,
-  isScenarioFile,
-  readTestcase,
-} from './parse/testcase.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { ProgramError } from '../../systems/native/program-error.ts';
@@ -21,10 +14,19 @@ import { CommandRunner } from '../../systems/native/program-runner.ts';
 import { bundleServices, loadServices } from '../../systems/node/load/load.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
-import type { TestcaseText } from '../sweep/worker.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
+import { readScenarioFile } from './parse/scenario-file.ts';
+import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from './parse/testcase.ts';
 import { testcaseName } from './testcase-name.ts';
+
+/** A testcase as sent to workers: a snapshot of its file from when the sweep began. */
+export interface TestcaseText {
+  readonly file: string;
+  readonly text: string;
+  /** The bundled code of its custom protocol or services, if any. */
+  readonly program?: string;
+}
 
 /** A loaded and validated testcase. */
 export interface Testcase {
