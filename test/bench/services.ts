@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../src/runner/open/testcase.ts';
+import { loadTestcase } from '../../src/runner/open/load.ts';
 import { simulate } from '../../src/runner/run/simulate.ts';
 import { playSimulation } from '../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../src/runner/run/trace.ts';

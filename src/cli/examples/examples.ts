@@ -5,7 +5,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { EXAMPLES_FOLDER, listExamples } from '../../runner/open/examples.ts';
-import { loadTestcase } from '../../runner/open/testcase.ts';
+import { loadTestcase } from '../../runner/open/load.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { out } from '../output.ts';
 

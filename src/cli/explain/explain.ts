@@ -8,7 +8,8 @@ import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../runner/expl
 import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
-import { formatRunCommand, type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatLeadUp } from '../../runner/report/lead-up.ts';
 import { formatOdds } from '../../runner/report/terminal/odds.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';

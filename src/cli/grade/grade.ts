@@ -6,14 +6,15 @@ import { isMissed } from '../../check/points-table.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
-import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { loadTestcases } from '../../runner/open/load.ts';
 import {
   CLASSIC_EXTENSIONS,
   FOLDER_SCAN_EXTENSIONS,
   isScenarioFile,
 } from '../../runner/open/parse/testcase.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
-import { loadTestcases, type Testcase } from '../../runner/open/testcase.ts';
+import { type Testcase } from '../../runner/open/testcase.ts';
 import { formatGrades, type Grade } from '../../runner/report/terminal/grade.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
 import { getPointsVerdict } from '../../runner/run/verdict.ts';

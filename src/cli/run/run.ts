@@ -1,12 +1,14 @@
 import { copyFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
 import { joinWithAnd } from '../../base/lib/words.ts';
 import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { findTestcases } from '../../runner/open/find.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
-import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
-import { loadTestcases, type Testcase } from '../../runner/open/testcase.ts';
+import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
 import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatSummary, type RunSummary } from '../../runner/report/terminal/run.ts';
@@ -14,7 +16,6 @@ import { createRenamer, isServiceHostEvent } from '../../runner/run/program-name
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { runAndWriteReport } from '../report/write-report.ts';
 import { createActDetails } from './act-details.ts';
 import { RUN_FORMATTERS } from './run-formatter.ts';
 
@@ -39,7 +40,7 @@ const CLASSIC_LOG_NAMES = ['dbg.log', 'stats.log', 'msgcount.log'];
 
 /** Implements the default command: runs each testcase once, prints its verdicts and writes its files. */
 export async function run(options: RunOptions): Promise<ExitStatus> {
-  const testcases = loadTestcases(options.paths);
+  const testcases = await loadOnlyWhatIsNeeded(options.paths);
   const paint = await choosePaint(options.color);
   const print = (lines: readonly string[]): void => out.lines(options.quiet ? [] : lines);
   const results: RunSummary[] = [];
@@ -51,6 +52,7 @@ export async function run(options: RunOptions): Promise<ExitStatus> {
     const result = await runGuarded(command, () => runAndPrint(testcase, context));
     if (options.quiet && result.verdict !== 'holds') err.line(`${result.verdict}: ${command}`);
     if (options.report) {
+      const { runAndWriteReport } = await import('../report/write-report.ts');
       // A report needs all events, which a normal run does not keep, so this simulates the run again.
       const reportPath = await runGuarded(command, () => runAndWriteReport(testcase, seed, folder, command));
       print([`  report  ${reportPath}`]);
@@ -60,6 +62,15 @@ export async function run(options: RunOptions): Promise<ExitStatus> {
   }
   if (results.length > 1) print(formatSummary(results, paint));
   return getWorstStatus(results.map(({ verdict }) => verdict));
+}
+
+/** Loads the testcases. Importing what scenario files need takes as long as a whole classic run. */
+async function loadOnlyWhatIsNeeded(paths: readonly string[]): Promise<readonly Testcase[]> {
+  const files = findTestcases(paths, FOLDER_SCAN_EXTENSIONS);
+  if (files.every((file) => CLASSIC_EXTENSIONS.includes(extname(file))))
+    return loadAll(files, loadClassicTestcase);
+  const { loadTestcase } = await import('../../runner/open/load.ts');
+  return loadAll(files, loadTestcase);
 }
 
 interface RunContext {

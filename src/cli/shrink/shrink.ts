@@ -9,12 +9,8 @@ import { badInput } from '../../base/os/user-error.ts';
 import { isMissed } from '../../check/points-table.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
-import {
-  formatExplainHint,
-  formatRunCommand,
-  openRun,
-  warnIfRunDiffers,
-} from '../../runner/open/open-run.ts';
+import { openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { formatExplainHint, formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts';
 import { formatDuration } from '../../runner/report/terminal/sweep.ts';
 import { type Failure, findFailures } from '../../runner/run/failures.ts';

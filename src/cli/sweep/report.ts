@@ -1,6 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
 import { version } from '../../base/os/home.ts';
-import { formatRunCommand } from '../../runner/open/open-run.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { SweepReport } from '../../runner/report/sweep-result.ts';
 import { isUnlimited } from '../../runner/sweep/bounds.ts';

@@ -4,9 +4,10 @@ import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-statu
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { findTestcases } from '../../runner/open/find.ts';
-import { formatExplainHint } from '../../runner/open/open-run.ts';
+import { loadTestcase } from '../../runner/open/load.ts';
 import { FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../runner/open/parse/testcase.ts';
-import { loadTestcase, type Testcase } from '../../runner/open/testcase.ts';
+import { formatExplainHint } from '../../runner/open/run-command.ts';
+import { type Testcase } from '../../runner/open/testcase.ts';
 import { formatJUnit } from '../../runner/report/junit.ts';
 import { formatSweepJson, type SweepReport } from '../../runner/report/sweep-result.ts';
 import { formatSweep } from '../../runner/report/terminal/sweep.ts';

@@ -1,6 +1,6 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../runner/open/testcase.ts';
+import { loadTestcase } from '../../runner/open/load.ts';
 import type { DigestedEvent, EventRange, RunDigests } from '../../runner/run/find-divergence.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { formatTraceLine } from '../../runner/run/trace.ts';

@@ -2,8 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE } from '../../base/os/home.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
-import { formatRunCommand } from '../../runner/open/open-run.ts';
-import { loadTestcase, type Testcase } from '../../runner/open/testcase.ts';
+import { loadTestcase } from '../../runner/open/load.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { type Testcase } from '../../runner/open/testcase.ts';
 import { formatVerification, type Verification } from '../../runner/report/terminal/verify.ts';
 import type { EventRange } from '../../runner/run/find-divergence.ts';
 import {

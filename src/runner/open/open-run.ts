@@ -1,14 +1,13 @@
-/** Opens the run that a command such as `explain` is given, and formats the commands that reproduce it. */
+/** Opens the run that a command such as `explain` is given. */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { applicationCommand, version } from '../../base/os/home.ts';
+import { version } from '../../base/os/home.ts';
 import { suggestFile } from '../../base/os/missing-file.ts';
-import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { locateTestcase, toExampleName } from './examples.ts';
+import { locateTestcase } from './examples.ts';
+import { loadTestcase } from './load.ts';
 import { findTestcaseOfRun, INJECTED_FAULTS_FILE, readSavedRun } from './saved-run.ts';
-import { loadTestcase } from './testcase.ts';
 
 /** A reproducible run: a testcase built for one seed. */
 export interface OpenedRun {
@@ -72,14 +71,4 @@ export function warnIfRunDiffers({ file, saved }: OpenedRun, digest: string, war
   warn(
     `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: either ${file} or Orrery${versions} has changed`,
   );
-}
-
-/** Formats the command line for a run. Without a `subcommand` such as `explain`, it reruns the testcase. */
-export function formatRunCommand(file: string, seed: number, ...subcommand: readonly string[]): string {
-  return [applicationCommand(), ...subcommand, quotePath(toExampleName(file)), '--seed', seed].join(' ');
-}
-
-/** Formats the hint for a graded run that lost points, which `shrink` cannot handle. */
-export function formatExplainHint(file: string, seed: number): string {
-  return `to see which points: ${formatRunCommand(file, seed, 'explain')}`;
 }

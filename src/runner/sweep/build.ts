@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { INSTALL_ROOT, version } from '../../base/os/home.ts';
-import { prepareTestcase } from '../open/testcase.ts';
+import { prepareTestcase } from '../open/load.ts';
 import type { Build } from './queue/sweep-registry.ts';
 import { runSeed } from './run-seed.ts';
 

@@ -1,6 +1,7 @@
 /** Shrinks a failing run in a worker process, which can be killed if a candidate run hangs. */
 
-import { prepareTestcase, type Testcase, type TestcaseText } from '../open/testcase.ts';
+import { prepareTestcase } from '../open/load.ts';
+import { type Testcase, type TestcaseText } from '../open/testcase.ts';
 import { findFailures } from '../run/failures.ts';
 import { parseFingerprint } from '../run/fingerprint.ts';
 import { type ShrunkTestcase, shrinkFailure } from './shrink-run.ts';

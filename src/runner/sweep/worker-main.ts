@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads';
 import { must } from '../../base/lib/assert.ts';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { prepareTestcase } from '../open/testcase.ts';
+import { prepareTestcase } from '../open/load.ts';
 import { runSeed } from './run-seed.ts';
 import { handleShrinkRequest, type ShrinkRequest, type ShrinkResult } from './shrink-in-worker.ts';
 import { serveRequests, type WorkerReport, type WorkerRequest } from './worker.ts';

@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { prepareTestcase } from '../../../src/runner/open/testcase.ts';
+import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { Backlog } from '../../../src/runner/sweep/backlog.ts';
 import { BatchTally } from '../../../src/runner/sweep/batch.ts';
 import { DigestSum } from '../../../src/runner/sweep/digest-sum.ts';

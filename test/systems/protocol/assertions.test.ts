@@ -1,5 +1,5 @@
 import test from 'ava';
-import { prepareTestcase } from '../../../src/runner/open/testcase.ts';
+import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { runFiles, writeFiles } from '../sandbox/globals/run-files.ts';
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
-import { prepareTestcase } from '../../../src/runner/open/testcase.ts';
+import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { ProtocolProgram } from '../../../src/sim/scenario/protocol-program.ts';
 import { runWithTimeLimit } from '../../../src/systems/sandbox/load/watchdog.ts';

@@ -1,8 +1,9 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
-import { buildClassic } from '../../../store/course/conf/build.ts';
-import { parseClassic } from '../../../store/course/conf/testcase.ts';
+
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
+import { buildClassic } from '../../../store/course/conf/build.ts';
+import { parseClassic } from '../../../store/course/conf/testcase.ts';
 
 /** A validated testcase, which can build a scenario for any seed. */
 export interface ParsedTestcase {
@@ -44,7 +45,7 @@ export function readTestcase(text: string, file: string, parseScenarioFile: Test
   return isScenarioFile(file) ? parseScenarioFile(text, file) : readClassic(text, file);
 }
 
-function readClassic(text: string, file: string): ParsedTestcase {
+export function readClassic(text: string, file: string): ParsedTestcase {
   const testcase = parseClassic(text, file);
   return { seed: undefined, build: (seed = DEFAULT_SEED) => buildClassic(testcase, seed) };
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
-import { loadTestcases } from '../../../../src/runner/open/testcase.ts';
+import { loadTestcases } from '../../../../src/runner/open/load.ts';
 import { judgeRun } from '../../../../src/runner/run/judge-run.ts';
 import type { CheckerName } from '../../../../src/sim/scenario/expectation.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { prepareTestcase } from '../../../../src/runner/open/testcase.ts';
+import { prepareTestcase } from '../../../../src/runner/open/load.ts';
 import { playSimulation } from '../../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../../src/runner/run/trace.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
