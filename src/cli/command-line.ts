@@ -29,7 +29,6 @@ import { clusterCommand } from './commands/cluster.ts';
 import { examplesCommand } from './commands/examples.ts';
 import { explainCommand } from './commands/explain.ts';
 import { exploreCommand } from './commands/explore.ts';
-import type { Command, GlobalFlags } from './commands/flags.ts';
 import { gradeCommand } from './commands/grade.ts';
 import { healthCommand } from './commands/health.ts';
 import { createHelpCommand, HELP_COLUMNS, schemaCommand } from './commands/help.ts';
@@ -46,6 +45,7 @@ import { sweepCommand, sweepWorkerCommand } from './commands/sweep.ts';
 import { tortureCommand } from './commands/torture.ts';
 import { observeRunCommand, verifyCommand } from './commands/verify.ts';
 import { workerCommand } from './commands/worker.ts';
+import type { Command, GlobalFlags } from './flags.ts';
 import { out } from './output.ts';
 import { formatUsageError } from './usage-error.ts';
 

@@ -4,8 +4,8 @@
  */
 import type { Argv } from 'yargs';
 import { DEFAULT_STORAGE, STORAGES } from '../../store/server/storage/engine.ts';
+import { defineCommand, type GlobalFlags, textFlag } from '../flags.ts';
 import { declareNodeAddressFlags } from './client.ts';
-import { defineCommand, type GlobalFlags, textFlag } from './flags.ts';
 
 const declareSnapshotFlags = (parser: Argv<GlobalFlags>) =>
   declareNodeAddressFlags(parser)

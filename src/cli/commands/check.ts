@@ -3,7 +3,7 @@ import { badUsage } from '../../base/os/user-error.ts';
 import type { ModelName } from '../../check/models/judge.ts';
 import { ISOLATION_LEVELS } from '../../check/transactions/isolation.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
-import { defineCommand, switchFlag, textFlag } from './flags.ts';
+import { defineCommand, switchFlag, textFlag } from '../flags.ts';
 
 /** Repeats `modelNames`, so that `--help` need not load the checkers. A test keeps the two in sync. */
 export const MODELS = [

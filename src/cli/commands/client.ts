@@ -1,7 +1,7 @@
 /** Declares the commands that send requests to a running cluster. They are implemented in `cli/client`. */
 import type { Argv } from 'yargs';
 import { readEnvironmentVariable } from '../environment.ts';
-import { defineCommand, type GlobalFlags, textFlag } from './flags.ts';
+import { defineCommand, type GlobalFlags, textFlag } from '../flags.ts';
 
 /** Default addresses of the first three nodes of a local cluster. Only one of them has to be reachable. */
 const LOCAL_NODES = '127.0.0.1:5001,127.0.0.1:5002,127.0.0.1:5003';

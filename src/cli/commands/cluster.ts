@@ -1,4 +1,4 @@
-import { defineCommand, formatExamples, textFlag } from './flags.ts';
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
 import { declareNodeFlags } from './serve-flags.ts';
 
 /** The `cluster` command: runs one process per node on this machine, and a controller to supervise them. */

@@ -1,4 +1,4 @@
-import { defineCommand, textFlag } from './flags.ts';
+import { defineCommand, textFlag } from '../flags.ts';
 
 /** The `examples` command: lists or copies the bundled testcases. */
 export const examplesCommand = defineCommand({

@@ -1,6 +1,6 @@
 import { badUsage } from '../../base/os/user-error.ts';
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag } from './flags.ts';
 
 const MAX_FUTURES = 100_000;
 

@@ -1,6 +1,6 @@
 import { badUsage } from '../../base/os/user-error.ts';
+import { DEFAULT_OUT, defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
-import { DEFAULT_OUT, defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_DEVIATIONS = 10;
 const MAX_TICKS = 100_000_000;

@@ -1,7 +1,7 @@
 import { badUsage } from '../../base/os/user-error.ts';
 import { countSeeds } from '../../runner/sweep/seed-range.ts';
+import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseSeed, parseSeedRange } from '../parse-number.ts';
-import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from './flags.ts';
 
 /**
  * The `grade` command: scores classic (`*.conf`) testcases under many seeds or, with `--log`, scores logs

@@ -1,4 +1,4 @@
-import { defineCommand, formatExamples, textFlag } from './flags.ts';
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
 
 /** The `health` command. It reads the settings of `serve`, so in a container it needs no flags. */
 export const healthCommand = defineCommand({

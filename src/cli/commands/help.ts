@@ -2,8 +2,8 @@ import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { wrapLines } from '../../runner/report/terminal/wrap.ts';
+import { defineCommand, formatExamples, switchFlag } from '../flags.ts';
 import { out } from '../output.ts';
-import { defineCommand, formatExamples, switchFlag } from './flags.ts';
 
 /** The width of all help pages. */
 export const HELP_COLUMNS = 80;

@@ -7,7 +7,7 @@ import {
   switchFlag,
   textFlag,
   textFlagWithDefault,
-} from './flags.ts';
+} from '../flags.ts';
 
 /** The `maelstrom test` command: simulates a program written for Jepsen's Maelstrom, with the same flags. */
 export const maelstromCommand = defineCommand({

@@ -1,7 +1,8 @@
 /** Declares the `add-node` and `remove-node` commands, which change the membership of a running cluster. */
+
+import { defineCommand } from '../flags.ts';
 import { parseNodeId } from '../parse-number.ts';
 import { declareConnectionFlags } from './client.ts';
-import { defineCommand } from './flags.ts';
 
 const DEFAULT_CONTROLLER_ADDRESS = '127.0.0.1:5000';
 

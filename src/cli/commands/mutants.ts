@@ -1,5 +1,5 @@
+import { defineCommand, formatExamples, switchFlag, textFlagWithDefault } from '../flags.ts';
 import { parseInteger } from '../parse-number.ts';
-import { defineCommand, formatExamples, switchFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_SEEDS = 1_000_000;
 

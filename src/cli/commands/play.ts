@@ -1,6 +1,6 @@
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { parseChanges } from '../play/parse-changes.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_PORT = 65_535;
 

@@ -1,5 +1,5 @@
 import type { Incident } from '../../store/server/controller/incident.ts';
-import { defineCommand } from './flags.ts';
+import { defineCommand } from '../flags.ts';
 
 /**
  * Hidden command that a cluster's controller spawns for its dashboard. It replays the nodes' flight records

@@ -1,6 +1,6 @@
 import { badUsage } from '../../base/os/user-error.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 /** The `replay` command: prints the events of a simulated run, or of a real node's recorded inputs. */
 export const replayCommand = defineCommand({

@@ -1,7 +1,6 @@
 import { applicationCommand } from '../../base/os/home.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { DEFAULT_SEED } from '../../sim/scenario/read.ts';
-import { parseSeed } from '../parse-number.ts';
 import {
   DEFAULT_OUT,
   defineCommand,
@@ -9,7 +8,8 @@ import {
   switchFlag,
   textFlag,
   textFlagWithDefault,
-} from './flags.ts';
+} from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 
 /** The default command: simulates and checks testcases. `--live` runs them on real processes too. */
 export const runCommand = defineCommand({

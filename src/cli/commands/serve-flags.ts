@@ -4,7 +4,7 @@ import { joinWithOr } from '../../base/lib/words.ts';
 import { toKebabCase } from '../../store/server/configuration.ts';
 import { NODE_SETTINGS, type NodeSetting } from '../../store/server/node-settings.ts';
 import { BOOLEAN_TYPE } from '../../store/server/value-types.ts';
-import { type GlobalFlags, textFlag } from './flags.ts';
+import { type GlobalFlags, textFlag } from '../flags.ts';
 
 /**
  * Declares the flags shared by `serve` and `cluster`: settings without a scope, and those of scope `own`,

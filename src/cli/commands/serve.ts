@@ -1,4 +1,4 @@
-import { defineCommand, formatExamples } from './flags.ts';
+import { defineCommand, formatExamples } from '../flags.ts';
 import { declareNodeFlags, declareServeFlags } from './serve-flags.ts';
 
 /** The `serve` command: runs one node of a real cluster. Its flags are defined in `store/server/node-settings.ts`. */

@@ -1,7 +1,7 @@
 import { badUsage } from '../../base/os/user-error.ts';
 import { CHECKER_NAMES } from '../../sim/scenario/expectation.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_RUNS = 1_000_000;
 

@@ -1,5 +1,4 @@
 import { badUsage } from '../../base/os/user-error.ts';
-import { parseDuration, parseSeedRange, parseWorkerCount } from '../parse-number.ts';
 import {
   DEFAULT_OUT,
   DEFAULT_RUN_TIMEOUT,
@@ -8,7 +7,8 @@ import {
   switchFlag,
   textFlag,
   textFlagWithDefault,
-} from './flags.ts';
+} from '../flags.ts';
+import { parseDuration, parseSeedRange, parseWorkerCount } from '../parse-number.ts';
 
 /** The `sweep` command: runs testcases under many seeds, on all cores or on several machines. */
 export const sweepCommand = defineCommand({

@@ -2,7 +2,6 @@ import { EXIT_BY_VERDICT } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
 import { DEFAULT_STORAGE, STORAGES } from '../../store/server/storage/engine.ts';
-import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 import {
   DEFAULT_OUT,
   defineCommand,
@@ -10,7 +9,8 @@ import {
   switchFlag,
   textFlag,
   textFlagWithDefault,
-} from './flags.ts';
+} from '../flags.ts';
+import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 
 /** Each node is a real process on this machine. */
 const MAX_NODES = 20;

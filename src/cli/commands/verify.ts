@@ -1,8 +1,8 @@
 import { badUsage } from '../../base/os/user-error.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
 import { DEFAULT_SEED } from '../../sim/scenario/read.ts';
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag } from './flags.ts';
 
 /** The `verify` command: checks determinism by comparing the same run in two different processes. */
 export const verifyCommand = defineCommand({

@@ -1,6 +1,6 @@
 import { badUsage } from '../../base/os/user-error.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseDuration, parseWorkerCount } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 /** Much longer than a busy machine is likely to stall this process. */
 const DEFAULT_LEASE = '10s';

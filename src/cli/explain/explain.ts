@@ -20,7 +20,7 @@ import { createRenamer } from '../../runner/run/program-names.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { DEFAULT_OUT } from '../commands/flags.ts';
+import { DEFAULT_OUT } from '../flags.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { type OddsEstimate, writeReport } from '../report/write-report.ts';

@@ -12,13 +12,13 @@ import { Controller } from '../../store/server/controller/controller.ts';
 import type { Worker } from '../../store/server/controller/worker.ts';
 import { ServeError } from '../../store/server/serve-error.ts';
 import { TlsFiles } from '../../store/server/tls.ts';
-import { replayIncident } from '../incident/replay-incident.ts';
 import { err, out } from '../output.ts';
 import { type ClusterSettings, type Flags, readClusterSettings, readNodeSettings } from './configure.ts';
 import { formatFirstRequests } from './first-requests.ts';
 import { createNodeLauncher } from './launch-node.ts';
 import { formatNodeTable, printTableChanges } from './node-table.ts';
 import { waitForPorts } from './ports.ts';
+import { replayIncident } from './replay-incident.ts';
 import { waitForStop } from './serve.ts';
 
 /**

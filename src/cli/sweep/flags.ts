@@ -4,7 +4,7 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quote, quotePath } from '../../base/os/quote.ts';
 import { testcaseName } from '../../runner/open/testcase-name.ts';
 import type { SeedRange } from '../../runner/sweep/seed-range.ts';
-import { DEFAULT_OUT, DEFAULT_RUN_TIMEOUT } from '../commands/flags.ts';
+import { DEFAULT_OUT, DEFAULT_RUN_TIMEOUT } from '../flags.ts';
 import { parseDuration } from '../parse-number.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
 

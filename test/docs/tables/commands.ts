@@ -1,6 +1,6 @@
 import type { Argv, CommandModule, Options } from 'yargs';
 import { runCommandLine } from '../../../src/cli/command-line.ts';
-import type { GlobalFlags } from '../../../src/cli/commands/flags.ts';
+import type { GlobalFlags } from '../../../src/cli/flags.ts';
 import { code, plain, table } from './table.ts';
 
 /** How the pages call the program; `$0` and `./Application` in its own texts. */

@@ -1,6 +1,6 @@
 /** Helpers for declaring commands and their flags. */
 import type { ArgumentsCamelCase, Argv } from 'yargs';
-import type { ExitStatus } from '../../base/os/exit-status.ts';
+import type { ExitStatus } from '../base/os/exit-status.ts';
 
 /** Flags that every command takes. */
 export interface GlobalFlags {
