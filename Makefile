@@ -81,7 +81,7 @@ Application: dist/.sources dist/.pace dist/report.js package.json
 	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts live=src/cli/live/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts
-	@chmod +x dist/application.cjs && ln -sf dist/application.cjs $@
+	@chmod +x dist/application.cjs && install src/cli/launcher.sh dist/launcher.cjs && ln -sf dist/launcher.cjs $@
 	@rm -rf dist/*.cache && mkdir -p dist/warm-up
 	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log
 	@rm -r dist/warm-up

@@ -4,10 +4,6 @@ import { MAX_SEED } from '../base/lib/random.ts';
 import { parseInteger } from '../base/os/parse-number.ts';
 import { MAX_WORKERS } from '../runner/sweep/bounds.ts';
 
-// biome-ignore lint/performance/noBarrelFile: the commands take all parsers of numbers from this file
-export { parseDuration, parseInteger } from '../base/os/parse-number.ts';
-export { parseSeedRange } from '../runner/sweep/bounds.ts';
-
 const MAX_NODE_ID = 2 ** 31 - 1;
 
 /** Parses a seed. A number too large to represent exactly is rejected, not rounded. */

@@ -1,6 +1,7 @@
+import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag } from './flags.ts';
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 
 const MAX_FUTURES = 100_000;
 

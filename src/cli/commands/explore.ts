@@ -1,6 +1,7 @@
+import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
-import { DEFAULT_OUT, defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
+import { DEFAULT_OUT, defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 
 const MAX_DEVIATIONS = 10;
 const MAX_TICKS = 100_000_000;

@@ -1,6 +1,7 @@
-import { parseInteger, parseSeed } from '../parse-number.ts';
+import { parseInteger } from '../../base/os/parse-number.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 import { parseChanges } from '../play/parse-changes.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_PORT = 65_535;
 

@@ -1,6 +1,7 @@
+import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 
 /** The `replay` command: prints the events of a simulated run, or of a real node's recorded inputs. */
 export const replayCommand = defineCommand({

@@ -1,7 +1,8 @@
+import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { CHECKER_NAMES } from '../../sim/scenario/expectation.ts';
-import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 
 const MAX_RUNS = 1_000_000;
 

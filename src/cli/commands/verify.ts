@@ -1,8 +1,9 @@
+import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
 import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
-import { defineCommand, formatExamples, textFlag } from './flags.ts';
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 
 /** The `verify` command: checks determinism by comparing the same run in two different processes. */
 export const verifyCommand = defineCommand({

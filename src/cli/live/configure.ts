@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { parseDocument } from 'yaml';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { parseInteger } from '../../base/os/parse-number.ts';
 import { explainFileError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { Configuration, ConfigurationSource } from '../../store/server/configuration.ts';
@@ -10,7 +11,6 @@ import { readConfiguration, toKebabCase } from '../../store/server/configuration
 import { NODE_SETTINGS } from '../../store/server/node-settings.ts';
 import { ServeError } from '../../store/server/serve-error.ts';
 import { readEnvironmentVariable } from '../environment.ts';
-import { parseInteger } from '../parse-number.ts';
 
 const ENVIRONMENT_PREFIX = 'ORRERY_';
 /**

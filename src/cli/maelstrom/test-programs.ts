@@ -3,12 +3,13 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Document } from 'yaml';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
+import { parseInteger } from '../../base/os/parse-number.ts';
 import { stringifyYaml } from '../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { testcaseName } from '../../runner/open/testcase-name.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { out } from '../output.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
+import { parseSeed } from '../parse-number.ts';
 import { run } from '../run/run.ts';
 import { createScenarioFile, type MaelstromOptions } from './scenario-file.ts';
 
