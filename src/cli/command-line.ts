@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Argv, CommandModule } from 'yargs';
+import type { Argv } from 'yargs';
 import yargs from 'yargs';
 import { findSimilarName } from '../base/lib/similar-name.ts';
 import { EXIT, type ExitStatus } from '../base/os/exit-status.ts';
@@ -15,83 +15,23 @@ import {
   replaceDashWithStdin,
   restoreOperands,
 } from './arguments.ts';
-import { restoreCommand, snapshotCommand } from './commands/backup.ts';
-import { checkCommand } from './commands/check.ts';
-import {
-  createStatusCommand,
-  deleteCommand,
-  getCommand,
-  putCommand,
-  shellCommand,
-  watchCommand,
-} from './commands/client.ts';
-import { clusterCommand } from './commands/cluster.ts';
-import { examplesCommand } from './commands/examples.ts';
-import { explainCommand } from './commands/explain.ts';
-import { exploreCommand } from './commands/explore.ts';
-import { gradeCommand } from './commands/grade.ts';
-import { healthCommand } from './commands/health.ts';
-import { createHelpCommand, HELP_COLUMNS, schemaCommand } from './commands/help.ts';
-import { maelstromCommand } from './commands/maelstrom.ts';
-import { addNodeCommand, removeNodeCommand } from './commands/membership.ts';
-import { mutantsCommand } from './commands/mutants.ts';
-import { playCommand } from './commands/play.ts';
-import { printIncidentCommand } from './commands/print-incident.ts';
-import { replayCommand } from './commands/replay.ts';
+import { ALL_GROUPS, FIRST_PAGE_GROUPS, INTERNAL_COMMANDS } from './commands/all-commands.ts';
 import { runCommand } from './commands/run.ts';
-import { serveCommand } from './commands/serve.ts';
-import { shrinkCommand } from './commands/shrink.ts';
-import { sweepCommand, sweepWorkerCommand } from './commands/sweep.ts';
-import { tortureCommand } from './commands/torture.ts';
-import { observeRunCommand, verifyCommand } from './commands/verify.ts';
-import { workerCommand } from './commands/worker.ts';
-import type { Command, GlobalFlags } from './flags.ts';
+import { createStoreUsageError, STORE_COMMAND_NAMES, storeCommand } from './commands/store.ts';
+import { type Command, type CommandGroup, type GlobalFlags, getCommandName } from './flags.ts';
+import {
+  abbreviateProgramName,
+  EXIT_STATUS_HELP,
+  FIRST_PAGE_USAGE,
+  formatCommandUsage,
+  HELP_COLUMNS,
+  insertGroups,
+} from './help-text.ts';
 import { out } from './output.ts';
 import { formatUsageError } from './usage-error.ts';
 
-/** All commands except `help` and `schema`, in the order that `--help` lists them. */
-const COMMANDS: readonly Command[] = [
-  runCommand,
-  examplesCommand,
-  gradeCommand,
-  verifyCommand,
-  shrinkCommand,
-  mutantsCommand,
-  checkCommand,
-  sweepCommand,
-  exploreCommand,
-  workerCommand,
-  sweepWorkerCommand,
-  printIncidentCommand,
-  explainCommand,
-  replayCommand,
-  playCommand,
-  observeRunCommand,
-  tortureCommand,
-  maelstromCommand,
-  clusterCommand,
-  serveCommand,
-  getCommand,
-  putCommand,
-  deleteCommand,
-  watchCommand,
-  createStatusCommand('status', 'show the state of a node'),
-  createStatusCommand('nodes', 'list the nodes of a running cluster'),
-  createStatusCommand('ring', 'show which node owns how much of the ring'),
-  healthCommand,
-  addNodeCommand,
-  removeNodeCommand,
-  snapshotCommand,
-  restoreCommand,
-  shellCommand,
-];
-
-/** The names of the commands that `--help` lists. A command without a description is hidden. */
-const VISIBLE_COMMAND_NAMES = [
-  ...COMMANDS.filter(({ describe }) => describe !== false).map(getCommandName),
-  'help',
-  'schema',
-];
+/** Includes the commands of the store, which were released without the word `store` before them. */
+const PUBLIC_COMMANDS = ALL_GROUPS.flatMap(({ commands }) => commands);
 
 /** Stop yargs from converting numbers. Each command parses its own, and checks their range. */
 const PARSER_CONFIGURATION = {
@@ -99,49 +39,42 @@ const PARSER_CONFIGURATION = {
   'parse-numbers': false,
   'parse-positional-numbers': false,
 };
-const EXIT_STATUS_HELP = `Exit status: 0 all claims hold, 1 one does not, 2 undecided, 3 bad input,
-64 bad usage, 70 a bug in Orrery.
-`;
+
+/** What yargs has found out so far about one command line. */
+interface Invocation {
+  /** The words that name the selected command, such as `store put`. Empty for the default command. */
+  words: readonly string[];
+  /** The commands that its page of help lists. */
+  groups: readonly CommandGroup[];
+  status: ExitStatus;
+}
 
 /**
  * Parses a command line with yargs, runs the selected command, and returns its exit status.
- * @param onCommand called with each command's yargs module, so that the docs can be generated from them
  * @throws UserError if the command line is invalid, and whatever the command throws
  */
-export async function runCommandLine(
-  args: readonly string[],
-  onCommand: (module: CommandModule<GlobalFlags, never>) => void = () => {},
-): Promise<ExitStatus> {
+export async function runCommandLine(typedArgs: readonly string[]): Promise<ExitStatus> {
+  const commands = PUBLIC_COMMANDS.filter((command) => command !== storeCommand || !isStoreAPath(typedArgs));
+  const names = commands.map(getCommandName);
   // yargs would misread `-`, and operands after `--`, so they are disguised until it has parsed them.
-  const markedArgs = markOperands(replaceDashWithStdin(expandHelpCommand(args)));
-  rejectMisplacedOrMisspelledCommand(markedArgs);
-  const parser = createParser(markedArgs);
-  let status: ExitStatus = EXIT.ok;
-  for (const { run, ...declaration } of [
-    ...COMMANDS,
-    createHelpCommand(VISIBLE_COMMAND_NAMES),
-    schemaCommand,
-  ]) {
-    const module: CommandModule<GlobalFlags, never> = {
-      ...declaration,
-      handler: async (flags) => {
-        status = await run(flags);
-      },
-    };
-    onCommand(module);
-    parser.command(module);
-  }
+  const args = markOperands(replaceDashWithStdin(expandHelpCommand(typedArgs, names)));
+  rejectMisplacedOrMisspelledCommand(args, names);
+  const invocation: Invocation = { words: [], groups: FIRST_PAGE_GROUPS, status: EXIT.ok };
+  const parser = createParser(args, invocation);
+  addDefaultCommand(parser, invocation);
+  for (const command of [...commands, ...INTERNAL_COMMANDS]) addCommand(parser, command, invocation);
   // With a callback, yargs passes the help or version text instead of printing it.
-  await parser.parseAsync(markedArgs, {}, (_error, _flags, printed) => {
-    if (printed !== '') out.line(printed);
+  await parser.parseAsync(args, {}, (_error, _flags, printed) => {
+    if (printed !== '') out.line(insertGroups(printed, invocation.groups));
   });
-  return status;
+  return invocation.status;
 }
 
 /** Creates a parser without commands, which throws its complaints about `args` as a `UserError`. */
-function createParser(args: readonly string[]): Argv<GlobalFlags> {
+function createParser(args: readonly string[], invocation: Readonly<Invocation>): Argv<GlobalFlags> {
   const parser: Argv<GlobalFlags> = yargs([])
-    .scriptName(applicationCommand())
+    .scriptName(abbreviateProgramName(applicationCommand()))
+    .usage(FIRST_PAGE_USAGE)
     .parserConfiguration(PARSER_CONFIGURATION)
     .detectLocale(false)
     .option('color', { type: 'boolean', defaultDescription: 'on a terminal', describe: 'colour the output' })
@@ -162,53 +95,102 @@ function createParser(args: readonly string[]): Argv<GlobalFlags> {
     if (error !== undefined && error.name !== 'YError') throw error;
     const flags = Object.keys((parser as object as { getOptions(): FlagTable }).getOptions().key);
     const [firstArg = ''] = args;
+    const { words } = invocation;
+    const commandLine = { command: words.join(' '), args, flags };
     // After an unknown command, yargs complains about its flags, which the default command does not have.
-    const problem = isUnknownCommand(firstArg)
-      ? `there is no command or testcase called ${firstArg}`
-      : formatUsageError(removeOperandMarks(message ?? error?.message ?? ''), { args, flags });
-    throw badUsage(`${problem}; for help: ${formatHelpCommand(args)}`);
+    const problem =
+      words.length === 0 && isUnknownWord(firstArg)
+        ? `there is no command or testcase called ${firstArg}`
+        : formatUsageError(removeOperandMarks(message ?? error?.message ?? ''), commandLine);
+    throw badUsage(`${problem}; for help: ${[applicationCommand(), ...words, '--help'].join(' ')}`);
   });
 }
 
-/** Returns a command's name without its parameters, such as `run` for `run [testcases..]`. */
-function getCommandName({ command }: Pick<Command, 'command'>): string {
-  const forms = typeof command === 'string' ? [command] : command;
-  // `$0` is the alias by which yargs marks the default command.
-  return forms.map((form) => form.split(' ')[0] ?? '').find((name) => name !== '$0') ?? '';
+/** Makes `run` the command of a line that names none. Its flags then stand on the first page of help. */
+function addDefaultCommand(parser: Argv<GlobalFlags>, invocation: Invocation): void {
+  const { command, builder = {}, run } = runCommand;
+  parser.command<never>({
+    command: command.replace(getCommandName(runCommand), '$0'),
+    describe: false,
+    builder,
+    handler: async (flags) => {
+      invocation.status = await run(flags);
+    },
+  });
 }
 
-/** Returns the `--help` invocation for the command in `args`, or for the whole program if there is none. */
-function formatHelpCommand(args: readonly string[]): string {
-  const command = args.find((arg) => VISIBLE_COMMAND_NAMES.includes(arg));
-  return [applicationCommand(), ...(command === undefined ? [] : [command]), '--help'].join(' ');
+function addCommand(parser: Argv<GlobalFlags>, command: Command, invocation: Invocation): void {
+  parser.command<never>({
+    command: command.command,
+    // Hidden from the list of yargs, which has no groups and repeats the program's path on each line.
+    describe: false,
+    // yargs calls this only for the selected command, and then for its selected subcommand.
+    builder: () => {
+      parser.scriptName([applicationCommand(), ...invocation.words].join(' '));
+      parser.usage(formatCommandUsage(command)).strict();
+      invocation.words = [...invocation.words, getCommandName(command)];
+      const { subcommands = [] } = command;
+      invocation.groups = subcommands.length === 0 ? [] : [{ title: 'Commands', commands: subcommands }];
+      for (const subcommand of subcommands) addCommand(parser, subcommand, invocation);
+      return command.builder?.(parser) ?? (parser as Argv<never>);
+    },
+    handler: async (flags) => {
+      invocation.status = await command.run(flags);
+    },
+  });
 }
 
-/** Rewrites `help sweep` to `sweep --help`, and a bare `help` to `--help`. */
-function expandHelpCommand(args: readonly string[]): readonly string[] {
-  const [first, topic = '', ...rest] = args;
-  if (first === 'help' && args.length === 1) return ['--help'];
-  return first === 'help' && VISIBLE_COMMAND_NAMES.includes(topic) ? [topic, '--help', ...rest] : args;
+/**
+ * Whether the word `store` in `args` means a file or folder of that name, as it did before it was a command.
+ * It does if one exists, unless a command of the store follows or help is asked for.
+ */
+function isStoreAPath(args: readonly string[]): boolean {
+  if (!args.includes('store') || !existsSync('store')) return false;
+  const nextArg = args[args.indexOf('store') + 1] ?? '';
+  return !STORE_COMMAND_NAMES.includes(nextArg) && !args.some((arg) => /^(help|--help|-h)$/.test(arg));
+}
+
+/**
+ * Rewrites `help sweep` to `sweep --help`, `help store put` and `store help put` to `store put --help`, a
+ * bare `help` to `--help`, and `help --all` to `help all`, since yargs takes a last word `help` for `--help`.
+ */
+function expandHelpCommand(args: readonly string[], names: readonly string[]): readonly string[] {
+  const [first, second = '', ...rest] = args;
+  if (first === 'store' && second === 'help') return insertHelpFlag([first, ...rest]);
+  if (first === '--help' && second === '--all') return ['help', 'all', ...rest];
+  if (first !== 'help') return args;
+  if (args.length === 1) return ['--help'];
+  if (second === '--all') return ['help', 'all', ...rest];
+  return names.includes(second) ? insertHelpFlag([second, ...rest]) : args;
+}
+
+/** Puts `--help` after the words of a command, and so before any `--`. */
+function insertHelpFlag(args: readonly string[]): readonly string[] {
+  const wordCount = args[0] === 'store' && !args[1]?.startsWith('-') ? 2 : 1;
+  return [...args.slice(0, wordCount), '--help', ...args.slice(wordCount)];
 }
 
 /** Runs before yargs, whose default command would take such a command for a testcase. */
-function rejectMisplacedOrMisspelledCommand(args: readonly string[]): void {
-  const [firstArg = ''] = args;
-  if (firstArg.startsWith('-') || VISIBLE_COMMAND_NAMES.includes(firstArg)) return;
+function rejectMisplacedOrMisspelledCommand(args: readonly string[], names: readonly string[]): void {
+  const [firstArg = '', secondArg = '-'] = args;
+  if (names.includes(firstArg)) {
+    if (firstArg !== 'store' || secondArg.startsWith('-') || STORE_COMMAND_NAMES.includes(secondArg)) return;
+    if (!names.includes(secondArg)) throw createStoreUsageError(secondArg);
+    throw badUsage(`${secondArg} is not a command of the store; leave out the word store`);
+  }
+  if (firstArg.startsWith('-') || INTERNAL_COMMANDS.map(getCommandName).includes(firstArg)) return;
+  const suggestion = isUnknownWord(firstArg) ? findSimilarName(firstArg, [...names, '--version']) : undefined;
+  if (suggestion !== undefined)
+    throw badUsage(`there is no command or testcase called ${firstArg} (did you mean ${suggestion}?)`);
   // A word is not a command if it is the value of a flag, or the name of an existing file.
   const misplacedCommand = args.find(
-    (arg, index) =>
-      VISIBLE_COMMAND_NAMES.includes(arg) && !args[index - 1]?.startsWith('-') && !existsSync(arg),
+    (arg, index) => names.includes(arg) && !args[index - 1]?.startsWith('-') && !existsSync(arg),
   );
   if (misplacedCommand !== undefined)
     throw badUsage(`${misplacedCommand} is a command and must be the first argument`);
-  if (!isUnknownCommand(firstArg)) return;
-  const suggestion = findSimilarName(firstArg, [...VISIBLE_COMMAND_NAMES, '--version']);
-  if (suggestion !== undefined)
-    throw badUsage(`there is no command or testcase called ${firstArg} (did you mean ${suggestion}?)`);
 }
 
-/** Whether `arg` looks like a command, but names neither a command nor a testcase. */
-function isUnknownCommand(arg: string): boolean {
-  if (VISIBLE_COMMAND_NAMES.includes(arg) || COMMANDS.map(getCommandName).includes(arg)) return false;
+/** Whether `arg` looks like a command, and names no testcase. */
+function isUnknownWord(arg: string): boolean {
   return /^[a-z][a-z-]*$/i.test(arg) && !existsSync(locateTestcase(arg));
 }

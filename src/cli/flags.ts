@@ -9,13 +9,28 @@ export interface GlobalFlags {
 
 /** A CLI command: its yargs declaration and its handler. */
 export interface Command<Flags = never> {
-  /** The name and positional arguments, such as `explain [run]`; an array adds aliases. */
-  readonly command: string | readonly string[];
+  /** The name and positional arguments, such as `explain [run]`. */
+  readonly command: string;
   /** One line for `--help`; false hides the command. */
   readonly describe: string | false;
+  /** Commands that are named after this one, as in `store put`. */
+  readonly subcommands?: readonly Command[];
   readonly builder?: (parser: Argv<GlobalFlags>) => Argv<Flags>;
   /** The handler. It should import its modules dynamically, so that other commands need not load them. */
   readonly run: (flags: ArgumentsCamelCase<Flags>) => Promise<ExitStatus>;
+}
+
+/** Commands that help lists under one title. */
+export interface CommandGroup {
+  readonly title: string;
+  /** The name of the command whose subcommands these are. */
+  readonly parent?: string;
+  readonly commands: readonly Command[];
+}
+
+/** Returns a command's name without its parameters, such as `run` for `run [testcases..]`. */
+export function getCommandName({ command }: Command): string {
+  return command.replace(/ .*/, '');
 }
 
 /** Infers the type of the flags from `builder`, then erases it so that all commands fit into one array. */

@@ -19,10 +19,10 @@ const YARGS_MESSAGES: readonly (readonly [pattern: RegExp, reword: Reword])[] = 
   ],
   [
     /^Not enough non-option arguments: got (\d+), need at least (\d+)$/,
-    ([got, needed], { args }) => {
+    ([got, needed], { command, args }) => {
       const dashedArg = args.find((arg) => arg.length > 1 && arg.startsWith('-') && !arg.startsWith('--'));
       const hint = dashedArg === undefined ? '' : `; put an argument like ${dashedArg} after --`;
-      return `${args[0]} needs ${formatCount(Number(needed), 'argument')}, and got ${got}${hint}`;
+      return `${command} needs ${formatCount(Number(needed), 'argument')}, and got ${got}${hint}`;
     },
   ],
   [/^Missing required arguments?: (.+)$/, ([name]) => `--${name} is missing`],
@@ -38,6 +38,8 @@ const SYNONYMS: Readonly<Record<string, string>> = { timeout: 'patience' };
 
 /** The command line being parsed. */
 interface CommandLine {
+  /** The selected command, such as `store put`. */
+  readonly command: string;
   readonly args: readonly string[];
   /** The names of the flags that the command accepts. */
   readonly flags: readonly string[];

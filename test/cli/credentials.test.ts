@@ -55,7 +55,7 @@ test('a command line is printed without tokens and passwords', (t) => {
 
 test('an unexpected argument is not printed if it may be part of a token', (t) => {
   const format = (...args: string[]) =>
-    formatUsageError('Unknown argument: 9041', { args, flags: ['token'] });
+    formatUsageError('Unknown argument: 9041', { command: args[0] ?? '', args, flags: ['token'] });
   t.is(format('serve', '--token', 'my', '9041'), 'there is one argument too many');
   t.is(format('serve', '9041'), "'9041' is one argument too many");
 });

@@ -29,7 +29,7 @@ export const snapshotCommand = defineCommand({
 
 export const restoreCommand = defineCommand({
   command: 'restore <file>',
-  describe: 'write a snapshot into a running cluster, or into a new data folder',
+  describe: 'write a snapshot into a running cluster or a new data folder',
   builder: (parser) =>
     declareSnapshotFlags(parser)
       .option('only-absent', { type: 'boolean', describe: 'leave existing keys unchanged' })

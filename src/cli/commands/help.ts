@@ -1,41 +1,47 @@
 import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { joinWithOr } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { wrapLines } from '../../runner/report/terminal/wrap.ts';
-import { defineCommand, formatExamples, switchFlag } from '../flags.ts';
+import { type CommandGroup, defineCommand, formatExamples, getCommandName, switchFlag } from '../flags.ts';
+import { formatGroups, HELP_COLUMNS } from '../help-text.ts';
 import { out } from '../output.ts';
 
-/** The width of all help pages. */
-export const HELP_COLUMNS = 80;
-const TOPICS = ['scenario'];
+const TOPICS = ['scenario', 'all'];
 
 /**
- * Creates the `help <topic>` command, which documents the scenario file format. `help <command>` never gets
- * here: `command-line.ts` rewrites it to `<command> --help`.
+ * Creates the `help` command, which documents the scenario file format or lists all commands.
+ * `help <command>` never gets here: `command-line.ts` rewrites it to `<command> --help`.
+ * @param getGroups returns all commands, this one among them
  */
-export const createHelpCommand = (commandNames: readonly string[]) =>
+export const createHelpCommand = (getGroups: () => readonly CommandGroup[]) =>
   defineCommand({
     command: 'help <topic>',
-    describe: 'show help for a command, or the format of scenario files',
+    describe: 'describe a command or scenario files; help --all lists all commands',
     builder: (parser) =>
       parser
-        .positional('topic', { type: 'string', describe: `command, or ${TOPICS.join(', ')}` })
-        .option('json', switchFlag('print a JSON Schema, for editors'))
+        .positional('topic', { type: 'string', describe: `command, ${joinWithOr(TOPICS)}` })
+        .option('json', switchFlag('print a JSON Schema of scenario files, for editors'))
         .epilogue(
           formatExamples(
             ['help scenario', 'list all fields of a scenario file'],
+            ['help --all', 'list all commands, with those of the store and for contributors'],
             ['schema > scenario.schema.json', 'let an editor check scenario files while you write'],
           ),
         ),
     run: async ({ topic = '', json }) => {
-      if (!TOPICS.includes(topic)) {
+      if (topic === 'scenario') return printScenarioFormat({ json });
+      if (topic !== 'all') {
+        const commandNames = getGroups().flatMap(({ commands }) => commands.map(getCommandName));
         const suggestion = findSimilarName(topic, [...TOPICS, ...commandNames]);
         const hint = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
         throw badUsage(
-          `no help on '${topic}'${hint}; allowed: a command, or ${TOPICS.join(', ')}; --help lists the commands`,
+          `no help on '${topic}'${hint}; allowed: a command, or scenario; help --all lists the commands`,
         );
       }
-      return printScenarioFormat({ json });
+      if (json) throw badUsage('--json goes with help scenario only');
+      out.line(formatGroups(getGroups()));
+      return EXIT.ok;
     },
   });
 

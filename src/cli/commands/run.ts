@@ -13,8 +13,8 @@ import { parseSeed } from '../parse-number.ts';
 
 /** The default command: simulates and checks testcases. `--live` runs them on real processes too. */
 export const runCommand = defineCommand({
-  command: ['$0 [testcases..]', 'run [testcases..]'],
-  describe: 'run testcases, and check what they claim',
+  command: 'run [testcases..]',
+  describe: 'run testcases, and check the results; the default command',
   builder: (parser) =>
     parser
       .positional('testcases', {
@@ -59,8 +59,8 @@ function formatFirstSteps(): string {
     '      run a testcase on a simulated network',
     `  ${program} play read.conf`,
     '      watch the same run in a browser',
-    `  ${program} cluster`,
+    `  ${program} store cluster`,
     '      start a cluster of five nodes on this machine',
-    `All commands: ${program} --help`,
+    `More commands: ${program} --help`,
   ].join('\n');
 }

@@ -7,7 +7,7 @@ import { parseInteger, parseSeed } from '../parse-number.ts';
 /** The `verify` command: checks determinism by comparing the same run in two different processes. */
 export const verifyCommand = defineCommand({
   command: 'verify [testcase]',
-  describe: 'run a testcase in two processes, and show the first event that differs',
+  describe: 'run a testcase in two processes, and show where the runs differ',
   builder: (parser) =>
     parser
       .positional('testcase', { type: 'string', describe: 'testcase file' })

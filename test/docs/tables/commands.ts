@@ -1,6 +1,6 @@
-import type { Argv, CommandModule, Options } from 'yargs';
-import { runCommandLine } from '../../../src/cli/command-line.ts';
-import type { GlobalFlags } from '../../../src/cli/flags.ts';
+import type { Argv, Options } from 'yargs';
+import { ALL_GROUPS } from '../../../src/cli/commands/all-commands.ts';
+import { type Command as Declaration, type GlobalFlags, getCommandName } from '../../../src/cli/flags.ts';
 import { code, plain, table } from './table.ts';
 
 /** How the pages call the program; `$0` and `./Application` in its own texts. */
@@ -23,17 +23,26 @@ interface Command {
   readonly epilogue: string;
 }
 
-/** Each command with what it is for. */
+const GROUPS = ALL_GROUPS.map(({ title, parent, commands }) => ({
+  title,
+  commands: commands.map((command) => read(command, parent)),
+}));
+
+/** Each command with what it is for, in the groups of `help --all`. */
 export function commandTable(): string {
-  return table(
-    ['command', 'what it does'],
-    commands().map(({ name, usage, about }) => [`[\`${usage}\`](#${name})`, plain(about)]),
-  );
+  return GROUPS.map(({ title, commands }) =>
+    table(
+      [title, 'what it does'],
+      commands.map(({ name, usage, about }) => [`[\`${usage}\`](#${name.replace(' ', '-')})`, plain(about)]),
+    ),
+  ).join('\n');
 }
 
 /** A section for each command: operands and flags, and how it is called. */
 export function flagTables(): string {
-  return commands().map(sectionOf).join('\n');
+  return GROUPS.flatMap(({ commands }) => commands)
+    .map(sectionOf)
+    .join('\n');
 }
 
 function sectionOf({ name, usage, about, flags, examples, epilogue }: Command): string {
@@ -63,26 +72,14 @@ function fallbackOf({ default: fallback, defaultDescription, demandOption }: Opt
     : code(String(fallback));
 }
 
-function ours(text: string): string {
-  return text.replaceAll('./Application', PROGRAM).replaceAll('$0', PROGRAM);
+function ours(text: string, program = PROGRAM): string {
+  return text.replaceAll('./Application', PROGRAM).replaceAll('$0', program);
 }
 
-let known: readonly Command[] | undefined;
-
-/** As the program declares them, before it reads its command line: here one that it refuses. */
-function commands(): readonly Command[] {
-  if (known !== undefined) return known;
-  const found: Command[] = [];
-  runCommandLine(['--declared'], (module) => {
-    if (module.describe !== false) found.push(read(module));
-  }).catch(() => {});
-  known = found;
-  return found;
-}
-
-function read(module: CommandModule<GlobalFlags, never>): Command {
-  const { command = '', describe = '', builder } = module;
-  const forms = typeof command === 'string' ? [command] : command;
+function read(declaration: Declaration, parent: string | undefined): Command {
+  const { command, describe, builder, subcommands } = declaration;
+  const prefix = parent === undefined ? '' : `${parent} `;
+  const program = `${PROGRAM} ${prefix}`.trim();
   const flags = new Map<string, Flag>();
   const examples: [string, string][] = [];
   const epilogues: string[] = [];
@@ -97,32 +94,36 @@ function read(module: CommandModule<GlobalFlags, never>): Command {
       return line;
     },
     example: (words: string, about: string) => {
-      examples.push([ours(words), ours(about)]);
+      examples.push([ours(words, program), ours(about)]);
       return line;
     },
     epilogue: (text: string) => {
-      epilogues.push(text);
+      epilogues.push(ours(text, program));
       return line;
     },
     conflicts: () => line,
+    strict: () => line,
   };
-  if (typeof builder === 'function') builder(line as object as Argv<GlobalFlags>);
-  const usage = forms.find((form) => !form.startsWith('$0')) ?? '';
+  builder?.(line as object as Argv<GlobalFlags>);
   return {
-    name: usage.split(' ')[0] ?? '',
-    usage,
+    name: prefix + getCommandName(declaration),
+    usage: prefix + (subcommands === undefined ? command : `${command} <command>`),
     about: ours(String(describe)),
     flags: [...flags.values()],
     examples: [...examples, ...epilogues.flatMap(examplesIn)],
-    epilogue: ours(epilogues.filter((text) => !text.startsWith(EXAMPLES)).join('\n')).trim(),
+    epilogue: epilogues
+      .filter((text) => !text.startsWith(EXAMPLES))
+      .join('\n')
+      .trim(),
   };
 }
 
 /** Examples that a help text has at its end: a line to copy, and below it what it does. */
 function examplesIn(epilogue: string): readonly (readonly [line: string, about: string])[] {
   if (!epilogue.startsWith(EXAMPLES)) return [];
-  return [...epilogue.matchAll(/^ {2}(\S.*)\n +(\S.*)$/gm)].map(([, line = '', about = '']) => [
-    ours(line),
-    ours(about),
+  const unwrapped = epilogue.replaceAll(/\\\n +/g, '');
+  return [...unwrapped.matchAll(/^ {2}(\S.*)\n +(\S.*)$/gm)].map(([, line = '', about = '']) => [
+    line,
+    about,
   ]);
 }

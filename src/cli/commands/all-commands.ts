@@ -1,0 +1,55 @@
+/** The commands of the program, in the groups and the order in which help lists them. */
+import type { Command, CommandGroup } from '../flags.ts';
+import { checkCommand } from './check.ts';
+import { examplesCommand } from './examples.ts';
+import { explainCommand } from './explain.ts';
+import { exploreCommand } from './explore.ts';
+import { gradeCommand } from './grade.ts';
+import { createHelpCommand, schemaCommand } from './help.ts';
+import { maelstromCommand } from './maelstrom.ts';
+import { mutantsCommand } from './mutants.ts';
+import { playCommand } from './play.ts';
+import { printIncidentCommand } from './print-incident.ts';
+import { replayCommand } from './replay.ts';
+import { runCommand } from './run.ts';
+import { shrinkCommand } from './shrink.ts';
+import { STORE_GROUP, storeCommand } from './store.ts';
+import { sweepCommand, sweepWorkerCommand } from './sweep.ts';
+import { observeRunCommand, verifyCommand } from './verify.ts';
+import { workerCommand } from './worker.ts';
+
+/** The groups of `--help`, which must fit 50 lines. */
+export const FIRST_PAGE_GROUPS: readonly CommandGroup[] = [
+  {
+    title: 'Test',
+    commands: [
+      runCommand,
+      sweepCommand,
+      exploreCommand,
+      verifyCommand,
+      checkCommand,
+      maelstromCommand,
+      gradeCommand,
+      workerCommand,
+    ],
+  },
+  { title: 'Examine a run', commands: [explainCommand, shrinkCommand, replayCommand, playCommand] },
+  {
+    title: 'More',
+    commands: [examplesCommand, schemaCommand, storeCommand, createHelpCommand(() => ALL_GROUPS)],
+  },
+];
+
+/** The groups of `help --all`. */
+export const ALL_GROUPS: readonly CommandGroup[] = [
+  ...FIRST_PAGE_GROUPS,
+  STORE_GROUP,
+  { title: 'For contributors', commands: [mutantsCommand] },
+];
+
+/** Commands that the program starts for itself. No help lists them. */
+export const INTERNAL_COMMANDS: readonly Command[] = [
+  sweepWorkerCommand,
+  printIncidentCommand,
+  observeRunCommand,
+];
