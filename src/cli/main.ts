@@ -7,15 +7,30 @@ import { isSystemError } from '../base/os/system-error.ts';
 import { UserError } from '../base/os/user-error.ts';
 import { InternalError, isUserError } from '../runner/open/internal-error.ts';
 import { maskCredentials } from './credentials.ts';
+import { DEFAULT_OUT } from './flags.ts';
 import { err } from './output.ts';
 
 const args = process.argv.slice(2);
-// Imported dynamically so that load errors are reported: yargs reads the working directory, which may be
-// gone.
-exitWith(
-  import('./command-line.ts').then(({ runCommandLine }) => runCommandLine(args)),
-  args,
-);
+exitWith(start(args), args);
+
+/**
+ * Runs a command line. Modules are imported dynamically so that load errors are reported: yargs reads the
+ * working directory, which may be gone.
+ */
+async function start(args: readonly string[]): Promise<ExitStatus> {
+  // Paths alone need no parser, and loading and setting up yargs is a noticeable part of a short run.
+  if (args.length > 0 && args.every(isPlainPath)) {
+    const { run } = await import('./run/run.ts');
+    return run({ paths: args, seed: undefined, outFolder: DEFAULT_OUT, color: undefined });
+  }
+  const { runCommandLine } = await import('./command-line.ts');
+  return runCommandLine(args);
+}
+
+/** Whether `arg` can be neither a flag nor a command, whose names have no dot and no slash. */
+function isPlainPath(arg: string): boolean {
+  return !arg.startsWith('-') && /[./]/.test(arg);
+}
 
 /** Sets the exit status once the command settles, printing its error if it rejects. */
 function exitWith(command: Promise<ExitStatus>, args: readonly string[]): void {

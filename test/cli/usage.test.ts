@@ -70,3 +70,14 @@ test('flags and environment turn colour on and off', async (t) => {
   t.false(await colourful([], { FORCE_COLOR: '0' }));
   t.false(await colourful([], { NO_COLOR: '1' }));
 });
+
+test('paths alone, which skip the parser, do the same as the command run', async (t) => {
+  const paths = [join(testcases, 'create.conf'), 'delete.conf'];
+  const runInNewFolder = async (args: readonly string[]) => {
+    const folder = temporaryFolder(t);
+    return { ...(await follow(args, folder)), files: filesIn(folder) };
+  };
+  const result = await runInNewFolder(paths);
+  t.is(result.status, 0);
+  t.deepEqual(result, await runInNewFolder(['run', ...paths]));
+});
