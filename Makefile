@@ -76,14 +76,15 @@ dist/.pace: $(shell find src/systems/native -name '*.[ch]' -o -name '*.lds' -o -
 dist/report.js: dist/.sources $(filter-out testcases/%,$(page))
 	@$(bin)/vite build --config src/web/vite.report.config.ts --logLevel warn
 
-# V8's code caches are written by one run, and anew with each bundle. With the word `run` they cover yargs too.
+# V8's code caches are written by a run, and anew with each bundle. With the word `run` it takes the main bundle.
 Application: dist/.sources dist/.pace dist/report.js package.json
-	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts live=src/cli/live/entry.ts \
+	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts classic=src/cli/classic.ts live=src/cli/live/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts
 	@chmod +x dist/application.cjs && install src/cli/launcher.sh dist/launcher.cjs && ln -sf dist/launcher.cjs $@
 	@rm -rf dist/*.cache && mkdir -p dist/warm-up
-	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=1 ../../$@ run ../../testcases/read.conf >read.log
+	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=live ../../$@ run ../../testcases/read.conf >read.log && \
+	  ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log
 	@rm -r dist/warm-up
 
 dist/.tests: dist/.sources test/tsconfig.json $(shell find test -mindepth 1)

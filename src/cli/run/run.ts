@@ -1,67 +1,23 @@
-import { copyFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
-import { joinWithAnd } from '../../base/lib/words.ts';
-import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
-import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { extname } from 'node:path';
+import { type ExitStatus } from '../../base/os/exit-status.ts';
 import { findTestcases } from '../../runner/open/find.ts';
-import { runGuarded } from '../../runner/open/internal-error.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
-import { formatRunCommand } from '../../runner/open/run-command.ts';
-import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
-import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
-import type { Paint } from '../../runner/report/terminal/paint.ts';
-import { formatSummary, type RunSummary } from '../../runner/report/terminal/run.ts';
-import { createRenamer, isServiceHostEvent } from '../../runner/run/program-names.ts';
-import type { RareEvent } from '../../sim/trace/event.ts';
-import { err, out } from '../output.ts';
-import { choosePaint } from '../paint.ts';
-import { createActDetails } from './act-details.ts';
-import { RUN_FORMATTERS } from './run-formatter.ts';
 
-export interface RunOptions {
+import { type RunOptions, runTestcases } from './run-testcases.ts';
+
+export interface RunFlags extends Omit<RunOptions, 'writeReport'> {
   /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
-  /** If `undefined`, each testcase uses its own seed. */
-  readonly seed: number | undefined;
-  /** Each run writes its files to `<testcase>/<seed>/` below this folder. */
-  readonly outFolder: string;
-  /** Whether to print failures only. */
-  readonly quiet?: boolean;
-  /** Whether to write every event to trace.ndjson. */
-  readonly trace?: boolean;
   /** Whether to write report.html for each run. */
   readonly report?: boolean;
-  /** If `undefined`, decided by the terminal and environment. */
-  readonly color: boolean | undefined;
 }
 
-const CLASSIC_LOG_NAMES = ['dbg.log', 'stats.log', 'msgcount.log'];
-
-/** Implements the default command: runs each testcase once, prints its verdicts and writes its files. */
-export async function run(options: RunOptions): Promise<ExitStatus> {
-  const testcases = await loadOnlyWhatIsNeeded(options.paths);
-  const paint = await choosePaint(options.color);
-  const print = (lines: readonly string[]): void => out.lines(options.quiet ? [] : lines);
-  const results: RunSummary[] = [];
-  for (const testcase of testcases) {
-    const { seed = testcase.seed } = options;
-    const command = formatRunCommand(testcase.file, seed);
-    const folder = join(options.outFolder, testcase.name, `${seed}`);
-    const context = { seed, command, folder, isTraced: options.trace, print, paint };
-    const result = await runGuarded(command, () => runAndPrint(testcase, context));
-    if (options.quiet && result.verdict !== 'holds') err.line(`${result.verdict}: ${command}`);
-    if (options.report) {
-      const { runAndWriteReport } = await import('../report/write-report.ts');
-      // A report needs all events, which a normal run does not keep, so this simulates the run again.
-      const reportPath = await runGuarded(command, () => runAndWriteReport(testcase, seed, folder, command));
-      print([`  report  ${reportPath}`]);
-    }
-    if (testcases.length > 1) print(['']);
-    results.push(result);
-  }
-  if (results.length > 1) print(formatSummary(results, paint));
-  return getWorstStatus(results.map(({ verdict }) => verdict));
+/** Implements the default command. */
+export async function run({ paths, report, ...options }: RunFlags): Promise<ExitStatus> {
+  const testcases = await loadOnlyWhatIsNeeded(paths);
+  const writeReport = report ? (await import('../report/write-report.ts')).runAndWriteReport : undefined;
+  return runTestcases(testcases, { ...options, writeReport });
 }
 
 /** Loads the testcases. Importing what scenario files need takes as long as a whole classic run. */
@@ -71,54 +27,4 @@ async function loadOnlyWhatIsNeeded(paths: readonly string[]): Promise<readonly 
     return loadAll(files, loadClassicTestcase);
   const { loadTestcase } = await import('../../runner/open/load.ts');
   return loadAll(files, loadTestcase);
-}
-
-interface RunContext {
-  readonly seed: number;
-  readonly command: string;
-  readonly folder: string;
-  readonly isTraced: boolean | undefined;
-  readonly print: (lines: readonly string[]) => void;
-  readonly paint: Paint;
-}
-
-/** Runs one testcase, printing its acts (faults and requests) as they happen, and then its result. */
-function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
-  const { seed, command, folder, isTraced, print, paint } = context;
-  const scenario = testcase.build(seed);
-  const formatter = RUN_FORMATTERS[testcase.kind];
-  print(formatter.formatHead(testcase.name, scenario, paint));
-  const renameHosts = createRenamer(scenario);
-  const actFormatter = new ActFormatter(createActDetails(scenario), paint);
-  const onRareEvent = (event: RareEvent): void => {
-    // Maelstrom's built-in services run from the first tick to the last, so there is nothing to tell.
-    if (!isServiceHostEvent(event, scenario)) print(actFormatter.add(event).map(renameHosts));
-  };
-  const result = runTestcase({ testcase, scenario, folder, isTraced, onRareEvent });
-  print(actFormatter.end().map(renameHosts));
-  const copiedLogs = testcase.kind === 'classic' ? copyLogs(folder) : [];
-  print(formatter.formatResult({ scenario, result, folder, copiedLogs, command }, paint).map(renameHosts));
-  return { ...result, score: formatter.formatScore(result) };
-}
-
-/**
- * Copies the logs of a classic testcase to the working directory, where the course's grading scripts expect
- * them. Returns the names of those copied, and warns about the rest.
- */
-function copyLogs(folder: string): readonly string[] {
-  const failures = new Map<string, string>();
-  for (const name of CLASSIC_LOG_NAMES) {
-    try {
-      copyFileSync(join(folder, name), name);
-    } catch (error) {
-      if (!isSystemError(error)) throw error;
-      failures.set(name, describeSystemError(error));
-    }
-  }
-  const reasons = [...new Set(failures.values())].join(', ');
-  if (failures.size > 0)
-    err.line(
-      `cannot copy ${joinWithAnd([...failures.keys()])} to the working directory: ${reasons}; see ${folder}`,
-    );
-  return CLASSIC_LOG_NAMES.filter((name) => !failures.has(name));
 }

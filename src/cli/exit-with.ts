@@ -1,0 +1,42 @@
+import { EXIT, type ExitStatus } from '../base/os/exit-status.ts';
+import { applicationCommand } from '../base/os/home.ts';
+import { quote } from '../base/os/quote.ts';
+import { isSystemError } from '../base/os/system-error.ts';
+import { UserError } from '../base/os/user-error.ts';
+import { InternalError, isUserError } from '../runner/open/internal-error.ts';
+import { maskCredentials } from './credentials.ts';
+import { err } from './output.ts';
+
+/** Sets the exit status once the command settles, printing its error if it rejects. */
+export function exitWith(command: Promise<ExitStatus>, args: readonly string[]): void {
+  // Exit explicitly to skip Node's slow heap teardown. The OS frees the memory at once.
+  process.once('beforeExit', () => process.exit());
+  command.then(
+    (status) => {
+      process.exitCode = status;
+    },
+    (error: unknown) => {
+      process.exitCode = printError(error, args);
+    },
+  );
+}
+
+/** Prints an error to stderr, and returns the matching exit status. */
+function printError(error: unknown, args: readonly string[]): ExitStatus {
+  if (isUserError(error)) {
+    err.line(error.message);
+    return error instanceof UserError ? error.status : EXIT.badInput;
+  }
+  const internalError = error instanceof InternalError ? error : undefined;
+  const cause = internalError === undefined ? error : internalError.cause;
+  if (isSystemError(cause) && cause.syscall === 'uv_cwd') {
+    err.line('the working directory no longer exists; change to another one');
+    return EXIT.badInput;
+  }
+  err.line('This is a bug in Orrery. Please report it with these lines:');
+  err.line(cause instanceof Error ? (cause.stack ?? cause.message) : String(cause));
+  const command =
+    internalError?.command ?? [applicationCommand(), ...maskCredentials(args).map(quote)].join(' ');
+  err.line(`again: ${command}`);
+  return EXIT.internalError;
+}
