@@ -19,7 +19,7 @@ export function drawPeers(
   return peers as readonly number[] as readonly NodeId[];
 }
 
-/** The size of a shared block, in 32-bit words. */
+/** The default size of a shared block, in 32-bit words. */
 const BLOCK_WORDS = 4096;
 
 /**
@@ -30,6 +30,11 @@ export class WordAllocator {
   /** The block that holds the most recent reservation. */
   words = new Int32Array(0);
   #usedWords = 0;
+  readonly #blockWords: number;
+
+  constructor(blockWords = BLOCK_WORDS) {
+    this.#blockWords = blockWords;
+  }
 
   /**
    * Reserves `wordCount` words, and returns their start index in `words`. Read `words` after this call,
@@ -37,7 +42,7 @@ export class WordAllocator {
    */
   reserve(wordCount: number): number {
     if (this.#usedWords + wordCount > this.words.length) {
-      this.words = new Int32Array(Math.max(BLOCK_WORDS, wordCount));
+      this.words = new Int32Array(Math.max(this.#blockWords, wordCount));
       this.#usedWords = 0;
     }
     const start = this.#usedWords;

@@ -18,11 +18,10 @@ const NODE_ID_LIMIT = 0x10_0000;
  */
 const SPARE_WAVES = 4;
 
-/**
- * Gossip payloads up to this many words share the blocks of a `WordAllocator`. Larger ones get their own array,
- * because `slice` is then faster than zeroing and filling a block.
- */
-const MAX_SHARED_WORDS = 128;
+/** Up to this many words, a loop copies faster than `set`, which needs a view of the source. */
+const MAX_LOOP_WORDS = 64;
+/** Shared by all nodes of a process, so that the payloads of one tick are close together in memory. */
+const payloads = new WordAllocator(16_384);
 
 /**
  * The member table of the `waves` failure detector, which assumes that all nodes share one clock and send a
@@ -55,7 +54,8 @@ export class WaveTable implements MembershipView {
   #memberCount = 1;
   /** The cached result of `others`. */
   #others: Int32Array | undefined;
-  readonly #wordAllocator = new WordAllocator();
+  /** For each word of the member set, the number of other members in the words before it. A cache. */
+  #othersBefore: number[] | undefined;
 
   constructor(self: NodeId, settings: Settings, now: Tick, listener: MembershipListener) {
     this.self = self;
@@ -86,18 +86,23 @@ export class WaveTable implements MembershipView {
   /** Returns `others()[index]` without building that list. */
   otherAt(index: number): NodeId {
     assert(index >= 0 && index < this.#memberCount - 1, 'no other member number', index);
-    let wordNumber = 0;
-    let membersToSkip = index;
-    let countInWord = countBits(this.#othersIn(wordNumber));
-    while (membersToSkip >= countInWord) {
-      membersToSkip -= countInWord;
-      wordNumber += 1;
-      countInWord = countBits(this.#othersIn(wordNumber));
-    }
+    this.#othersBefore ??= this.#countOthersBeforeEachWord();
+    const othersBefore = this.#othersBefore;
+    // A word has at most 32 members, so the search can start here. It ends at once if few are missing.
+    let wordNumber = index >>> 5;
+    while ((othersBefore[wordNumber + 1] as number) <= index) wordNumber += 1;
+    let membersToSkip = index - (othersBefore[wordNumber] as number);
     let word = this.#othersIn(wordNumber);
     // `word & (word - 1)` clears the lowest set bit.
     for (; membersToSkip > 0; membersToSkip -= 1) word &= word - 1;
     return lowestMember(word, wordNumber) as NodeId;
+  }
+
+  #countOthersBeforeEachWord(): number[] {
+    const counts = [0];
+    for (let index = 0; index < this.#wordsPerWave; index += 1)
+      counts.push((counts[index] as number) + countBits(this.#othersIn(index)));
+    return counts;
   }
 
   membersWithSeats(): RingMembers {
@@ -174,14 +179,13 @@ export class WaveTable implements MembershipView {
     const count = this.#gossipedWaveCount;
     const wordCount = count * wordsPerWave;
     const oldestWaveStart = this.#waveStart(count - 1);
-    if (wordCount > MAX_SHARED_WORDS) {
-      const words = this.#words.slice(oldestWaveStart, oldestWaveStart + wordCount);
-      return { newestTick: now, count, wordsPerWave, words, start: 0 };
-    }
-    const start = this.#wordAllocator.reserve(wordCount);
-    const { words } = this.#wordAllocator;
-    for (let index = 0; index < wordCount; index += 1)
-      words[start + index] = this.#words[oldestWaveStart + index] as number;
+    const start = payloads.reserve(wordCount);
+    const { words } = payloads;
+    if (wordCount > MAX_LOOP_WORDS)
+      words.set(this.#words.subarray(oldestWaveStart, oldestWaveStart + wordCount), start);
+    else
+      for (let index = 0; index < wordCount; index += 1)
+        words[start + index] = this.#words[oldestWaveStart + index] as number;
     return { newestTick: now, count, wordsPerWave, words, start };
   }
 
@@ -215,7 +219,7 @@ export class WaveTable implements MembershipView {
       const nextMembers = recentMembers | (inAnyWave & members);
       this.#members[index] = nextMembers;
       this.#suspected[index] = nextMembers & ~recentMembers;
-      if (nextMembers !== members) this.#others = undefined;
+      if (nextMembers !== members) this.#others = this.#othersBefore = undefined;
       this.#applyChange('joined', nextMembers & ~members, index);
       this.#applyChange('cleared', suspected & recentMembers, index);
       this.#applyChange('suspected', nextMembers & ~recentMembers & ~suspected, index);
