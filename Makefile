@@ -6,7 +6,9 @@ MAKEFLAGS += --no-builtin-rules --no-print-directory --jobs=2
 .DEFAULT_GOAL := all
 
 bin := node_modules/.bin
-src := $(shell find src -mindepth 1 -path src/web -prune -o -print)
+# What the build writes into src; .gitignore lists the same.
+generated := src/api/scenario-fields.ts src/scenario
+src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
 page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
 tests := $(shell find test -name '*.test.ts')
 # Tests that start processes: commands, clusters, servers, browsers and workers.
@@ -51,7 +53,7 @@ screenshots: Application dist/.tests dist/.site ## make the pictures of the docs
 	@node dist/test/browser/screenshots.js
 
 clean: ## remove all that was built or logged; keeps node_modules
-	rm -rf dist out Application ./*.log
+	rm -rf dist out Application ./*.log $(generated)
 
 help: ## list these targets
 	@sed -n 's/^\([a-z-]*\).*:.*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-17s %s\n", $$1, $$2 }'
@@ -60,7 +62,21 @@ node_modules/.package-lock.json: package-lock.json
 	npm ci --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-dist/.sources: node_modules/.package-lock.json tsconfig.json $(src)
+# The types of a scenario object, from the schema. The compiler needs them, so esbuild builds their generator.
+src/api/scenario-fields.ts: node_modules/.package-lock.json $(src)
+	@$(bin)/esbuild --bundle --platform=node --log-level=warning --outfile=dist/pack/scenario-types.cjs src/api/pack/scenario-types.ts
+	@node dist/pack/scenario-types.cjs >$@
+
+# Paths of a built checkout that programs written for 0.1.0 import. Each re-exports the file that took its place.
+old-paths := src/scenario/protocol.ts dist/src/client/client.js dist/src/client/client.d.ts
+
+src/scenario/protocol.ts: Makefile
+	@mkdir -p $(@D) && echo "export type * from '../sim/scenario/protocol.ts';" >$@
+
+dist/src/client/client.js dist/src/client/client.d.ts: Makefile
+	@mkdir -p $(@D) && echo "export * from '../store/client/client.js';" >$@
+
+dist/.sources: node_modules/.package-lock.json tsconfig.json $(src) src/api/scenario-fields.ts
 	@$(bin)/tsc -b src
 	@cp src/store/server/grpc/*.proto dist/src/store/server/grpc/
 	@cp src/store/server/grpc/*.proto dist/
@@ -77,7 +93,7 @@ dist/report.js: dist/.sources $(filter-out testcases/%,$(page))
 	@$(bin)/vite build --config src/web/vite.report.config.ts --logLevel warn
 
 # V8's code caches are written by one run, and anew with each bundle.
-Application: dist/.sources dist/.pace dist/report.js package.json
+Application: dist/.sources dist/.pace dist/report.js package.json | $(old-paths)
 	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts live=src/cli/live/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts

@@ -16,8 +16,17 @@ import { toPlainRecord } from './plain-record.ts';
 
 export type { Json } from '../base/lib/json.ts';
 export type { CheckOptions } from '../check/judged-events.ts';
+export type { Budget } from '../check/linearizable/round-robin.ts';
 export type { ModelName } from '../check/models/judge.ts';
+export type {
+  ModelOptions,
+  ModelVerdict,
+  ObjectHistory,
+  ObjectOptions,
+  Violation,
+} from '../check/models/object-model.ts';
 export type { ClientOperation } from '../check/operation.ts';
+export type { DependencyStep } from '../check/transactions/anomaly.ts';
 export type { IsolationLevel } from '../check/transactions/isolation.ts';
 export { HistoryError };
 

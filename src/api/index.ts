@@ -7,15 +7,68 @@ import type { SimulatedWorld } from './simulated-world.ts';
 import { type SweepOptions, sweepScenario } from './sweep.ts';
 import type { SweepSummary } from './sweep-error.ts';
 
-export type { HistoryEvent } from '../check/history/event.ts';
+export type { Json } from '../base/lib/json.ts';
+export type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
+export type { Verb } from '../check/history/verb.ts';
+export type { Answer, ClientRequest, Handlers, NodeContext } from '../sim/scenario/protocol.ts';
 export { always, eventually, sometimes } from './assertions.ts';
 export type { ScenarioSource } from './open.ts';
 export type { Check, RunEvent, RunResult, Verdict } from './result.ts';
 export type { RunOptions } from './run.ts';
-export type { Scenario } from './scenario.ts';
-export type { Fault } from './scenario-fields.ts';
+export type { ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
+export type {
+  BandwidthFault,
+  CallFault,
+  ChangeFault,
+  ClockFault,
+  ClogFault,
+  Cluster,
+  CorruptFault,
+  CrashFault,
+  DiskFault,
+  DismissFault,
+  DuplicateFault,
+  Expectations,
+  Fault,
+  FaultStart,
+  FixedHosts,
+  HealFault,
+  HoldFault,
+  Host,
+  HostFaultEnd,
+  Hosts,
+  JoinFault,
+  Latency,
+  LatencyFault,
+  LeaveFault,
+  LinkFaultEnd,
+  LinkSides,
+  LossFault,
+  MassFailureFault,
+  Network,
+  OneWayFault,
+  OperationFault,
+  PacketFault,
+  PartitionFault,
+  PauseFault,
+  ProgramCommand,
+  RemoveFault,
+  ReorderFault,
+  RestartFault,
+  ResumeFault,
+  RollingRestartFault,
+  ScenarioFields,
+  SetLossFault,
+  Settings,
+  Share,
+  SignalFault,
+  SlowFault,
+  SwarmRange,
+  SwizzleFault,
+  Workload,
+} from './scenario-fields.ts';
 export type { SimulateOptions } from './simulate.ts';
-export type { ClientAnswer, SimulatedClient, SimulatedWorld } from './simulated-world.ts';
+export type { ClientAnswer, NodeName, SimulatedClient, SimulatedWorld } from './simulated-world.ts';
 export { SimulationError } from './simulation-error.ts';
 export type { SweepOptions, SweepProgress } from './sweep.ts';
 export type { SweepFailure, SweepSummary } from './sweep-error.ts';

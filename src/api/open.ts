@@ -16,7 +16,8 @@ import { stringify } from '../systems/protocol/json-text.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { type BundledProtocol, findAndBundleProtocol } from './bundle-protocol.ts';
 import { createInProcessProgram } from './in-process-protocol.ts';
-import type { ProgramCommand, ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
+import type { ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
+import type { ProgramCommand } from './scenario-fields.ts';
 
 /** The path or URL of a testcase file, or a scenario object with the same fields. */
 export type ScenarioSource = string | URL | Scenario;

@@ -1,5 +1,5 @@
 import type { Handlers, NodeContext } from '../sim/scenario/protocol.ts';
-import type { ScenarioFields } from './scenario-fields.ts';
+import type { ProgramCommand, ScenarioFields } from './scenario-fields.ts';
 
 /**
  * A scenario object. It has the fields of a scenario file, except that `protocol` may also be a function or
@@ -12,15 +12,6 @@ export interface Scenario extends ScenarioFields {
    * directly in the test's process and must be synchronous.
    */
   readonly protocol?: string | URL | ProtocolFunction | ProtocolClass | ProgramCommand;
-}
-
-/**
- * An external program, in any language, that communicates over stdin and stdout. Paths in `command` are
- * relative to the scenario's folder.
- */
-export interface ProgramCommand {
-  readonly command: string;
-  readonly speaks: 'maelstrom';
 }
 
 /**

@@ -1,45 +1,15 @@
-import { execFile } from 'node:child_process';
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import test from 'ava';
-import { temporaryFolder } from '../cli/application.ts';
 import { blocksIn } from '../docs/markdown.ts';
 import { pages, readPage } from '../docs/pages.ts';
-import { repositoryRoot } from '../tidy/repository.ts';
-
-/** What somebody who begins a strict project today has. */
-const CONFIGURATION = {
-  compilerOptions: {
-    ...{ strict: true, noEmit: true, module: 'nodenext', target: 'es2023', lib: ['es2023'], types: ['node'] },
-    ...{ noUncheckedIndexedAccess: true, exactOptionalPropertyTypes: true, noUnusedLocals: true },
-  },
-};
+import { typeErrorsIn } from './typed-project.ts';
 
 test('TypeScript in the docs compiles in strict mode, with the package installed', async (t) => {
-  const folder = temporaryFolder(t);
-  const packages = join(folder, 'node_modules');
-  mkdirSync(join(packages, '@types'), { recursive: true });
-  symlinkSync(repositoryRoot, join(packages, 'orrery-sim'));
-  symlinkSync(join(repositoryRoot, 'node_modules/@types/node'), join(packages, '@types/node'));
-  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(CONFIGURATION));
-  let found = 0;
-  for (const path of pages)
-    for (const { language, text, line } of blocksIn(readPage(path))) {
-      if (language !== 'ts') continue;
-      found += 1;
-      // Complaints name the page and the line.
-      writeFileSync(join(folder, `${path.replaceAll('/', '-')}-${line}.ts`), text);
-    }
-  t.true(found > 0);
-  t.is(await complaintsIn(folder), '');
+  const files = pages.flatMap((path) =>
+    blocksIn(readPage(path))
+      .filter(({ language }) => language === 'ts')
+      // Errors name the page and the line.
+      .map(({ text, line }) => [`${path.replaceAll('/', '-')}-${line}.ts`, text] as const),
+  );
+  t.true(files.length > 0);
+  t.is(await typeErrorsIn(t, Object.fromEntries(files)), '');
 });
-
-function complaintsIn(folder: string): Promise<string> {
-  const compiler = join(repositoryRoot, 'node_modules/.bin/tsc');
-  return new Promise((resolve) => {
-    execFile(compiler, ['-p', folder, '--pretty', 'false'], { cwd: folder }, (_, stdout, stderr) =>
-      resolve(stdout + stderr),
-    );
-  });
-}

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compareText } from '../../src/base/lib/order.ts';
@@ -13,15 +13,23 @@ function findRoot(folder: string): string {
   return findRoot(parent);
 }
 
-/** Folders directly under `folder`, sorted. */
+/** The files and folders that the build writes into `src`, as `.gitignore` lists them. They are not source. */
+const GENERATED: readonly string[] =
+  readFileSync(join(repositoryRoot, '.gitignore'), 'utf8').match(/(?<=^\/)src\/.+/gm) ?? [];
+
+function isGenerated(path: string): boolean {
+  return GENERATED.some((generated) => `${path}/`.startsWith(`${generated}/`));
+}
+
+/** Folders directly under `folder`, sorted, without generated ones. */
 export function foldersIn(folder: string): readonly string[] {
   return readdirSync(join(repositoryRoot, folder), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
+    .filter((entry) => entry.isDirectory() && !isGenerated(`${folder}/${entry.name}`))
     .map((entry) => entry.name)
     .sort(compareText);
 }
 
-/** Every file under `folder`, as paths from the root with forward slashes, sorted. */
+/** Every file under `folder`, as paths from the root with forward slashes, sorted, without generated ones. */
 export function filesUnder(folder: string): readonly string[] {
   return readdirSync(join(repositoryRoot, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -30,5 +38,6 @@ export function filesUnder(folder: string): readonly string[] {
         .slice(repositoryRoot.length + 1)
         .replaceAll('\\', '/'),
     )
+    .filter((path) => !isGenerated(path))
     .sort(compareText);
 }

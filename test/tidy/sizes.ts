@@ -9,13 +9,10 @@ const MAX_FUNCTION_LINES = 70;
 
 const MAX_EXPORTS = 8;
 
-/** Written by a program, for compilers and editors to read. */
-const GENERATED = 'src/api/scenario-fields.ts';
-
 export const SIZE_RULES: readonly Rule[] = [longFile, longFunction, manyExports];
 
 function longFile(node: ts.Node): string | undefined {
-  if (!ts.isSourceFile(node) || node.fileName === GENERATED) return undefined;
+  if (!ts.isSourceFile(node)) return undefined;
   const lines = node.text.replace(/\n$/, '').split('\n').length;
   return lines > MAX_FILE_LINES ? `is ${lines} lines long, over ${MAX_FILE_LINES}` : undefined;
 }
@@ -31,7 +28,7 @@ function longFunction(node: ts.Node): string | undefined {
 }
 
 function manyExports(node: ts.Node): string | undefined {
-  if (!ts.isSourceFile(node) || ENTRY.test(node.fileName) || node.fileName === GENERATED) return undefined;
+  if (!ts.isSourceFile(node) || ENTRY.test(node.fileName)) return undefined;
   const names = node.statements.reduce((sum, statement) => sum + exportsOf(statement), 0);
   return names > MAX_EXPORTS ? `exports ${names} names, over ${MAX_EXPORTS}` : undefined;
 }

@@ -1,0 +1,50 @@
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import test from 'ava';
+import ts from 'typescript';
+import { must } from '../../src/base/lib/assert.ts';
+import { compareText } from '../../src/base/lib/order.ts';
+import { repositoryRoot } from '../tidy/repository.ts';
+import { typeErrorsIn } from './typed-project.ts';
+
+const PACK_FOLDER = join(repositoryRoot, 'src/api/pack');
+const { entries } = JSON.parse(readFileSync(join(PACK_FOLDER, 'types.json'), 'utf8')) as {
+  readonly entries: readonly { readonly filePath: string; readonly outFile: string }[];
+};
+
+function exportedNames(path: string): readonly string[] {
+  const program = ts.createProgram([path], { noResolve: true, noLib: true, types: [] });
+  const checker = program.getTypeChecker();
+  const module = must(
+    checker.getSymbolAtLocation(must(program.getSourceFile(path), path)),
+    `exports of ${path}`,
+  );
+  return checker
+    .getExportsOfModule(module)
+    .map(({ name }) => name)
+    .sort(compareText);
+}
+
+// The bundler of declarations also exports every type that an exported one refers to.
+for (const { filePath, outFile } of entries)
+  test(`${basename(outFile)} exports only what its entry exports by name`, (t) => {
+    t.deepEqual(
+      exportedNames(join(PACK_FOLDER, outFile)),
+      exportedNames(join(PACK_FOLDER, filePath)),
+      'a type has become public: stop referring to it from public types, or export it from the entry',
+    );
+  });
+
+test('the type of a scenario accepts the environment variables of a program, as a file does', async (t) => {
+  const program = `
+    import type { Scenario } from 'orrery-sim';
+    export const scenario: Scenario = {
+      title: 'A node with a variable',
+      protocol: { command: './node', speaks: 'maelstrom', env: { LEVEL: 'debug' } },
+    };
+    // @ts-expect-error: env is a map of names to values
+    export const list: Scenario['protocol'] = { command: './node', speaks: 'maelstrom', env: ['LEVEL=debug'] };
+    // @ts-expect-error: speaks is required
+    export const mute: Scenario['protocol'] = { command: './node' };`;
+  t.is(await typeErrorsIn(t, { 'protocol-env.ts': program }), '');
+});
