@@ -17,7 +17,16 @@ import { toPlainRecord } from './plain-record.ts';
 export type { Json } from '../base/lib/json.ts';
 export type { ModelName } from '../check/judge-model.ts';
 export type { CheckOptions } from '../check/judged-events.ts';
+export type { Budget } from '../check/linearizable/round-robin.ts';
 export type { IsolationLevel } from '../check/models/isolation.ts';
+export type {
+  DependencyStep,
+  ModelOptions,
+  ModelVerdict,
+  ObjectHistory,
+  ObjectOptions,
+  Violation,
+} from '../check/models/object-model.ts';
 export type { ClientOperation } from '../check/operation.ts';
 export { HistoryError };
 

@@ -10,14 +10,15 @@ import { suggestFile } from '../base/os/missing-file.ts';
 import { badInput } from '../base/os/user-error.ts';
 import { loadTestcase, prepareTestcase } from '../runner/open/load.ts';
 import { formatRunCommand } from '../runner/open/run-command.ts';
-import { type Testcase } from '../runner/open/testcase.ts';
+import type { Testcase } from '../runner/open/testcase.ts';
 import { ScenarioError } from '../sim/scenario/scenario-error.ts';
 import { moveCommand } from '../systems/native/command-words.ts';
 import { stringify } from '../systems/protocol/json-text.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { type BundledProtocol, findAndBundleProtocol } from './bundle-protocol.ts';
 import { createInProcessProgram } from './in-process-protocol.ts';
-import type { ProgramCommand, ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
+import type { ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
+import type { ProgramCommand } from './scenario-fields.ts';
 
 /** The path or URL of a testcase file, or a scenario object with the same fields. */
 export type ScenarioSource = string | URL | Scenario;

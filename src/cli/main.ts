@@ -1,6 +1,6 @@
 /** Entry point of the CLI bundle: runs the command line, and turns its outcome into an exit status. */
 
-import { type ExitStatus } from '../base/os/exit-status.ts';
+import type { ExitStatus } from '../base/os/exit-status.ts';
 import { exitWith } from './exit-with.ts';
 import { DEFAULT_OUT } from './flags.ts';
 

@@ -4,7 +4,7 @@ import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { UserError } from '../../src/base/os/user-error.ts';
 import { findTestcases } from '../../src/runner/open/find.ts';
 import { loadTestcase } from '../../src/runner/open/load.ts';
-import { type Testcase } from '../../src/runner/open/testcase.ts';
+import type { Testcase } from '../../src/runner/open/testcase.ts';
 import { testcaseName } from '../../src/runner/open/testcase-name.ts';
 import { judgeRun } from '../../src/runner/run/judge-run.ts';
 import { repositoryRoot } from '../tidy/repository.ts';

@@ -14,7 +14,7 @@ import {
 } from '../../runner/open/parse/testcase.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
-import { type Testcase } from '../../runner/open/testcase.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatGrades, type Grade } from '../../runner/report/terminal/grade.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
 import { getPointsVerdict } from '../../runner/run/verdict.ts';

@@ -5,7 +5,6 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import type { ScenarioResult } from '../../runner/run/result.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatPointsScore } from '../../runner/report/terminal/points.ts';
 import { formatClassicHeader, formatClassicResult } from '../../runner/report/terminal/run.ts';
@@ -14,6 +13,7 @@ import {
   formatScenarioResult,
   formatScore,
 } from '../../runner/report/terminal/scenario.ts';
+import type { ScenarioResult } from '../../runner/run/result.ts';
 import { getLastOperationTick } from '../../sim/clients/clients.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 

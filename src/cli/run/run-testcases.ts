@@ -6,7 +6,7 @@ import { describeSystemError, isSystemError } from '../../base/os/system-error.t
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
-import { type Testcase } from '../../runner/open/testcase.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
 import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatSummary, type RunSummary } from '../../runner/report/terminal/run.ts';

@@ -1,5 +1,5 @@
 import { extname } from 'node:path';
-import { type ExitStatus } from '../../base/os/exit-status.ts';
+import type { ExitStatus } from '../../base/os/exit-status.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';

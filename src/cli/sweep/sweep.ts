@@ -7,7 +7,7 @@ import { findTestcases } from '../../runner/open/find.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
 import { FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import { formatExplainHint } from '../../runner/open/run-command.ts';
-import { type Testcase } from '../../runner/open/testcase.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatJUnit } from '../../runner/report/junit.ts';
 import { formatSweepJson, type SweepReport } from '../../runner/report/sweep-result.ts';
 import { formatSweep } from '../../runner/report/terminal/sweep.ts';

@@ -10,7 +10,7 @@ import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { INJECTED_FAULTS_FILE } from '../../runner/open/saved-run.ts';
-import { type Testcase } from '../../runner/open/testcase.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatComparison } from '../../runner/report/terminal/run-comparison.ts';
 import { formatScenarioHeader, formatScenarioResult } from '../../runner/report/terminal/scenario.ts';

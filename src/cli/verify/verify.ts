@@ -4,7 +4,7 @@ import { APPLICATION_FILE } from '../../base/os/home.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
-import { type Testcase } from '../../runner/open/testcase.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatVerification, type Verification } from '../../runner/report/terminal/verify.ts';
 import type { EventRange } from '../../runner/run/find-divergence.ts';
 import {

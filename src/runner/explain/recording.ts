@@ -1,6 +1,6 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { type JudgedRow, type JudgedRun } from '../run/judge.ts';
+import type { JudgedRow, JudgedRun } from '../run/judge.ts';
 import type { RunVerdicts } from '../run/judge-run.ts';
 import { runAndJudge } from '../run/judge-run.ts';
 

@@ -1,7 +1,7 @@
 import { addToList } from '../../check/collections.ts';
 import type { SinglePacket } from '../../sim/scenario/faults/links/packet.ts';
-import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** A packet of a run, and what the network did to it. */

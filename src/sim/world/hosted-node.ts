@@ -1,6 +1,6 @@
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
-import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/kinds.ts';
 import type { PlacedRecord } from '../trace/event.ts';
+import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/kinds.ts';
 
 /**
  * The interface through which the simulator drives the software on a host: a node of the store or of a custom

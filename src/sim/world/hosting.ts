@@ -20,7 +20,7 @@ export interface ExternalRequests<Node extends HostedNode> {
 
 /**
  * Plugs the software under test (the store or a custom protocol) into the simulator. Implemented in
- * `src/hosted`. The optional methods are needed only by scenarios that use the corresponding operations.
+ * `src/systems` and `src/store/simulated`. The optional methods are needed only by scenarios that use the corresponding operations.
  */
 export interface Hosting<Node extends HostedNode> {
   readonly requests: ExternalRequests<Node>;

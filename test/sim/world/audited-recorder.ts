@@ -2,7 +2,7 @@ import { assert } from '../../../src/base/lib/assert.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import type { AnyMessage } from '../../../src/sim/trace/kinds.ts';
-import { Recorder } from '../../../src/sim/trace/recorder.ts';
+import type { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { freezeDeep, hashArrays } from '../../store/node/freeze.ts';
 
 /** The events of a run, and the recorder that collects them. */

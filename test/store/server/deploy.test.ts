@@ -75,7 +75,10 @@ test('systemd accepts the unit', (t) => {
   }
   const unit = join(temporaryFolder(t), 'orrery.service');
   // The program must exist.
-  writeFileSync(unit, read('docs/store/deploy/orrery.service').replace('/usr/local/bin/orrery', process.execPath));
+  writeFileSync(
+    unit,
+    read('docs/store/deploy/orrery.service').replace('/usr/local/bin/orrery', process.execPath),
+  );
   const { status, stdout, stderr } = spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' });
   t.is(status, 0);
   t.is(stdout + stderr, '');

@@ -1,5 +1,5 @@
 /**
- * Converts a scenario back to the plain values of a scenario file, which `format.ts` writes as YAML. The keys
+ * Converts a scenario back to the plain values of a scenario file, which `runner/open/parse/format-scenario.ts` writes as YAML. The keys
  * here are the file's field names; `file/*-fields.ts` describes each.
  */
 import type { Act } from '../act.ts';

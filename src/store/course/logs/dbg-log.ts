@@ -1,6 +1,6 @@
 import type { Operation } from '../../../base/model/operation.ts';
-import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { LineBuffer } from '../../../sim/trace/line-buffer.ts';
 import type { Note } from '../../node/note.ts';
 import { formatAddress, formatLogLine, MAX_DETAILED_GROUP } from './log-line.ts';
