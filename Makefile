@@ -6,11 +6,14 @@ MAKEFLAGS += --no-builtin-rules --no-print-directory --jobs=2
 .DEFAULT_GOAL := all
 
 bin := node_modules/.bin
-src := $(shell find src -mindepth 1 -path src/dashboard -prune -o -print)
-page := $(shell find src/dashboard -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
+# What the build writes into src; .gitignore lists the same.
+generated := src/api/scenario-fields.ts src/scenario
+src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
+page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
 tests := $(shell find test -name '*.test.ts')
 # Tests that start processes: commands, clusters, servers, browsers and workers.
-real := $(shell find $(patsubst %,test/%,browser cli client docs/follow.test.ts live pace package programs sweep torture) -name '*.test.ts')
+real := $(shell find $(patsubst %,test/%,api/sweep-in-workers.test.ts browser cli docs/follow.test.ts package runner/open runner/sweep \
+  store/client store/server store/torture systems/native systems/protocol/load systems/sandbox/load) -name '*.test.ts')
 # One test file or folder: `make test FILE=test/core/ring.test.ts`. What ava is told besides: `make test AVA=--tap`.
 FILE ?=
 AVA ?=
@@ -25,7 +28,7 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
 
 all: Application ## build ./Application (the default)
 
-test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint) Application dist/.tests ## run the tests that only compute, or some: FILE=test/core
+test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
 	@$(call run-tests,$(filter-out $(real),$(tests)))
 
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
@@ -50,7 +53,7 @@ screenshots: Application dist/.tests dist/.site ## make the pictures of the docs
 	@node dist/test/browser/screenshots.js
 
 clean: ## remove all that was built or logged; keeps node_modules
-	rm -rf dist out Application ./*.log
+	rm -rf dist out Application ./*.log $(generated)
 
 help: ## list these targets
 	@sed -n 's/^\([a-z-]*\).*:.*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-17s %s\n", $$1, $$2 }'
@@ -59,30 +62,45 @@ node_modules/.package-lock.json: package-lock.json
 	npm ci --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-dist/.sources: node_modules/.package-lock.json tsconfig.json $(src)
+# The types of a scenario object, from the schema. The compiler needs them, so esbuild builds their generator.
+src/api/scenario-fields.ts: node_modules/.package-lock.json $(src)
+	@$(bin)/esbuild --bundle --platform=node --log-level=warning --outfile=dist/pack/scenario-types.cjs src/api/pack/scenario-types.ts
+	@node dist/pack/scenario-types.cjs >$@
+
+# Paths of a built checkout that programs written for 0.1.0 import. Each re-exports the file that took its place.
+old-paths := src/scenario/protocol.ts dist/src/client/client.js dist/src/client/client.d.ts
+
+src/scenario/protocol.ts: Makefile
+	@mkdir -p $(@D) && echo "export type * from '../sim/scenario/protocol.ts';" >$@
+
+dist/src/client/client.js dist/src/client/client.d.ts: Makefile
+	@mkdir -p $(@D) && echo "export * from '../store/client/client.js';" >$@
+
+dist/.sources: node_modules/.package-lock.json tsconfig.json $(src) src/api/scenario-fields.ts
 	@$(bin)/tsc -b src
-	@cp src/live/grpc/*.proto dist/src/live/grpc/
-	@cp src/live/grpc/*.proto dist/
+	@cp src/store/server/grpc/*.proto dist/src/store/server/grpc/
+	@cp src/store/server/grpc/*.proto dist/
 	@touch $@
 
 # The tracer for programs in virtual time, where there is a C compiler for its machine.
-dist/.pace: $(shell find src/pace -name '*.[ch]' -o -name '*.lds' -o -name build.sh)
-	@mkdir -p dist/src/pace
-	@if [ "$$(uname -sm)" = 'Linux x86_64' ] && command -v cc >/dev/null; then src/pace/build.sh dist/pace && cp dist/pace dist/src/pace/; fi
+dist/.pace: $(shell find src/systems/native -name '*.[ch]' -o -name '*.lds' -o -name build.sh)
+	@mkdir -p dist/src/systems/native
+	@if [ "$$(uname -sm)" = 'Linux x86_64' ] && command -v cc >/dev/null; then src/systems/native/build.sh dist/pace && cp dist/pace dist/src/systems/native/; fi
 	@touch $@
 
 # The player as one script, which `--report` puts into a page with the recorded run.
 dist/report.js: dist/.sources $(filter-out testcases/%,$(page))
-	@$(bin)/vite build --config src/dashboard/vite.report.config.ts --logLevel warn
+	@$(bin)/vite build --config src/web/vite.report.config.ts --logLevel warn
 
-# V8's code caches are written by one run, and anew with each bundle.
-Application: dist/.sources dist/.pace dist/report.js package.json
-	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts live=src/cli/live/entry.ts \
+# V8's code caches are written by a run, and anew with each bundle. With the word `run` it takes the main bundle.
+Application: dist/.sources dist/.pace dist/report.js package.json | $(old-paths)
+	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts classic=src/cli/classic.ts live=src/cli/live/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
-	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/scenario/protocol.ts redis=src/services/redis/main.ts
-	@chmod +x dist/application.cjs && ln -sf dist/application.cjs $@
+	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts
+	@chmod +x dist/application.cjs && install src/cli/launcher.sh dist/launcher.cjs && ln -sf dist/launcher.cjs $@
 	@rm -rf dist/*.cache && mkdir -p dist/warm-up
-	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log
+	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=live ../../$@ run ../../testcases/read.conf >read.log && \
+	  ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log
 	@rm -r dist/warm-up
 
 dist/.tests: dist/.sources test/tsconfig.json $(shell find test -mindepth 1)
@@ -90,8 +108,8 @@ dist/.tests: dist/.sources test/tsconfig.json $(shell find test -mindepth 1)
 	@touch $@
 
 dist/.site: dist/.sources $(page)
-	@$(bin)/vue-tsc -p src/dashboard
-	@$(bin)/vite build --config src/dashboard/vite.config.ts --logLevel warn
+	@$(bin)/vue-tsc -p src/web
+	@$(bin)/vite build --config src/web/vite.config.ts --logLevel warn
 	@touch $@
 
 # What the npm package holds besides: types, one file for each entry, and the licences of what the bundles hold.

@@ -1,24 +1,33 @@
+import { NotTextError, TextFileDecoder } from '../base/os/decode-text.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import { EventReader } from '../check/formats/event-reader.ts';
 import { addRecord } from '../check/formats/record.ts';
 import { EventTable } from '../check/history/event-table.ts';
 import { HistoryError } from '../check/history/history-error.ts';
 import { judgeEvents } from '../check/judge-events.ts';
+import { type ModelName, modelNames } from '../check/judge-model.ts';
 import { CHECK_OPTION_NAMES, type CheckOptions } from '../check/judged-events.ts';
-import { type ModelName, modelNames } from '../check/models/judge.ts';
+import { ISOLATION_LEVELS } from '../check/models/isolation.ts';
 import type { ClientOperation } from '../check/operation.ts';
-import { ISOLATION_LEVELS } from '../check/transactions/isolation.ts';
-import { NotTextError, TextFileDecoder } from '../cli/decode-text.ts';
-import { badUsage } from '../cli/user-error.ts';
-import { formatCheck } from '../report/terminal/check.ts';
-import { PLAIN } from '../report/terminal/paint.ts';
+import { formatCheck } from '../runner/report/terminal/check.ts';
+import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { rejectUnknownOptions } from './options.ts';
 import { toPlainRecord } from './plain-record.ts';
 
+export type { Json } from '../base/lib/json.ts';
+export type { ModelName } from '../check/judge-model.ts';
 export type { CheckOptions } from '../check/judged-events.ts';
-export type { ModelName } from '../check/models/judge.ts';
+export type { Budget } from '../check/linearizable/round-robin.ts';
+export type { IsolationLevel } from '../check/models/isolation.ts';
+export type {
+  DependencyStep,
+  ModelOptions,
+  ModelVerdict,
+  ObjectHistory,
+  ObjectOptions,
+  Violation,
+} from '../check/models/object-model.ts';
 export type { ClientOperation } from '../check/operation.ts';
-export type { IsolationLevel } from '../check/transactions/isolation.ts';
-export type { Json } from '../lib/json.ts';
 export { HistoryError };
 
 /** The result of `checkHistory`. */
@@ -47,7 +56,7 @@ export interface CheckResult {
  * @example
  * const result = checkHistory(readFileSync('history.edn'));
  * assert.equal(result.verdict, 'holds', result.explain());
- * @param history text or bytes in any format of `docs/histories.md`, or an array of events or operations
+ * @param history text or bytes in any format of `docs/guide/histories.md`, or an array of events or operations
  * @throws HistoryError with the line number if the history is invalid
  */
 export function checkHistory(

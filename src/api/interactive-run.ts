@@ -1,11 +1,12 @@
-import { badInput, badUsage } from '../cli/user-error.ts';
-import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../hosted/protocol/time-limit.ts';
-import { closeSimulation, endSimulation, openSimulation, simulate } from '../hosted/simulate.ts';
-import type { Act, Action } from '../scenario/act.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
-import type { RareEvent } from '../trace/event.ts';
-import { Recorder } from '../trace/recorder.ts';
+import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
+import { badInput, badUsage } from '../base/os/user-error.ts';
+import { simulate } from '../runner/run/simulate.ts';
+import { closeSimulation, endSimulation, openSimulation } from '../runner/run/simulation.ts';
+import { createRecorder } from '../runner/run/trace.ts';
+import type { Act, Action } from '../sim/scenario/act.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
+import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
 
 /**
  * Acts added by the test are numbered from here, above those of any scenario file. An act's number keys its
@@ -54,7 +55,7 @@ export class InteractiveRun {
     this.#acts = [...scenario.acts];
     this.#simulation = openSimulation(
       { ...scenario, acts: this.#acts },
-      new Recorder({ onRareEvent: onEvent }),
+      createRecorder({ onRareEvent: onEvent }),
     );
   }
 
@@ -194,7 +195,7 @@ export class InteractiveRun {
     // the next tick: that throws with the location of an endless loop. If it succeeds, the machine was merely
     // busy.
     const lastSuspectTick = this.now + 1;
-    simulate(this.#scenarioUntil(/* exclusive */ lastSuspectTick + 1), new Recorder());
+    simulate(this.#scenarioUntil(/* exclusive */ lastSuspectTick + 1));
     throw badInput(`tick ${this.now}: ${MACHINE_BUSY_MESSAGE}`);
   }
 

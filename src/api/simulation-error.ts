@@ -1,13 +1,12 @@
-import { isDuplicateNote } from '../cli/explain/http-events.ts';
-import { formatEvents, formatLeadUp } from '../cli/explain/lead-up.ts';
-import { findSignal } from '../explore/explain/signal-note.ts';
-import { runUntilFailure } from '../explore/failures.ts';
-import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
-import { simulate } from '../hosted/simulate.ts';
-import { PLAIN } from '../report/terminal/paint.ts';
-import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
-import type { RareEvent } from '../trace/event.ts';
-import { Recorder } from '../trace/recorder.ts';
+import { findSignal } from '../runner/explain/signal-note.ts';
+import { isDuplicateNote } from '../runner/report/http-events.ts';
+import { formatEvents, formatLeadUp } from '../runner/report/lead-up.ts';
+import { PLAIN } from '../runner/report/terminal/paint.ts';
+import { runUntilFailure } from '../runner/run/failures.ts';
+import { simulate } from '../runner/run/simulate.ts';
+import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
+import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import type { Scenario } from './scenario.ts';
 import { findCallerPosition } from './stack-frames.ts';
 import { formatCounterexample, SweepError } from './sweep-error.ts';
@@ -80,9 +79,7 @@ const FAULT_EVENTS: readonly RareEvent['kind'][] = [
 /** Replays the run, and formats its last events apart from packets and timers. */
 function formatLastEvents(internalScenario: InternalScenario): readonly string[] {
   const events: RareEvent[] = [];
-  runUntilFailure(() =>
-    simulate(internalScenario, new Recorder({ onRareEvent: (event) => void events.push(event) })),
-  );
+  runUntilFailure(() => simulate(internalScenario, { onRareEvent: (event) => void events.push(event) }));
   const notableEvents = events.filter(
     (event) => !ROUTINE_EVENTS.includes(event.kind) && !isDuplicateNote(event),
   );

@@ -1,5 +1,5 @@
 /** Checks register and key-value histories for linearizability and names the anomaly, for `judgeEvents`. */
-import { canonicalJson, type Json } from '../lib/json.ts';
+import { canonicalJson, type Json } from '../base/lib/json.ts';
 import { guessAbsentValues, markAbsentValues } from './history/absent-values.ts';
 import { clientOperationAt } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
@@ -11,9 +11,9 @@ import { toHistory } from './history/to-history.ts';
 import { ABSENT } from './history/value-table.ts';
 import { isReadVerb, MISMATCH, verbCode } from './history/verb.ts';
 import { isPresent } from './json-shapes.ts';
+import type { ModelName } from './judge-model.ts';
 import type { CheckOptions, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
 import { addLongestOrder, checkLinearizable } from './linearizable/check.ts';
-import type { ModelName } from './models/judge.ts';
 import type { ClientOperation } from './operation.ts';
 import type { HistoryWitness } from './verdict.ts';
 

@@ -1,51 +1,27 @@
 /** Entry point of the CLI bundle: runs the command line, and turns its outcome into an exit status. */
-import { maskCredentials } from './credentials.ts';
-import { EXIT, type ExitStatus } from './exit-status.ts';
-import { applicationCommand } from './home.ts';
-import { InternalError, isUserError } from './internal-error.ts';
-import { err } from './output.ts';
-import { quote } from './quote.ts';
-import { isSystemError } from './system-error.ts';
-import { UserError } from './user-error.ts';
+
+import type { ExitStatus } from '../base/os/exit-status.ts';
+import { exitWith } from './exit-with.ts';
+import { DEFAULT_OUT } from './flags.ts';
 
 const args = process.argv.slice(2);
-// Imported dynamically so that load errors are reported: yargs reads the working directory, which may be
-// gone.
-exitWith(
-  import('./command-line.ts').then(({ runCommandLine }) => runCommandLine(args)),
-  args,
-);
+exitWith(start(args), args);
 
-/** Sets the exit status once the command settles, printing its error if it rejects. */
-function exitWith(command: Promise<ExitStatus>, args: readonly string[]): void {
-  // Exit explicitly to skip Node's slow heap teardown. The OS frees the memory at once.
-  process.once('beforeExit', () => process.exit());
-  command.then(
-    (status) => {
-      process.exitCode = status;
-    },
-    (error: unknown) => {
-      process.exitCode = printError(error, args);
-    },
-  );
+/**
+ * Runs a command line. Modules are imported dynamically so that load errors are reported: yargs reads the
+ * working directory, which may be gone.
+ */
+async function start(args: readonly string[]): Promise<ExitStatus> {
+  // Paths alone need no parser, and loading and setting up yargs is a noticeable part of a short run.
+  if (args.length > 0 && args.every(isPlainPath)) {
+    const { run } = await import('./run/run.ts');
+    return run({ paths: args, seed: undefined, outFolder: DEFAULT_OUT, color: undefined });
+  }
+  const { runCommandLine } = await import('./command-line.ts');
+  return runCommandLine(args);
 }
 
-/** Prints an error to stderr, and returns the matching exit status. */
-function printError(error: unknown, args: readonly string[]): ExitStatus {
-  if (isUserError(error)) {
-    err.line(error.message);
-    return error instanceof UserError ? error.status : EXIT.badInput;
-  }
-  const internalError = error instanceof InternalError ? error : undefined;
-  const cause = internalError === undefined ? error : internalError.cause;
-  if (isSystemError(cause) && cause.syscall === 'uv_cwd') {
-    err.line('the working directory no longer exists; change to another one');
-    return EXIT.badInput;
-  }
-  err.line('This is a bug in Orrery. Please report it with these lines:');
-  err.line(cause instanceof Error ? (cause.stack ?? cause.message) : String(cause));
-  const command =
-    internalError?.command ?? [applicationCommand(), ...maskCredentials(args).map(quote)].join(' ');
-  err.line(`again: ${command}`);
-  return EXIT.internalError;
+/** Whether `arg` can be neither a flag nor a command, whose names have no dot and no slash. */
+function isPlainPath(arg: string): boolean {
+  return !arg.startsWith('-') && /[./]/.test(arg);
 }

@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runAndJudge } from '../../src/explore/explain/recording.ts';
-import { findTracer } from '../../src/pace/find-tracer.ts';
-import { CommandRunner } from '../../src/programs/program-runner.ts';
-import { readScenarioFile } from '../../src/scenario/file/read.ts';
-import { CORRECT_NODES } from '../programs/correct-nodes.ts';
+import { readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
+import { runAndJudge } from '../../src/runner/run/judge-run.ts';
+import { findTracer } from '../../src/systems/native/find-tracer.ts';
+import { CommandRunner } from '../../src/systems/native/program-runner.ts';
+import { CORRECT_NODES } from '../systems/native/correct-nodes.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { type Figure, median, millisOf, spread } from './measure.ts';
 

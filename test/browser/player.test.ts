@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
-import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
-import { playScenario } from '../../src/explore/recorded/played-run.ts';
-import { simulate } from '../../src/hosted/simulate.ts';
-import { Recorder } from '../../src/trace/recorder.ts';
+import { playScenario } from '../../src/runner/recording/played-run.ts';
+import { playSimulation } from '../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../src/runner/run/trace.ts';
+import { buildScenario } from '../../src/web/simulator/build-scenario.ts';
 import { runApplication, temporaryFolder, testcases } from '../cli/application.ts';
 import { recordedDigests } from '../determinism/digests.ts';
 import { inBrowser, open, timeIs } from './page.ts';
@@ -42,8 +42,8 @@ function expected(): readonly { readonly file: string; readonly digest: string }
   }));
   const others = SCENARIOS.map((name) => {
     const file = `${name}.yaml`;
-    const recorder = new Recorder();
-    simulate(buildScenario({ file, text: textOf(file), seed: 3, changes: [] }), recorder);
+    const recorder = createRecorder();
+    playSimulation(buildScenario({ file, text: textOf(file), seed: 3, changes: [] }), recorder);
     return { file, digest: `${recorder.digest}` };
   });
   return [...classic, ...others];

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { findTestcases } from '../../src/cli/testcase/find.ts';
-import { readTestcaseText } from '../../src/cli/testcase/read-text.ts';
-import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
-import { judgeRun } from '../../src/explore/judge-run.ts';
-import { must } from '../../src/lib/assert.ts';
-import { readScenarioFile } from '../../src/scenario/file/read.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import { must } from '../../src/base/lib/assert.ts';
+import { readTestcaseText } from '../../src/base/os/read-text.ts';
+import { findTestcases } from '../../src/runner/open/find.ts';
+import { readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
+import { testcaseName } from '../../src/runner/open/testcase-name.ts';
+import { judgeRun } from '../../src/runner/run/judge-run.ts';
+import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** Seeds that no exhibit names. */

@@ -1,9 +1,9 @@
-import type { PointsTable } from '../../src/check/points/points-table.ts';
-import { findTestcaseKind } from '../../src/check/points/subject.ts';
-import { simulateRun } from '../../src/cli/run/simulate-run.ts';
-import type { Testcase } from '../../src/cli/testcase/testcase.ts';
-import { LogGrader } from '../../src/explore/run-grader.ts';
-import { must } from '../../src/lib/assert.ts';
+import { must } from '../../src/base/lib/assert.ts';
+import type { PointsTable } from '../../src/check/points-table.ts';
+import type { Testcase } from '../../src/runner/open/testcase.ts';
+import { simulate } from '../../src/runner/run/simulate.ts';
+import { findTestcaseKind } from '../../src/store/course/points/subject.ts';
+import { LogGrader } from '../../src/store/course/run-grader.ts';
 import { inSealedWorld } from './sealed-world.ts';
 
 type Named = Pick<Testcase, 'name' | 'build'>;
@@ -28,6 +28,6 @@ export function sealedRuns(testcase: Named): readonly SealedRun[] {
 
 function runOf({ name, build }: Named, seed: number): SealedRun {
   const judge = new LogGrader(must(findTestcaseKind(name), `subject of ${name}`));
-  const { digest } = simulateRun(build(seed), { dbgLog: (chunk) => judge.feed(chunk) });
+  const { digest } = simulate(build(seed), { dbgLog: (chunk) => judge.feed(chunk) });
   return { seed, digest: digest.toString(), points: judge.end() };
 }

@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
-import { must } from '../../src/lib/assert.ts';
+import { must } from '../../src/base/lib/assert.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { applyMutant, type Mutant } from './mutant.ts';
 
 /** The entry of the unchanged core. The script has it under the global name `sound`, for comparison. */
-const SOUND = "export { failuresOf } from './src/explore/failures.ts';";
+const SOUND = "export { failuresOf } from './src/runner/run/failures.ts';";
 /** The entry of the core with the bug, which runs the job of a worker. */
 const MUTANT = `
 import { parentPort, workerData } from 'node:worker_threads';
-import { runJob } from './test/mutants/worker.ts';
+import { runJob } from './worker.ts';
 runJob(workerData, (finding) => parentPort.postMessage(finding), sound.failuresOf);
 `;
 

@@ -1,9 +1,9 @@
-import type { Failure } from '../../src/explore/failures.ts';
-import { shrink } from '../../src/explore/shrink/shrink.ts';
-import type { Size } from '../../src/explore/shrink/size.ts';
-import { must } from '../../src/lib/assert.ts';
-import { formatScenario } from '../../src/scenario/format/format.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import { must } from '../../src/base/lib/assert.ts';
+import { formatScenario } from '../../src/runner/open/parse/format-scenario.ts';
+import type { Failure } from '../../src/runner/run/failures.ts';
+import { shrink } from '../../src/runner/shrink/shrink.ts';
+import type { Size } from '../../src/runner/shrink/size.ts';
+import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { type Catch, runHunt } from './hunt.ts';
 import type { Hunt } from './hunts/hunt-plan.ts';
 import { HUNTS } from './subjects.ts';

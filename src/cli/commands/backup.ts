@@ -3,9 +3,9 @@
  * data folder of stopped nodes.
  */
 import type { Argv } from 'yargs';
-import { DEFAULT_STORAGE, STORAGES } from '../../live/storage/engine.ts';
+import { DEFAULT_STORAGE, STORAGES } from '../../store/server/storage/engine.ts';
+import { defineCommand, type GlobalFlags, textFlag } from '../flags.ts';
 import { declareNodeAddressFlags } from './client.ts';
-import { defineCommand, type GlobalFlags, textFlag } from './flags.ts';
 
 const declareSnapshotFlags = (parser: Argv<GlobalFlags>) =>
   declareNodeAddressFlags(parser)
@@ -29,7 +29,7 @@ export const snapshotCommand = defineCommand({
 
 export const restoreCommand = defineCommand({
   command: 'restore <file>',
-  describe: 'write a snapshot into a running cluster, or into a new data folder',
+  describe: 'write a snapshot into a running cluster or a new data folder',
   builder: (parser) =>
     declareSnapshotFlags(parser)
       .option('only-absent', { type: 'boolean', describe: 'leave existing keys unchanged' })

@@ -1,9 +1,9 @@
-import type { ModelName } from '../../check/models/judge.ts';
-import { ISOLATION_LEVELS } from '../../check/transactions/isolation.ts';
-import type { Json } from '../../lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import type { ModelName } from '../../check/judge-model.ts';
+import { ISOLATION_LEVELS } from '../../check/models/isolation.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
-import { badUsage } from '../user-error.ts';
-import { defineCommand, switchFlag, textFlag } from './flags.ts';
+import { defineCommand, switchFlag, textFlag } from '../flags.ts';
 
 /** Repeats `modelNames`, so that `--help` need not load the checkers. A test keeps the two in sync. */
 export const MODELS = [
@@ -80,7 +80,7 @@ export const checkCommand = defineCommand({
         [
           'Formats: JSON (one object per line, or a list), EDN, Jepsen logs and history.txt, CSV. An event:',
           '  {"type":"invoke","process":0,"f":"write","key":"x","value":1}',
-          'type is invoke, ok, fail or info. docs/histories.md has an example of each format and model.',
+          'type is invoke, ok, fail or info. docs/guide/histories.md has an example of each format and model.',
           'Exit status: 0 correct, 1 incorrect, 2 undecided, 3 no history, 64 bad usage.',
         ].join('\n'),
       ),

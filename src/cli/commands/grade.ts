@@ -1,11 +1,12 @@
-import { countSeeds } from '../../sweep/seed-range.ts';
-import { parseSeed, parseSeedRange } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
-import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from './flags.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { parseSeedRange } from '../../runner/sweep/bounds.ts';
+import { countSeeds } from '../../runner/sweep/seed-range.ts';
+import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 
 /**
  * The `grade` command: scores classic (`*.conf`) testcases under many seeds or, with `--log`, scores logs
- * written by another program. See docs/grading.md.
+ * written by another program. See docs/guide/grading.md.
  */
 export const gradeCommand = defineCommand({
   command: 'grade [testcases..]',

@@ -1,5 +1,5 @@
-import { TOPOLOGIES, WORKLOAD_NAMES } from '../../scenario/maelstrom/call-workload.ts';
-import { badUsage } from '../user-error.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { TOPOLOGIES, WORKLOAD_NAMES } from '../../sim/scenario/maelstrom/call-workload.ts';
 import {
   DEFAULT_OUT,
   defineCommand,
@@ -7,7 +7,7 @@ import {
   switchFlag,
   textFlag,
   textFlagWithDefault,
-} from './flags.ts';
+} from '../flags.ts';
 
 /** The `maelstrom test` command: simulates a program written for Jepsen's Maelstrom, with the same flags. */
 export const maelstromCommand = defineCommand({

@@ -1,10 +1,10 @@
-/** Generates the flags of `serve` and `cluster` from the table of settings in `live/node-settings.ts`. */
+/** Generates the flags of `serve` and `cluster` from the table of settings in `store/server/node-settings.ts`. */
 import type { Argv, Options } from 'yargs';
-import { joinWithOr } from '../../lib/words.ts';
-import { toKebabCase } from '../../live/configuration.ts';
-import { NODE_SETTINGS, type NodeSetting } from '../../live/node-settings.ts';
-import { BOOLEAN_TYPE } from '../../live/value-types.ts';
-import { type GlobalFlags, textFlag } from './flags.ts';
+import { joinWithOr } from '../../base/lib/words.ts';
+import { toKebabCase } from '../../store/server/configuration.ts';
+import { NODE_SETTINGS, type NodeSetting } from '../../store/server/node-settings.ts';
+import { BOOLEAN_TYPE } from '../../store/server/value-types.ts';
+import { type GlobalFlags, textFlag } from '../flags.ts';
 
 /**
  * Declares the flags shared by `serve` and `cluster`: settings without a scope, and those of scope `own`,

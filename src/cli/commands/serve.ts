@@ -1,7 +1,7 @@
-import { defineCommand, formatExamples } from './flags.ts';
+import { defineCommand, formatExamples } from '../flags.ts';
 import { declareNodeFlags, declareServeFlags } from './serve-flags.ts';
 
-/** The `serve` command: runs one node of a real cluster. Its flags are defined in `live/node-settings.ts`. */
+/** The `serve` command: runs one node of a real cluster. Its flags are defined in `store/server/node-settings.ts`. */
 export const serveCommand = defineCommand({
   command: 'serve',
   describe: 'run one node of a real cluster',
@@ -10,7 +10,7 @@ export const serveCommand = defineCommand({
       .epilogue(
         formatExamples(
           ['serve --data n1 --replicas 3', 'begin a cluster on port 5001'],
-          ['serve --data n2 --listen 127.0.0.1:5002 --join 127.0.0.1:5001', 'join it'],
+          ['serve --data n2 --listen 127.0.0.1:5002 \\\n    --join 127.0.0.1:5001', 'join it'],
         ),
       )
       .epilogue(

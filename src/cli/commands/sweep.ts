@@ -1,5 +1,6 @@
-import { parseDuration, parseSeedRange, parseWorkerCount } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
+import { parseDuration } from '../../base/os/parse-number.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { parseSeedRange } from '../../runner/sweep/bounds.ts';
 import {
   DEFAULT_OUT,
   DEFAULT_RUN_TIMEOUT,
@@ -8,7 +9,8 @@ import {
   switchFlag,
   textFlag,
   textFlagWithDefault,
-} from './flags.ts';
+} from '../flags.ts';
+import { parseWorkerCount } from '../parse-number.ts';
 
 /** The `sweep` command: runs testcases under many seeds, on all cores or on several machines. */
 export const sweepCommand = defineCommand({
@@ -66,7 +68,8 @@ export const sweepCommand = defineCommand({
       outFolder: out,
     };
     const { sweepTestcases } = await import('../sweep/sweep.ts');
-    return sweepTestcases(options);
+    const runTimeoutMs = parseDuration(DEFAULT_RUN_TIMEOUT, '--patience');
+    return sweepTestcases(options, { outFolder: DEFAULT_OUT, runTimeoutMs });
   },
 });
 
@@ -75,7 +78,7 @@ export const sweepWorkerCommand = defineCommand({
   command: 'sweep-worker',
   describe: false,
   run: async () => {
-    const { runSweepWorker } = await import('../sweep/worker-main.ts');
+    const { runSweepWorker } = await import('../../runner/sweep/worker-main.ts');
     return runSweepWorker();
   },
 });

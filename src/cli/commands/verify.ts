@@ -1,13 +1,14 @@
-import { DEFAULT_SEED } from '../../scenario/read.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
-import { locateTestcase } from '../testcase/examples.ts';
-import { badUsage } from '../user-error.ts';
-import { defineCommand, formatExamples, textFlag } from './flags.ts';
+import { parseInteger } from '../../base/os/parse-number.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { locateTestcase } from '../../runner/open/examples.ts';
+import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
 
 /** The `verify` command: checks determinism by comparing the same run in two different processes. */
 export const verifyCommand = defineCommand({
   command: 'verify [testcase]',
-  describe: 'run a testcase in two processes, and show the first event that differs',
+  describe: 'run a testcase in two processes, and show where the runs differ',
   builder: (parser) =>
     parser
       .positional('testcase', { type: 'string', describe: 'testcase file' })

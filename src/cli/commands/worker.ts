@@ -1,6 +1,7 @@
-import { parseDuration, parseWorkerCount } from '../parse-number.ts';
-import { badUsage } from '../user-error.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
+import { parseDuration } from '../../base/os/parse-number.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
+import { parseWorkerCount } from '../parse-number.ts';
 
 /** Much longer than a busy machine is likely to stall this process. */
 const DEFAULT_LEASE = '10s';

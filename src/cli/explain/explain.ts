@@ -1,29 +1,30 @@
 import { join } from 'node:path';
+import { EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import { badUsage } from '../../base/os/user-error.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { FailureOdds, FuturesPlan } from '../../explore/explain/futures.ts';
-import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../explore/explain/futures.ts';
-import { chooseRowToExplain, type Recording, recordRun } from '../../explore/explain/recording.ts';
-import { explainFailure, type Story } from '../../explore/explain/story.ts';
-import type { JudgedRow } from '../../explore/judge.ts';
-import { createRenamer } from '../../explore/program-names.ts';
-import { getScenarioVerdict } from '../../explore/verdict.ts';
-import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
-import { formatOdds } from '../../report/terminal/odds.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
-import { formatMissedPoints } from '../../report/terminal/points.ts';
-import { formatHeadline } from '../../report/terminal/run.ts';
-import { formatStory } from '../../report/terminal/story.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
-import { DEFAULT_OUT } from '../commands/flags.ts';
-import { EXIT_BY_VERDICT, type ExitStatus } from '../exit-status.ts';
-import { InternalError } from '../internal-error.ts';
-import { ERASE_LINE, err, out } from '../output.ts';
+import type { FailureOdds, FuturesPlan } from '../../runner/explain/futures.ts';
+import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../runner/explain/futures.ts';
+import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
+import { explainFailure, type Story } from '../../runner/explain/story.ts';
+import { InternalError } from '../../runner/open/internal-error.ts';
+import { type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { formatLeadUp } from '../../runner/report/lead-up.ts';
+import { formatOdds } from '../../runner/report/terminal/odds.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { formatMissedPoints } from '../../runner/report/terminal/points.ts';
+import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { formatStory } from '../../runner/report/terminal/story.ts';
+import type { JudgedRow } from '../../runner/run/judge.ts';
+import { createRenamer } from '../../runner/run/program-names.ts';
+import { getScenarioVerdict } from '../../runner/run/verdict.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { DEFAULT_OUT } from '../flags.ts';
+import { ERASE_LINE, err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { type OddsEstimate, writeReport } from '../report/write-report.ts';
-import { formatRunCommand, type OpenedRun, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
-import { badUsage } from '../user-error.ts';
-import { formatLeadUp } from './lead-up.ts';
 
 /** Number of preceding events to print when a custom protocol throws. */
 const MAX_EVENTS_BEFORE_ERROR = 20;
@@ -46,7 +47,7 @@ export interface ExplainOptions {
  * different randomness afterwards. Also writes an HTML report.
  */
 export async function explain(options: ExplainOptions): Promise<ExitStatus> {
-  const opened = openRun(options.target, options.seed);
+  const opened = openRun(options.target, options.seed, warn);
   const paint = await choosePaint(options.color);
   return runInMacrotask(() => explainAndWriteReport(opened, options, paint));
 }
@@ -57,7 +58,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   const recording = InternalError.guard(command, () => recordOrPrintError(opened, paint));
   const checkerResult = findCheckerResult(recording, options.checker);
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
-  warnIfRunDiffers(opened, recording.digest);
+  warnIfRunDiffers(opened, recording.digest, warn);
   const missedPoints = options.checker === undefined ? formatMissedPoints(recording.points, paint) : [];
   out.lines(missedPoints);
   const witness = checkerResult?.witness;

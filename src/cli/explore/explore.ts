@@ -1,18 +1,19 @@
 import { join } from 'node:path';
-import { exploreSchedules } from '../../explore/schedules/explore-schedules.ts';
-import { formatExploration } from '../../report/terminal/exploration.ts';
-import { formatHeadline } from '../../report/terminal/run.ts';
-import { formatScenario } from '../../scenario/format/format.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { runGuarded } from '../internal-error.ts';
-import { writeFile } from '../make-folder.ts';
-import { out } from '../output.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { writeFile } from '../../base/os/make-folder.ts';
+import { badInput } from '../../base/os/user-error.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
+import { openRun } from '../../runner/open/open-run.ts';
+import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { formatExploration } from '../../runner/report/terminal/exploration.ts';
+import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { exploreSchedules } from '../../runner/search/explore-schedules.ts';
+import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
+import { out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { relocateScenarioPaths } from '../protocol/relocate.ts';
 import { run } from '../run/run.ts';
-import { formatRunCommand, openRun } from '../testcase/open-run.ts';
-import { badInput } from '../user-error.ts';
 
 export interface ExploreOptions {
   /** A testcase file, or a run's output folder. */
@@ -35,7 +36,7 @@ export interface ExploreOptions {
  */
 export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   const { maxDeviations, maxDelayTicks, firstTick, maxRuns, outFolder, color } = options;
-  const { name, file, scenario } = openRun(options.testcasePath, options.seed);
+  const { name, file, scenario } = openRun(options.testcasePath, options.seed, warn);
   const { seed } = scenario;
   if (scenario.grading !== undefined)
     throw badInput(

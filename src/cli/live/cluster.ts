@@ -1,24 +1,24 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { isLoopback, splitAddress } from '../../live/address.ts';
-import { DEFAULT_REPLICAS } from '../../live/cluster-joiner.ts';
-import { type Configuration, checkAccessSettings } from '../../live/configuration.ts';
-import { Controller } from '../../live/controller/controller.ts';
-import type { Worker } from '../../live/controller/worker.ts';
-import { ServeError } from '../../live/serve-error.ts';
-import { TlsFiles } from '../../live/tls.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { INSTALL_ROOT } from '../home.ts';
-import { replayIncident } from '../incident/replay-incident.ts';
-import { makeDataFolder } from '../make-folder.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { INSTALL_ROOT } from '../../base/os/home.ts';
+import { makeDataFolder } from '../../base/os/make-folder.ts';
+import { badInput } from '../../base/os/user-error.ts';
+import { isLoopback, splitAddress } from '../../store/server/address.ts';
+import { DEFAULT_REPLICAS } from '../../store/server/cluster-joiner.ts';
+import { type Configuration, checkAccessSettings } from '../../store/server/configuration.ts';
+import { Controller } from '../../store/server/controller/controller.ts';
+import type { Worker } from '../../store/server/controller/worker.ts';
+import { ServeError } from '../../store/server/serve-error.ts';
+import { TlsFiles } from '../../store/server/tls.ts';
 import { err, out } from '../output.ts';
-import { badInput } from '../user-error.ts';
 import { type ClusterSettings, type Flags, readClusterSettings, readNodeSettings } from './configure.ts';
 import { formatFirstRequests } from './first-requests.ts';
 import { createNodeLauncher } from './launch-node.ts';
 import { formatNodeTable, printTableChanges } from './node-table.ts';
 import { waitForPorts } from './ports.ts';
+import { replayIncident } from './replay-incident.ts';
 import { waitForStop } from './serve.ts';
 
 /**

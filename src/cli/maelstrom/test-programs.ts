@@ -1,15 +1,16 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Document } from 'yaml';
-import { stringifyYaml } from '../../scenario/format/format.ts';
-import { sanitize } from '../../trace/format/name.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { makeFolder } from '../make-folder.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { makeFolder } from '../../base/os/make-folder.ts';
+import { parseInteger } from '../../base/os/parse-number.ts';
+import { stringifyYaml } from '../../runner/open/parse/format-scenario.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { testcaseName } from '../../runner/open/testcase-name.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { out } from '../output.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
+import { parseSeed } from '../parse-number.ts';
 import { run } from '../run/run.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { testcaseName } from '../testcase/testcase-name.ts';
 import { createScenarioFile, type MaelstromOptions } from './scenario-file.ts';
 
 export interface MaelstromCommandOptions extends Omit<MaelstromOptions, 'program'> {

@@ -1,16 +1,16 @@
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
-import type { ScenarioChange } from '../../explore/recorded/change.ts';
-import { serveFile } from '../../live/static-folder.ts';
-import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { err, out } from '../output.ts';
-import { bundleProtocol, SOURCE_MAP_PREFIX } from '../protocol/bundle.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
-import { type OpenedRun, openRun } from '../testcase/open-run.ts';
-import { readTestcaseText } from '../testcase/read-text.ts';
-import { badInput, UserError } from '../user-error.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { readTestcaseText } from '../../base/os/read-text.ts';
+import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput, UserError } from '../../base/os/user-error.ts';
+import { type OpenedRun, openRun } from '../../runner/open/open-run.ts';
+import type { ScenarioChange } from '../../runner/recording/change.ts';
+import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
+import { serveFile } from '../../store/server/static-folder.ts';
+import { bundleProtocol, SOURCE_MAP_PREFIX } from '../../systems/protocol/load/bundle.ts';
+import { err, out, warn } from '../output.ts';
 import { formatFragment } from './link.ts';
 import { RunRoutes } from './run-routes.ts';
 import { findOrBuildSite } from './site.ts';
@@ -34,7 +34,7 @@ const PROTOCOL_PATH = '/protocol.js';
  * @throws UserError, ScenarioError
  */
 export async function playInBrowser({ target, seed, changes, port }: PlayOptions): Promise<ExitStatus> {
-  const run = target === undefined ? undefined : openRun(target, seed);
+  const run = target === undefined ? undefined : openRun(target, seed, warn);
   const pagePath = choosePagePath(run, changes);
   const server = createServer(createRequestHandler(run, changes, findOrBuildSite()));
   const stopped = new Promise<void>((resolve) => {

@@ -1,27 +1,27 @@
-import { tick as tickOf } from '../../core/time.ts';
-import { TIMER_DECODERS } from '../../core/timer.ts';
-import { EVENT_KINDS } from '../../explore/event-kinds.ts';
-import { type HostState, simulateHostState } from '../../explore/host-state.ts';
-import { createRenamer } from '../../explore/program-names.ts';
-import { type EventFilter, EventSelection } from '../../explore/select-events.ts';
-import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
-import { simulate } from '../../hosted/simulate.ts';
-import { findSimilarName } from '../../lib/similar-name.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
-import { formatEventLine, formatNodeState } from '../../report/terminal/replay.ts';
-import { formatHeadline } from '../../report/terminal/run.ts';
-import { listHostNames } from '../../scenario/host-names.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { SERVICES_PLACEHOLDER } from '../../scenario/services.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { Recorder } from '../../trace/recorder.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { InternalError, runGuarded } from '../internal-error.ts';
-import { out } from '../output.ts';
+import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { tick as tickOf } from '../../base/model/time.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { InternalError, runGuarded } from '../../runner/open/internal-error.ts';
+import { type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
+import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { EVENT_KINDS } from '../../runner/run/event-kinds.ts';
+import { type HostState, simulateHostState } from '../../runner/run/host-state.ts';
+import { createRenamer } from '../../runner/run/program-names.ts';
+import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
+import { simulate } from '../../runner/run/simulate.ts';
+import { listHostNames } from '../../sim/scenario/host-names.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
+import type { Digest } from '../../sim/trace/digest.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { parseNodeId } from '../parse-number.ts';
-import { formatRunCommand, type OpenedRun, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
-import { badUsage } from '../user-error.ts';
 import { printAll, stepThrough } from './print-events.ts';
 import { replayFlight } from './replay-flight.ts';
 
@@ -54,7 +54,7 @@ export async function replay(options: ReplayOptions): Promise<ExitStatus> {
 }
 
 async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed);
+  const run = openRun(options.target, options.seed, warn);
   const { scenario, file, name } = run;
   const command = formatRunCommand(file, scenario.seed, 'replay');
   const until = Math.min(options.until ?? scenario.endTick, scenario.endTick - 1);
@@ -74,7 +74,7 @@ async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<E
 
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
   const renameHosts = createRenamer(scenario);
-  const format = (event: TraceEvent) => renameHosts(formatEventLine(event, TIMER_DECODERS, paint));
+  const format = (event: TraceEvent) => renameHosts(formatEventLine(event, paint));
   if (process.stdin.isTTY === true && out.isTerminal)
     await stepThrough(events, format, describeNodeAt, paint);
   else printAll(events, format, paint);
@@ -107,7 +107,9 @@ function simulateAndCollect(
   const events: TraceEvent[] = [];
   const selection = new EventSelection(filter);
   let currentTick = 0;
-  const onEvent = (event: TraceEvent): void => {
+  let digestSoFar: Digest | undefined;
+  const onEvent = (event: TraceEvent, digest: Digest): void => {
+    digestSoFar = digest;
     currentTick = event.tick;
     if (selection.matches(event)) events.push(event);
   };
@@ -116,15 +118,14 @@ function simulateAndCollect(
   const scenarioToRun = needsFullRun
     ? scenario
     : { ...scenario, endTick: filter.until + 1, expectations: [] };
-  const recorder = new Recorder({ onEvent });
   try {
-    simulate(scenarioToRun, recorder);
+    warnIfRunDiffers(run, `${simulate(scenarioToRun, { onEvent }).digest}`, warn);
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
+    warnIfRunDiffers(run, `${digestSoFar}`, warn);
     // An error after --until is outside the requested range, and is ignored.
     if (currentTick <= filter.until) errors.push(error);
   }
-  warnIfRunDiffers(run, `${recorder.digest}`);
   return { events, lastTick: errors.length === 0 ? filter.until : currentTick - 1 };
 }
 

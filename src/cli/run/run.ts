@@ -1,113 +1,30 @@
-import { copyFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { createRenamer, isServiceHostEvent } from '../../explore/program-names.ts';
-import { joinWithAnd } from '../../lib/words.ts';
-import { ActFormatter } from '../../report/terminal/act-formatter.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
-import { formatSummary, type RunSummary } from '../../report/terminal/run.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import { type ExitStatus, getWorstStatus } from '../exit-status.ts';
-import { runGuarded } from '../internal-error.ts';
-import { err, out } from '../output.ts';
-import { choosePaint } from '../paint.ts';
-import { runAndWriteReport } from '../report/write-report.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { loadTestcases, type Testcase } from '../testcase/testcase.ts';
-import { createActDetails } from './act-details.ts';
-import { RUN_FORMATTERS } from './run-formatter.ts';
-import { runTestcase } from './run-testcase.ts';
+import { extname } from 'node:path';
+import type { ExitStatus } from '../../base/os/exit-status.ts';
+import { findTestcases } from '../../runner/open/find.ts';
+import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
+import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
 
-export interface RunOptions {
+import { type RunOptions, runTestcases } from './run-testcases.ts';
+
+export interface RunFlags extends Omit<RunOptions, 'writeReport'> {
   /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
-  /** If `undefined`, each testcase uses its own seed. */
-  readonly seed: number | undefined;
-  /** Each run writes its files to `<testcase>/<seed>/` below this folder. */
-  readonly outFolder: string;
-  /** Whether to print failures only. */
-  readonly quiet?: boolean;
-  /** Whether to write every event to trace.ndjson. */
-  readonly trace?: boolean;
   /** Whether to write report.html for each run. */
   readonly report?: boolean;
-  /** If `undefined`, decided by the terminal and environment. */
-  readonly color: boolean | undefined;
 }
 
-const CLASSIC_LOG_NAMES = ['dbg.log', 'stats.log', 'msgcount.log'];
-
-/** Implements the default command: runs each testcase once, prints its verdicts and writes its files. */
-export async function run(options: RunOptions): Promise<ExitStatus> {
-  const testcases = loadTestcases(options.paths);
-  const paint = await choosePaint(options.color);
-  const print = (lines: readonly string[]): void => out.lines(options.quiet ? [] : lines);
-  const results: RunSummary[] = [];
-  for (const testcase of testcases) {
-    const { seed = testcase.seed } = options;
-    const command = formatRunCommand(testcase.file, seed);
-    const folder = join(options.outFolder, testcase.name, `${seed}`);
-    const context = { seed, command, folder, isTraced: options.trace, print, paint };
-    const result = await runGuarded(command, () => runAndPrint(testcase, context));
-    if (options.quiet && result.verdict !== 'holds') err.line(`${result.verdict}: ${command}`);
-    if (options.report) {
-      // A report needs all events, which a normal run does not keep, so this simulates the run again.
-      const reportPath = await runGuarded(command, () => runAndWriteReport(testcase, seed, folder, command));
-      print([`  report  ${reportPath}`]);
-    }
-    if (testcases.length > 1) print(['']);
-    results.push(result);
-  }
-  if (results.length > 1) print(formatSummary(results, paint));
-  return getWorstStatus(results.map(({ verdict }) => verdict));
+/** Implements the default command. */
+export async function run({ paths, report, ...options }: RunFlags): Promise<ExitStatus> {
+  const testcases = await loadOnlyWhatIsNeeded(paths);
+  const writeReport = report ? (await import('../report/write-report.ts')).runAndWriteReport : undefined;
+  return runTestcases(testcases, { ...options, writeReport });
 }
 
-interface RunContext {
-  readonly seed: number;
-  readonly command: string;
-  readonly folder: string;
-  readonly isTraced: boolean | undefined;
-  readonly print: (lines: readonly string[]) => void;
-  readonly paint: Paint;
-}
-
-/** Runs one testcase, printing its acts (faults and requests) as they happen, and then its result. */
-function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
-  const { seed, command, folder, isTraced, print, paint } = context;
-  const scenario = testcase.build(seed);
-  const formatter = RUN_FORMATTERS[testcase.kind];
-  print(formatter.formatHead(testcase.name, scenario, paint));
-  const renameHosts = createRenamer(scenario);
-  const actFormatter = new ActFormatter(createActDetails(scenario), paint);
-  const onRareEvent = (event: RareEvent): void => {
-    // Maelstrom's built-in services run from the first tick to the last, so there is nothing to tell.
-    if (!isServiceHostEvent(event, scenario)) print(actFormatter.add(event).map(renameHosts));
-  };
-  const result = runTestcase({ testcase, scenario, folder, isTraced, onRareEvent });
-  print(actFormatter.end().map(renameHosts));
-  const copiedLogs = testcase.kind === 'classic' ? copyLogs(folder) : [];
-  print(formatter.formatResult({ scenario, result, folder, copiedLogs, command }, paint).map(renameHosts));
-  return { ...result, score: formatter.formatScore(result) };
-}
-
-/**
- * Copies the logs of a classic testcase to the working directory, where the course's grading scripts expect
- * them. Returns the names of those copied, and warns about the rest.
- */
-function copyLogs(folder: string): readonly string[] {
-  const failures = new Map<string, string>();
-  for (const name of CLASSIC_LOG_NAMES) {
-    try {
-      copyFileSync(join(folder, name), name);
-    } catch (error) {
-      if (!isSystemError(error)) throw error;
-      failures.set(name, describeSystemError(error));
-    }
-  }
-  const reasons = [...new Set(failures.values())].join(', ');
-  if (failures.size > 0)
-    err.line(
-      `cannot copy ${joinWithAnd([...failures.keys()])} to the working directory: ${reasons}; see ${folder}`,
-    );
-  return CLASSIC_LOG_NAMES.filter((name) => !failures.has(name));
+/** Loads the testcases. Importing what scenario files need takes as long as a whole classic run. */
+async function loadOnlyWhatIsNeeded(paths: readonly string[]): Promise<readonly Testcase[]> {
+  const files = findTestcases(paths, FOLDER_SCAN_EXTENSIONS);
+  if (files.every((file) => CLASSIC_EXTENSIONS.includes(extname(file))))
+    return loadAll(files, loadClassicTestcase);
+  const { loadTestcase } = await import('../../runner/open/load.ts');
+  return loadAll(files, loadTestcase);
 }

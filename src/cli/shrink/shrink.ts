@@ -1,27 +1,27 @@
 /** The `shrink` command: reduces a failing run to a minimal scenario, and saves it as a testcase. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isMissed } from '../../check/points/points-table.ts';
-import { type Failure, findFailures } from '../../explore/failures.ts';
-import { parseFingerprint } from '../../explore/fingerprint.ts';
-import { gradeRun } from '../../explore/run-grader.ts';
-import { formatRegression, formatRegressionName } from '../../explore/shrink/regression.ts';
-import { type ShrinkOptions, type ShrinkResult, shrink } from '../../explore/shrink/shrink.ts';
-import { must } from '../../lib/assert.ts';
-import { formatShrunk, formatSize } from '../../report/terminal/shrink.ts';
-import { formatDuration } from '../../report/terminal/sweep.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { applicationCommand } from '../home.ts';
-import { runGuarded } from '../internal-error.ts';
-import { writeFile } from '../make-folder.ts';
-import { err, out } from '../output.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { applicationCommand } from '../../base/os/home.ts';
+import { writeFile } from '../../base/os/make-folder.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { badInput } from '../../base/os/user-error.ts';
+import { isMissed } from '../../check/points-table.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
+import type { OpenedRun } from '../../runner/open/open-run.ts';
+import { openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { formatExplainHint, formatRunCommand } from '../../runner/open/run-command.ts';
+import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts';
+import { formatDuration } from '../../runner/report/terminal/sweep.ts';
+import { type Failure, findFailures } from '../../runner/run/failures.ts';
+import { parseFingerprint } from '../../runner/run/fingerprint.ts';
+import { gradeRun } from '../../runner/run/judge-run.ts';
+import { simulate } from '../../runner/run/simulate.ts';
+import { formatRegressionName } from '../../runner/shrink/regression.ts';
+import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
+import { shrinkFailure } from '../../runner/sweep/shrink-run.ts';
+import { err, out, warn } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { relocateScenarioPaths } from '../protocol/relocate.ts';
-import { quotePath } from '../quote.ts';
-import { computeDigest } from '../run/simulate-run.ts';
-import type { OpenedRun } from '../testcase/open-run.ts';
-import { formatExplainHint, formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
-import { badInput } from '../user-error.ts';
 
 const FILE_ADVICE = 'choose another file with --out FILE';
 
@@ -40,7 +40,7 @@ export interface ShrinkCommandOptions {
 }
 
 export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed);
+  const run = openRun(options.target, options.seed, warn);
   const { name: testcase, scenario } = run;
   const command = formatRunCommand(options.target, scenario.seed, 'shrink');
   const failure = await runGuarded(command, () => chooseFailure(run, options.checker));
@@ -86,7 +86,7 @@ function explainNoFailure({ name, file, scenario }: OpenedRun, checker: string |
   const run = `${name} with seed ${scenario.seed}`;
   const allowed = 'allowed: a run that fails, or --checker with a checker that the testcase expects to fail';
   if (checker !== undefined) return `${run} does not break ${checker}; ${allowed}`;
-  if (!gradeRun(scenario)?.rows.some(isMissed)) return `${run} keeps all its claims; ${allowed}`;
+  if (!gradeRun(scenario).points?.rows.some(isMissed)) return `${run} keeps all its claims; ${allowed}`;
   return `${run} misses points, which cannot be shrunk; ${formatExplainHint(file, scenario.seed)}`;
 }
 
@@ -98,7 +98,8 @@ function chooseFailure(run: OpenedRun, checker: string | undefined): Failure {
   const failures = findFailures(run.scenario);
   // A failure without a checker's result (`row`) is an error that aborted the run, which then has no digest.
   const ranToCompletion = failures.every(({ row }) => row !== undefined);
-  if (run.saved !== undefined && ranToCompletion) warnIfRunDiffers(run, computeDigest(run.scenario));
+  if (run.saved !== undefined && ranToCompletion)
+    warnIfRunDiffers(run, `${simulate(run.scenario).digest}`, warn);
   const failure = failures.find(({ row, fingerprint }) =>
     checker === undefined
       ? row?.met === false || parseFingerprint(fingerprint).checker === 'protocol'
@@ -106,24 +107,4 @@ function chooseFailure(run: OpenedRun, checker: string | undefined): Failure {
   );
   if (failure === undefined) throw badInput(`nothing to shrink: ${explainNoFailure(run, checker)}`);
   return failure;
-}
-
-/** A shrunk scenario, and the text of its testcase file. */
-export interface ShrunkTestcase extends ShrinkResult {
-  readonly text: string;
-}
-
-/**
- * Finds the smallest scenario that fails in the same way as the given run.
- * @param outputPath where the testcase will be saved, so that its relative paths resolve
- */
-export function shrinkFailure(
-  { file, name, scenario }: Pick<OpenedRun, 'file' | 'name' | 'scenario'>,
-  { fingerprint }: Failure,
-  outputPath: string,
-  options: ShrinkOptions,
-): ShrunkTestcase {
-  const shrunk = must(shrink(scenario, fingerprint, options), 'the same failure when the run is repeated');
-  const relocated = { ...shrunk, scenario: relocateScenarioPaths(shrunk.scenario, file, outputPath) };
-  return { ...shrunk, text: formatRegression(relocated, { testcase: name, seed: scenario.seed }) };
 }

@@ -1,34 +1,35 @@
 /** The `torture` command: runs a scenario on real node processes, and checks it like a simulated run. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RunMeasurer } from '../../explore/run-measurer.ts';
-import type { Verdict } from '../../explore/verdict.ts';
-import { DEFAULT_STORAGE } from '../../live/storage/engine.ts';
-import type { ScenarioResult } from '../../report/result.ts';
-import type { Paint } from '../../report/terminal/paint.ts';
-import { formatComparison } from '../../report/terminal/run-comparison.ts';
-import { formatScenarioHeader, formatScenarioResult } from '../../report/terminal/scenario.ts';
-import { formatScenario } from '../../scenario/format/format.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { mergeTraces, type ReplayedProcessRun } from '../../torture/merge-traces.ts';
-import { planTorture } from '../../torture/plan.ts';
-import { torture as runNodeProcesses, type TortureResult } from '../../torture/torture.ts';
-import { TortureError } from '../../torture/torture-error.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import { Recorder } from '../../trace/recorder.ts';
-import { type ExitStatus, getWorstStatus } from '../exit-status.ts';
-import { APPLICATION_FILE, applicationCommand } from '../home.ts';
+import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
+import { APPLICATION_FILE, applicationCommand } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { badInput } from '../../base/os/user-error.ts';
+import { loadTestcase, loadTestcases } from '../../runner/open/load.ts';
+import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { runTestcase } from '../../runner/open/run-testcase.ts';
+import { INJECTED_FAULTS_FILE } from '../../runner/open/saved-run.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { formatComparison } from '../../runner/report/terminal/run-comparison.ts';
+import { formatScenarioHeader, formatScenarioResult } from '../../runner/report/terminal/scenario.ts';
+import type { ScenarioResult } from '../../runner/run/result.ts';
+import { RunMeasurer } from '../../runner/run/run-measurer.ts';
+import { type RunListeners, type SimulatedRun, simulate } from '../../runner/run/simulate.ts';
+import { createRecorder } from '../../runner/run/trace.ts';
+import type { Verdict } from '../../runner/run/verdict.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { DEFAULT_STORAGE } from '../../store/server/storage/engine.ts';
+import { mergeTraces, type ReplayedProcessRun } from '../../store/torture/merge-traces.ts';
+import { planTorture } from '../../store/torture/plan.ts';
+import { torture as runNodeProcesses, type TortureResult } from '../../store/torture/torture.ts';
+import { TortureError } from '../../store/torture/torture-error.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { quotePath } from '../quote.ts';
 import { writeReport } from '../report/write-report.ts';
-import { runTestcase } from '../run/run-testcase.ts';
-import { type RunListeners, type SimulatedRun, simulateRun } from '../run/simulate-run.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { INJECTED_FAULTS_FILE } from '../testcase/saved-run.ts';
-import { loadTestcase, loadTestcases, type Testcase } from '../testcase/testcase.ts';
-import { badInput } from '../user-error.ts';
 import { TortureProgress } from './progress.ts';
 
 export interface TortureFlags {
@@ -189,7 +190,7 @@ function compareWithSimulation(scenario: Scenario, run: RealRun, result: Scenari
   const real = new RunMeasurer();
   for (const event of run.trace) real.add(event);
   const simulated = new RunMeasurer();
-  const { messages } = simulateRun(scenario, { onEvent: (event) => simulated.add(event) });
+  const { messages } = simulate(scenario, { onEvent: (event) => simulated.add(event) });
   const tickCount = scenario.endTick;
   const runs = [
     { name: 'simulated', measured: simulated.end(), messageCount: messages.sent, tickCount },
@@ -216,9 +217,9 @@ function withInjectedFaults(
   };
 }
 
-/** Stands in for `simulateRun`: feeds the trace of the real run to the listeners, and computes its digest. */
+/** Stands in for `simulate`: feeds the trace of the real run to the listeners, and computes its digest. */
 function feedTrace({ trace, replays }: RealRun, listeners: RunListeners): SimulatedRun {
-  const recorder = new Recorder(listeners);
+  const recorder = createRecorder(listeners);
   for (const event of trace) recorder.recordRare(event);
   const sent = replays.reduce((sum, { replayed }) => sum + replayed.sentCount, 0);
   const received = replays.reduce((sum, { replayed }) => sum + replayed.receivedCount, 0);

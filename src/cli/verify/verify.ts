@@ -1,18 +1,19 @@
 import { spawnSync } from 'node:child_process';
-import type { EventRange } from '../../explore/find-divergence.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { APPLICATION_FILE } from '../../base/os/home.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
+import { loadTestcase } from '../../runner/open/load.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
+import { formatVerification, type Verification } from '../../runner/report/terminal/verify.ts';
+import type { EventRange } from '../../runner/run/find-divergence.ts';
 import {
   findDigestDivergence,
   findDivergingRange,
   findVisibleDivergence,
-} from '../../explore/find-divergence.ts';
-import { formatVerification, type Verification } from '../../report/terminal/verify.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { APPLICATION_FILE } from '../home.ts';
-import { runGuarded } from '../internal-error.ts';
+} from '../../runner/run/find-divergence.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { formatRunCommand } from '../testcase/open-run.ts';
-import { loadTestcase, type Testcase } from '../testcase/testcase.ts';
 import { type ObservedRun, observeRun } from './observe-run.ts';
 
 /**

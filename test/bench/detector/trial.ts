@@ -1,8 +1,7 @@
-import type { DetectorName } from '../../../src/core/settings.ts';
-import { simulate } from '../../../src/hosted/simulate.ts';
-import { readScenarioFile } from '../../../src/scenario/file/read.ts';
-import type { TraceEvent } from '../../../src/trace/event.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
+import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import type { DetectorName } from '../../../src/store/node/settings.ts';
 import { messageBytes } from './message-bytes.ts';
 
 /** Nobody is measured before, so that all have joined. */
@@ -35,10 +34,7 @@ faults: [{ at: ${CRASH}, crash: n${VICTIM} }]
 end: ${CRASH + WATCHED}
 `;
   const watch = new Watch();
-  simulate(
-    readScenarioFile(text, 'detector.yaml').build(seed),
-    new Recorder({ onEvent: (event) => watch.see(event) }),
-  );
+  simulate(readScenarioFile(text, 'detector.yaml').build(seed), { onEvent: (event) => watch.see(event) });
   const quietSeconds = ((CRASH - SETTLED) / 1_000) * nodes;
   return {
     suspected: [...watch.suspected.values()],

@@ -1,11 +1,11 @@
-import type { NodeId } from '../../../src/core/ids.ts';
-import type { Message } from '../../../src/core/message.ts';
-import type { Tick } from '../../../src/core/time.ts';
-import { EventQueue } from '../../../src/sim/event-queue.ts';
-import { Network, type PacketSink } from '../../../src/sim/network/network.ts';
-import { RandomStreams } from '../../../src/sim/random-streams.ts';
-import type { DropReason } from '../../../src/trace/event.ts';
-import { Recorder } from '../../../src/trace/recorder.ts';
+import type { NodeId } from '../../../src/base/model/ids.ts';
+import type { Tick } from '../../../src/base/model/time.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
+import type { DropReason } from '../../../src/sim/trace/event.ts';
+import { EventQueue } from '../../../src/sim/world/event-queue.ts';
+import { Network, type PacketSink } from '../../../src/sim/world/network/network.ts';
+import { RandomStreams } from '../../../src/sim/world/random-streams.ts';
+import type { Message } from '../../../src/store/node/message.ts';
 import { type Done, LOSS, type Load, MAX_DELAY, sum } from './load.ts';
 import { peerOf, Xorshift } from './peers.ts';
 
@@ -23,7 +23,7 @@ class Traffic implements PacketSink {
   readonly #load: Load;
   readonly #queue = new EventQueue();
   readonly #network: Network;
-  readonly #recorder = new Recorder();
+  readonly #recorder = createRecorder();
   readonly #heard: Int32Array;
   #deliveries = 0;
 

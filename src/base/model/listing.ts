@@ -1,0 +1,31 @@
+import type { Key } from './ids.ts';
+import type { Version } from './version.ts';
+
+/** A request for one page of keys: those that start with `prefix` and follow `after` in code-unit order. */
+export interface Listing {
+  readonly prefix: string;
+  /** The `next` cursor of the previous page, or undefined for the first page. */
+  readonly after: Key | undefined;
+  /** The number of keys to scan, at least 1. Deleted keys count too, so a short page need not be the last. */
+  readonly limit: number;
+}
+
+/**
+ * One page of a key listing, without deleted keys. `next` is the cursor for the following page, or undefined
+ * on the last page. The same request returns the same page as long as no key changes.
+ */
+export type KeyPage =
+  | { readonly kind: 'ok'; readonly keys: readonly Key[]; readonly next: Key | undefined }
+  /** Some range of the ring has no quorum, so the listing could be incomplete. */
+  | { readonly kind: 'failed'; readonly reason: 'unavailable' };
+
+/** Returns the newest version found for a listed key. */
+export type GetVersion = (key: Key) => Version | undefined;
+
+/** A key as reported by one replica. */
+export interface ListedKey {
+  readonly key: Key;
+  readonly version: Version;
+  /** False for a tombstone. */
+  readonly live: boolean;
+}

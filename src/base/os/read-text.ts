@@ -1,0 +1,18 @@
+import { readInChunks } from './read-in-chunks.ts';
+import { badInput } from './user-error.ts';
+
+/** Far above any real testcase. Guards against a wrong file, or an endless device like /dev/stdin. */
+export const MAX_CHARACTERS = 1 << 20;
+
+/** Reads a testcase file. Throws a `UserError` if it is unreadable, too long or not text. */
+export function readTestcaseText(file: string): string {
+  let text = '';
+  readInChunks(file, 'a testcase file that can be read', (chunk) => {
+    text += chunk;
+    if (text.length > MAX_CHARACTERS)
+      throw badInput(
+        `${file}:1:1: longer than ${MAX_CHARACTERS} characters; allowed: a testcase, a text file`,
+      );
+  });
+  return text;
+}

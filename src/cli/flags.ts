@@ -1,0 +1,71 @@
+/** Helpers for declaring commands and their flags. */
+import type { ArgumentsCamelCase, Argv } from 'yargs';
+import type { ExitStatus } from '../base/os/exit-status.ts';
+
+/** Flags that every command takes. */
+export interface GlobalFlags {
+  color: boolean | undefined;
+}
+
+/** A CLI command: its yargs declaration and its handler. */
+export interface Command<Flags = never> {
+  /** The name and positional arguments, such as `explain [run]`. */
+  readonly command: string;
+  /** One line for `--help`; false hides the command. */
+  readonly describe: string | false;
+  /** Commands that are named after this one, as in `store put`. */
+  readonly subcommands?: readonly Command[];
+  readonly builder?: (parser: Argv<GlobalFlags>) => Argv<Flags>;
+  /** The handler. It should import its modules dynamically, so that other commands need not load them. */
+  readonly run: (flags: ArgumentsCamelCase<Flags>) => Promise<ExitStatus>;
+}
+
+/** Commands that help lists under one title. */
+export interface CommandGroup {
+  readonly title: string;
+  /** The name of the command whose subcommands these are. */
+  readonly parent?: string;
+  readonly commands: readonly Command[];
+}
+
+/** Returns a command's name without its parameters, such as `run` for `run [testcases..]`. */
+export function getCommandName({ command }: Command): string {
+  return command.replace(/ .*/, '');
+}
+
+/** Infers the type of the flags from `builder`, then erases it so that all commands fit into one array. */
+export function defineCommand<Flags = GlobalFlags>(command: Command<Flags>): Command {
+  return command as unknown as Command;
+}
+
+/** Declares a string flag, which the command parses itself. `defaultDescription` is only for `--help`. */
+export const textFlag = (describe: string, defaultDescription?: string) =>
+  ({
+    type: 'string',
+    requiresArg: true,
+    describe,
+    ...(defaultDescription === undefined ? {} : { defaultDescription }),
+  }) as const;
+
+/** Declares a string flag with a default value. */
+export const textFlagWithDefault = <const Default extends string>(describe: string, defaultValue: Default) =>
+  ({ type: 'string', requiresArg: true, describe, default: defaultValue }) as const;
+
+/** Declares a boolean flag that defaults to false. */
+export const switchFlag = (describe: string) =>
+  ({ type: 'boolean', default: false as boolean, describe }) as const;
+
+/** The default for `--out`, the output folder of runs. */
+export const DEFAULT_OUT = 'out';
+
+/** The default for `sweep --patience`. Much longer than any healthy run takes. */
+export const DEFAULT_RUN_TIMEOUT = '20m';
+
+/**
+ * Formats examples for the end of a help page: a command line that can be copied, and its purpose below it.
+ * @param rows command lines without the name of the program, which yargs substitutes for `$0`
+ */
+export function formatExamples(...rows: readonly (readonly [args: string, purpose: string])[]): string {
+  const lines = rows.flatMap(([args, purpose]) => [`  $0 ${args}`, `      ${purpose}`]);
+  return ['Examples:', ...lines].join('\n');
+}

@@ -1,0 +1,23 @@
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import type { JudgedRow, JudgedRun } from '../run/judge.ts';
+import type { RunVerdicts } from '../run/judge-run.ts';
+import { runAndJudge } from '../run/judge-run.ts';
+
+/** A finished run with its full trace and its verdicts: the input for explaining a failure. */
+export interface Recording extends Omit<RunVerdicts, 'unreachedGoals'> {
+  /** All events in order. Other modules refer to an event by its index in this array. */
+  readonly events: readonly TraceEvent[];
+}
+
+/** Simulates and checks a scenario, keeping all events. The verdicts refer to the same event objects. */
+export function recordRun(scenario: Scenario): Recording {
+  const events: TraceEvent[] = [];
+  return { events, ...runAndJudge(scenario, (event) => void events.push(event)) };
+}
+
+/** Picks the violation to explain: the first unexpected one, or else the first expected one. */
+export function chooseRowToExplain({ rows }: JudgedRun): JudgedRow | undefined {
+  const rowsWithWitness = rows.filter(({ witness }) => witness !== undefined);
+  return rowsWithWitness.find(({ met }) => !met) ?? rowsWithWitness[0];
+}

@@ -1,0 +1,47 @@
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import { must } from '../../base/lib/assert.ts';
+import { EXIT } from '../../base/os/exit-status.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { prepareTestcase } from '../open/load.ts';
+import { runSeed } from './run-seed.ts';
+import { handleShrinkRequest, type ShrinkRequest, type ShrinkResult } from './shrink-in-worker.ts';
+import { serveRequests, type WorkerReport, type WorkerRequest } from './worker.ts';
+
+/** Main function of a process spawned by `sweep` or `worker`: serves requests until its parent is gone. */
+export async function runSweepWorker(): Promise<never> {
+  const send = process.send?.bind(process);
+  if (send === undefined) throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
+  exitWithParent();
+  // Ctrl-C signals the whole process group, but the parent decides when workers stop.
+  process.on('SIGINT', () => {});
+  const channel = {
+    // `null` says that shrinking found nothing. Send errors are ignored: a dead parent causes `disconnect`.
+    send: (report: WorkerReport | ShrinkResult | null) => void send(report, undefined, undefined, () => {}),
+    onRequest: (handle: (request: WorkerRequest) => void) =>
+      process.on('message', (request: WorkerRequest | ShrinkRequest) => {
+        if (request.kind === 'shrink') channel.send(handleShrinkRequest(request));
+        else handle(request);
+      }),
+  };
+  serveRequests(channel, (texts) => {
+    const testcases = texts.map((text) => prepareTestcase(text));
+    return (index, seed) => runSeed(must(testcases[index], `testcase ${index}`), seed);
+  });
+  await once(process, 'disconnect');
+  process.exit(EXIT.ok);
+}
+
+/**
+ * Kills this process when its stdin closes, which happens no matter how the parent exits. The watch runs on a
+ * separate thread, because a hung run would block the main one.
+ */
+function exitWithParent(): void {
+  const watchdogSource = `
+    const { Socket } = require('node:net');
+    const end = () => process.kill(process.pid, 'SIGKILL');
+    const standardInput = 0;
+    new Socket({ fd: standardInput }).on('error', end).on('close', end).resume();`;
+  // An empty environment keeps a test runner's NODE_OPTIONS from preloading modules in the thread.
+  new Worker(watchdogSource, { eval: true, env: {} }).unref();
+}

@@ -1,0 +1,25 @@
+import type { ClientInput } from '../../base/model/client-input.ts';
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
+import type { Message } from './message.ts';
+import type { RingChangeRequest } from './ownership/ring-change-request.ts';
+import type { Timer } from './timer.ts';
+
+/**
+ * An event that the driver (the simulator or the live server) passes to `Node.step`. `now` is the node's own
+ * clock, which never runs backward.
+ */
+export type Input =
+  /** The first input after each boot. */
+  | { readonly kind: 'started'; readonly now: Tick }
+  /** A message has arrived from another node. */
+  | { readonly kind: 'received'; readonly now: Tick; readonly from: NodeId; readonly message: Message }
+  /** A timer has fired. */
+  | { readonly kind: 'elapsed'; readonly now: Tick; readonly timer: Timer }
+  | (ClientInput & { readonly now: Tick })
+  /** An operator requests a change of the ring. */
+  | { readonly kind: 'ring-change-requested'; readonly now: Tick; readonly change: RingChangeRequest }
+  /** All log entries up to and including `index` are durable. */
+  | { readonly kind: 'appended'; readonly now: Tick; readonly index: number }
+  /** The snapshot that replaces all entries before index `upTo` is durable. */
+  | { readonly kind: 'snapshotted'; readonly now: Tick; readonly upTo: number };

@@ -1,0 +1,160 @@
+<script setup lang="ts">
+// The headline above the timeline: one sentence about the selected failure (finding), the effect of a fork (a
+// rerun with changes), or the faults that the run survived. Its buttons replay the failure, rerun without the
+// faults that caused it, and step through the failures.
+
+import { computed } from 'vue';
+import { describeChangedResults } from '../branches/changed-results.ts';
+import { useCopy } from '../controls/use-copy.ts';
+import type { UrlSync } from '../link/use-url-sync.ts';
+import { usePlayer } from '../player/player.ts';
+import { speedToFollow } from '../player/speeds.ts';
+import LegibleText from '../style/legible-text.vue';
+import { describeUnmetExpectations } from './unmet-expectations.ts';
+import type { Findings } from './use-findings.ts';
+
+const props = defineProps<{ findings: Findings; urlSync: UrlSync }>();
+
+const player = usePlayer();
+const selectedFinding = computed(() => props.findings.selected.value);
+const { outcome, changedResults } = player;
+const { copyStatus, copy } = useCopy();
+/** The name of the current fork and its effect on clients, while it is being compared with another run. */
+const fork = computed(() => {
+  const branch = player.currentBranch.value;
+  if (branch?.forkedAt === undefined || player.comparedBranch.value === undefined) return undefined;
+  const remainingFailure = changedResults.value.length === 0 ? selectedFinding.value?.what : undefined;
+  const effect = remainingFailure
+    ? `The failure remains. ${remainingFailure}`
+    : describeChangedResults(changedResults.value);
+  return { name: branch.name, effect };
+});
+
+/** A note that the selected failure is expected, since some testcases demonstrate a failure on purpose. */
+const remark = computed(() => {
+  const { verdict, rows = [] } = outcome.value ?? {};
+  if (selectedFinding.value === undefined || player.currentBranch.value?.forkedAt !== undefined) return '';
+  // A checker's finding has a row in the verdict table; a failed operation has none.
+  const { row: rowIndex } = selectedFinding.value;
+  if (rowIndex === undefined) return verdict === 'holds' ? 'The testcase expects or allows this.' : '';
+  return rows[rowIndex]?.met === true ? 'The testcase is there to show this.' : '';
+});
+const unmetExpectations = computed(() => outcome.value && describeUnmetExpectations(outcome.value));
+/** The 1-based position of the selected failure among all failures; 0 if none is selected. */
+const failurePosition = computed(() => {
+  const findingsInOrder = props.findings.inOrder.value;
+  return {
+    ordinal: selectedFinding.value === undefined ? 0 : findingsInOrder.indexOf(selectedFinding.value) + 1,
+    total: findingsInOrder.length,
+  };
+});
+const SHARE_LABELS = {
+  idle: 'Copy link to this moment',
+  copied: 'Link copied',
+  failed: 'Copy it from the address bar',
+};
+
+async function copyLink() {
+  await props.urlSync.write();
+  await copy(location.href);
+}
+
+/** The lead-in and lead-out when replaying a failure. */
+const TICKS_BEFORE = 6;
+const TICKS_AFTER = 3;
+
+function playFailure() {
+  const finding = selectedFinding.value;
+  if (finding === undefined) return;
+  if (finding.key !== undefined) player.selectedKey.value = finding.key;
+  const [from, to] = [Math.max(0, finding.from - TICKS_BEFORE), finding.to + TICKS_AFTER];
+  player.speed.value = speedToFollow(to - from);
+  player.playThrough(from, to);
+}
+
+/** The label of the button that reruns without the suspected cause of the failure. */
+const whatIfLabel = computed(() => {
+  const { blame: suspectedCause = 'all', nodes = [] } = selectedFinding.value ?? {};
+  if (suspectedCause === 'links') return 'What if the network had not failed?';
+  if (suspectedCause === 'all') return 'What if nothing had gone wrong?';
+  return `What if ${nodes.length > 1 ? 'these nodes' : 'this node'} had not failed?`;
+});
+
+/** Forks the run without the scenario actions (`acts`) suspected of causing the selected failure. */
+async function forkWithoutCause() {
+  const finding = selectedFinding.value;
+  if (finding === undefined) return;
+  await player.fork([{ at: Math.floor(finding.from), without: finding.acts }], whatIfLabel.value);
+}
+</script>
+
+<template>
+  <section class="headline" aria-label="What happened" aria-live="polite" data-headline>
+    <h1 v-if="fork">
+      <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.effect" />
+    </h1>
+    <h1 v-else-if="selectedFinding">
+      <LegibleText class="what" :text="selectedFinding.what" />
+      <template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
+    </h1>
+    <h1 v-else-if="findings.summary.value">
+      <LegibleText :text="unmetExpectations ?? findings.summary.value.survival" />
+    </h1>
+    <h1 v-else class="muted">…</h1>
+    <div class="buttons">
+      <button
+        v-if="selectedFinding && !fork"
+        type="button" class="primary" data-show
+        @click="playFailure"
+      >Show me</button>
+      <button
+        v-if="selectedFinding && selectedFinding.acts.length > 0 && !fork"
+        type="button" data-fork-without-cause
+        @click="forkWithoutCause"
+      >
+        {{ whatIfLabel }}
+      </button>
+      <button v-if="fork" type="button" @click="player.showOriginal()">Back to the run as written</button>
+      <button type="button" data-share @click="copyLink">{{ SHARE_LABELS[copyStatus] }}</button>
+      <span v-if="failurePosition.total > 1" class="steps small">
+        <button
+          type="button" class="quiet" aria-label="Previous failure" title="Previous failure (p)"
+          @click="findings.step(-1)"
+        >‹</button>
+        <span class="numbers">{{ failurePosition.ordinal || '–' }} of {{ failurePosition.total }} failures</span>
+        <button
+          type="button" class="quiet" aria-label="Next failure" title="Next failure (n)"
+          data-next-failure
+          @click="findings.step(1)"
+        >›</button>
+      </span>
+      <span v-if="player.isBusy.value" class="small muted" data-busy>simulating …</span>
+      <span v-else-if="remark" class="small muted">{{ remark }}</span>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.headline { display: grid; gap: 0.55rem; }
+h1 {
+  font: 400 clamp(1.15rem, 0.95rem + 0.75vw, 1.6rem) / 1.28 var(--serif);
+  text-wrap: pretty;
+  overflow-wrap: anywhere;
+  max-width: 84ch;
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 3;
+  overflow: hidden;
+}
+.what { font-weight: 560; }
+.why, .name { color: var(--soft); }
+.buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 0.4rem 0.5rem; }
+.buttons button { min-height: 32px; }
+.steps { display: inline-flex; align-items: center; margin-left: 0.3rem; }
+.steps button { padding: 0 0.5rem; font-size: 1.15rem; }
+
+@media (max-width: 899px) {
+  h1 { display: block; }
+  .buttons button { padding-inline: 0.6rem; }
+}
+</style>

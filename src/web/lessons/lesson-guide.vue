@@ -1,0 +1,108 @@
+<script setup lang="ts">
+// The lessons panel: lists the guided tours, and steps through the selected one by running its testcase and
+// moving the player to each step.
+
+import { computed, ref, watch } from 'vue';
+import { usePlayer } from '../player/player.ts';
+import type { Tab } from '../player/tabs.ts';
+import { LESSONS, type Lesson } from './lessons.ts';
+
+const emit = defineEmits<{ close: []; run: [file: string]; selectTab: [tab: Tab] }>();
+
+const player = usePlayer();
+const lesson = ref<Lesson>();
+const stepIndex = ref(0);
+const step = computed(() => lesson.value?.steps[stepIndex.value]);
+
+/** True from the start of a lesson until its run is displayed, when the first step can be shown. */
+let isLoadingRun = false;
+
+function startLesson(selectedLesson: Lesson) {
+  lesson.value = selectedLesson;
+  stepIndex.value = 0;
+  isLoadingRun = true;
+  emit('run', selectedLesson.testcase);
+}
+
+// Show the first step once the lesson's run has opened.
+watch(player.currentBranch, () => {
+  if (isLoadingRun) goToStep(stepIndex.value);
+  isLoadingRun = false;
+});
+
+function goToStep(index: number) {
+  stepIndex.value = index;
+  if (step.value === undefined) return;
+  const { tick, tab, node, key } = step.value;
+  if (key !== undefined) player.selectedKey.value = key;
+  player.selectedNode.value = node;
+  player.pauseAt(tick);
+  if (tab !== undefined) emit('selectTab', tab);
+}
+</script>
+
+<template>
+  <section class="lessons panel" aria-label="Lessons" data-lessons>
+    <div class="row">
+      <h2>{{ lesson?.title ?? `${LESSONS.length} lessons` }}</h2>
+      <button v-if="lesson" type="button" class="small quiet" @click="lesson = undefined">all lessons</button>
+      <button
+        type="button" class="small quiet" aria-label="Close the lessons"
+        @click="emit('close')"
+      >✕</button>
+    </div>
+    <ol v-if="!lesson" class="lesson-list">
+      <li v-for="entry in LESSONS" :key="entry.title">
+        <button type="button" @click="startLesson(entry)">
+          <b>{{ entry.title }}</b>
+          <span class="small muted">{{ entry.summary }}</span>
+        </button>
+      </li>
+    </ol>
+    <template v-else>
+      <p class="muted">{{ lesson.summary }}</p>
+      <p class="step-text" aria-live="polite">
+        <b class="numbers">{{ stepIndex + 1 }}/{{ lesson.steps.length }}</b> {{ step?.text }}
+      </p>
+      <div class="row">
+        <button type="button" :disabled="stepIndex === 0" @click="goToStep(stepIndex - 1)">Back</button>
+        <button type="button" @click="goToStep(stepIndex)">Show tick {{ step?.tick }}</button>
+        <button
+          type="button" class="primary" :disabled="stepIndex >= lesson.steps.length - 1" data-next
+          @click="goToStep(stepIndex + 1)"
+        >Next</button>
+      </div>
+    </template>
+  </section>
+</template>
+
+<style scoped>
+.lessons {
+  padding: 0.9rem 1.1rem 1.1rem;
+  display: grid;
+  gap: 0.6rem;
+  border-color: var(--accent-dim);
+}
+.row { display: flex; gap: 0.5rem; align-items: center; }
+.row h2 { flex: 1; font-size: 1.25rem; }
+.lesson-list {
+  list-style: none;
+  margin: 0;
+  padding: 0;
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(230px, 1fr));
+  gap: 0.5rem;
+}
+.lesson-list button {
+  width: 100%;
+  height: 100%;
+  text-align: left;
+  padding: 0.7rem 0.9rem;
+  display: grid;
+  gap: 0.2rem;
+  align-content: start;
+  background: var(--raised);
+}
+.step-text { font: 400 1.125rem/1.5 var(--serif); max-width: 62ch; }
+.step-text b { color: var(--accent); font-weight: 500; margin-right: 0.4rem; }
+</style>

@@ -1,0 +1,285 @@
+<script setup lang="ts">
+// Root component of the live cluster page (live.html). It shows the health, ring, keys and load of a running
+// cluster, and lets the user add, pause, kill and remove nodes. All requests go to the controller, the
+// process that manages the nodes.
+
+import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { formatCount } from '../../base/lib/words.ts';
+import BrandMark from '../controls/brand-mark.vue';
+import ConfirmDialog from '../controls/confirm-dialog.vue';
+import ThemeButton from '../controls/theme-button.vue';
+import LegibleText from '../style/legible-text.vue';
+import { findLostOwners } from './card.ts';
+import { ClusterDetails } from './cluster-details.ts';
+import { ClusterWatch } from './cluster-watch.ts';
+import { ControllerClient, describeFailure } from './controller-client.ts';
+import { countSpareReplicas, describeOutlook, describeSafety } from './describe-safety.ts';
+import type { Fault } from './faults.ts';
+import HourBand from './hour-band.vue';
+import KeyForm from './key-form.vue';
+import KeyList from './key-list.vue';
+import KeyRecords from './key-records.vue';
+import LiveCards from './live-cards.vue';
+import LiveRing from './live-ring.vue';
+import { LoadSampler } from './load-sampler.ts';
+import LostNodes from './lost-nodes.vue';
+import { useIncident } from './use-incident.ts';
+
+const IncidentPlayer = defineAsyncComponent(() => import('./incident-player.vue'));
+const LiveCharts = defineAsyncComponent(() => import('./live-charts.vue'));
+
+const controller = new ControllerClient();
+/** The selected node and key, and the data about them. */
+const details = new ClusterDetails(controller);
+const clusterWatch = new ClusterWatch(controller, details);
+const loadSampler = new LoadSampler();
+const { cards, latestReport, faults, connectionProblem } = clusterWatch;
+const { selectedNode, selectedKey, arcs, keys, listError, replicas, records } = details;
+/** The past fault that is being replayed in place of the live view, if any. */
+const { incident, open: openIncident } = useIncident();
+const operationStatus = ref('');
+const token = ref('');
+const confirmDialog = ref<InstanceType<typeof ConfirmDialog>>();
+/** The current Unix time, updated once a second. */
+const nowMs = ref(Date.now());
+let refreshTimer = 0;
+
+const lostOwners = computed(() =>
+  latestReport.value === undefined ? [] : findLostOwners(latestReport.value),
+);
+/** Assumed until the controller has reported the replication factor. */
+const DEFAULT_REPLICA_COUNT = 3;
+const replicaCount = computed(() => latestReport.value?.replica_count ?? DEFAULT_REPLICA_COUNT);
+const headerStatus = computed(() => {
+  if (latestReport.value === undefined) return 'looking for the cluster …';
+  const upCount = cards.value.filter(({ nodeState }) => nodeState === 'up').length;
+  return `Live cluster, ${upCount} of ${formatCount(cards.value.length, 'node')} up, ${formatCount(replicaCount.value, 'replica')} of each key`;
+});
+/** The keys of the whole cluster, retained while the list shows only one node's keys. */
+const allKeys = ref<readonly string[]>();
+watch(keys, (listedKeys) => {
+  if (selectedNode.value === undefined && listedKeys !== undefined) allKeys.value = listedKeys;
+});
+const clusterSnapshot = computed(() => ({
+  nodes: cards.value,
+  lostNodes: lostOwners.value.map(({ node }) => node),
+  replicaCount: replicaCount.value,
+  keys: allKeys.value,
+  isPartial: listError.value !== '',
+  replicasByKey: details.replicasByKey.value,
+}));
+const safety = computed(() => describeSafety(clusterSnapshot.value));
+const outlook = computed(() => describeOutlook(clusterSnapshot.value));
+
+function refreshEverySecond() {
+  nowMs.value = Date.now();
+  loadSampler.sample(clusterWatch.statuses.value);
+  if (!document.hidden && connectionProblem.value === undefined) void details.pollSelectedRecords();
+}
+
+onMounted(() => {
+  refreshTimer = window.setInterval(refreshEverySecond, 1_000);
+  clusterWatch.start();
+});
+onBeforeUnmount(() => {
+  clearInterval(refreshTimer);
+  clusterWatch.stop();
+});
+
+/** Sends a cluster management request, showing its progress and any error in the status line. */
+async function runOperation(label: string, method: string, path: string) {
+  operationStatus.value = `${label} …`;
+  const response = await controller.request(method, path);
+  operationStatus.value = response.status === 202 ? '' : `${label}: ${describeFailure(response)}`;
+}
+
+const replayFault = ({ node, beganAt }: Fault) =>
+  openIncident({ node, beganAtMs: Math.round(beganAt * 1_000) });
+const addNode = () => runOperation('add a node', 'POST', '/cluster/nodes');
+const removeNode = (node: number, query = '') =>
+  runOperation(`remove n${node}`, 'DELETE', `/cluster/nodes/${node}${query}`);
+const sendSignal = (action: string, node: number) =>
+  runOperation(`${action} n${node}`, 'POST', `/cluster/nodes/${node}/${action}`);
+
+function confirmRemove(node: number) {
+  confirmDialog.value?.open(
+    {
+      title: `Remove n${node} for good?`,
+      text: 'It first hands its keys to the other nodes, so that nothing is lost. Then it leaves the ring, and its process ends.',
+      action: `Remove n${node}`,
+    },
+    () => void removeNode(node),
+  );
+}
+
+function confirmRemoveLost(node: number) {
+  // A ring change needs a majority. With more lost nodes than this, some keys no longer have one.
+  const isForced = lostOwners.value.length > countSpareReplicas(replicaCount.value);
+  confirmDialog.value?.open(
+    {
+      title: `Give up n${node}?`,
+      text: isForced
+        ? `With ${lostOwners.value.length} nodes lost, some keys have no majority of their replicas. The other nodes go on with what they have: acknowledged writes that only lost nodes knew are gone. Do this for each lost node, and never for one that is only cut off.`
+        : 'The other nodes take over its part of the ring, and copy the keys from the replicas that are left. What only this node had is lost.',
+      action: `Remove n${node}`,
+    },
+    () => void removeNode(node, isForced ? '?dead=true&force=true' : '?dead=true'),
+  );
+}
+
+/** Pauses or continues a node's process at once, or kills it after confirmation. */
+function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
+  if (action !== 'kill') return void sendSignal(action, node);
+  confirmDialog.value?.open(
+    {
+      title: `Kill the process of n${node}?`,
+      text: 'It ends at once, as in a power failure, and is started again. What is on its disk stays; a node that keeps its data in memory comes back empty. The other replicas stay as they are.',
+      action: `Kill n${node}`,
+    },
+    () => void sendSignal(action, node),
+  );
+}
+</script>
+
+<template>
+  <IncidentPlayer
+    v-if="incident !== undefined" :key="incident.beganAtMs"
+    :controller="controller" :incident="incident"
+    @close="openIncident(undefined)"
+  />
+  <template v-else>
+    <header>
+      <BrandMark page-name="a live cluster" />
+      <span class="small numbers" role="status" data-cluster>{{ headerStatus }}</span>
+      <nav aria-label="Elsewhere"><a href="./index.html">Simulation player</a></nav>
+      <ThemeButton />
+    </header>
+    <main>
+      <form
+        v-if="connectionProblem === 'unauthorized'"
+        class="panel alert"
+        @submit.prevent="controller.token = token"
+      >
+        <label>This cluster requires its access token
+          <input v-model="token" type="password" autocomplete="off" data-token /></label> <button
+          type="submit">Use it</button>
+      </form>
+      <p
+        v-else-if="connectionProblem === 'unreachable'"
+        role="alert" class="panel alert"
+      >The controller does not reply, so this page shows the last known state.
+        Start a controller with the command <code>cluster</code>.</p>
+      <template v-else>
+        <div role="status">
+          <h1 :class="safety.state" data-safety><LegibleText :text="safety.text" /></h1>
+          <p class="outlook" data-outlook>{{ outlook }}</p>
+        </div>
+        <HourBand :faults="faults" :now="nowMs / 1_000" />
+      </template>
+      <div class="columns">
+        <section class="panel ring-panel" aria-label="Ring">
+          <LiveRing
+            :cards="cards" :arcs="arcs" :is-changing="latestReport?.ring?.pending != null"
+            :selected-key="selectedKey" :replicas="replicas" :selected-node="selectedNode"
+            @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
+          />
+        </section>
+        <section class="panel keys" aria-label="Keys">
+          <KeyForm
+            :controller="controller" :selected-key="selectedKey" :replicas="replicas" :cards="cards"
+            @select="details.selectKey($event)" @request-done="details.refreshSelectedRecords()"
+          />
+          <KeyRecords
+            v-if="selectedKey !== ''"
+            :selected-key="selectedKey" :replicas="replicas" :records="records" :now-ms="nowMs"
+          />
+          <KeyList
+            :keys="keys" :list-error="listError" :selected-key="selectedKey" :selected-node="selectedNode"
+            @select="details.selectKey($event)" @show-all="details.toggleNode(undefined)"
+          />
+        </section>
+      </div>
+      <section class="nodes" aria-labelledby="nodes">
+        <div class="head">
+          <h2 id="nodes">Nodes</h2>
+          <p class="small" role="status">{{ operationStatus }}</p>
+          <button type="button" data-add @click="addNode">Add a node</button>
+        </div>
+        <LostNodes :lost="lostOwners" @remove="confirmRemoveLost" />
+        <LiveCards
+          :cards="cards" :rates="loadSampler.ratesByAddress.value" :replicas="replicas"
+          :records="records" :selected-node="selectedNode"
+          @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
+        />
+      </section>
+      <section class="panel charts" aria-label="Charts">
+        <LiveCharts
+          :samples="loadSampler.clusterHistory.value" :faults="faults"
+          :is-recorded="latestReport?.replays_faults === true"
+          @replay="replayFault"
+        />
+      </section>
+      <ConfirmDialog ref="confirmDialog" />
+    </main>
+  </template>
+</template>
+
+<style scoped>
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0.5rem 1.4rem;
+  padding: 0.7rem 1.25rem;
+  border-bottom: 1px solid var(--line);
+  background: var(--surface);
+}
+nav { margin-left: auto; }
+a { color: var(--accent); }
+main {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 0.8rem;
+  padding: 0.8rem 1.25rem 2rem;
+  max-width: 1720px;
+  margin: 0 auto;
+}
+h1 { font: 400 clamp(1.2rem, 1rem + 0.9vw, 1.7rem) / 1.28 var(--serif); overflow-wrap: anywhere; }
+.outlook { min-height: 1.5em; color: var(--soft); }
+.unreadable { color: var(--bad); }
+.degraded { color: var(--warning); }
+.columns { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr); gap: 0.8rem; }
+.ring-panel {
+  background: var(--stage);
+  padding: 0.2rem;
+  display: grid;
+  place-items: center;
+  container-type: inline-size;
+}
+.keys {
+  padding: 0.9rem 1rem;
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  grid-template-rows: auto auto minmax(0, 1fr);
+  align-content: start;
+  gap: 0.9rem;
+}
+.head { display: flex; align-items: center; gap: 1rem; margin: 0.3rem 0 0.6rem; }
+.head p { flex: 1; color: var(--soft); }
+.alert { padding: 0.7rem 1rem; border-color: var(--bad); }
+.alert input {
+  min-height: 34px;
+  border: 1px solid var(--line);
+  border-radius: 9px;
+  background: var(--surface);
+  padding: 0 0.75rem;
+}
+.charts { padding: 0.8rem 1rem; }
+
+@media (max-width: 1000px) {
+  header { padding: 0.6rem 0.8rem; }
+  header [role="status"] { order: 1; width: 100%; }
+  main { padding: 0.6rem; }
+  .columns { grid-template-columns: minmax(0, 1fr); }
+}
+</style>

@@ -1,0 +1,122 @@
+<script setup lang="ts">
+// The "key" tab: shows the replicas of the selected key, and the value and version that each node stores at
+// the playback time.
+
+import { computed } from 'vue';
+import type { Holding } from '../../runner/recording/stored-records.ts';
+import { formatValue } from '../../sim/trace/format/name.ts';
+import { usePlayer } from '../player/player.ts';
+import { useAsync } from '../player/use-async.ts';
+import { formatReplicaRole, KeyPlacements } from '../ring/placement.ts';
+import { compareRingViews, getRingView } from '../ring/views.ts';
+import LegibleText from '../style/legible-text.vue';
+
+const MAX_SUGGESTIONS = 500;
+
+const player = usePlayer();
+/** The changes to the key's records in time order; null if not recorded, undefined while loading. */
+const recordChanges = useAsync(async () => {
+  const key = player.selectedKey.value;
+  return key === undefined ? [] : ((await player.query('getKeyHistory', key)) ?? null);
+});
+
+/** Each node's record at the playback time. */
+const storedRecords = computed(() => {
+  const time = player.time.value;
+  const isPastLastTick = time > (player.currentBranch.value?.times.lastTick ?? 0);
+  const latestByNode = new Map<number, Holding>();
+  for (const change of recordChanges.value ?? []) {
+    if (change.tick >= time && !isPastLastTick) break;
+    latestByNode.set(change.node, change);
+  }
+  // An empty version means that the node has dropped its record.
+  return [...latestByNode.values()].filter(({ version }) => version !== '').sort((a, b) => a.node - b.node);
+});
+/** The version with the highest counter. `parseInt` reads the counter from a version such as `7@n2.1`. */
+const newestVersion = computed(
+  () =>
+    storedRecords.value
+      .map(({ version }) => version)
+      .sort((a, b) => Number.parseInt(b, 10) - Number.parseInt(a, 10))[0],
+);
+
+/** The key's replicas according to the selected node, or according to most nodes if none is selected. */
+const replicas = computed<readonly number[]>(() => {
+  const [branch, world, key] = [player.currentBranch.value, player.world.value, player.selectedKey.value];
+  if (branch === undefined || world === undefined || key === undefined) return [];
+  const [{ rows }, { ring }] = [branch.timeline, branch.playback];
+  // A node's row is its index in the arrays of `world`.
+  const row = rows.rowOf(player.selectedNode.value ?? -1);
+  const ringView =
+    row < 0 ? compareRingViews(world, rows, ring).mostCommon : getRingView(world, rows, ring, row);
+  return ringView === undefined ? [] : new KeyPlacements(ring).findReplicas(key, ringView);
+});
+const viewpointLabel = computed(() => {
+  const node = player.selectedNode.value;
+  return node === undefined
+    ? 'by the ring that most nodes see'
+    : `as ${player.getNodeName(node)} sees the ring`;
+});
+const keys = computed(() => player.currentBranch.value?.playback.keys ?? []);
+/** The message to show if no node has a record. */
+const emptyReason = computed(() => {
+  if (player.selectedKey.value === undefined) return 'no key is selected';
+  if (recordChanges.value === undefined) return 'loading …';
+  return recordChanges.value === null
+    ? 'this recording has no data on the key'
+    : 'no node stores the key now';
+});
+
+function handleKeyInput(event: Event) {
+  const { value } = event.target as HTMLInputElement;
+  player.selectedKey.value = value === '' ? undefined : value;
+}
+</script>
+
+<template>
+  <div class="key">
+    <label class="small">key
+      <input
+        type="text" list="keys" class="mono" :value="player.selectedKey.value ?? ''" spellcheck="false"
+        autocomplete="off" data-key
+        @change="handleKeyInput"
+      />
+    </label>
+    <datalist id="keys">
+      <option v-for="key in keys.slice(0, MAX_SUGGESTIONS)" :key="key" :value="key"></option>
+    </datalist>
+    <p v-if="replicas.length > 0" class="small">
+      {{ viewpointLabel }}:
+      <span v-for="(id, index) in replicas" :key="id" class="replica">
+        <b>{{ formatReplicaRole(index).toLowerCase() }}</b> {{ player.getNodeName(id) }}
+      </span>
+    </p>
+    <table class="small">
+      <thead><tr><th>node</th><th>holds</th><th>version</th></tr></thead>
+      <tbody>
+        <tr
+          v-for="{ node, value, version } in storedRecords" :key="node"
+          :class="{ stale: version !== newestVersion }"
+        >
+          <td>{{ player.getNodeName(node) }}<span v-if="!replicas.includes(node)" class="muted"> no replica</span></td>
+          <td class="mono value"><LegibleText :text="value === null ? 'deleted' : formatValue(value)" /></td>
+          <td class="mono">{{ version }}</td>
+        </tr>
+        <tr v-if="storedRecords.length === 0">
+          <td colspan="3" class="muted" role="status">{{ emptyReason }}</td>
+        </tr>
+      </tbody>
+    </table>
+  </div>
+</template>
+
+<style scoped>
+.key { display: grid; gap: 0.6rem; }
+input { width: 100%; }
+.replica { display: inline-block; margin-right: 0.8rem; }
+.replica b { color: var(--accent); font-weight: 600; }
+td, th { padding: 0.15rem 0.5rem 0.15rem 0; vertical-align: top; }
+.value { overflow-wrap: anywhere; }
+.stale td { color: var(--muted); }
+.stale td:last-child::after { content: " older"; color: var(--warning); }
+</style>

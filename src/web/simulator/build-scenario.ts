@@ -1,0 +1,16 @@
+import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
+import { readTestcase } from '../../runner/open/parse/testcase.ts';
+import { changeScenario } from '../../runner/recording/change-scenario.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { addProgram } from './fetch-protocol.ts';
+import type { RunRequest } from './simulator.ts';
+
+/**
+ * Builds the scenario to simulate: parses the request's testcase, applies its changes, and attaches the
+ * custom protocol, if any.
+ * @throws ScenarioError if the testcase or a change is invalid
+ */
+export function buildScenario({ file, text, seed, changes }: RunRequest): Scenario {
+  const scenario = readTestcase(text, file, readScenarioFile).build(seed);
+  return addProgram(changeScenario(scenario, changes));
+}

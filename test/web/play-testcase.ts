@@ -1,0 +1,16 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ScenarioChange } from '../../src/runner/recording/change.ts';
+import { type PlayedRun, playScenario } from '../../src/runner/recording/played-run.ts';
+import { buildScenario } from '../../src/web/simulator/build-scenario.ts';
+import { repositoryRoot } from '../tidy/repository.ts';
+
+/** A testcase by its path below `testcases/`, or its text, as the page takes it. */
+export function playTestcase(
+  file: string,
+  seed: number | undefined = 1,
+  changes: readonly ScenarioChange[] = [],
+  text = readFileSync(join(repositoryRoot, 'testcases', file), 'utf8'),
+): PlayedRun {
+  return playScenario(buildScenario({ file, text, seed, changes }));
+}
