@@ -135,3 +135,10 @@ test('the Application is found through a link and from any folder', (t) => {
   );
   t.regex(output, /^(\d+\.\d+\.\d+)\n\1\n$/);
 });
+
+test('a classic testcase with more than a hundred nodes runs', (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'large.conf'), 'MAX_NNB: 101\nCRUD_TEST: CREATE\n');
+  const { status, stderr } = runApplication(['large.conf'], folder);
+  t.is(status, 0, stderr);
+});
