@@ -38,6 +38,7 @@ export type {
   HostFaultEnd,
   Hosts,
   JoinFault,
+  KillFault,
   Latency,
   LatencyFault,
   LeaveFault,

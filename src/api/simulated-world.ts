@@ -64,6 +64,8 @@ export interface SimulatedWorld {
   sleep(ticks: number): Promise<void>;
   /** Crashes nodes. They lose everything that was not durable. */
   crash(...nodes: readonly NodeName[]): void;
+  /** Kills the processes of services. Their hosts stay up, so connections are closed and no file is lost. */
+  kill(...nodes: readonly NodeName[]): void;
   /** Restarts nodes, keeping their disks. */
   restart(...nodes: readonly NodeName[]): void;
   /** Sends a signal to the processes of services, which exit unless they handle it. */
@@ -201,7 +203,7 @@ function createNodeResolver(scenario: Scenario): (node: NodeName) => number {
 
 type FaultControls = Pick<
   SimulatedWorld,
-  'crash' | 'restart' | 'signal' | 'pause' | 'resume' | 'partition' | 'heal'
+  'crash' | 'kill' | 'restart' | 'signal' | 'pause' | 'resume' | 'partition' | 'heal'
 >;
 
 /** Creates the methods that inject faults. Each adds one act to the run. */
@@ -217,6 +219,11 @@ function createFaultControls(run: InteractiveRun, scenario: Scenario): FaultCont
     crash: (...nodes) => run.addAct(() => ({ kind: 'crash', hosts: select(nodes) })),
     restart: (...nodes) =>
       run.addAct(() => ({ kind: 'restart', hosts: select(nodes), disk: { kind: 'kept' } })),
+    kill: (...nodes) => {
+      if (!hasServices(scenario))
+        throw badUsage('only services have a process apart from their host; use crash');
+      run.addAct(() => ({ kind: 'kill', hosts: select(nodes) }));
+    },
     signal: (name, ...nodes) => {
       if (!hasServices(scenario) || !SIGNAL_NAMES.includes(name))
         throw badUsage(

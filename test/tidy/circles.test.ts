@@ -20,8 +20,7 @@ test('a planted circle of types is found, and named file by file', (t) => {
 
 /** The subfolder of a top folder that holds the file. A file directly in a top folder stands for itself. */
 function subfolderOf(file: string): string {
-  // A command runs inside the process of a Node service, so these two import each other.
-  return file.split('/').slice(0, 3).join('/').replace('systems/native', 'systems/node');
+  return file.split('/').slice(0, 3).join('/');
 }
 
 test('no subfolder of a top folder imports itself by way of others', (t) => {

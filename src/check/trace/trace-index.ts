@@ -58,6 +58,8 @@ export class TraceIndex {
   readonly passedAssertions = new Set<string>();
   /** The `always` assertions that failed. */
   readonly failedAssertions: IndexedNote<'claim-failed'>[] = [];
+  /** The calls of services that are not simulated. */
+  readonly unsimulatedCalls: IndexedNote<'not-simulated'>[] = [];
   /** Restarts that found corrupt entries on disk. */
   readonly corruptDisks: IndexedEvent<EventOf<'disk-damaged'>>[] = [];
   /** Calls to external programs by call number, in order. */
@@ -134,6 +136,9 @@ export class TraceIndex {
     switch (note.kind) {
       case 'decided':
         this.protocolDecisions.push({ position, event, note });
+        return;
+      case 'not-simulated':
+        this.unsimulatedCalls.push({ position, event, note });
         return;
       case 'claim-held':
         this.passedAssertions.add(note.claim);

@@ -44,6 +44,7 @@ export function replayFlightFile(
         // These notes come from custom protocols, which never run on real nodes.
         if (note.kind === 'said' || note.kind === 'decided') return;
         if (note.kind === 'claim-held' || note.kind === 'claim-failed') return;
+        if (note.kind === 'not-simulated' || note.kind === 'warned') return;
         notes.push({ at: lastInputAt, note });
       },
       ...(onEvent === undefined

@@ -17,6 +17,7 @@ export function formatSegment(text: string): string | undefined {
   if (kind === 'end') return 'ends the connection';
   if (kind === 'reset') return 'resets the connection';
   if (kind === 'ack') return 'acknowledges';
+  if (kind === 'unreachable') return 'answers that nobody listens on that port';
   return typeof data === 'string' ? shorten(formatData(data)) : undefined;
 }
 
@@ -42,7 +43,7 @@ export function parseHttpSegment(text: string): HttpSegment | undefined {
 /** Returns the fields of a segment, or an empty object if the message is not a segment. */
 function parseSegment(text: string): Readonly<Record<string, unknown>> {
   const segment = tryParseJson(text);
-  return typeof segment === 'object' && segment !== null && ('seq' in segment || 'ack' in segment)
+  return typeof segment === 'object' && segment !== null && ('ack' in segment || 'fromPort' in segment)
     ? segment
     : {};
 }

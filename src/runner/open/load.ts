@@ -6,14 +6,14 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { LoadedCode, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { ProgramError } from '../../systems/native/program-error.ts';
 import { CommandRunner } from '../../systems/native/program-runner.ts';
-import { bundleServices, loadServices } from '../../systems/node/load/load.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
+import { bundleServices, loadServices } from '../../systems/services/load/load.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { readScenarioFile } from './parse/scenario-file.ts';
@@ -75,12 +75,7 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
 }
 
 /** Makes the hosts run `program`, and adds the bundle that it was loaded from to the testcase's source. */
-function addHostedCode(
-  testcase: Testcase,
-  file: string,
-  program: ProtocolProgram,
-  bundle?: string,
-): Testcase {
+function addHostedCode(testcase: Testcase, file: string, program: LoadedCode, bundle?: string): Testcase {
   const source = bundle === undefined ? testcase.source : { ...testcase.source, program: bundle };
   const build = (seed: number): Scenario => {
     const scenario = testcase.build(seed);

@@ -44,7 +44,12 @@ export function runTestcase(plan: RunPlan): ScenarioResult & { readonly judged: 
   const isDeferred = scenario.protocol !== undefined && !plan.isTraced;
   const folder = plan.folder === undefined ? undefined : new RunFolder(plan.folder, { isDeferred });
   const grader = scenario.grading === undefined ? undefined : new LogGrader(scenario.grading);
-  const { simulatedRun, requestCounts, skippedActs } = executeAndRecord(plan, folder, judge, grader);
+  const { simulatedRun, requestCounts, skippedActs, warnings } = executeAndRecord(
+    plan,
+    folder,
+    judge,
+    grader,
+  );
   const judgement = judge?.end();
   const points = grader?.end();
   const callDurations = judge?.measureCalls();
@@ -57,7 +62,7 @@ export function runTestcase(plan: RunPlan): ScenarioResult & { readonly judged: 
     source,
     seed,
     version,
-    remarks,
+    remarks: [...remarks, ...warnings],
     skipped: skippedActs,
     verdict:
       judgement === undefined
@@ -77,6 +82,7 @@ interface ExecutedRun {
   readonly simulatedRun: SimulatedRun;
   readonly requestCounts: RequestCounts;
   readonly skippedActs: readonly SkippedAct[];
+  readonly warnings: ReadonlySet<string>;
 }
 
 type SkippedAct = Extract<RareEvent, { kind: 'act-skipped' }>;
@@ -93,6 +99,7 @@ function executeAndRecord(
   const historyBuilder = judge ?? new ClientHistory(chooseHistoryModel(scenario));
   const requestCounter = new RequestCounter();
   const skippedActs: SkippedAct[] = [];
+  const warnings = new Set<string>();
   const files = folder === undefined ? undefined : openFiles(folder, plan);
   // Tells external programs where to write their logs during the run.
   if (folder !== undefined) scenario.protocol?.runner?.saveLogs(join(folder.path, 'node-logs'));
@@ -108,6 +115,7 @@ function executeAndRecord(
       files?.history?.add(formatHistoryEvent(clientEvent));
     }
     if (event.kind === 'act-skipped') skippedActs.push(event);
+    if (event.kind === 'noted' && event.note.kind === 'warned') warnings.add(event.note.text);
     plan.onRareEvent?.(event);
   };
   const onEvent = (event: TraceEvent): void => {
@@ -121,7 +129,12 @@ function executeAndRecord(
       ...(files?.trace === undefined && plan.onEvent === undefined ? {} : { onEvent }),
       onRareEvent,
     });
-    return { simulatedRun: { digest, messages }, requestCounts: requestCounter.counts(), skippedActs };
+    return {
+      simulatedRun: { digest, messages },
+      requestCounts: requestCounter.counts(),
+      skippedActs,
+      warnings,
+    };
   } finally {
     // Flush even if the run threw, since the preceding events show the cause.
     files?.history?.flush();

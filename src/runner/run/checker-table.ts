@@ -12,6 +12,7 @@ import { checkAgreement } from '../../check/trace/agreement.ts';
 import { checkAlways } from '../../check/trace/always.ts';
 import { checkAvailability } from '../../check/trace/availability.ts';
 import { checkExpectedReads } from '../../check/trace/expected-reads.ts';
+import { checkFullySimulated } from '../../check/trace/fully-simulated.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
 import { mergeVerdicts } from '../../check/verdict.ts';
 import type { CheckerName } from '../../sim/scenario/expectation.ts';
@@ -62,6 +63,7 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'no-resurrection': ({ trace }) => checkNoResurrection(trace),
   agreement: ({ trace }) => checkAgreement(trace),
   always: ({ trace }) => checkAlways(trace),
+  'fully-simulated': ({ trace }) => checkFullySimulated(trace),
   'unique-versions': ({ trace }) => checkUniqueVersions(trace),
   'one-outcome': ({ trace }) => checkOneOutcome(trace),
   'quorum-arithmetic': checkQuorums,

@@ -75,8 +75,28 @@ export class Judge {
 
   /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
   end(): JudgedRun {
-    const rows = listExpectations(this.#scenario).map((expectation) => this.#runChecker(expectation));
+    const rows = listExpectations(this.#scenario, this.#trace).map((expectation) =>
+      this.#doubtIfUnsimulated(this.#runChecker(expectation)),
+    );
     return { rows, met: combineMet(rows) };
+  }
+
+  /** A violation that follows a call that is not simulated may be caused by it, and then is no failure. */
+  #doubtIfUnsimulated(row: JudgedRow): JudgedRow {
+    const { witness, ...rest } = row;
+    const [call] = this.#trace.unsimulatedCalls;
+    if (
+      call === undefined ||
+      witness === undefined ||
+      (witness.events.at(-1)?.tick ?? Infinity) < call.event.tick
+    )
+      return row;
+    return {
+      ...rest,
+      verdict: 'undecided',
+      met: false,
+      seen: `${witness.why}, but after a call that is not simulated`,
+    };
   }
 
   #runChecker({ checker, wanted }: Expectation): JudgedRow {
@@ -104,11 +124,12 @@ export function fingerprint({ checker, verdict, witness }: JudgedRow): string {
 }
 
 /** Returns the scenario's own expectations, followed by the required checkers that it does not name. */
-function listExpectations(scenario: Scenario): readonly Expectation[] {
+function listExpectations(scenario: Scenario, trace: StoreTrace): readonly Expectation[] {
   const { expectations } = scenario;
-  const unnamedCheckers = listRequiredCheckers(scenario).filter(
-    (checker) => !expectations.some((named) => named.checker === checker),
-  );
+  const unnamedCheckers = [
+    ...listRequiredCheckers(scenario),
+    ...(trace.unsimulatedCalls.length > 0 ? ['fully-simulated' as const] : []),
+  ].filter((checker) => !expectations.some((named) => named.checker === checker));
   return [...expectations, ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' }))];
 }
 

@@ -1,6 +1,7 @@
 import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
@@ -13,6 +14,11 @@ import type { MaelstromNode } from '../../systems/maelstrom/maelstrom-protocol.t
 import { ProtocolHosting } from '../../systems/protocol/protocol-hosting.ts';
 import { ProtocolNode } from '../../systems/protocol/protocol-node.ts';
 import { simulateWithTimeLimit } from '../../systems/protocol/time-limit.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { KernelNode } from '../../systems/services/kernel-node.ts';
+import { ServiceHosting } from '../../systems/services/service-hosting.ts';
+import type { ServicesCode } from '../../systems/services/services-code.ts';
+import { runsServices } from './scenario-kind.ts';
 import { createRecorder } from './trace.ts';
 
 /**
@@ -23,19 +29,27 @@ export function openSimulation(scenario: Scenario, recorder: Recorder): Simulati
   return new Simulation<ServingNode>(scenario, recorder, (world) => createHosting(scenario, world, recorder));
 }
 
-/** Chooses what the hosts run: the built-in store, a custom protocol, or external Maelstrom programs. */
+/** Chooses what the hosts run: the built-in store, a custom protocol, services, or external Maelstrom programs. */
 function createHosting(
   scenario: Scenario,
   world: World<ServingNode>,
   recorder: Recorder,
 ): Hosting<ServingNode> {
-  const { protocol, hosts } = scenario;
+  const { protocol } = scenario;
   const queue = startClients(scenario, world, recorder);
   // The casts are safe because a world holds only the nodes that its hosting boots.
   if (protocol === undefined) return new StoreHosting(scenario, world as World<StoreNode>, queue);
   if (protocol.speaks === 'maelstrom')
     return new MaelstromHosting(scenario, protocol, world as World<MaelstromNode>, { queue, recorder });
-  return new ProtocolHosting(protocol, hosts, world as World<ProtocolNode>, queue);
+  const { file, program, onError } = protocol;
+  // The dashboard has only the name of the file, unless `orrery play` serves its code.
+  if (program === undefined)
+    throw new CustomProtocolError(
+      `${file} is not loaded; run the testcase on the command line, or open it with orrery play`,
+    );
+  return runsServices(scenario)
+    ? new ServiceHosting(scenario, program as ServicesCode, world as World<KernelNode>, queue)
+    : new ProtocolHosting(program as ProtocolProgram, onError, world as World<ProtocolNode>, queue);
 }
 
 /** Runs a scenario to its end and returns the final world. All events are passed to `recorder`. */
@@ -72,12 +86,13 @@ export function playSimulation(scenario: Scenario, recorder: Recorder): World<Se
 export function endSimulation(simulation: Simulation<ServingNode>): void {
   const world = simulation.end();
   stopMaelstromPrograms(simulation);
-  for (const { node } of world.liveHosts()) if (node instanceof ProtocolNode) node.checkEventually();
+  for (const { node } of world.liveHosts())
+    if (node instanceof ProtocolNode || node instanceof KernelNode) node.checkEventually();
 }
 
-/** Releases the resources of all custom protocol nodes. Call it last, however the run ended. */
+/** Releases the resources of all services. Call it last, however the run ended. */
 export function closeSimulation({ world }: Simulation<ServingNode>): void {
-  for (const { node } of world.hosts) if (node instanceof ProtocolNode) node.discard({ isRunOver: true });
+  for (const { node } of world.hosts) if (node instanceof KernelNode) node.discard({ isRunOver: true });
 }
 
 function stopMaelstromPrograms({ world: { hosting } }: Simulation<ServingNode>): void {

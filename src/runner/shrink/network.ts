@@ -6,6 +6,7 @@ import { getLinkFault } from '../../sim/scenario/faults/link-faults.ts';
 import { estimateMaxLatency } from '../../sim/scenario/faults/links/latency.ts';
 import type { LatencyShape } from '../../sim/scenario/faults/links/latency-shape.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { runsServices } from '../run/scenario-kind.ts';
 import { changeActs, removeActGroups } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';
 import { toPacketFaults } from './packets.ts';
@@ -16,7 +17,8 @@ const TAIL_FACTOR = 2;
 
 /** Makes the latency constant, or at least reduces its range. */
 export function simplifyLatency(search: ShrinkSearch): void {
-  const tryLatency = (latency: LatencyShape) => search.keepIfFails({ ...search.best, network: { latency } });
+  const tryLatency = (latency: LatencyShape) =>
+    search.keepIfFails({ ...search.best, network: { ...search.best.network, latency } });
   const { latency } = search.best.network;
   const maxLatency = estimateMaxLatency(latency, TAIL_FACTOR);
   if (maxLatency === 1) return;
@@ -28,6 +30,13 @@ export function simplifyLatency(search: ShrinkSearch): void {
   if (latency.kind !== 'uniform' && !tryLatency({ kind: 'uniform', min: 1, max: maxLatency })) return;
   // A maximum of 1 was tried first.
   minimizeNumber(maxLatency, /* min */ 2, (max) => tryLatency({ kind: 'uniform', min: 1, max }));
+}
+
+/** Has each write to a connection arrive as one read, unless the failure needs reads that are merged or split. */
+export function keepWritesWhole(search: ShrinkSearch): void {
+  const { best } = search;
+  if (runsServices(best) && best.network.reads === undefined)
+    search.keepIfFails({ ...best, network: { ...best.network, reads: 'whole' } });
 }
 
 /** A result with more single-packet faults than this is harder to read than the random fault. */

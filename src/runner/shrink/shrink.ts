@@ -5,7 +5,7 @@ import { type Failure, findFailures } from '../run/failures.ts';
 import { parseFingerprint } from '../run/fingerprint.ts';
 import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
-import { replaceRandomFaults, simplifyLatency, weakenFaults } from './network.ts';
+import { keepWritesWhole, replaceRandomFaults, simplifyLatency, weakenFaults } from './network.ts';
 import { resetActNumbers, resetStartTicksAndRemarks } from './normalize.ts';
 import { ShrinkSearch } from './search.ts';
 import { measureSize, type Size } from './size.ts';
@@ -44,6 +44,7 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
   separateRequests,
   removeHosts,
   simplifyLatency,
+  keepWritesWhole,
   replaceRandomFaults,
   resetStartTicksAndRemarks,
   removeHostsFromFaults,

@@ -1,297 +1,231 @@
-import type { Segment } from './segment.ts';
-import type { SocketOwner } from './socket-owner.ts';
+/**
+ * One end of a simulated TCP connection, without its socket: the handshake, retransmission, flow control,
+ * keep-alive and resets of RFC 9293, with the limits of Linux. It has no congestion control and no delayed
+ * acknowledgements. It belongs to the kernel, so it goes on while its process is paused, and after it has ended.
+ */
+import type { Machine } from './machine.ts';
+import { ReceiveBuffer } from './receive-buffer.ts';
+import { MAX_PACKET_BYTES, RECEIVE_BUFFER_BYTES, type Segment } from './segment.ts';
+import { SendBuffer, type SentPart } from './send-buffer.ts';
 
-/** Receives the events of a connection. Usually a socket. */
-export interface ConnectionHandler {
-  onOpen?(): void;
-  /** @returns false to pause the connection until `resume` is called */
-  onData(bytes: string): boolean;
-  onEnd(): void;
-  onError(code: 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT'): void;
+/** `EPIPE` is a reset after the peer has ended its output: reads see a normal end, and only writes fail. */
+export type ConnectionError = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EPIPE';
+
+/** Source: tcp(7), TCP_KEEPIDLE, TCP_KEEPINTVL and TCP_KEEPCNT. */
+export interface KeepAlive {
+  readonly idleMs: number;
+  readonly intervalMs: number;
+  readonly probes: number;
 }
 
-/** The handler of a connection that has no socket yet. */
-export const IGNORE_EVENTS: ConnectionHandler = { onData: () => true, onEnd: () => {}, onError: () => {} };
+/** Identifies one end of a connection. */
+export interface ConnectionIdentity extends Pick<Segment, 'id' | 'port' | 'loopback'> {
+  readonly isClient: boolean;
+  readonly remoteHost: number;
+}
 
 /** How long Linux retries a connection attempt before it times out: the sum of the delays below. */
 export const CONNECT_TIMEOUT_MS = 127_000;
-/**
- * Retransmission limits as in Linux: 6 retries for the handshake and 15 for data, with exponential backoff.
- * Source: tcp(7), tcp_syn_retries and tcp_retries2.
- */
+/** Source: tcp(7), tcp_syn_retries and tcp_retries2. The delay doubles with each attempt. */
 const OPENING_RETRIES = { firstDelayMs: 1_000, attempts: 7 };
 const DATA_RETRIES = { firstDelayMs: 200, attempts: 16 };
 const MAX_RETRY_DELAY_MS = 120_000;
-/** How many keep-alive probes may go unanswered, and their spacing. Source: Node's `socket.setKeepAlive`. */
-const KEEP_ALIVE = { probes: 10, intervalMs: 1_000 };
-/** The send window, in segments. */
-const MAX_UNACKNOWLEDGED = 32;
-/** The size of the receive buffer, in segments. */
-const MAX_UNREAD_SEGMENTS = 32;
+/** Source: RFC 5681, 3.2. */
+const FAST_RETRANSMIT_ACKS = 3;
 
-/** Identifies one end of a connection. */
-export interface ConnectionIdentity extends Pick<Segment, 'id' | 'port'> {
-  readonly isClient: boolean;
-}
-
-interface OutgoingSegment {
-  readonly seq: number;
-  readonly kind: 'open' | 'data' | 'end';
-  readonly data: string | undefined;
-  readonly onSent: (() => void) | undefined;
-}
-
-/**
- * One end of a simulated TCP connection. It delivers data in order over the lossy simulated network, with
- * retransmission and flow control. Like a kernel's connection, it can outlive its socket and its process.
- */
 export class Connection {
-  /** Undefined after the process has closed the socket. */
-  handler: ConnectionHandler | undefined;
-  /** The number of the remote host. */
-  readonly remoteHost: number;
-  readonly remotePort: number;
-  readonly localPort: number;
-  readonly #process: SocketOwner;
-  readonly #identity: ConnectionIdentity;
-  /** The in-flight segments, followed by those that are not sent yet. */
-  #outbox: OutgoingSegment[] = [];
-  /** How many segments at the start of the outbox are in flight. */
-  #inFlightCount = 0;
-  #nextSeq = 0;
-  #nextExpectedSeq = 0;
-  /** Segments that arrived before their predecessors, by sequence number. */
-  readonly #outOfOrder = new Map<number, Segment>();
-  /** Segments that are in order, but that the paused handler has not taken yet. */
-  #unreadSegments: Segment[] = [];
-  #isReading = true;
-  #isPeerFull = false;
-  #isOpen = false;
-  /** Whether the `end` segment has been queued. */
-  #isEndQueued = false;
-  /** Whether the connection has failed or was reset. After a mere `close`, it still sends its queued data. */
-  #isDisposed = false;
+  readonly identity: ConnectionIdentity;
+  readonly output: SendBuffer;
+  readonly input = new ReceiveBuffer();
+  /** Whether the handshake has completed. */
+  isOpen = false;
+  /** Set once the connection has failed or was reset. */
+  error: ConnectionError | undefined;
+  /** Called after a change that a socket may have waited for. `isMoreComing` if data is right behind. */
+  onChange: (isMoreComing: boolean) => void = () => {};
+  /** The time of the latest segment from the peer. */
+  receivedAt: number;
+  readonly #machine: Machine;
   #mustAcknowledge = false;
-  #retryCount = 0;
+  /** The end of the window that the peer was last told of. */
+  #advertisedEnd = 0;
+  /** Timeouts since the last progress, which lengthen the delay, and those since the last sign of life. */
+  #backoffCount = 0;
+  #unansweredCount = 0;
+  #duplicateAckCount = 0;
+  /** After a loss: what had been sent by then. Until that is acknowledged, each gap is repaired at once. */
+  #recoveryEnd = 0;
   #stopRetryTimer: (() => void) | undefined;
-  #keepAliveMs: number | undefined;
+  #keepAlive: KeepAlive | undefined;
   #stopKeepAliveTimer: (() => void) | undefined;
-  /** Whether a segment has arrived since the keep-alive timer was started. */
-  #hasReceivedSinceTimer = false;
 
-  constructor(
-    process: SocketOwner,
-    options: { identity: ConnectionIdentity; remoteHost: number; remotePort: number; localPort: number },
-  ) {
-    this.#process = process;
-    this.#identity = options.identity;
-    this.remoteHost = options.remoteHost;
-    this.remotePort = options.remotePort;
-    this.localPort = options.localPort;
-    // The server side is created in response to the client's `open` segment, which has number 0.
-    this.#nextExpectedSeq = options.identity.isClient ? 0 : 1;
-    this.#queue('open');
+  /** Sends `open`. The server's end is created with the client's `open`, and answers it. */
+  constructor(machine: Machine, identity: ConnectionIdentity, clientOpen?: Segment) {
+    this.#machine = machine;
+    this.identity = identity;
+    this.receivedAt = machine.now;
+    this.output = new SendBuffer(machine.network.reads === 'whole');
+    if (clientOpen !== undefined) this.input.add(clientOpen, 0);
+    this.#sendPart(this.output.takeOpen());
+    this.#startRetryTimer();
   }
 
-  /** Queues data. `onSent` is called when it is first transmitted, not when it is acknowledged. */
-  write(bytes: string, onSent: () => void): void {
-    this.#queue('data', onSent, bytes);
+  /** Whether neither side has anything left to send. */
+  get isFinished(): boolean {
+    return this.error !== undefined || (this.input.hasEnded && this.output.hasEnded && this.output.isEmpty);
   }
 
-  /** Shuts down the writing side, after all queued data. */
-  end(onSent?: () => void): void {
-    this.#queue('end', onSent);
-  }
-
-  /** Resumes delivery after `onData` returned false. */
-  resume(): void {
-    if (this.#isReading) return;
-    this.#isReading = true;
-    const unreadSegments = this.#unreadSegments;
-    this.#unreadSegments = [];
-    for (const segment of unreadSegments) this.#deliver(segment);
-    // The peer paused because the buffer was full, so tell it that there is room again.
-    if (unreadSegments.length >= MAX_UNREAD_SEGMENTS) this.#send('ack');
-  }
-
-  /** Called when the process closes its socket. As in real TCP, unread data turns the close into a reset. */
-  close(): void {
-    this.handler = undefined;
-    if (this.#isDisposed) return;
-    this.setKeepAlive(undefined);
-    // A client that is still connecting just gives up.
-    if (!this.#isOpen && this.#identity.isClient) this.#dispose();
-    else if (this.#unreadSegments.length > 0) this.reset();
-    else this.end();
-  }
-
-  /** Aborts the connection at once. The peer gets ECONNRESET. */
-  reset(): void {
-    if (this.#isDisposed) return;
-    this.#send('reset');
-    this.#dispose();
-  }
-
-  /** Handles a segment from the peer. Called by `TcpStack`. */
   receive(segment: Segment): void {
-    if (this.#isDisposed) {
+    if (this.error !== undefined) {
       // The first reset may have been lost. Source: RFC 9293, 3.5.2.
       if (segment.kind !== 'reset') this.#send('reset');
       return;
     }
-    if (segment.kind === 'reset') return this.#fail(this.#isOpen ? 'ECONNRESET' : 'ECONNREFUSED');
-    this.#hasReceivedSinceTimer = true;
+    // Source: `tcp_reset` in Linux, net/ipv4/tcp_input.c.
+    if (segment.kind === 'reset')
+      return this.#fail(!this.isOpen ? 'ECONNREFUSED' : this.input.hasEnded ? 'EPIPE' : 'ECONNRESET');
+    this.receivedAt = this.#machine.now;
+    this.#unansweredCount = 0;
+    if (segment.seq !== undefined) this.#mustAcknowledge = true;
+    if (segment.seq !== undefined && segment.kind !== 'ack') this.input.add(segment, segment.seq);
     this.#handleAcknowledgement(segment);
-    if (segment.seq === undefined) return;
-    this.#mustAcknowledge = true;
-    // Drop duplicates, and what does not fit into the buffer. The peer retransmits the latter.
-    if (segment.seq < this.#nextExpectedSeq || this.#unreadSegments.length >= MAX_UNREAD_SEGMENTS) return;
-    this.#outOfOrder.set(segment.seq, segment);
-    for (;;) {
-      const next = this.#outOfOrder.get(this.#nextExpectedSeq);
-      if (next === undefined) return;
-      this.#outOfOrder.delete(this.#nextExpectedSeq);
-      this.#nextExpectedSeq += 1;
-      this.#handleSegment(next);
-    }
+    // Both `open` segments have arrived.
+    this.isOpen ||= this.input.nextSeq > 0 && segment.ack > 0;
+    this.onChange(segment.more === true);
   }
 
-  /** Probes the peer after `idleMs` without any incoming segment. Undefined turns keep-alive off. */
-  setKeepAlive(idleMs: number | undefined): void {
-    if (idleMs === this.#keepAliveMs) return;
-    this.#keepAliveMs = idleMs;
+  /** Sends what the window allows. Called at the end of a step, so that a reply can carry the acknowledgement. */
+  sendOutput(): void {
+    if (this.error !== undefined || !this.isOpen) return;
+    for (let part = this.output.takeNext(); part !== undefined; part = this.output.takeNext())
+      this.#sendPart(part, this.output.canSendData);
+    if (this.#stopRetryTimer === undefined && !this.output.isEmpty) this.#startRetryTimer();
+  }
+
+  /** Sends a bare acknowledgement, if one is owed or if reads have reopened the window. */
+  sendAcknowledgement(): void {
+    if (this.error !== undefined) return;
+    const { nextSeq, freeBytes, hasEnded } = this.input;
+    const wasNarrow = this.#advertisedEnd - nextSeq < RECEIVE_BUFFER_BYTES / 2;
+    const hasWidened =
+      this.isOpen && !hasEnded && nextSeq + freeBytes - this.#advertisedEnd >= MAX_PACKET_BYTES;
+    if (this.#mustAcknowledge || (wasNarrow && hasWidened)) this.#send('ack');
+  }
+
+  /** Aborts the connection at once, and tells the peer unless it has not answered yet. */
+  reset(): void {
+    if (this.error !== undefined) return;
+    if (this.input.nextSeq > 0) this.#send('reset');
+    this.#fail('ECONNRESET');
+  }
+
+  /** Probes the peer when no segment has arrived for a while. Undefined turns keep-alive off. */
+  setKeepAlive(keepAlive: KeepAlive | undefined): void {
+    const old = this.#keepAlive;
+    if (
+      old?.idleMs === keepAlive?.idleMs &&
+      old?.intervalMs === keepAlive?.intervalMs &&
+      old?.probes === keepAlive?.probes
+    )
+      return;
+    this.#keepAlive = keepAlive;
     this.#stopKeepAliveTimer?.();
-    if (idleMs !== undefined && !this.#isDisposed) this.#startKeepAliveTimer(idleMs, 0);
+    if (keepAlive !== undefined && this.error === undefined)
+      this.#waitToProbe(keepAlive, keepAlive.idleMs, 0);
   }
 
-  #startKeepAliveTimer(idleMs: number, sentProbeCount: number): void {
-    this.#hasReceivedSinceTimer = false;
-    this.#stopKeepAliveTimer = this.#process.startTimer(
-      sentProbeCount === 0 ? idleMs : KEEP_ALIVE.intervalMs,
-      () => {
-        // In-flight segments are covered by the retransmission timeout instead.
-        if (this.#hasReceivedSinceTimer || this.#outbox.length > 0)
-          return this.#startKeepAliveTimer(idleMs, 0);
-        if (sentProbeCount === KEEP_ALIVE.probes) return this.#fail('ETIMEDOUT');
-        // A probe repeats a sequence number, which the peer must acknowledge. Source: RFC 9293, 3.8.4.
-        this.#send('ack', this.#nextSeq - 1);
-        this.#startKeepAliveTimer(idleMs, sentProbeCount + 1);
-      },
-    );
+  /** Source: `tcp_keepalive_timer` in Linux, net/ipv4/tcp_timer.c. */
+  #waitToProbe(keepAlive: KeepAlive, delayMs: number, sentProbeCount: number): void {
+    const startedAt = this.#machine.now;
+    this.#stopKeepAliveTimer = this.#machine.startTimer(delayMs, () => {
+      if (this.isFinished) return;
+      // Unacknowledged data is covered by the retransmission timeout instead.
+      if (!this.output.isEmpty) return this.#waitToProbe(keepAlive, keepAlive.idleMs, 0);
+      const remainingMs = this.receivedAt + keepAlive.idleMs - this.#machine.now;
+      if (remainingMs > 0) return this.#waitToProbe(keepAlive, remainingMs, 0);
+      const unansweredCount = this.receivedAt >= startedAt ? 0 : sentProbeCount;
+      if (unansweredCount >= keepAlive.probes) {
+        this.#send('reset');
+        return this.#fail('ETIMEDOUT');
+      }
+      this.#sendProbe();
+      this.#waitToProbe(keepAlive, keepAlive.intervalMs, unansweredCount + 1);
+    });
   }
 
-  /** Called at the end of a step. Sends a bare acknowledgement, unless another segment has carried one. */
-  flushAcknowledgement(): void {
-    if (this.#mustAcknowledge) this.#send('ack');
-  }
-
-  #handleSegment(segment: Segment): void {
-    if (segment.kind === 'open') this.#open();
-    else if (this.handler !== undefined) this.#deliver(segment);
-    // The socket is closed, so nothing can read the data.
-    else if (segment.kind === 'data') this.reset();
-  }
-
-  #deliver(segment: Segment): void {
-    if (!this.#isReading) this.#unreadSegments.push(segment);
-    else if (segment.kind === 'end') this.handler?.onEnd();
-    else this.#isReading = this.handler?.onData(segment.data ?? '') ?? true;
-  }
-
-  #open(): void {
-    this.#isOpen = true;
-    this.handler?.onOpen?.();
-  }
-
-  #queue(kind: OutgoingSegment['kind'], onSent?: () => void, data?: string): void {
-    if (this.#isDisposed || this.#isEndQueued) return;
-    this.#isEndQueued = kind === 'end';
-    this.#outbox.push({ seq: this.#nextSeq, kind, data, onSent });
-    this.#nextSeq += 1;
-    this.#sendQueued();
-  }
-
-  /** Sends as many queued segments as the window allows. A client holds back data during the handshake. */
-  #sendQueued(): void {
-    const windowSize = this.#isOpen || !this.#identity.isClient ? MAX_UNACKNOWLEDGED : 1;
-    while (this.#inFlightCount < Math.min(windowSize, this.#outbox.length) && !this.#isPeerFull) {
-      const next = this.#outbox[this.#inFlightCount];
-      this.#inFlightCount += 1;
-      if (next === undefined) return;
-      this.#send(next.kind, next.seq, next.data);
-      this.#reportSent(next);
+  #handleAcknowledgement({ kind, seq, ack, window = RECEIVE_BUFFER_BYTES }: Segment): void {
+    const hasProgressed = this.output.acknowledge(ack, window);
+    const { oldestInFlight, canSendData } = this.output;
+    if (hasProgressed || (oldestInFlight === undefined && canSendData)) {
+      this.#backoffCount = 0;
+      this.#duplicateAckCount = 0;
+      this.#stopRetryTimer?.();
+      this.#stopRetryTimer = undefined;
+      // Source: RFC 6582, 3.2, on partial acknowledgements.
+      if (oldestInFlight !== undefined && ack < this.#recoveryEnd) this.#sendPart(oldestInFlight);
+      if (oldestInFlight !== undefined) this.#startRetryTimer();
+    } else if (
+      kind === 'ack' &&
+      seq === undefined &&
+      oldestInFlight?.seq === ack &&
+      ack >= this.#recoveryEnd
+    ) {
+      this.#duplicateAckCount += 1;
+      if (this.#duplicateAckCount === FAST_RETRANSMIT_ACKS) this.#retransmit(oldestInFlight);
     }
-    if (this.#stopRetryTimer === undefined && this.#outbox.length > 0) this.#startRetryTimer();
-  }
-
-  #reportSent({ onSent }: OutgoingSegment): void {
-    if (!this.#process.hasExited) onSent?.();
-  }
-
-  #handleAcknowledgement({ ack, isFull }: Segment): void {
-    const previousLength = this.#outbox.length;
-    while (this.#outbox[0] !== undefined && this.#outbox[0].seq < ack) {
-      this.#outbox.shift();
-      this.#inFlightCount -= 1;
-    }
-    // The server side opens once the client has acknowledged its `open` segment.
-    if (!this.#isOpen && !this.#identity.isClient && ack > 0) this.#open();
-    const wasFull = this.#isPeerFull;
-    this.#isPeerFull = isFull === true;
-    // Restart the backoff only if something has changed, so that duplicates do not delay a retransmission.
-    if (this.#outbox.length === previousLength && wasFull === this.#isPeerFull) return;
-    this.#retryCount = 0;
-    this.#stopRetryTimer?.();
-    this.#stopRetryTimer = undefined;
-    this.#sendQueued();
   }
 
   #startRetryTimer(): void {
-    const { firstDelayMs } = this.#isOpen ? DATA_RETRIES : OPENING_RETRIES;
-    // A timer of the kernel, which keeps retransmitting after the process has exited.
-    this.#stopRetryTimer = this.#process.startSystemTimer(
-      Math.min(firstDelayMs * 2 ** this.#retryCount, MAX_RETRY_DELAY_MS),
-      () => this.#retry(),
+    const { firstDelayMs } =
+      this.isOpen || this.output.oldestInFlight?.kind !== 'open' ? DATA_RETRIES : OPENING_RETRIES;
+    const delayMs = Math.min(
+      firstDelayMs << Math.min(this.#backoffCount, DATA_RETRIES.attempts),
+      MAX_RETRY_DELAY_MS,
     );
+    this.#stopRetryTimer = this.#machine.startTimer(delayMs, () => this.#retry());
   }
 
   #retry(): void {
-    this.#stopRetryTimer = undefined;
-    const [first] = this.#outbox;
-    if (this.#isDisposed || first === undefined) return;
-    // A peer with a full buffer is still alive, so these retries do not count toward the limit.
-    if (!this.#isPeerFull) this.#retryCount += 1;
-    if (this.#retryCount >= (this.#isOpen ? DATA_RETRIES : OPENING_RETRIES).attempts)
+    this.#backoffCount += 1;
+    this.#unansweredCount += 1;
+    if (this.#unansweredCount >= (this.isOpen ? DATA_RETRIES : OPENING_RETRIES).attempts)
       return this.#fail('ETIMEDOUT');
-    // Nothing is in flight if the peer is full. Send one segment anyway, to learn when it has room again.
-    if (this.#inFlightCount === 0) {
-      this.#inFlightCount = 1;
-      this.#reportSent(first);
-    }
-    this.#send(first.kind, first.seq, first.data);
+    const { oldestInFlight } = this.output;
+    // With nothing in flight the peer's window is closed. The update that reopens it may get lost, so ask.
+    if (oldestInFlight === undefined) this.#sendProbe();
+    else this.#retransmit(oldestInFlight);
     this.#startRetryTimer();
   }
 
-  #send(kind: Segment['kind'], seq?: number, data?: string): void {
-    this.#mustAcknowledge = false;
-    const { id, isClient: fromClient, port } = this.#identity;
-    // Undefined instead of false keeps the flag out of the serialized segment.
-    const isFull = this.#unreadSegments.length >= MAX_UNREAD_SEGMENTS ? true : undefined;
-    const segment: Segment = { id, fromClient, port, kind, seq, ack: this.#nextExpectedSeq, data, isFull };
-    this.#process.send(this.remoteHost, segment);
+  #retransmit(part: SentPart): void {
+    this.#recoveryEnd = this.output.nextSeq;
+    this.#sendPart(part);
   }
 
-  #fail(code: Parameters<ConnectionHandler['onError']>[0]): void {
-    this.#dispose();
-    this.handler?.onError(code);
+  /** A probe repeats a sequence number, which the peer must acknowledge. Source: RFC 9293, 3.8.4. */
+  #sendProbe(): void {
+    this.#send('ack', this.output.nextSeq - 1);
   }
 
-  #dispose(): void {
-    this.#isDisposed = true;
+  #sendPart({ kind, seq, data }: SentPart, isMoreComing = false): void {
+    this.#send(kind, seq, data, isMoreComing || undefined);
+  }
+
+  #send(kind: Segment['kind'], seq?: number, data?: string, more?: true): void {
+    const { id, isClient: fromClient, port, remoteHost } = this.identity;
+    const { nextSeq: ack, freeBytes } = this.input;
     this.#mustAcknowledge = false;
-    this.#outbox = [];
+    this.#advertisedEnd = ack + freeBytes;
+    // Undefined fields stay out of the trace.
+    const window = freeBytes === RECEIVE_BUFFER_BYTES ? undefined : freeBytes;
+    const loopback = kind === 'open' ? this.identity.loopback : undefined;
+    this.#machine.send(remoteHost, { id, fromClient, port, kind, seq, ack, window, data, more, loopback });
+  }
+
+  #fail(error: ConnectionError): void {
+    this.error = error;
     this.setKeepAlive(undefined);
     this.#stopRetryTimer?.();
-    this.#stopRetryTimer = undefined;
+    this.onChange(false);
   }
 }

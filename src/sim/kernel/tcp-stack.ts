@@ -1,115 +1,214 @@
-import { Connection, type ConnectionHandler, type ConnectionIdentity } from './connection.ts';
+import { must } from '../../base/lib/assert.ts';
+import { Queue } from '../../base/lib/queue.ts';
+import { isLoopback, isWildcard } from './addresses.ts';
+import { Connection, type ConnectionIdentity } from './connection.ts';
+import type { EphemeralPorts, Machine } from './machine.ts';
+import type { KernelProcess } from './process.ts';
 import type { Segment } from './segment.ts';
-import type { SocketOwner } from './socket-owner.ts';
+import { TcpSocket } from './tcp-socket.ts';
 
-/** Called for each incoming connection. Returns the handler for the connection's events. */
-export type Accept = (connection: Connection) => ConnectionHandler;
+export interface ListenOptions {
+  /** 0 asks for an ephemeral port. */
+  readonly port: number;
+  /** The address to bind to; all of the host's by default. */
+  readonly address?: string | undefined;
+  /** How many connections, besides one, may wait to be accepted. Source: listen(2). */
+  readonly backlog?: number | undefined;
+  /** Lets several listeners with this option share the port. Source: socket(7), SO_REUSEPORT. */
+  readonly reusePort?: boolean | undefined;
+}
 
-/** The range of ephemeral ports. Source: Linux, ip_local_port_range. */
-const FIRST_CLIENT_PORT = 32_768;
-const CLIENT_PORT_COUNT = 28_232;
+/** A listening socket. */
+export interface Listener {
+  readonly port: number;
+  /** Stops accepting, so that connections wait in the backlog, or starts again. */
+  setAccepting(isAccepting: boolean): void;
+  /** Stops listening, and resets the connections that have not been accepted. */
+  close(): void;
+}
+
+interface ListenerState extends ListenOptions {
+  /** Connections that are established and not yet accepted. */
+  readonly waiting: Queue<Connection>;
+  /** Undefined once the listener is closed. */
+  onWaiting: (() => void) | undefined;
+}
+
+/** Where a connection or a datagram goes. */
+export interface Route {
+  readonly host: number;
+  /** Set if the address is one of loopback. */
+  readonly loopback?: true | undefined;
+}
+
+/** Source: Linux, somaxconn. */
+const MAX_BACKLOG = 4096;
 /** The bound of the random part of a connection id; see `Segment.id`. */
 const MAX_NONCE = 0x20_0000;
+/** How long a finished connection is kept, to answer late segments. Source: Linux, TCP_TIMEWAIT_LEN. */
+const TIME_WAIT_MS = 60_000;
+const MIN_CONNECTIONS_TO_PURGE = 1024;
 
-/**
- * The TCP layer of one simulated host: tracks its listening ports and routes incoming segments to their
- * connections. A restarted host gets a new stack.
- */
+/** Whether a socket that is bound to `address` gets a packet. Only `addresses: real` tells addresses apart. */
+export function isReachable({ network }: Machine, address: string, loopback: true | undefined): boolean {
+  return network.addresses !== 'real' || isWildcard(address) || isLoopback(address) === (loopback === true);
+}
+
+/** The TCP layer of one host: its listening ports, and the routing of segments to their connections. */
 export class TcpStack {
-  readonly #process: SocketOwner;
+  /** Called with the port whenever a process starts to listen. */
+  readonly onListen = new Set<(port: number) => void>();
+  /** The ports on which the host's current process has listened. Cleared when another one starts. */
+  readonly listenedPorts = new Set<number>();
+  readonly #machine: Machine;
+  readonly #ports: EphemeralPorts;
   readonly #connections = new Map<string, Connection>();
-  readonly #acceptByPort = new Map<number, Accept>();
-  /** Connections that may owe an acknowledgement when the process finishes its step, or current event. */
-  readonly #receivedInStep = new Set<Connection>();
-  readonly #everListenedPorts = new Set<number>();
-  /** Maps each pending `waitForServer` callback to its port. */
-  readonly #awaitedPorts = new Map<() => void, number>();
-  #portOffset: number;
+  readonly #listeners = new Map<number, readonly ListenerState[]>();
+  /** What may have something to send at the end of the step. */
+  readonly #activeSockets = new Set<TcpSocket>();
+  readonly #activeConnections = new Set<Connection>();
+  #purgeSize = MIN_CONNECTIONS_TO_PURGE;
 
-  constructor(process: SocketOwner) {
-    this.#process = process;
-    this.#portOffset = process.randomBelow(CLIENT_PORT_COUNT);
-    process.onStepEnd = () => this.#endStep();
-    process.exitListeners.add(() => this.#closeAll());
+  constructor(machine: Machine, ports: EphemeralPorts) {
+    this.#machine = machine;
+    this.#ports = ports;
   }
 
-  /** Listens on `port`, or on an ephemeral one for 0. Returns the port, or undefined if it is in use. */
-  listen(port: number, accept: Accept): number | undefined {
-    const boundPort = port === 0 ? this.#nextPort() : port;
-    if (this.#acceptByPort.has(boundPort)) return undefined;
-    this.#acceptByPort.set(boundPort, accept);
-    this.#everListenedPorts.add(boundPort);
-    for (const [callback, awaitedPort] of this.#awaitedPorts)
-      if (awaitedPort === boundPort) this.#process.addImmediate(callback);
-    return boundPort;
-  }
-
-  /** Calls `callback` once a server has listened on `port`, even if it has since closed, or on timeout. */
-  waitForServer(port: number, timeoutMs: number, callback: () => void): void {
-    if (this.#everListenedPorts.has(port)) return callback();
-    const finish = (): void => {
-      stopTimer();
-      if (this.#awaitedPorts.delete(finish)) callback();
+  /** Returns undefined if the port is in use. `onAccept` is called in a task of the process. */
+  listen(
+    process: KernelProcess,
+    options: ListenOptions,
+    onAccept: (socket: TcpSocket) => void,
+  ): Listener | undefined {
+    const port = options.port === 0 ? this.#takePort() : options.port;
+    const others = this.#listeners.get(port) ?? [];
+    if (others.some((other) => conflicts(other, options))) return undefined;
+    let isAccepting = true;
+    const acceptNext = (): void => {
+      const connection = isAccepting ? state.waiting.shift() : undefined;
+      if (connection === undefined) return;
+      process.post(acceptNext);
+      onAccept(this.#createSocket(process, connection));
     };
-    const stopTimer = this.#process.startTimer(timeoutMs, finish);
-    this.#awaitedPorts.set(finish, port);
+    const state: ListenerState = {
+      ...options,
+      port,
+      waiting: new Queue(),
+      onWaiting: () => process.post(acceptNext),
+    };
+    const close = (): void => {
+      forget();
+      this.#removeListener(state);
+    };
+    const forget = process.hold(close);
+    this.#listeners.set(port, [...others, state]);
+    this.listenedPorts.add(port);
+    for (const listener of this.onListen) listener(port);
+    const setAccepting = (value: boolean): void => {
+      isAccepting = value;
+      state.onWaiting?.();
+    };
+    return { port, setAccepting, close };
   }
 
-  closeServer(port: number): void {
-    this.#acceptByPort.delete(port);
-  }
-
-  connect(remoteHost: number, port: number, handler: ConnectionHandler): Connection {
-    const localPort = this.#nextPort();
-    const identity = { id: `${localPort}.${this.#process.randomBelow(MAX_NONCE)}`, isClient: true, port };
-    const connection = new Connection(this.#process, { identity, remoteHost, remotePort: port, localPort });
-    connection.handler = handler;
-    this.#connections.set(connectionKey(remoteHost, identity), connection);
-    return connection;
+  /** Starts a connection. Set the socket's handler before the task ends. */
+  connect(process: KernelProcess, { host, loopback }: Route, port: number): TcpSocket {
+    const id = `${this.#takePort()}.${this.#machine.dice.below(MAX_NONCE)}`;
+    return this.#createSocket(
+      process,
+      this.#addConnection({ id, isClient: true, port, remoteHost: host, loopback }),
+    );
   }
 
   receive(from: number, segment: Segment): void {
-    const { id, port } = segment;
-    const identity = { id, isClient: !segment.fromClient, port };
-    const connection = this.#connections.get(connectionKey(from, identity));
-    if (connection === undefined) {
-      if (segment.kind !== 'reset' && !this.#accept(from, segment, identity))
-        this.#process.send(from, { id, fromClient: identity.isClient, port, kind: 'reset', ack: 0 });
-      return;
+    const { id, port, kind, loopback } = segment;
+    const identity = { id, isClient: !segment.fromClient, port, remoteHost: from, loopback };
+    const connection = this.#connections.get(getKey(identity));
+    if (connection !== undefined) {
+      this.#activeConnections.add(connection);
+      return connection.receive(segment);
     }
-    this.#receivedInStep.add(connection);
-    connection.receive(segment);
+    const listener = kind === 'open' && !identity.isClient ? this.#findListener(identity) : undefined;
+    if (listener !== undefined) this.#answer(listener, identity, segment);
+    else if (kind !== 'reset')
+      this.#machine.send(from, { id, fromClient: identity.isClient, port, kind: 'reset', ack: 0 });
   }
 
-  /** Accepts a connection. Returns false if the segment is no `open` from a client, or nothing listens. */
-  #accept(from: number, { kind, id }: Segment, identity: ConnectionIdentity): boolean {
-    const accept = this.#acceptByPort.get(identity.port);
-    if (kind !== 'open' || identity.isClient || accept === undefined) return false;
-    // The id starts with the client's port.
-    const remotePort = Number.parseInt(id, 10);
-    const options = { identity, remoteHost: from, remotePort, localPort: identity.port };
-    const connection = new Connection(this.#process, options);
-    connection.handler = accept(connection);
-    this.#connections.set(connectionKey(from, identity), connection);
-    return true;
+  /** Sends what processes have written, except those that are blocked, and the acknowledgements that are owed. */
+  flush(): void {
+    for (const socket of this.#activeSockets) {
+      if (socket.process.isBlocked) continue;
+      this.#activeSockets.delete(socket);
+      socket.connection.sendOutput();
+      socket.connection.sendAcknowledgement();
+    }
+    if (this.#activeConnections.size === 0) return;
+    for (const connection of this.#activeConnections) connection.sendAcknowledgement();
+    this.#activeConnections.clear();
   }
 
-  #nextPort(): number {
-    this.#portOffset = (this.#portOffset + 1) % CLIENT_PORT_COUNT;
-    return FIRST_CLIENT_PORT + this.#portOffset;
+  #findListener({ port, loopback, id }: ConnectionIdentity): ListenerState | undefined {
+    const listeners =
+      this.#listeners
+        .get(port)
+        ?.filter(({ address = '' }) => isReachable(this.#machine, address, loopback)) ?? [];
+    // Listeners that share a port get connections by the client's port.
+    return listeners[Number.parseInt(id, 10) % listeners.length];
   }
 
-  #endStep(): void {
-    for (const connection of this.#receivedInStep) connection.flushAcknowledgement();
-    this.#receivedInStep.clear();
+  #answer(listener: ListenerState, identity: ConnectionIdentity, open: Segment): void {
+    // With a full backlog Linux ignores the request, and the client repeats it.
+    if (listener.waiting.length > Math.min(listener.backlog ?? MAX_BACKLOG, MAX_BACKLOG)) return;
+    const connection = this.#addConnection(identity, open);
+    connection.onChange = () => {
+      if (!connection.isOpen) return;
+      connection.onChange = () => {};
+      if (listener.onWaiting === undefined) return connection.reset();
+      listener.waiting.push(connection);
+      listener.onWaiting();
+    };
   }
 
-  #closeAll(): void {
-    this.#acceptByPort.clear();
-    for (const connection of this.#connections.values()) connection.close();
+  #removeListener(state: ListenerState): void {
+    const others = this.#listeners.get(state.port)?.filter((listener) => listener !== state) ?? [];
+    if (others.length === 0) this.#listeners.delete(state.port);
+    else this.#listeners.set(state.port, others);
+    state.onWaiting = undefined;
+    while (state.waiting.length > 0) state.waiting.shift()?.reset();
+  }
+
+  #createSocket(process: KernelProcess, connection: Connection): TcpSocket {
+    return new TcpSocket(this.#machine, process, connection, (socket) => this.#activeSockets.add(socket));
+  }
+
+  #addConnection(identity: ConnectionIdentity, clientOpen?: Segment): Connection {
+    if (this.#connections.size >= this.#purgeSize) this.#purge();
+    const connection = new Connection(this.#machine, identity, clientOpen);
+    this.#connections.set(getKey(identity), connection);
+    return connection;
+  }
+
+  /** Forgets the connections that finished long ago. */
+  #purge(): void {
+    for (const [key, { isFinished, receivedAt }] of this.#connections)
+      if (isFinished && receivedAt + TIME_WAIT_MS < this.#machine.now) this.#connections.delete(key);
+    this.#purgeSize = Math.max(MIN_CONNECTIONS_TO_PURGE, 2 * this.#connections.size);
+  }
+
+  #takePort(): number {
+    return must(
+      this.#ports.take((port) => this.#listeners.has(port)),
+      'a free port',
+    );
   }
 }
 
-function connectionKey(remoteHost: number, { id, isClient }: ConnectionIdentity): string {
+function conflicts(a: ListenOptions, b: ListenOptions): boolean {
+  const [first = '', second = ''] = [a.address, b.address];
+  const overlap = first === second || isWildcard(first) || isWildcard(second);
+  return overlap && !(a.reusePort === true && b.reusePort === true);
+}
+
+function getKey({ remoteHost, id, isClient }: ConnectionIdentity): string {
   return `${remoteHost} ${id} ${isClient}`;
 }

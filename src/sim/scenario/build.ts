@@ -22,6 +22,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
   const file = randomizeSwarm(parsedFile, seed);
   const context: ExpansionContext = { seed, hostCount: file.cluster.nodes };
   const { heal, endTick } = planSchedule(file, context);
+  const { latency, addresses, reads } = file.network;
   const scenario: Scenario = {
     title: file.title,
     why: file.why,
@@ -32,7 +33,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
     settings: mergeSettings(file),
     hosts: planHosts(file),
     ...planProtocol(file),
-    network: { latency: file.network.latency },
+    network: { latency, ...(addresses && { addresses }), ...(reads && { reads }) },
     workload: planWorkload(file),
     acts: expandActs(file, context, heal),
     heal: heal === undefined ? undefined : { at: heal.at, convergeTicks: heal.convergeTicks },

@@ -1,10 +1,4 @@
-/**
- * The simulator's view of a custom protocol: user code that hosts run instead of the built-in store. See
- * `protocol.ts` for the API that the protocol's author sees.
- */
-import type { SignalName } from './faults/hosts/host-controls.ts';
 import type { Handlers, NodeContext } from './protocol.ts';
-import type { ServiceHost } from './services.ts';
 import type { ProgramRunner } from './stepped-program.ts';
 
 /** The custom protocol that a scenario names. */
@@ -20,23 +14,13 @@ export interface CustomProtocol {
   /** Makes an uncaught exception crash the node, not end the run. `restart` is the ticks until it restarts. */
   readonly onError?: 'crash' | { readonly restart: number };
   /** The loaded code of `file`. Attached just before the run; not part of the scenario file. */
-  readonly program?: ProtocolProgram;
+  readonly program?: LoadedCode;
 }
 
-/** A loaded custom protocol, with optional hooks for running its code in a sandbox. */
-export interface ProtocolProgram {
-  /** Starts one node and returns its handlers. `hosts` lists all hosts of the scenario. */
-  readonly start: (node: NodeContext, hosts: readonly ServiceHost[]) => Handlers;
-  /** Returns a host's display name, or undefined to use the default. */
-  readonly getHostName?: (host: number, hosts: readonly ServiceHost[]) => string | undefined;
+/** The loaded code of a custom protocol or of services. */
+export interface LoadedCode {
   /** Returns where in the user's files an error was thrown, as `file:line:column`, or an empty string if unknown. */
   readonly locateError: (error: unknown) => string;
-  /** Runs one step of a node, then drains its pending promise callbacks. Absent if the program uses no promises. */
-  readonly runStep?: (node: NodeRuntime, step: () => void) => void;
-  /** Delivers a signal to a node's process. Called within a step. */
-  readonly signal?: (node: NodeRuntime, name: SignalName) => void;
-  /** Releases a node's resources after its host has restarted or the run has ended. */
-  readonly discard?: (node: NodeRuntime, isRunOver: boolean) => void;
   /**
    * Runs a slice of the simulation under a watchdog against endless loops in the user's code.
    * @param simulate must keep simulating until `isTimeUp` returns true, and then return
@@ -50,18 +34,22 @@ export interface ProtocolProgram {
   readonly goals?: readonly string[];
   /** Whether the user's files may contain `always` assertions (which must be true every time). */
   readonly hasAlways?: boolean;
+}
+
+/** A loaded custom protocol, with optional hooks for running its code in a sandbox. */
+export interface ProtocolProgram extends LoadedCode {
+  /** Starts one node and returns its handlers. */
+  readonly start: (node: NodeContext) => Handlers;
+  /** Runs one step of a node, then drains its pending promise callbacks. Absent if the program uses no promises. */
+  readonly runStep?: (node: NodeRuntime, step: () => void) => void;
   /** `JSON.parse` that creates its objects in the program's own JavaScript context. */
   readonly parseJson?: (text: string) => unknown;
 }
 
 /** The currently running node, which backs the simulated clock, randomness and timers that user code sees. */
 export interface NodeRuntime {
-  /** Identifies the host: the same object across restarts, and unique to this host and run. */
-  readonly hostKey: object;
   /** The time on the host's clock, in ticks. */
   readonly now: number;
-  /** Whether the host's disk is full. */
-  readonly isDiskFull: boolean;
   /** Returns a random integer in [0, below). Above 2^21, `below` times a 32-bit draw would not be exact. */
   random(below: number): number;
   /** Calls `callback` once after `after` ticks, and returns an ID for `stopTimer`. `name` appears in the trace. */
@@ -69,9 +57,9 @@ export interface NodeRuntime {
   stopTimer(timer: number): void;
   /** Records a line of text in the trace. */
   note(text: string): void;
-  recordPassedAssertion(assertion: string): void;
-  /** `position` is where the assertion stands in the user's files. */
-  recordFailedAssertion(assertion: string, position: string): void;
-  /** Requires `condition` to become true before the run ends, and throws `error` otherwise. */
-  expectEventually(condition: () => unknown, error: Error): void;
+  readonly assertions: {
+    recordPassed(assertion: string): void;
+    /** Requires `condition` to become true before the run ends, and throws `error` otherwise. */
+    expectEventually(condition: () => unknown, error: Error): void;
+  };
 }

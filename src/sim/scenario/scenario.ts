@@ -28,7 +28,7 @@ export interface Scenario {
   readonly hosts: readonly HostPlan[];
   /** User code that the hosts run instead of the built-in store. */
   readonly protocol?: CustomProtocol;
-  readonly network: { readonly latency: LatencyShape };
+  readonly network: NetworkOptions;
   readonly workload: WorkloadPlan | undefined;
   /** The scheduled faults and requests, sorted by tick. Acts of the same tick run in array order. */
   readonly acts: readonly Act[];
@@ -39,6 +39,15 @@ export interface Scenario {
   readonly expectations: readonly Expectation[];
   /** Notes for the user, such as settings of a classic testcase that were ignored. */
   readonly remarks: readonly string[];
+}
+
+/** What holds for the network throughout a run. */
+export interface NetworkOptions {
+  readonly latency: LatencyShape;
+  /** For services: peers see true addresses, and loopback is private to its host. */
+  readonly addresses?: 'real';
+  /** For services: each write arrives as one read, where its size allows, instead of as the seed decides. */
+  readonly reads?: 'whole';
 }
 
 /** An alternative continuation of a run, with different random numbers from some tick on. */

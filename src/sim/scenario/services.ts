@@ -62,7 +62,7 @@ export interface ServiceHost {
 /** Matches `n3` or `node 3`, but not the escape sequence `\n3`. */
 const DEFAULT_HOST_NAME = /(?<!\\)\bn(?:ode )?(\d+)\b/g;
 /**
- * Matches " notes: " before a note that `src/systems/node` wrote about a process; keep the
+ * Matches " notes: " before a note that `src/systems` wrote about a process; keep the
  * verbs in sync with those notes. Any other note is the program's own output.
  */
 const RUNTIME_NOTE_PREFIX =

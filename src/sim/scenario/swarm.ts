@@ -7,6 +7,7 @@ import type { FaultEntry } from './faults/entry-types.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
 import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
+import { findServiceRefusal } from './file/service-faults.ts';
 import { planServices } from './file/service-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
 import type { SwarmTargets } from './swarm/fault-generator.ts';
@@ -172,9 +173,9 @@ function drawFaults(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRandom
     if (!isEnabled(kind, ranges, random)) return [];
     const { most: maxFaultsPerKind } = ranges;
     const length = random.integer(`${kind}/count`, { min: 1, max: maxFaultsPerKind });
-    return Array.from({ length }, (_, index) =>
-      drawFault(kind, index, targets, getHealTick(file), random),
-    ).flat();
+    return Array.from({ length }, (_, index) => drawFault(kind, index, targets, getHealTick(file), random))
+      .filter((entries) => entries.every((entry) => findServiceRefusal(file, entry) === undefined))
+      .flat();
   });
 }
 

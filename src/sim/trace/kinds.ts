@@ -23,6 +23,10 @@ export type CommonNote =
   | { readonly kind: 'member-removed'; readonly member: NodeId }
   /** The node has decided a question, such as who leads. A checker requires all nodes to agree. */
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
+  /** A program has made a call that is not simulated. `text` names it, and says what to do. */
+  | { readonly kind: 'not-simulated'; readonly text: string }
+  /** Something that the user should know, although it changes no verdict. */
+  | { readonly kind: 'warned'; readonly text: string }
   /** An `always` assertion passed; `claim` is its message. Recorded once per assertion and boot. */
   | { readonly kind: 'claim-held'; readonly claim: string }
   /** An `always` assertion failed. `place` is its source position. */

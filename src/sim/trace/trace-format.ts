@@ -54,6 +54,8 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
     fields: { matter: text, outcome: { ...text, toJson: JSON.parse } },
     format: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
   },
+  'not-simulated': { code: 0x70, fields: { text }, format: (note) => note.text },
+  warned: { code: 0x71, fields: { text }, format: (note) => `warning: ${note.text}` },
   'claim-held': { code: 0x63, fields: { claim: text }, format: ({ claim }) => `assertion '${claim}' holds` },
   'claim-failed': {
     code: 0x62,

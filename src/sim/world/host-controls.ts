@@ -8,7 +8,7 @@ import type {
 } from '../scenario/faults/hosts/host-controls.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
 import type { Recorder } from '../trace/recorder.ts';
-import type { Host } from './host.ts';
+import { type Host, isRunning } from './host.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { World } from './world.ts';
 
@@ -36,6 +36,12 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
   }
 
   restart(host: Host<Node>, disk: DiskAtRestart): void {
+    const { processes } = this.#world.hosting;
+    if (processes !== undefined && isRunning(host) && disk.kind === 'kept') {
+      this.#recorder.recordRare({ kind: 'host-started', tick: this.#now, node: host.nodeId });
+      this.#endProcess(host, () => processes.restart(host));
+      return;
+    }
     this.crash(host);
     this.#world.start(host, disk);
   }
@@ -44,12 +50,14 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
     if (host.state !== 'up') return;
     host.state = 'paused';
     this.#recorder.recordRare({ kind: 'host-paused', tick: this.#now, node: host.nodeId });
+    this.#world.hosting.processes?.updatePaused(host);
   }
 
   resume(host: Host<Node>): void {
     if (host.state !== 'paused') return;
     host.state = 'up';
     this.#recorder.recordRare({ kind: 'host-resumed', tick: this.#now, node: host.nodeId });
+    this.#world.hosting.processes?.updatePaused(host);
     this.#world.requeueDeferredEvents(host);
   }
 
@@ -60,7 +68,20 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
   }
 
   signal(host: Host<Node>, name: SignalName): void {
-    this.#world.hosting.signal?.(host, name);
+    const send = (): void => this.#world.hosting.processes?.signal(host, name);
+    if (!isRunning(host)) return;
+    if (name === 'SIGKILL') this.#endProcess(host, send);
+    else send();
+  }
+
+  kill(host: Host<Node>): void {
+    if (isRunning(host)) this.#endProcess(host, () => this.#world.hosting.processes?.kill(host));
+  }
+
+  /** A pause ends with its process. */
+  #endProcess(host: Host<Node>, end: () => void): void {
+    end();
+    this.resume(host);
   }
 
   /** Asks the host's own node to leave the ring, handing over its data. */
@@ -79,9 +100,11 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
   }
 
   setClock(host: Host<Node>, fault: ClockFault): void {
-    host.clock.applyFault(fault, this.#now);
     const { kind } = fault;
     this.#recorder.recordRare({ kind: 'clock-changed', tick: this.#now, node: host.nodeId, fault: kind });
+    const { processes } = this.#world.hosting;
+    if (processes !== undefined) return processes.setWallClock(host, fault);
+    host.clock.applyFault(fault, this.#now);
     // The pending timers were queued for ticks that the old clock predicted.
     for (const [timer, due] of host.timers.inOrder()) this.#world.effects.scheduleTimer(host, timer, due);
   }
@@ -115,6 +138,7 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
       // A host that runs from a copy of another's disk must not go on. A crash brings back its own disk.
       if (host.copyOf !== undefined) this.crash(host);
       if (host.state === 'crashed') this.#world.start(host);
+      else if (host.state === 'up') this.#world.hosting.processes?.heal(host);
     }
   }
 }

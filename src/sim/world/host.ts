@@ -44,6 +44,11 @@ export interface Host<Node extends HostedNode = HostedNode> {
   openRequestCount: number;
 }
 
+/** Whether the host has power, even if it is paused. */
+export function isRunning({ state }: Host): boolean {
+  return state === 'up' || state === 'paused';
+}
+
 /**
  * Creates a host that has not booted yet.
  * @param diskLatency ticks until a log entry is durable on a healthy disk

@@ -1,6 +1,6 @@
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import type { Act, ProgramCall, RingChangeCommand } from '../scenario/act.ts';
-import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
+import type { ClockFault, SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/kinds.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
@@ -18,6 +18,20 @@ export interface ExternalRequests<Node extends HostedNode> {
   onClientTimer(timerKind: number, client: number, request: number): void;
 }
 
+/** The faults that hit the process of a running host, and not its kernel. */
+export interface ProcessControls<Node extends HostedNode> {
+  signal(host: Host<Node>, name: SignalName): void;
+  kill(host: Host<Node>): void;
+  /** Starts a new process, after killing the one that runs. */
+  restart(host: Host<Node>): void;
+  /** Starts a new process if a fault or an error has ended the last one. */
+  heal(host: Host<Node>): void;
+  /** Called after the host's state has changed between `up` and `paused`. */
+  updatePaused(host: Host<Node>): void;
+  /** Changes the time of day, also of a host that is down. The host's own clock stays as it is. */
+  setWallClock(host: Host<Node>, fault: ClockFault): void;
+}
+
 /**
  * Plugs the software under test (the store or a custom protocol) into the simulator. Implemented in
  * `src/systems` and `src/store/simulated`. The optional methods are needed only by scenarios that use the corresponding operations.
@@ -32,8 +46,8 @@ export interface Hosting<Node extends HostedNode> {
   getReplicas?(key: string, observer: Node): readonly NodeId[];
   /** Has an operator cancel, pause or resume the pending ring change. Returns whether one was pending. */
   controlRingChange?(receiver: Host<Node>, command: RingChangeCommand): boolean;
-  /** Sends a signal to the process on a host. */
-  signal?(host: Host<Node>, name: SignalName): void;
+  /** Set if a host has a kernel, which outlives its process. Otherwise a node and its host are one. */
+  readonly processes?: ProcessControls<Node>;
   /** Has an operator remove a node from the ring. `isLost` declares its data permanently lost. */
   removeNode?(node: NodeId, receiver: Host<Node>, isLost: boolean): void;
 }

@@ -9,7 +9,7 @@ import { prepareAndRecoverDisk } from './boot.ts';
 import { countDamage, type Recovery } from './disk/disk-content.ts';
 import { ALREADY_DELAYED, EVENT_KIND, type Multicast, NOT_DELAYED, UNUSED } from './event-kind.ts';
 import { EventQueue } from './event-queue.ts';
-import { createHost, type Host } from './host.ts';
+import { createHost, type Host, isRunning } from './host.ts';
 import type { HostedNode, HostInput } from './hosted-node.ts';
 import type { Hosting } from './hosting.ts';
 import { Network } from './network/network.ts';
@@ -157,7 +157,11 @@ export class World<Node extends HostedNode> {
     if (kind === EVENT_KIND.clientTimerFired) return this.hosting.requests.onClientTimer(target, arg1, arg2);
     // `target` is a node ID or a host number. Both work, since a host's number is its first node's ID.
     const host = this.getHostOfNode(target);
-    if (host.state === 'paused') {
+    // The kernel of a paused process goes on.
+    if (
+      host.state === 'paused' &&
+      (this.hosting.processes === undefined || kind === EVENT_KIND.requestArrived)
+    ) {
       host.deferredEvents.push({ kind, target, arg1, arg2, reference });
       return;
     }
@@ -185,10 +189,10 @@ export class World<Node extends HostedNode> {
       case EVENT_KIND.timerFired:
         return this.#fireTimer(host, arg1 as Timer, arg2);
       case EVENT_KIND.entryDurable:
-        if (host.state === 'up' && isSameBoot) this.#completeEntry(host, arg1);
+        if (isRunning(host) && isSameBoot) this.#completeEntry(host, arg1);
         return;
       case EVENT_KIND.snapshotDurable:
-        if (host.state === 'up' && isSameBoot) this.#completeSnapshot(host, arg1);
+        if (isRunning(host) && isSameBoot) this.#completeSnapshot(host, arg1);
         return;
       case EVENT_KIND.restartDue:
         if (host.state === 'crashed' && isSameBoot) this.start(host);
@@ -224,8 +228,7 @@ export class World<Node extends HostedNode> {
 
   #receive(host: Host<Node>, from: NodeId, to: NodeId, message: AnyMessage): void {
     // A host that has lost its disk runs a new node, which does not get the packets of the old one.
-    if (host.state !== 'up' || host.nodeId !== to)
-      return this.effects.drop(from, to, message, 'receiver-down');
+    if (!isRunning(host) || host.nodeId !== to) return this.effects.drop(from, to, message, 'receiver-down');
     this.#recorder.recordReceived(this.now, to, from, message);
     this.#beginStep(host).receive(from, message, host.clock.read(this.now));
     this.effects.steppingHost = undefined;

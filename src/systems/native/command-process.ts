@@ -1,37 +1,50 @@
+import { constants } from 'node:os';
 import { StringDecoder } from 'node:string_decoder';
-import type { Connection, ConnectionHandler } from '../../sim/kernel/connection.ts';
-import { CONNECT_TIMEOUT_MS, IGNORE_EVENTS } from '../../sim/kernel/connection.ts';
-import type { TcpStack } from '../../sim/kernel/tcp-stack.ts';
-import { findHosts, getAddress } from '../node/net/addresses.ts';
-import type { ServiceProcess } from '../node/process/service-process.ts';
-import type { ProgramInput, ProgramOutput, ServerProgram } from './server-program.ts';
+import { getAddress, LOOPBACK_ADDRESS } from '../../sim/kernel/addresses.ts';
+import { CONNECT_TIMEOUT_MS } from '../../sim/kernel/connection.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { KernelProcess } from '../../sim/kernel/process.ts';
+import type { RunningProgram } from '../../sim/kernel/program.ts';
+import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
+import type { Listener } from '../../sim/kernel/tcp-stack.ts';
+import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
+import type {
+  ProgramInput,
+  ProgramOutput,
+  ServerOptions,
+  ServerProgram,
+  StartServer,
+} from './server-program.ts';
 
 const NANOSECONDS_PER_TICK = 1_000_000;
 /** A program that needs more steps than this within one tick is assumed to be in an endless loop. */
 const MAX_STEPS_PER_TICK = 10_000;
 /** With this many unsent bytes the program may be blocked on a write, so it is woken once some are sent. */
 const LARGE_BACKLOG_BYTES = 64 * 1024;
-/** Source: errno(3). */
-const ERRNO = { ECONNRESET: 104, ETIMEDOUT: 110, ECONNREFUSED: 111 } as const;
 const NO_BYTES = new Uint8Array();
 
 /** A socket that the program has open. */
 interface ProgramSocket {
-  readonly connection: Connection;
+  readonly connection: TcpSocket;
   unsentBytes: number;
   isPaused: boolean;
 }
 
 /**
- * Runs a service that is an external program, such as a database server, on a simulated host. It steps the
- * program in virtual time, and bridges the program's sockets to the host's simulated TCP stack.
- * `ProtocolNode` puts the host's name before the errors thrown here, which can enter the trace.
+ * Runs a service that is an external program, such as a database server, on a simulated kernel. It steps
+ * the program in virtual time, and connects its sockets, signals and clock to the kernel's.
+ * `KernelNode` puts the host's name before the errors thrown here, which can enter the trace.
  */
-export class CommandProcess {
-  readonly #process: ServiceProcess;
-  readonly #stack: TcpStack;
+export class CommandProcess implements RunningProgram {
+  readonly #kernel: Kernel;
+  readonly #process: KernelProcess;
   readonly #program: ServerProgram;
   readonly #sockets = new Map<number, ProgramSocket>();
+  readonly #listeners = new Map<number, Listener>();
+  /** The last signal that the program was sent. Once it has got one, it may end in any way. */
+  #lastSignal: SignalName | undefined;
+  /** How far the program's time of day is ahead of its monotonic clock. */
+  #wallOffsetMs = 0;
   #pendingInputs: ProgramInput[] = [];
   /** Accepted connections get odd ids. Those that the program opens itself have even ids. */
   #nextAcceptedId = 1;
@@ -44,20 +57,28 @@ export class CommandProcess {
   /** Output after the last line break. */
   #partialLine = '';
 
-  constructor(process: ServiceProcess, stack: TcpStack, program: ServerProgram) {
+  /** @param hostKey identifies the host across its boots */
+  constructor(kernel: Kernel, process: KernelProcess, startServer: StartServer, hostKey: object) {
+    this.#kernel = kernel;
     this.#process = process;
-    this.#stack = stack;
-    this.#program = program;
-  }
-
-  start(): void {
+    this.#program = startServer(prepareServer(kernel, hostKey));
     this.#runSoon();
   }
 
+  signal(name: SignalName): void {
+    this.#lastSignal = name;
+    this.#sendInput('signal', 0, constants.signals[name]);
+  }
+
+  discard({ isRunOver }: { readonly isRunOver: boolean }): void {
+    this.#program.kill();
+    if (isRunOver) this.#program.removeFiles();
+  }
+
   #runSoon(): void {
-    if (this.#isScheduled || this.#process.hasExited) return;
+    if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#process.addImmediate(() => {
+    this.#process.post(() => {
       this.#isScheduled = false;
       this.#run();
     });
@@ -67,7 +88,16 @@ export class CommandProcess {
   #run(): void {
     this.#stopWakeTimer?.();
     this.#stopWakeTimer = undefined;
-    const tick = this.#process.now;
+    const { now: tick, wallTime } = this.#kernel;
+    if (wallTime - tick !== this.#wallOffsetMs) {
+      this.#wallOffsetMs = wallTime - tick;
+      this.#pendingInputs.unshift({
+        kind: 'clock',
+        connection: 0,
+        number: this.#wallOffsetMs,
+        bytes: NO_BYTES,
+      });
+    }
     const tickEndNs = (tick + 1) * NANOSECONDS_PER_TICK;
     this.#programTimeNs = Math.max(this.#programTimeNs, tick * NANOSECONDS_PER_TICK);
     for (let stepCount = 0; stepCount < MAX_STEPS_PER_TICK; stepCount += 1) {
@@ -88,16 +118,21 @@ export class CommandProcess {
   }
 
   #handleEnd(reason: string): void {
-    // `exit` throws, so the rest handles failures only.
-    if (reason === 'exit status 0') this.#process.exit(0);
+    const [, status] = /^exit status (\d+)$/.exec(reason) ?? [];
+    const signal = this.#lastSignal;
+    const isEndedBySignal = signal !== undefined && reason === `signal ${constants.signals[signal]}`;
+    if (status === '0' || isEndedBySignal || (signal !== undefined && status !== undefined)) {
+      this.#note(isEndedBySignal ? `is ended by ${signal}` : `exits with code ${status}`);
+      return this.#process.end();
+    }
     const errorOutput = this.#program.lastErrorOutput();
     const details = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
     throw new Error(`it ended: ${reason}${details}`);
   }
 
   #handleOutput({ kind, connection: id, number, bytes }: ProgramOutput): void {
-    if (kind === 'listen') this.#stack.listen(number, (connection) => this.#accept(connection, number));
-    else if (kind === 'unlisten') this.#stack.closeServer(/* port */ number);
+    if (kind === 'listen') this.#listen(number, Buffer.from(bytes).toString());
+    else if (kind === 'unlisten') this.#listeners.get(/* port */ number)?.close();
     else if (kind === 'connect') this.#connect(id, Buffer.from(bytes).toString(), /* port */ number);
     else if (kind === 'output') this.#logOutputLines(this.#outputDecoder.write(bytes));
     else if (kind === 'data') this.#write(id, bytes);
@@ -106,6 +141,13 @@ export class CommandProcess {
     // An `end` either closes the socket, or only shuts down its writing side.
     else if (number === 1) this.#removeSocket(id)?.close();
     else this.#sockets.get(id)?.connection.end();
+  }
+
+  #listen(port: number, address: string): void {
+    const listener = this.#kernel.tcp.listen(this.#process, { port, address }, (socket) =>
+      this.#accept(socket),
+    );
+    if (listener !== undefined) this.#listeners.set(port, listener);
   }
 
   #write(id: number, bytes: Uint8Array): void {
@@ -125,7 +167,7 @@ export class CommandProcess {
   }
 
   /** Forgets a socket and returns its connection, or undefined if it was closed already. */
-  #removeSocket(id: number): Connection | undefined {
+  #removeSocket(id: number): TcpSocket | undefined {
     const socket = this.#sockets.get(id);
     this.#sockets.delete(id);
     return socket?.connection;
@@ -144,57 +186,84 @@ export class CommandProcess {
     this.#runSoon();
   }
 
-  #accept(connection: Connection, port: number): ConnectionHandler {
+  #accept(connection: TcpSocket): void {
     const id = this.#nextAcceptedId;
     this.#nextAcceptedId += 2;
-    const peer = `${this.#peerAddress(connection.remoteHost)} ${connection.remotePort}\n`;
-    return this.#register(id, connection, () => this.#sendInput('accept', id, port, Buffer.from(peer)));
+    this.#register(id, connection);
+    const peer = `${this.#getPeerAddress(connection)} ${connection.remotePort}\n`;
+    this.#sendInput('accept', id, connection.localPort, Buffer.from(peer));
   }
 
   /**
    * Returns the client address that the program sees. Many servers accept only local clients by default, so
-   * clients from other services appear as 127.0.0.1. Hosts of the same service see each other's real
-   * addresses, which they may need for clustering.
+   * unless addresses are real, clients from other services appear as 127.0.0.1. Hosts of the same service see
+   * each other's true addresses, which they may need for clustering.
    */
-  #peerAddress(host: number): string {
-    const { hosts, plan } = this.#process;
-    return hosts[host - 1]?.process?.service === plan.service ? getAddress(host) : '127.0.0.1';
+  #getPeerAddress({ remoteHost, remoteAddress }: TcpSocket): string {
+    const { names, plan, network } = this.#kernel;
+    const isSameService = names.plans[remoteHost - 1]?.process?.service === plan.service;
+    return isSameService || network.addresses === 'real' ? remoteAddress : LOOPBACK_ADDRESS;
   }
 
   #connect(id: number, address: string, port: number): void {
-    const [host] = findHosts(this.#process, address);
-    // No host has this address, so its packets are lost and the attempt times out.
-    if (host === undefined)
-      return void this.#process.startTimer(CONNECT_TIMEOUT_MS, () =>
-        this.#sendInput('reset', id, ERRNO.ETIMEDOUT),
+    const route = this.#kernel.findTcpRoute(address, port);
+    // If no host has this address, its packets are lost and the attempt times out.
+    if (route === undefined)
+      this.#process.startTimer(CONNECT_TIMEOUT_MS, () =>
+        this.#sendInput('reset', id, constants.errno.ETIMEDOUT),
       );
-    const connection = this.#stack.connect(host, port, IGNORE_EVENTS);
-    connection.handler = this.#register(id, connection, () =>
-      this.#sendInput('open', id, connection.localPort),
-    );
+    else this.#register(id, this.#kernel.tcp.connect(this.#process, route, port));
   }
 
-  #register(id: number, connection: Connection, onOpen: () => void): ConnectionHandler {
+  #register(id: number, connection: TcpSocket): void {
     const socket: ProgramSocket = { connection, unsentBytes: 0, isPaused: false };
     this.#sockets.set(id, socket);
-    return {
-      onOpen,
+    // The tracer has told the program that its write succeeded.
+    connection.keepsPendingWrites = true;
+    connection.handler = {
+      onOpen: () => this.#sendInput('open', id, connection.localPort),
       onData: (text) => {
-        const bytes = Buffer.from(text, 'latin1');
-        this.#sendInput('data', id, 0, bytes);
+        this.#sendInput('data', id, 0, Buffer.from(text, 'latin1'));
         return !socket.isPaused;
       },
       onEnd: () => this.#sendInput('end', id),
       onError: (code) => {
-        this.#sockets.delete(id);
-        this.#sendInput('reset', id, ERRNO[code]);
+        this.#removeSocket(id)?.close();
+        this.#sendInput('reset', id, constants.errno[code]);
       },
     };
+  }
+
+  #note(text: string): void {
+    this.#kernel.record({ kind: 'said', text });
   }
 
   #logOutputLines(text: string): void {
     const lines = `${this.#partialLine}${text}`.split('\n');
     this.#partialLine = lines.pop() ?? '';
-    for (const line of lines) if (line.trim() !== '') this.#process.note(line);
+    for (const line of lines) if (line.trim() !== '') this.#note(line);
   }
+}
+
+/**
+ * Returns the options for starting a program. Its real files should survive a crash only if the host keeps its
+ * simulated disk, so this saves a marker on that disk.
+ */
+function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
+  const {
+    disk,
+    plan: { env, port },
+    programDice,
+  } = kernel;
+  const keepsFiles = !disk.isBlank;
+  if (!keepsFiles) disk.save('has files');
+  return {
+    hostKey,
+    keepsFiles,
+    address: getAddress(kernel.host),
+    hostsFile: kernel.names.formatHostsFile(),
+    environment: { HOSTNAME: kernel.hostName, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
+    // Combine two 16-bit halves into a 32-bit seed.
+    seed: programDice.below(0x1_0000) * 0x1_0000 + programDice.below(0x1_0000),
+  };
 }

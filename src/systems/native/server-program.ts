@@ -18,14 +18,18 @@ export interface NetworkRecord<Kind extends string> {
  * | `data`, `end` | the peer has written, or stopped writing | | the data |
  * | `reset` | the connection has failed | an errno(3) | |
  * | `sent` | the network has taken written data | its byte count | |
+ * | `signal` | a signal for the first process | its number | |
+ * | `clock` | the time of day has been changed | how many ms it is ahead | |
  */
-export type ProgramInput = NetworkRecord<'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent'>;
+export type ProgramInput = NetworkRecord<
+  'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent' | 'signal' | 'clock'
+>;
 /**
  * Sent by the program.
  *
  * | kind | meaning | `number` | `bytes` |
  * | --- | --- | --- | --- |
- * | `listen`, `unlisten` | a server starts or stops | the port | |
+ * | `listen`, `unlisten` | a server starts or stops | the port | for `listen`, its address as text |
  * | `connect` | open a connection | the port | the address as text |
  * | `data`, `output` | a write to a socket, or to the program's log | | the data |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |

@@ -13,7 +13,9 @@ export interface NetworkRecord<Kind extends string> {
 }
 
 /** `open` completes a connect, and `sent` reports how many bytes the network has taken. */
-export type ToProgramRecord = NetworkRecord<'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent'>;
+export type ToProgramRecord = NetworkRecord<
+  'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent' | 'signal' | 'clock'
+>;
 /** `full` reports whether received data is backing up, and `output` carries standard output. */
 export type FromProgramRecord = NetworkRecord<
   'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'

@@ -1,45 +1,34 @@
 import type { Tick } from '../../base/lib/numbers.ts';
 import { Dice } from '../../base/lib/random.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
-import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
-import type { ServiceHost } from '../../sim/scenario/services.ts';
 import type { Recovery } from '../../sim/world/disk/disk-content.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { World } from '../../sim/world/world.ts';
-import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import { ProtocolNode } from './protocol-node.ts';
-import type { Progress } from './protocol-runtime.ts';
+import type { Progress, WatchedHosting } from './time-limit.ts';
 
 /**
  * Runs a custom protocol (the user's own code in place of the store) on simulated hosts. The simulator calls
  * `boot` each time a host starts.
  */
-export class ProtocolHosting implements Hosting<ProtocolNode> {
+export class ProtocolHosting implements Hosting<ProtocolNode>, WatchedHosting {
   readonly requests: RequestQueue;
   /** Updated by the nodes, and read by the watchdog in `time-limit.ts`. */
   readonly progress: Progress = { steps: 0, host: 0, now: 0 };
   readonly #program: ProtocolProgram;
-  /** What the scenario says about each host, as far as programs can see it. */
-  readonly #hostPlans: readonly ServiceHost[];
   readonly #onError: CustomProtocol['onError'];
   readonly #world: World<ProtocolNode>;
 
   constructor(
-    { file, program, onError }: CustomProtocol,
-    hostPlans: readonly ServiceHost[],
+    program: ProtocolProgram,
+    onError: CustomProtocol['onError'],
     world: World<ProtocolNode>,
     requests: RequestQueue,
   ) {
-    // The dashboard has only the name of the file, unless `orrery play` serves its code.
-    if (program === undefined)
-      throw new CustomProtocolError(
-        `${file} is not loaded; run the testcase on the command line, or open it with orrery play`,
-      );
     this.#program = program;
-    this.#hostPlans = hostPlans;
     this.#onError = onError;
     this.#world = world;
     this.requests = requests;
@@ -47,11 +36,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
 
   /** Returns the name of a host for error messages. */
   getHostName(host: number): string {
-    return this.#program.getHostName?.(host, this.#hostPlans) ?? `node ${host}`;
-  }
-
-  signal(host: Host<ProtocolNode>, name: SignalName): void {
-    this.#world.deliverRequest(host, (node, now) => node.signal(name, now));
+    return `node ${host}`;
   }
 
   /** Crashes a host whose protocol threw. With `onError: { restart: ticks }`, also schedules its restart. */
@@ -61,14 +46,11 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
   }
 
   boot(host: Host<ProtocolNode>, recovered: Recovery, now: Tick): ProtocolNode {
-    // The node from the host's previous boot, if any.
-    host.node?.discard({ isRunOver: false });
     const { hosts, random } = this.#world;
     const options = {
       host,
       recovered,
       hostNumbers: hosts.map(({ number }) => number),
-      hostPlans: this.#hostPlans,
       getNodeId: (otherHost: number) => this.#world.host(otherHost).nodeId,
       getHostNumber: (nodeId: number) => hostNumber(nodeId, hosts.length),
       // `guest` is the trace's word for a custom protocol. Renaming the stream would change all runs.

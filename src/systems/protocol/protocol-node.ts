@@ -1,15 +1,14 @@
-import { assert, InvariantError } from '../../base/lib/assert.ts';
+import { assert } from '../../base/lib/assert.ts';
 import type { NodeId, Tick, Timer } from '../../base/lib/numbers.ts';
 import type { BatchedRequest, ClientInput } from '../../base/model/client-input.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { Handlers } from '../../sim/scenario/protocol.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
-import { formatValue } from '../sandbox/globals/format-value.ts';
+import { addErrorContext, getMessage, isProgramError } from '../sandbox/error-context.ts';
 import { stringify } from './json-text.ts';
 import { findMisspelledHandler } from './misspelled-handler.ts';
 import { ASYNC_NOT_EXPORTED_MESSAGE, type ProtocolNodeOptions, ProtocolRuntime } from './protocol-runtime.ts';
@@ -49,19 +48,10 @@ export class ProtocolNode implements ServingNode {
     this.#runStep(now, () => this.#receive(this.#options.getHostNumber(from), text));
   }
 
-  signal(name: SignalName, now: Tick): void {
-    this.#runStep(now, () => this.#program.signal?.(this.#runtime, name));
-  }
-
-  /** Releases the node's resources. Called when its host boots a replacement, or when the run is over. */
-  discard({ isRunOver }: { readonly isRunOver: boolean }): void {
-    this.#program.discard?.(this.#runtime, isRunOver);
-  }
-
   /** Called at the end of the run. Throws a `CustomProtocolError` if an `eventually` never became true. */
   checkEventually(): void {
     this.#withErrorContext(() => {
-      const error = this.#runtime.pollEventually();
+      const error = this.#runtime.assertions.pollEventually();
       if (error !== undefined) throw error;
     });
   }
@@ -95,7 +85,7 @@ export class ProtocolNode implements ServingNode {
         this.#runWithPromises(callback);
         this.#deliverMessagesToSelf();
         // A condition that is still false is no error until the run ends.
-        this.#runtime.pollEventually();
+        this.#runtime.assertions.pollEventually();
       });
     } catch (error) {
       this.#crashOrRethrow(error);
@@ -109,10 +99,7 @@ export class ProtocolNode implements ServingNode {
    */
   #crashOrRethrow(error: unknown): void {
     const { crash } = this.#options;
-    // `#withErrorContext` wraps all errors. A `CustomProtocolError` inside is misuse or a failed assertion.
-    const isProgramError =
-      error instanceof CustomProtocolError && !(error.cause instanceof CustomProtocolError);
-    if (crash === undefined || !isProgramError) throw error;
+    if (crash === undefined || !isProgramError(error)) throw error;
     // Omit the source location: its path depends on the machine, and would change the run's digest.
     this.#runtime.note(`throws ${getMessage(error.cause)}`);
     crash();
@@ -129,19 +116,11 @@ export class ProtocolNode implements ServingNode {
     try {
       return callback();
     } catch (error) {
-      // A bug in the simulator must not be blamed on the protocol.
-      if (error instanceof InvariantError) throw error;
-      const innerErrors = listInnerErrors(error);
-      const location = [error, ...innerErrors].map(this.#program.locateError).find((text) => text !== '');
-      const locationText = location === undefined ? '' : ` (${location})`;
-      const description = isError(error)
-        ? [getMessage(error), ...new Set(innerErrors.map(getMessage))].join('; ')
-        : `it threw, or rejected a promise with, ${formatValue(error)}; an Error would name its line`;
-      const { host, hostPlans } = this.#options;
-      const name = this.#program.getHostName?.(host.number, hostPlans) ?? `node ${host.number}`;
-      throw new CustomProtocolError(`${name}, tick ${this.#runtime.now}: ${description}${locationText}`, {
-        cause: error,
-      });
+      throw addErrorContext(
+        error,
+        this.#program,
+        `node ${this.#options.host.number}, tick ${this.#runtime.now}`,
+      );
     }
   }
 
@@ -201,7 +180,7 @@ export class ProtocolNode implements ServingNode {
   }
 
   #startProtocol(): Handlers {
-    const handlers: unknown = this.#program.start(this.#runtime.createContext(), this.#options.hostPlans);
+    const handlers: unknown = this.#program.start(this.#runtime.createContext());
     if (typeof handlers !== 'object' || handlers === null || 'then' in handlers)
       throw new CustomProtocolError(
         'the protocol returned no handlers; return an object of handlers synchronously, or export a class with handler methods',
@@ -232,20 +211,4 @@ export class ProtocolNode implements ServingNode {
     if (this.#program.runStep !== undefined || typeof result !== 'object' || result === null) return;
     if ('then' in result) throw new CustomProtocolError(ASYNC_NOT_EXPORTED_MESSAGE);
   }
-}
-
-function isError(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && 'message' in value;
-}
-
-/** Returns the inner errors of an `AggregateError`, or an empty array for any other error. */
-function listInnerErrors(error: unknown): readonly unknown[] {
-  const { errors } = (error ?? {}) as Partial<AggregateError>;
-  return Array.isArray(errors) ? errors : [];
-}
-
-/** Avoids `instanceof Error`, which fails for errors from the program's own JavaScript context. */
-function getMessage(error: unknown): string {
-  const { message = String(error) } = (error ?? {}) as Partial<Error>;
-  return message;
 }

@@ -7,27 +7,18 @@ import type { OperationResult } from '../../base/model/operation.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { Answer, NodeContext } from '../../sim/scenario/protocol.ts';
 import type { NodeRuntime } from '../../sim/scenario/protocol-program.ts';
-import type { ServiceHost } from '../../sim/scenario/services.ts';
 import type { Recovery } from '../../sim/world/disk/disk-content.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { HostEffects } from '../../sim/world/hosted-node.ts';
+import { AssertionLog } from '../sandbox/assertion-log.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import { formatText, stringify } from './json-text.ts';
-
-/** How far a run has got. Nodes update it in every step, and the watchdog uses it to report endless loops. */
-export interface Progress {
-  /** Total number of steps of all nodes. */
-  steps: number;
-  /** The host that ran the last step, and its local time. */
-  host: number;
-  now: number;
-}
+import type { Progress } from './time-limit.ts';
 
 /** The dependencies of a custom protocol node. */
 export interface ProtocolNodeOptions {
   readonly host: Host;
   readonly hostNumbers: readonly number[];
-  readonly hostPlans: readonly ServiceHost[];
   /** Returns a host's current node ID, which changes when the host loses its disk. */
   readonly getNodeId: (host: number) => NodeId;
   readonly getHostNumber: (nodeId: NodeId) => number;
@@ -60,6 +51,8 @@ export class ProtocolRuntime implements NodeRuntime {
   now: Tick;
   /** Whether the node is executing a step. Side effects at any other time throw. */
   isStepping = false;
+  /** An `always` can be reached outside of a step, from an `eventually` condition. Nothing can be traced then. */
+  readonly assertions = new AssertionLog(() => (this.isStepping ? this.#options.effects : undefined));
   readonly #options: ProtocolNodeOptions;
   #nextEntryIndex: number;
   /** The timers that the protocol set with `setTimer`. They fire its `elapsed` handler. */
@@ -72,22 +65,9 @@ export class ProtocolRuntime implements NodeRuntime {
   readonly #pendingRequests = new Set<number>();
   /** Callbacks that wait for a saved entry to reach the disk, by entry index. */
   readonly #durableCallbacks = new Map<number, () => void>();
-  /** The `eventually` conditions that have not become true yet. */
-  #pendingEventually: readonly { readonly condition: () => unknown; readonly error: Error }[] = [];
-  /** The `always` assertions that were already traced as passed. Each is traced only once. */
-  readonly #passedAssertions = new Set<string>();
   readonly #messagesToSelf: string[] = [];
   /** The members that the protocol has reported: for each host, the node ID that it had when it joined. */
   readonly #members: Map<number, NodeId>;
-
-  /** An object that identifies the host across restarts. */
-  get hostKey(): object {
-    return this.#options.host;
-  }
-
-  get isDiskFull(): boolean {
-    return this.#options.host.disk.isFull;
-  }
 
   constructor(options: ProtocolNodeOptions, now: Tick) {
     this.#options = options;
@@ -130,29 +110,6 @@ export class ProtocolRuntime implements NodeRuntime {
   /** Records a line of the protocol's output in the trace. */
   note(text: string): void {
     this.#effects.note({ kind: 'said', text: formatText(text) });
-  }
-
-  recordPassedAssertion(assertion: string): void {
-    // This can be called outside of a step, from an `eventually` condition. Nothing can be traced then.
-    if (this.#passedAssertions.has(assertion) || !this.isStepping) return;
-    this.#passedAssertions.add(assertion);
-    this.#effects.note({ kind: 'claim-held', claim: formatText(assertion) });
-  }
-
-  /** @param place the assertion's position in the user's files */
-  recordFailedAssertion(assertion: string, place: string): void {
-    this.#effects.note({ kind: 'claim-failed', claim: formatText(assertion), place });
-  }
-
-  expectEventually(condition: () => unknown, error: Error): void {
-    this.#pendingEventually = [...this.#pendingEventually, { condition, error }];
-  }
-
-  /** Drops the `eventually` conditions that are true. Returns the error of the first that is still false. */
-  pollEventually(): Error | undefined {
-    if (this.#pendingEventually.length > 0)
-      this.#pendingEventually = this.#pendingEventually.filter(({ condition }) => !condition());
-    return this.#pendingEventually[0]?.error;
   }
 
   /** The members that the protocol has reported, ascending. */

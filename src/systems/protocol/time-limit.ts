@@ -1,11 +1,10 @@
+import { assert } from '../../base/lib/assert.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Simulation } from '../../sim/world/simulation.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
-import { ProtocolHosting } from './protocol-hosting.ts';
-import type { Progress } from './protocol-runtime.ts';
 
 /** The wall-clock limit for one tick. Most take under 1 ms, so exceeding it indicates an infinite loop. */
 const TICK_LIMIT_MS = 1_200;
@@ -20,6 +19,22 @@ const KNOWN_HANG_LIMIT_MS = 100;
 export const MACHINE_BUSY_MESSAGE =
   'the machine was too busy to finish this tick in time, but a replay found no endless loop; run it again';
 
+/** How far a run has got. Nodes update it in every step, and the watchdog uses it to report endless loops. */
+export interface Progress {
+  /** Total number of steps of all nodes. */
+  steps: number;
+  /** The host that ran the last step, and its local time. */
+  host: number;
+  now: number;
+}
+
+/** A hosting whose nodes run a user's code. */
+export interface WatchedHosting {
+  readonly progress: Progress;
+  /** Returns the name of a host for error messages. */
+  getHostName(host: number): string;
+}
+
 /** A tick that timed out. It is remembered, so that reruns of the same scenario need not wait as long. */
 interface HungTick {
   readonly seed: number;
@@ -30,7 +45,7 @@ interface HungTick {
   readonly message?: string;
 }
 
-const lastHungTicks = new WeakMap<ProtocolProgram, HungTick>();
+const lastHungTicks = new WeakMap<LoadedCode, HungTick>();
 
 /**
  * Runs a custom protocol's simulation to its last tick, under a watchdog that detects infinite loops.
@@ -39,7 +54,7 @@ const lastHungTicks = new WeakMap<ProtocolProgram, HungTick>();
  */
 export function simulateWithTimeLimit(
   openSimulation: (recorder?: Recorder) => Simulation<ServingNode>,
-  program: ProtocolProgram,
+  program: LoadedCode,
   seed: number,
   recorder: Recorder,
 ): Simulation<ServingNode> {
@@ -55,7 +70,7 @@ export function simulateWithTimeLimit(
 
 interface TimedRun {
   readonly simulation: Simulation<ServingNode>;
-  readonly program: ProtocolProgram;
+  readonly program: LoadedCode;
   readonly seed: number;
   readonly playTick: () => void;
 }
@@ -109,7 +124,7 @@ function runWithoutTimeLimit(play: (isSliceOver: () => boolean) => void): boolea
 /** Replays a fresh simulation through the hung tick, and returns a message that locates the endless loop. */
 function describeLoop(
   replay: Simulation<ServingNode>,
-  { locateEndlessLoop }: ProtocolProgram,
+  { locateEndlessLoop }: LoadedCode,
   { tick }: HungTick,
   { host, now }: Progress,
 ): string {
@@ -121,7 +136,7 @@ function describeLoop(
   return `${hostAndTick}: it is in an endless loop${location === '' ? '' : ` (${location})`}`;
 }
 
-function getHosting({ world: { hosting } }: Simulation<ServingNode>): ProtocolHosting {
-  if (!(hosting instanceof ProtocolHosting)) throw new Error('these hosts run no custom protocol');
-  return hosting;
+function getHosting({ world: { hosting } }: Simulation<ServingNode>): WatchedHosting {
+  assert('progress' in hosting, "these hosts run no user's code");
+  return hosting as object as WatchedHosting;
 }

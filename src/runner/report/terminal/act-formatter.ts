@@ -105,11 +105,12 @@ export class ActFormatter {
     }
   }
 
-  /** Of the notes that nodes record, only those on received signals and on changes of the ring are printed. */
+  /** Of the notes that nodes record, only warnings, received signals and changes of the ring are printed. */
   #addNote({ tick, node, note }: Extract<RareEvent, { kind: 'noted' }>): void {
-    // Signals have no kind of their own: services/create-program.ts records them as a text note.
+    // Signals have no kind of their own: systems/services/kernel-node.ts records them as a text note.
     if (note.kind === 'said' && /^gets SIG[A-Z\d]+$/.test(note.text))
       return this.#addText(tick, `node ${node} ${note.text}`);
+    if (note.kind === 'warned') return this.#addText(tick, `warning: ${note.text}`);
     const ringChange = note.kind === 'epoch-adopted' ? this.#ringChanges.add(note) : undefined;
     if (ringChange !== undefined) this.#addText(tick, ringChange);
   }

@@ -5,6 +5,7 @@ import { crash } from './hosts/crash.ts';
 import { disk } from './hosts/disk.ts';
 import { dismiss } from './hosts/dismiss.ts';
 import type { HostFault } from './hosts/host-fault.ts';
+import { kill } from './hosts/kill.ts';
 import { leave } from './hosts/leave.ts';
 import { pause, resume } from './hosts/pause.ts';
 import { restart } from './hosts/restart.ts';
@@ -12,7 +13,7 @@ import { signal } from './hosts/signal.ts';
 import { slow } from './hosts/slow.ts';
 
 /** The registry of faults that affect hosts rather than network links, keyed by their name in a scenario file. */
-export const HOST_FAULTS = { crash, restart, pause, resume, slow, clock, disk, signal, leave, dismiss };
+export const HOST_FAULTS = { crash, restart, pause, resume, slow, clock, disk, signal, kill, leave, dismiss };
 
 /** What a host fault does, such as `{ kind: 'pause' }`, without its tick and target hosts. */
 export type HostAction = ReturnType<(typeof HOST_FAULTS)[keyof typeof HOST_FAULTS]['createAction']>;

@@ -3,6 +3,7 @@ import { type CheckerName, PROTOCOL_CHECKERS } from '../expectation.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
+import { findServiceRefusal } from './service-faults.ts';
 import type { ReportError } from './with-check.ts';
 
 /** Entries of `faults` that only make sense for the built-in store's ring. */
@@ -19,16 +20,22 @@ const NO_PROGRAM_REMEDY = 'protocol: { command, speaks: maelstrom } in the same 
 export function checkProtocol(file: ScenarioFile, reportError: ReportError): void {
   const { protocol, services, onError, faults, maelstrom } = file;
   if (services !== undefined) checkServices(file, reportError);
+  for (const field of ['addresses', 'reads'] as const)
+    if (services === undefined && file.network[field] !== undefined)
+      reportError(['network', field], `${field} applies only to services`, 'a scenario with services');
   if (maelstrom !== undefined && !isMaelstromProgram(protocol))
     reportError(['maelstrom'], NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
-  for (const [index, { entryKind }] of faults.entries()) {
+  for (const [index, entry] of faults.entries()) {
+    const { entryKind } = entry;
     const path = ['faults', index, entryKind];
     if (entryKind === 'call' && !isMaelstromProgram(protocol))
       reportError(path, NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
     if (entryKind === 'signal' && services === undefined)
       reportError(path, 'only services can receive signals', 'crash or restart');
-    if (entryKind === 'join' && services !== undefined)
-      reportError(path, 'a service has no cluster to join', 'a service of its own with start: TICK');
+    if (entryKind === 'kill' && services === undefined)
+      reportError(path, 'only services have a process apart from their host', 'crash');
+    const refusal = findServiceRefusal(file, entry);
+    if (refusal !== undefined) reportError(path, refusal.problem, refusal.allowed);
   }
   if (protocol !== undefined || services !== undefined) rejectStoreFields(file, reportError);
   else if (onError !== undefined)

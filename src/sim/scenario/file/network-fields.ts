@@ -1,7 +1,7 @@
 /** The schema of a scenario file's `network` section. Network faults reuse `latency` and `bandwidth`. */
 import * as v from 'valibot';
 import type { LatencyShape } from '../faults/links/latency-shape.ts';
-import { integer, share } from './scalars.ts';
+import { integer, oneOf, share } from './scalars.ts';
 import { choice, objectOf, optional, required } from './schema-builders.ts';
 import { checkRange, withCheck } from './with-check.ts';
 
@@ -52,7 +52,7 @@ export const bandwidth = objectOf({
   queue: optional(integer(0, 1_000_000), 'queue length of a link; excess packets are dropped', 1000),
 });
 
-/** The baseline network conditions. The latency applies throughout the run, and the other fields until `heal`. */
+/** The baseline network conditions. Loss, duplication, corruption, reordering and bandwidth end at `heal`. */
 export const networkField = objectOf({
   latency: optional(latency, 'delay of packets', 1),
   loss: optional(share, 'share of packets that are lost'),
@@ -60,6 +60,14 @@ export const networkField = objectOf({
   corrupt: optional(share, 'share of packets that arrive damaged and are discarded'),
   reorder: optional(reordering, 'reordering of packets'),
   bandwidth: optional(bandwidth, 'capacity of a link'),
+  addresses: optional(
+    oneOf(['real']),
+    'for services: peers see true addresses, and loopback is private to its host',
+  ),
+  reads: optional(
+    oneOf(['whole']),
+    'for services: the seed neither merges nor splits what is written to a connection',
+  ),
 });
 
 export type NetworkPlan = v.InferOutput<typeof networkField>;

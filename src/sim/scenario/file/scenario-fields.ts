@@ -69,7 +69,7 @@ export function createScenarioSchema(
       'servers, each on its own hosts: a Node.js { file }, any { command }, or the built-in { use: redis }',
     ),
     clients: optional(clientsField, 'client programs of the services, each on its own hosts'),
-    onError: optional(onErrorField, 'crash a node whose code throws, instead of ending the run'),
+    onError: optional(onErrorField, 'end the node or process whose code throws, instead of the run'),
     cluster: optional(createClusterField(hosts), 'number, start times and replication of the hosts', {}),
     network: optional(networkField, 'baseline network conditions; all but latency end at heal', {}),
     workload: optional(workloadField, 'generated key-value requests; none by default'),

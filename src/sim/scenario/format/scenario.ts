@@ -51,6 +51,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     onError,
     cluster: hasServices ? undefined : toClusterSection(scenario),
     network: {
+      ...scenario.network,
       latency: toLatencyField(scenario.network.latency),
       ...Object.assign({}, ...networkActs.map(toNetworkField)),
     },

@@ -22,6 +22,13 @@ nanoseconds read_clock(int clock) {
   return virtual_clock->now + (is_wall_clock ? virtual_clock->epoch : UPTIME);
 }
 
+/** Sets how far the wall clock is ahead of the one that the run began with. */
+void shift_wall_clock(nanoseconds shift) {
+  static nanoseconds current_shift;
+  virtual_clock->epoch += shift - current_shift;
+  current_shift = shift;
+}
+
 static struct timespec as_timespec(nanoseconds time) {
   return (struct timespec){ time / SECOND, time % SECOND };
 }

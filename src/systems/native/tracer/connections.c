@@ -11,10 +11,12 @@
  * | end          |                               |                         |
  * | reset        | errno                         |                         |
  * | sent         | bytes accepted by the network |                         |
+ * | signal       | signal for the first process  |                         |
+ * | clock        | ms that the wall clock is off |                         |
  *
  * | in a reply       | NUMBER                                     | bytes           |
  * | ---------------- | ------------------------------------------ | --------------- |
- * | listen, unlisten | local port                                 |                 |
+ * | listen, unlisten | local port                                 | local address   |
  * | connect          | remote port                                | remote address  |
  * | data             |                                            | data to send    |
  * | end              | 1 if closed, 0 if only shut down to write  |                 |
@@ -170,13 +172,18 @@ static void open_connection(struct socket *socket, int port) {
   socket->stage = OPEN;
 }
 
+static bool deliver_input(struct socket *socket);
+
 /**
  * Closing a Unix socket with unread data resets its peer. So this sends a byte from the program's end, then
  * closes the tracer's end without reading it.
  */
 static void reset_connection(struct socket *socket, int error) {
+  // Data that arrived before the reset can still be read.
+  if (socket->stage == OPEN) deliver_input(socket);
   struct thread *owner = find_thread(socket->pid);
-  int fd = owner == NULL || socket->stage != OPEN ? NO_FD : duplicate_descriptor(owner, socket->descriptor);
+  // With EPIPE the peer had ended its output before, so reads just see the end.
+  int fd = owner == NULL || socket->stage != OPEN || error == EPIPE ? NO_FD : duplicate_descriptor(owner, socket->descriptor);
   char byte = 0;
   if (fd != NO_FD) {
     struct stat status;
@@ -193,6 +200,8 @@ static void reset_connection(struct socket *socket, int error) {
 
 static void apply_record(const char *kind, int id, int64_t number, char *bytes, size_t size) {
   if (strcmp(kind, "accept") == 0) return accept_peer(id, (int)number, bytes);
+  if (strcmp(kind, "signal") == 0) return signal_program((int)number);
+  if (strcmp(kind, "clock") == 0) return shift_wall_clock(number * MILLISECOND);
   struct socket *socket = NULL;
   // The stages after LISTENING are those of a connection.
   for (int i = 0; i < socket_slot_count && socket == NULL; i++)

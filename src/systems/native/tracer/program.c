@@ -20,6 +20,8 @@
 /** How far the clock of the program may run ahead of the simulation within one step. */
 static const nanoseconds MAX_CLOCK_LEAD = 100000;
 
+pid_t first_pid;
+
 /** Carries errno from the child to the tracer if execvp fails. */
 static int exec_error_pipe[2];
 
@@ -95,6 +97,7 @@ static void start_program(char **command) {
     kill(child, SIGKILL);
     end_program("ptrace-failed", error);
   }
+  first_pid = child;
   struct thread *first = add_thread(child);
   first->virtual_id = assign_virtual_id(child);
   close(gate[0]);

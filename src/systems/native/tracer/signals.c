@@ -97,6 +97,13 @@ void wake_process_for_signal(pid_t pid, int signal) {
     if (thread->pid == pid && interrupt_wait(thread, signal)) return;
 }
 
+/** Sends a signal from outside to the process that the tracer has started. */
+void signal_program(int signal) {
+  if (queue_to_signalfd(first_pid, signal)) return;
+  kill(first_pid, signal);
+  wake_process_for_signal(first_pid, signal);
+}
+
 /**
  * Wakes a receiver in the process of `target`. Returns true if `target` must run before the sender, which would
  * otherwise take the signal: Linux prefers the target, but here it goes to the first thread that resumes.

@@ -5,8 +5,10 @@
  */
 #include "tracer.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -123,7 +125,8 @@ enum action before_listen(struct thread *thread) {
   if (socket->local.sin_port == 0) socket->local.sin_port = htons(allocate_port());
   socket->stage = LISTENING;
   announce_pending_connections(socket);
-  add_record("listen", socket->id, ntohs(socket->local.sin_port), 0);
+  const char *address = inet_ntoa(socket->local.sin_addr);
+  memcpy(add_record("listen", socket->id, ntohs(socket->local.sin_port), strlen(address)), address, strlen(address));
   return finish_call(thread, 0);
 }
 

@@ -164,6 +164,7 @@ struct clock {
 };
 extern struct clock *virtual_clock;
 nanoseconds read_clock(int clock);
+void shift_wall_clock(nanoseconds shift);
 nanoseconds read_timespec(struct thread *thread, uint64_t address);
 before_handler emulate_clock_gettime, emulate_gettimeofday, emulate_time, emulate_getrusage, emulate_times;
 before_handler emulate_sysinfo, emulate_nanosleep, emulate_clock_nanosleep, emulate_sched_yield;
@@ -208,6 +209,7 @@ pid_t to_real_id(int id);
 /* signals.c */
 before_handler before_kill;
 after_handler after_kill;
+void signal_program(int signal);
 void wake_process_for_signal(pid_t pid, int signal);
 void wake_thread_for_signal(pid_t tid, int signal);
 
@@ -373,5 +375,7 @@ before_handler emulate_sched_getaffinity;
 void pin_to_simulator_cpu(void);
 
 /* program.c */
+/** The process that the tracer has started. */
+extern pid_t first_pid;
 _Noreturn void trace_program(char *request, size_t size);
 _Noreturn void end_program(const char *reason, int64_t detail);

@@ -1,7 +1,9 @@
 /** Parses the arguments of the simulated `fs` functions, throwing the same errors as Node. */
+
 import { constants } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
+import { ServiceProcess } from '../process/service-process.ts';
 
 const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_RDWR, O_TRUNC, O_WRONLY } = constants;
 /** Maps the string flags of `open` to their bit masks. */
@@ -47,7 +49,9 @@ export function parseFlags(value: unknown): number {
   if (flags !== undefined) return flags;
   // These flags make each write synchronous, but only an asynchronous call can take simulated time.
   if (/^(rs|sr|as|sa)\+?$/.test(`${value}`))
-    throw new Error(`the flags '${value}' of fs are not simulated: open without s, and await fsync`);
+    throw ServiceProcess.running.refuse(
+      `the flags '${value}' of fs are not simulated: open without s, and await fsync`,
+    );
   throw createInvalidValueError(`The argument 'flags' is invalid. Received ${inspect(value)}`);
 }
 

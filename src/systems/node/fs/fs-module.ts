@@ -20,7 +20,7 @@ import { readFromArguments, type Transfer, writeFromArguments } from './transfer
  * written once, synchronously, and their callback and promise variants are derived from that.
  */
 export function createFs({ process, requireBuiltin }: ModuleContext): object {
-  const files = new HostFiles(process);
+  const files = HostFiles.of(process);
   const openFiles = new OpenFiles(files, (descriptor, bytes) => {
     const { stdout, stderr } = requireBuiltin('process') as Readonly<Record<'stdout' | 'stderr', Writable>>;
     (descriptor === STDOUT_FD ? stdout : stderr).write(`${Buffer.from(bytes)}`);
@@ -84,9 +84,7 @@ function createFsync(process: ModuleContext['process'], files: HostFiles, openFi
     const onSynced = parseCallback(callback);
     const { inode } = openFiles.get(fd as number, 'fsync');
     process.traceWait();
-    files.sync(inode, () => {
-      if (!process.hasExited) onSynced(null);
-    });
+    files.sync(inode, () => process.kernelProcess.post(() => onSynced(null)));
   };
 }
 

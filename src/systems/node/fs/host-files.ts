@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { type DiskEntry, restoreEntry } from './disk-entry.ts';
@@ -25,6 +26,8 @@ const MAX_WRITTEN_BYTES = 256 * 1024 * 1024;
 /** Writes up to this size are atomic. */
 const BLOCK_BYTES = 4096;
 
+const filesByKernel = new WeakMap<Kernel, HostFiles>();
+
 /**
  * The file system of one simulated host, with a model of the page cache. Changes apply to `tree` at once, but
  * survive a crash only after they are flushed to the simulated disk.
@@ -34,7 +37,8 @@ const BLOCK_BYTES = 4096;
  */
 export class HostFiles {
   readonly tree: FileTree;
-  readonly #process: ServiceProcess;
+  readonly #kernel: Kernel;
+  readonly #serviceFolder: ServiceFolder | undefined;
   #dirtyMetadata: DiskEntry[] = [];
   readonly #dirtyFiles = new Set<StoredFile>();
   /** Total bytes written to this disk, including before restarts. */
@@ -43,12 +47,20 @@ export class HostFiles {
   #stopMetadataTimer: (() => void) | undefined;
   #stopContentsTimer: (() => void) | undefined;
 
-  constructor(process: ServiceProcess) {
-    this.#process = process;
+  /** Returns the files of a process's host. They outlive the process. */
+  static of({ kernel, serviceFolder }: ServiceProcess): HostFiles {
+    const files = filesByKernel.get(kernel) ?? new HostFiles(kernel, serviceFolder);
+    filesByKernel.set(kernel, files);
+    return files;
+  }
+
+  constructor(kernel: Kernel, serviceFolder: ServiceFolder | undefined) {
+    this.#kernel = kernel;
+    this.#serviceFolder = serviceFolder;
     this.tree = new FileTree(EPOCH_MS);
-    this.#mountRealFolders(process.serviceFolder);
+    this.#mountRealFolders(serviceFolder);
     // After a restart, replay what had reached the disk. An entry that a fault has corrupted is undefined.
-    for (const entry of process.node.saved as readonly (DiskEntry | undefined)[]) {
+    for (const entry of kernel.disk.saved as readonly (DiskEntry | undefined)[]) {
       restoreEntry(this.tree, entry);
       if (entry?.kind === 'written') this.#writtenBytes += Buffer.byteLength(entry.bytes, 'base64');
     }
@@ -68,33 +80,33 @@ export class HostFiles {
   /** Makes a path absolute, and maps paths inside the service's real folder to the working directory. */
   resolve(path: string): string {
     const absolutePath = posix.resolve(WORKING_DIRECTORY, path);
-    const serviceFolder = this.#process.serviceFolder?.path ?? WORKING_DIRECTORY;
+    const serviceFolder = this.#serviceFolder?.path ?? WORKING_DIRECTORY;
     return absolutePath === serviceFolder || absolutePath.startsWith(`${serviceFolder}/`)
       ? `${WORKING_DIRECTORY}${absolutePath.slice(serviceFolder.length)}`
       : absolutePath;
   }
 
   add(path: string, kind: 'file' | 'folder'): TreeNode {
-    const time = this.#process.wallClock;
+    const time = EPOCH_MS + this.#kernel.wallTime;
     const inode = this.tree.add(path, kind, time);
     this.#queueMetadata({ kind, path, time });
     return inode;
   }
 
   remove(path: string): void {
-    const time = this.#process.wallClock;
+    const time = EPOCH_MS + this.#kernel.wallTime;
     this.tree.remove(path, time);
     this.#queueMetadata({ kind: 'removed', path, time });
   }
 
   move(path: string, to: string): void {
-    const time = this.#process.wallClock;
+    const time = EPOCH_MS + this.#kernel.wallTime;
     this.tree.move(path, to, time);
     this.#queueMetadata({ kind: 'moved', path, to, time });
   }
 
   resize(file: StoredFile, size: number): void {
-    const time = this.#process.wallClock;
+    const time = EPOCH_MS + this.#kernel.wallTime;
     file.resize(size, time);
     const path = this.tree.getPath(file);
     // A deleted file that is still open has no path, and nothing of it survives a crash.
@@ -102,14 +114,12 @@ export class HostFiles {
   }
 
   write(file: StoredFile, offset: number, bytes: Uint8Array): void {
-    if (this.#process.runtime.isDiskFull || this.#writtenBytes + bytes.length > MAX_WRITTEN_BYTES)
+    if (this.#kernel.disk.isFull || this.#writtenBytes + bytes.length > MAX_WRITTEN_BYTES)
       throw new FileSystemError('ENOSPC');
-    file.write(offset, bytes, this.#process.wallClock);
+    file.write(offset, bytes, EPOCH_MS + this.#kernel.wallTime);
     this.#writtenBytes += bytes.length;
     this.#dirtyFiles.add(file);
-    this.#stopContentsTimer ??= this.#process.startSystemTimer(CONTENTS_DELAY_MS, () =>
-      this.#flushContents(),
-    );
+    this.#stopContentsTimer ??= this.#kernel.startTimer(CONTENTS_DELAY_MS, () => this.#flushContents());
   }
 
   /**
@@ -119,15 +129,13 @@ export class HostFiles {
   sync(inode: TreeNode, callback: () => void): void {
     const blockCount = inode instanceof StoredFile ? Math.ceil(inode.dirtyBytes / BLOCK_BYTES) : 0;
     if (blockCount < 2) return this.#flushFile(inode, callback);
-    const firstPartBytes = BLOCK_BYTES * (1 + this.#process.randomBelow(blockCount - 1));
+    const firstPartBytes = BLOCK_BYTES * (1 + this.#kernel.dice.below(blockCount - 1));
     this.#flushFile(inode, () => this.#flushFile(inode, callback), firstPartBytes);
   }
 
   #queueMetadata(entry: DiskEntry): void {
     this.#dirtyMetadata.push(entry);
-    this.#stopMetadataTimer ??= this.#process.startSystemTimer(METADATA_DELAY_MS, () =>
-      this.#flushMetadata(),
-    );
+    this.#stopMetadataTimer ??= this.#kernel.startTimer(METADATA_DELAY_MS, () => this.#flushMetadata());
   }
 
   #flushMetadata(): void {
@@ -153,12 +161,12 @@ export class HostFiles {
       this.#appendToDisk({ kind: 'written', path, at: dirty.offset, bytes, time: inode.changedAt });
     }
     // Entries become durable in order, so this barrier completes after all of the above.
-    this.#process.node.save({ kind: 'synced' }, callback);
+    this.#kernel.disk.save({ kind: 'synced' }, callback);
   }
 
   /** Appends to the simulated disk, without waiting for it. */
   #appendToDisk(entry: DiskEntry): void {
-    this.#process.node.save(entry, undefined);
+    this.#kernel.disk.save(entry, undefined);
   }
 
   /** Creates a folder and any missing parents, in memory only. */

@@ -1,5 +1,6 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
+import { ServiceProcess } from '../process/service-process.ts';
 import { type FileOptions, parseData, parseOptions, parsePath } from './arguments.ts';
 import type { FileCall, FileCalls } from './call-variants.ts';
 import { FileSystemError, runSystemCall } from './file-error.ts';
@@ -72,7 +73,8 @@ function readStats(
   { bigint, throwIfNoEntry }: FileOptions,
   find: (path: string) => TreeNode,
 ): Stats | undefined {
-  if (bigint) throw new Error(`fs.${syscall} with bigint is not simulated: leave bigint out`);
+  if (bigint)
+    throw ServiceProcess.running.refuse(`fs.${syscall} with bigint is not simulated: leave bigint out`);
   const read = (): Stats => new Stats(find(path));
   return runSystemCall(syscall, { path }, throwIfNoEntry === false ? () => unlessMissing(read) : read);
 }
@@ -99,7 +101,9 @@ function createContentCalls(openFiles: OpenFiles): FileCalls {
     (file, data, optionsArgument) => {
       const options = parseOptions(optionsArgument);
       if (options.flush)
-        throw new Error('fs.writeFile with flush is not simulated: open the file, write, and await sync()');
+        throw ServiceProcess.running.refuse(
+          'fs.writeFile with flush is not simulated: open the file, write, and await sync()',
+        );
       const bytes = parseData(data, options.encoding);
       withFile(file, options.flag ?? defaultFlag, (descriptor) => openFiles.write(descriptor, bytes, null));
     };
@@ -197,7 +201,7 @@ function createFolderCalls(files: HostFiles, random: (limit: number) => number):
       const path = parsePath(pathArgument);
       const { recursive = false, withFileTypes, encoding } = parseOptions(options);
       if (encoding === 'buffer')
-        throw new Error('fs.readdir of buffers is not simulated: read names as text');
+        throw ServiceProcess.running.refuse('fs.readdir of buffers is not simulated: read names as text');
       const entries = runSystemCall('scandir', { path }, () => listFolder(findFolder(path), path, recursive));
       return withFileTypes
         ? entries

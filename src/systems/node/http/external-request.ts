@@ -5,7 +5,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
-import type { TcpStack } from '../../../sim/kernel/tcp-stack.ts';
+import { getAddress } from '../../../sim/kernel/addresses.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { FORM_BOUNDARY } from './fetch.ts';
@@ -50,58 +50,66 @@ export function encodeHttpRequest({ method, path, headers, body }: HttpRequest):
   };
 }
 
-/** The service that receives a request. */
-interface RequestTarget {
-  readonly process: ServiceProcess;
-  readonly stack: TcpStack;
-  /** `http.request` of the service's own process. */
-  readonly startRequest: typeof requestOverHttp;
-}
+/** Sends operations to the service of one host. Connections are local to the host, so no packet is lost. */
+export class ExternalRequests {
+  readonly #process: ServiceProcess;
+  readonly #getRequestFunction: () => typeof requestOverHttp;
 
-/**
- * Sends an operation to a service as an HTTP request. The connection is local to the service's host, so none
- * of its packets are lost.
- * @param reply may be called more than once; only the first call counts
- */
-export function sendExternalRequest(
-  { process, stack, startRequest }: RequestTarget,
-  operation: ClientRequest,
-  reply: (answer: Answer) => void,
-): void {
-  const httpRequest = toHttpRequest(operation);
-  if (httpRequest === undefined || process.hasExited) return reply(UNAVAILABLE);
-  const { method, path, body } = httpRequest;
-  const { service, port: servicePort = DEFAULT_PORT } = process.plan;
-  // Node's client would not add a length to the body of a DELETE.
-  const lengthHeader = body.length === 0 ? {} : { 'content-length': body.length };
-  const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...httpRequest.headers };
-  const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
-  const onExit = (): void => reply(OUTCOME_UNKNOWN);
-  const finish = (answer: Answer): void => {
-    process.exitListeners.delete(onExit);
-    reply(answer);
-  };
-  const send = (): void => {
-    const requestLine = formatRequestLine(method, path);
-    // `agent: false` opens a connection per request. The notes below replace the socket's own tracing.
-    const options = { port, method, path, headers, agent: false, isTraced: false };
-    process.note(`gets ${requestLine}`);
-    const outgoing = startRequest(options, (response) => {
-      process.note(`replies to ${requestLine} → ${response.statusCode}`);
-      response.on('error', () => finish(OUTCOME_UNKNOWN));
-      readBody(response, (latin1Body) => finish(toAnswer(operation, response, latin1Body)));
-    });
-    // A refused connection means that the request had no effect. After other errors, that is unknown.
-    outgoing.on('error', ({ code }: NodeJS.ErrnoException) => {
-      process.note(`replies to ${requestLine} → ${code}`);
-      finish(code === 'ECONNREFUSED' ? UNAVAILABLE : OUTCOME_UNKNOWN);
-    });
-    outgoing.end(body);
-  };
-  process.exitListeners.add(onExit);
-  // Only whole HTTP requests wait for the server. Workload clients have their own timeouts and retries.
-  if (carriesHttpRequest(operation)) stack.waitForServer(port, START_TIMEOUT_MS, send);
-  else send();
+  /** @param getRequestFunction returns `http.request` of the process */
+  constructor(process: ServiceProcess, getRequestFunction: () => typeof requestOverHttp) {
+    this.#process = process;
+    this.#getRequestFunction = getRequestFunction;
+  }
+
+  /** @param reply may be called more than once; only the first call counts */
+  send(operation: ClientRequest, reply: (answer: Answer) => void): void {
+    const process = this.#process;
+    const httpRequest = toHttpRequest(operation);
+    if (httpRequest === undefined) return reply(UNAVAILABLE);
+    const { method, path, body } = httpRequest;
+    const { service, port: servicePort = DEFAULT_PORT } = process.plan;
+    // Node's client would not add a length to the body of a DELETE.
+    const lengthHeader = body.length === 0 ? {} : { 'content-length': body.length };
+    const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...httpRequest.headers };
+    const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
+    const send = (): void => {
+      const requestLine = formatRequestLine(method, path);
+      const hostname = getAddress(process.kernel.host);
+      // `agent: false` opens a connection per request. The notes below replace the socket's own tracing.
+      const options = { hostname, port, method, path, headers, agent: false, isTraced: false };
+      process.note(`gets ${requestLine}`);
+      const outgoing = this.#getRequestFunction()(options, (response) => {
+        process.note(`replies to ${requestLine} → ${response.statusCode}`);
+        response.on('error', () => reply(OUTCOME_UNKNOWN));
+        readBody(response, (latin1Body) => reply(toAnswer(operation, response, latin1Body)));
+      });
+      // A refused connection means that the request had no effect. After other errors, that is unknown.
+      outgoing.on('error', ({ code }: NodeJS.ErrnoException) => {
+        process.note(`replies to ${requestLine} → ${code}`);
+        reply(code === 'ECONNREFUSED' ? UNAVAILABLE : OUTCOME_UNKNOWN);
+      });
+      outgoing.end(body);
+    };
+    // Only whole HTTP requests wait for the server. Workload clients have their own timeouts and retries.
+    if (carriesHttpRequest(operation)) this.#waitForServer(port, send);
+    else send();
+  }
+
+  /** Calls `callback` once the service's process has listened on `port`, even if it has since closed, or on timeout. */
+  #waitForServer(port: number, callback: () => void): void {
+    const { kernel, kernelProcess } = this.#process;
+    if (kernel.tcp.listenedPorts.has(port)) return callback();
+    const finish = (): void => {
+      stopTimer();
+      kernel.tcp.onListen.delete(onListen);
+      kernelProcess.post(callback);
+    };
+    const onListen = (listenedPort: number): void => {
+      if (listenedPort === port) finish();
+    };
+    const stopTimer = kernel.startTimer(START_TIMEOUT_MS, finish);
+    kernel.tcp.onListen.add(onListen);
+  }
 }
 
 function carriesHttpRequest({ key }: ClientRequest): boolean {

@@ -52,7 +52,7 @@ export class HttpsAgent extends HttpAgent {
 class HttpServer extends http.Server {
   // The methods that are copied from `SimulatedServer` below need these fields.
   readonly sockets = new Set<SimulatedSocket>();
-  port: number | undefined = undefined;
+  bound: SimulatedServer['bound'] = undefined;
   allowHalfOpen = true;
 
   constructor(...args: Arguments) {

@@ -3,6 +3,7 @@ import type { ModuleContext } from '../modules/module-context.ts';
 import { connect as connectSocket } from '../net/net-module.ts';
 import { SimulatedServer } from '../net/server.ts';
 import { currentNetwork, type SimulatedSocket } from '../net/socket.ts';
+import { ServiceProcess } from '../process/service-process.ts';
 import { Session } from './session.ts';
 
 interface ConnectOptions {
@@ -29,7 +30,9 @@ export function createHttp2({ process }: ModuleContext): object {
   };
   const createServer = (...args: readonly unknown[]): Http2Server => {
     if (args.some((argument) => typeof argument === 'function'))
-      throw new Error("requests of http2 are not simulated: listen to 'stream', or use http");
+      throw ServiceProcess.running.refuse(
+        "requests of http2 are not simulated: listen to 'stream', or use http",
+      );
     return new Http2Server();
   };
   const { constants, sensitiveHeaders, getDefaultSettings, getPackedSettings, getUnpackedSettings } = http2;

@@ -1,5 +1,4 @@
 import { isBuiltin } from 'node:module';
-import type { TcpStack } from '../../../sim/kernel/tcp-stack.ts';
 import { registerNetwork, SimulatedSocket } from '../net/socket.ts';
 import { createServiceGlobals } from '../process/globals.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
@@ -18,15 +17,16 @@ interface ParsedSocket extends SimulatedSocket {
  * Creates the globals and the `require` for built-in modules of one simulated process. Modules are created
  * lazily. Each is either simulated, Node's own, or a stub that throws when used.
  */
-export function createModules(serviceProcess: ServiceProcess, stack: TcpStack): ModuleContext {
+export function createModules(serviceProcess: ServiceProcess): ModuleContext {
   const modules = new Map<string, unknown>();
   const sockets = new Set<ParsedSocket>();
   serviceProcess.onDiscard = () => {
     for (const { parser } of sockets) parser?.close();
+    sockets.clear();
   };
   // Unlike `net.Server`, this class is needed even if `net` is never required, for example by `http`.
   const Socket = new ProcessClass(SimulatedSocket, () => class Socket extends SimulatedSocket {});
-  registerNetwork({ process: serviceProcess, stack, sockets, Socket });
+  registerNetwork({ process: serviceProcess, sockets, Socket });
   const requireBuiltin = (name: string): unknown => {
     const shortName = name.replace(/^node:/, '');
     if (!modules.has(shortName)) modules.set(shortName, createModule(shortName));

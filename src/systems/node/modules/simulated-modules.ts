@@ -1,10 +1,10 @@
 import os from 'node:os';
+import { getAddress } from '../../../sim/kernel/addresses.ts';
 import { defineAssertions, evaluateAlways } from '../../sandbox/globals/define-assertions.ts';
 import { createFs } from '../fs/fs-module.ts';
 import { createPath } from '../fs/path-module.ts';
 import { createHttp, HttpAgent, HttpsAgent } from '../http/http-module.ts';
 import { createHttp2 } from '../http2/http2-module.ts';
-import { getAddress } from '../net/addresses.ts';
 import { createDns } from '../net/dns-module.ts';
 import { createNet, type NetModule } from '../net/net-module.ts';
 import { createTls } from '../net/tls-module.ts';
@@ -60,15 +60,15 @@ export const SIMULATED_MODULES: Readonly<Record<string, ModuleFactory>> = {
 function createAssertionsModule({ process }: ModuleContext): object {
   const { sometimes, eventually } = defineAssertions(process.loop);
   const always = (name: string, condition: unknown): void => {
-    if (evaluateAlways(name, condition)) process.runtime.recordPassedAssertion(name);
-    else process.runtime.recordFailedAssertion(name, process.findUserPosition());
+    if (evaluateAlways(name, condition)) process.assertions.recordPassed(name);
+    else process.assertions.recordFailed(name, process.findUserPosition());
   };
   return { always, sometimes, eventually };
 }
 
 /** Creates an `os` module that describes the same small Linux machine everywhere. */
 function createOs({ process }: ModuleContext): object {
-  const address = { address: getAddress(process.node.id), family: 'IPv4', internal: false };
+  const address = { address: getAddress(process.kernel.host), family: 'IPv4', internal: false };
   return {
     EOL: '\n',
     constants: os.constants,

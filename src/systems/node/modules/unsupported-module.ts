@@ -27,9 +27,7 @@ export function createUnsupportedModule(name: string, process: ServiceProcess): 
   const defaultAdvice = ALTERNATIVES[moduleName] ?? 'leave it out where NODE_ENV is test';
   const createStub = (path: string): object => {
     const throwUnsupported = (): never => {
-      const error = new Error(`${path} is not simulated: ${ALTERNATIVES[path] ?? defaultAdvice}`);
-      process.note(error.message);
-      throw error;
+      throw process.refuse(`${path} is not simulated: ${ALTERNATIVES[path] ?? defaultAdvice}`);
     };
     const members = new Map<string, object>();
     const get = (target: object, key: string | symbol): unknown => {

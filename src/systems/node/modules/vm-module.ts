@@ -5,6 +5,7 @@ import type { Realm } from '../../sandbox/globals/realm.ts';
 import { InertFinalizationRegistry, StrongRef } from '../../sandbox/globals/weak-references.ts';
 import { evaluateWithGlobals } from '../process/evaluate-text.ts';
 import { localizeDate, replaceLocaleMethods } from '../process/locale.ts';
+import { ServiceProcess } from '../process/service-process.ts';
 import type { ModuleContext } from './module-context.ts';
 
 type Options = object | string | undefined;
@@ -42,7 +43,9 @@ export function createVm({ process: { loop }, globals }: ModuleContext): object 
     // A parsing context comes from `createContext`, so its globals are simulated already.
     if (options.parsingContext !== undefined) return vm.compileFunction(code, parameters, options);
     if (options.contextExtensions?.length)
-      throw new Error('contextExtensions of vm are not simulated: give the function parameters');
+      throw ServiceProcess.running.refuse(
+        'contextExtensions of vm are not simulated: give the function parameters',
+      );
     return (globals['Function'] as FunctionConstructor)(...parameters, code);
   };
   return {

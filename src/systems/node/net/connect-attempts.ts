@@ -1,7 +1,7 @@
-import { CONNECT_TIMEOUT_MS, type Connection, IGNORE_EVENTS } from '../../../sim/kernel/connection.ts';
-import type { TcpStack } from '../../../sim/kernel/tcp-stack.ts';
+import { CONNECT_TIMEOUT_MS } from '../../../sim/kernel/connection.ts';
+import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
+import { IGNORE_EVENTS } from '../../../sim/kernel/tcp-socket.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import { findHosts } from './addresses.ts';
 import { createSystemError, type ErrorCode } from './system-error.ts';
 
 /** How long Node waits before it tries the next address. Source: its `autoSelectFamilyAttemptTimeout`. */
@@ -21,12 +21,11 @@ export interface ConnectTarget {
  */
 export function connectToAny(
   process: ServiceProcess,
-  stack: TcpStack,
   { addresses, port, attemptTimeoutMs }: ConnectTarget,
-  onResult: (result: Connection | Error) => void,
+  onResult: (result: TcpSocket | Error) => void,
 ): () => void {
   const errors: Error[] = [];
-  let connection: Connection | undefined;
+  let connection: TcpSocket | undefined;
   let stopTimer: (() => void) | undefined;
   const cancel = (): void => {
     stopTimer?.();
@@ -50,12 +49,13 @@ export function connectToAny(
       connection = undefined;
       if (openConnection !== undefined) onResult(openConnection);
     };
-    const [host] = findHosts(process, address);
+    const route = process.kernel.findTcpRoute(address, port);
     // If no host has this address, its packets are lost, and only the timer below ends the attempt.
-    if (host !== undefined) connection = stack.connect(host, port, { ...IGNORE_EVENTS, onOpen, onError });
+    connection = route && process.kernel.tcp.connect(process.kernelProcess, route, port);
+    if (connection !== undefined) connection.handler = { ...IGNORE_EVENTS, onOpen, onError };
     const timeoutMs = nextAddress === undefined ? CONNECT_TIMEOUT_MS : attemptTimeoutMs;
     // The last attempt on an existing host needs no timer, since TCP gives up by itself.
-    if (host === undefined || nextAddress !== undefined)
+    if (route === undefined || nextAddress !== undefined)
       stopTimer = process.startTimer(timeoutMs, () => onError('ETIMEDOUT'));
   };
   attempt(addresses[0] ?? '');

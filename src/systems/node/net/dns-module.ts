@@ -1,5 +1,5 @@
 import type { ServiceProcess } from '../process/service-process.ts';
-import { findHosts, resolveName } from './addresses.ts';
+import { resolveName } from './addresses.ts';
 import { createSystemError } from './system-error.ts';
 
 /** The address family of all simulated hosts. */
@@ -44,10 +44,9 @@ export function createDns(process: ServiceProcess): object {
     });
   };
   const reverse = async (address: string): Promise<readonly string[]> => {
-    const [host] = findHosts(process, address);
-    const hostIndex = process.hosts.findIndex(({ number }) => number === host);
-    if (hostIndex === -1) throw createSystemError('ENOTFOUND', 'getHostByAddr', { hostname: address });
-    return [process.hostNames[hostIndex] ?? ''];
+    const route = process.kernel.findRoute(address);
+    if (route === undefined) throw createSystemError('ENOTFOUND', 'getHostByAddr', { hostname: address });
+    return [process.kernel.names.getName(route.host)];
   };
   const reverseWithCallback = (address: string, callback: Callback): void => {
     reverse(address).then((names) => callback(null, names), callback);

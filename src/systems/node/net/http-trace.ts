@@ -15,7 +15,7 @@ export class HttpTrace {
 
   constructor(process: ServiceProcess, host: number) {
     this.#process = process;
-    this.#serverName = process.hostNames[host - 1] ?? '';
+    this.#serverName = process.kernel.names.getName(host);
   }
 
   recordSent(bytes: Buffer): void {

@@ -1,5 +1,7 @@
 import { EventEmitter } from 'node:events';
-import { type Connection, type ConnectionHandler, IGNORE_EVENTS } from '../../../sim/kernel/connection.ts';
+import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
+import type { Listener } from '../../../sim/kernel/tcp-stack.ts';
+import { resolveName } from './addresses.ts';
 import { currentNetwork, SimulatedSocket, type SocketOptions } from './socket.ts';
 import { createSystemError } from './system-error.ts';
 
@@ -8,9 +10,15 @@ type OnConnection = (socket: SimulatedSocket) => void;
 
 interface ListenOptions {
   readonly port?: number | string;
+  readonly host?: string | undefined;
+  readonly backlog?: number | undefined;
+  readonly reusePort?: boolean;
   readonly path?: string;
   readonly signal?: AbortSignal;
 }
+
+/** Source: Node's `server.listen`. */
+const DEFAULT_BACKLOG = 511;
 
 /**
  * `net.Server` on the simulated network. It cannot have private fields, because its methods are copied onto
@@ -18,7 +26,8 @@ interface ListenOptions {
  */
 export class SimulatedServer extends EventEmitter {
   readonly sockets = new Set<SimulatedSocket>();
-  port: number | undefined = undefined;
+  /** Undefined unless the server listens. */
+  bound: { readonly listener: Listener; readonly address: string } | undefined = undefined;
   allowHalfOpen = false;
 
   constructor(options?: SocketOptions | OnConnection, callback?: OnConnection) {
@@ -29,66 +38,66 @@ export class SimulatedServer extends EventEmitter {
   }
 
   get listening(): boolean {
-    return this.port !== undefined;
+    return this.bound !== undefined;
   }
 
   listen(...args: unknown[]): this {
-    const { process, stack } = currentNetwork();
+    const { process } = currentNetwork();
     const callback = args.findLast((argument) => typeof argument === 'function') as Callback | undefined;
     if (callback !== undefined) this.once('listening', callback);
-    const { port, path, signal } = parseListenOptions(args[0]);
-    if (path !== undefined) throw new Error('sockets of files are not simulated; listen at a port');
-    if (this.port !== undefined) throw createAlreadyListeningError();
-    const requestedPort = Number(port ?? 0);
-    this.port = stack.listen(requestedPort, (connection) => this.accept(connection));
-    const isPortInUse = this.port === undefined;
+    const { port, host, backlog = DEFAULT_BACKLOG, reusePort, path, signal } = parseListenOptions(args);
+    if (path !== undefined) throw process.refuse('sockets of files are not simulated; listen at a port');
+    if (this.bound !== undefined) throw createAlreadyListeningError();
+    const [address = '::'] = host ? resolveName(process, host) : [];
+    const options = { port: Number(port ?? 0), address, backlog, reusePort };
+    const listener = process.kernel.tcp.listen(process.kernelProcess, options, (socket) =>
+      this.accept(socket),
+    );
+    this.bound = listener && { listener, address };
     process.addImmediate(() => {
-      if (isPortInUse)
-        this.emit('error', createSystemError('EADDRINUSE', 'listen', { address: '::', port: requestedPort }));
-      else this.emit('listening');
+      if (listener !== undefined) this.emit('listening');
+      else this.emit('error', createSystemError('EADDRINUSE', 'listen', { address, port: options.port }));
     });
     signal?.addEventListener('abort', () => this.close());
     return this;
   }
 
-  /** Handles an incoming connection. Once the handshake completes, emits `connection` with a new socket. */
-  accept(connection: Connection): ConnectionHandler {
-    const onOpen = (): void => {
-      const socket = SimulatedSocket.accept(connection, { allowHalfOpen: this.allowHalfOpen });
-      Object.assign(socket, { server: this });
-      this.sockets.add(socket);
-      socket.once('close', () => {
-        this.sockets.delete(socket);
-        this.closeIfDone();
-      });
-      this.emit('connection', socket);
-    };
-    // Once the connection opens, its socket replaces this handler.
-    return { ...IGNORE_EVENTS, onOpen };
+  /** Handles an established connection. */
+  accept(connection: TcpSocket): void {
+    const socket = SimulatedSocket.accept(connection, { allowHalfOpen: this.allowHalfOpen });
+    Object.assign(socket, { server: this });
+    this.sockets.add(socket);
+    socket.once('close', () => {
+      this.sockets.delete(socket);
+      this.closeIfDone();
+    });
+    this.emit('connection', socket);
   }
 
   close(callback?: Callback): this {
-    const { process, stack } = currentNetwork();
-    if (this.port === undefined) {
+    const { process } = currentNetwork();
+    if (this.bound === undefined) {
       const error = Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' });
       if (callback !== undefined) process.addImmediate(() => callback(error));
       return this;
     }
     if (callback !== undefined) this.once('close', () => callback());
-    stack.closeServer(this.port);
-    this.port = undefined;
+    this.bound.listener.close();
+    this.bound = undefined;
     this.closeIfDone();
     return this;
   }
 
   /** Emits `close` if the server has stopped listening and has no sockets left. */
   closeIfDone(): void {
-    if (this.port === undefined && this.sockets.size === 0)
+    if (this.bound === undefined && this.sockets.size === 0)
       currentNetwork().process.addImmediate(() => this.emit('close'));
   }
 
   address(): object | null {
-    return this.port === undefined ? null : { address: '::', family: 'IPv6', port: this.port };
+    if (this.bound === undefined) return null;
+    const { address, listener } = this.bound;
+    return { address, family: address.includes(':') ? 'IPv6' : 'IPv4', port: listener.port };
   }
 
   getConnections(callback: (error: null, count: number) => void): this {
@@ -106,10 +115,15 @@ export class SimulatedServer extends EventEmitter {
   }
 }
 
-function parseListenOptions(first: unknown): ListenOptions {
+/** Parses the arguments of `listen`: options, a path, or a port with an optional host and backlog. */
+function parseListenOptions([first, ...rest]: readonly unknown[]): ListenOptions {
   if (typeof first === 'object' && first !== null) return first;
   if (typeof first === 'string' && Number.isNaN(Number(first))) return { path: first };
-  return typeof first === 'number' || typeof first === 'string' ? { port: first } : {};
+  const host = typeof rest[0] === 'string' ? rest[0] : undefined;
+  const backlog = rest.find((argument) => typeof argument === 'number');
+  return typeof first === 'number' || typeof first === 'string'
+    ? { port: first, host, backlog }
+    : { host, backlog };
 }
 
 function createAlreadyListeningError(): Error {

@@ -1,16 +1,18 @@
 import { Duplex } from 'node:stream';
 import { must } from '../../../base/lib/assert.ts';
-import type { Connection, ConnectionHandler } from '../../../sim/kernel/connection.ts';
-import type { TcpStack } from '../../../sim/kernel/tcp-stack.ts';
+import type { KeepAlive } from '../../../sim/kernel/connection.ts';
+import type { SocketHandler, TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
 import type { ProcessClass } from '../modules/process-class.ts';
 import { ServiceProcess } from '../process/service-process.ts';
-import { getAddress, resolveName } from './addresses.ts';
+import { resolveName } from './addresses.ts';
 import { ATTEMPT_TIMEOUT_MS, type ConnectTarget, connectToAny } from './connect-attempts.ts';
 import { HttpTrace } from './http-trace.ts';
 import { createSystemError, type ErrorCode } from './system-error.ts';
 
 /** Source: tcp(7), tcp_keepalive_time. */
 const DEFAULT_KEEP_ALIVE_MS = 7_200_000;
+/** Source: Node's `socket.setKeepAlive`. */
+const KEEP_ALIVE_PROBES = { probes: 10, intervalMs: 1_000 };
 const MAX_PORT = 65_535;
 
 export interface SocketOptions {
@@ -39,7 +41,6 @@ export interface Network {
   /** All open sockets. */
   readonly sockets: Set<SimulatedSocket>;
   readonly process: ServiceProcess;
-  readonly stack: TcpStack;
   /** The process's `net.Socket`. `Socket.current` is the class to instantiate; see `ProcessClass`. */
   readonly Socket: ProcessClass<typeof SimulatedSocket>;
 }
@@ -56,10 +57,10 @@ export function currentNetwork(): Network {
 }
 
 /**
- * `net.Socket` on the simulated network: a duplex stream over a simulated TCP `Connection`. Node's real
+ * `net.Socket` on the simulated network: a duplex stream over a simulated `TcpSocket`. Node's real
  * `http` module and third-party clients run on top of it.
  */
-export class SimulatedSocket extends Duplex implements ConnectionHandler {
+export class SimulatedSocket extends Duplex implements SocketHandler {
   // The public fields are Node's API.
   connecting = false;
   pending = true;
@@ -72,7 +73,7 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   localAddress: string | undefined;
   localPort: number | undefined;
   readonly #network = currentNetwork();
-  #connection: Connection | undefined;
+  #connection: TcpSocket | undefined;
   #stopConnecting: (() => void) | undefined;
   #stopIdleTimer: (() => void) | undefined;
   /** The idle time before keep-alive probes start; undefined if keep-alive is off. */
@@ -99,7 +100,7 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   }
 
   /** Creates the socket of an accepted connection. */
-  static accept(connection: Connection, options: SocketOptions): SimulatedSocket {
+  static accept(connection: TcpSocket, options: SocketOptions): SimulatedSocket {
     const socket = new (currentNetwork().Socket.current)(options);
     socket.#attach(connection);
     return socket;
@@ -110,7 +111,9 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
     if (callback !== undefined) this.once('connect', callback as Callback);
     // A path names a Unix domain socket.
     if (typeof options.path === 'string')
-      throw new Error('sockets of files are not simulated; connect to a port of a service');
+      throw ServiceProcess.running.refuse(
+        'sockets of files are not simulated; connect to a port of a service',
+      );
     const port = Number(options.port);
     if (!Number.isInteger(port) || port < 0 || port > MAX_PORT) throw createBadPortError(options.port);
     this.connecting = true;
@@ -129,13 +132,13 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
 
   #dial(hostname: string, target: ConnectTarget, options: ConnectOptions): void {
     if (this.destroyed) return;
-    const { process, stack } = this.#network;
+    const { process } = this.#network;
     const [firstAddress] = target.addresses;
     if (firstAddress === undefined)
       return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname }));
     // As in Node, there is no lookup for a host that is given as an IP address.
     if (firstAddress !== hostname) this.emit('lookup', null, firstAddress, /* family */ 4, hostname);
-    this.#stopConnecting = connectToAny(process, stack, target, (result) => {
+    this.#stopConnecting = connectToAny(process, target, (result) => {
       if (result instanceof Error) return void this.destroy(result);
       if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remoteHost);
       this.#attach(result);
@@ -181,27 +184,32 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   }
 
   onError(code: ErrorCode): void {
-    this.destroy(createSystemError(code, 'read'));
+    // Node has stopped reading at the end of the peer's data, so only its next write can fail.
+    if (code !== 'EPIPE') this.destroy(createSystemError(code, 'read'));
   }
 
   override _read(): void {
     this.#connection?.resume();
   }
 
-  override _write(chunk: Buffer | string, encoding: BufferEncoding, done: () => void): void {
+  override _write(chunk: Buffer | string, encoding: BufferEncoding, done: (error?: Error) => void): void {
     if (this.connecting) {
       this.#deferredWrite = () => this._write(chunk, encoding, done);
       return;
     }
-    // A buffer is copied, since the caller may reuse it.
-    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
+    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk;
     this.#restartIdleTimer();
     this.bytesWritten += bytes.length;
     this.#httpTrace?.recordSent(bytes);
-    must(this.#connection, 'an open connection').write(bytes.toString('latin1'), done);
+    must(this.#connection, 'an open connection').write(bytes.toString('latin1'), (code) =>
+      done(code && createSystemError(code, 'write')),
+    );
   }
 
-  override _writev(chunks: { chunk: Buffer; encoding: BufferEncoding }[], done: () => void): void {
+  override _writev(
+    chunks: { chunk: Buffer; encoding: BufferEncoding }[],
+    done: (error?: Error) => void,
+  ): void {
     const buffers = chunks.map(({ chunk, encoding }) =>
       typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk,
     );
@@ -213,8 +221,9 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
       this.#deferredWrite = () => this._final(done);
       return;
     }
-    if (this.#connection === undefined) done();
-    else this.#connection.end(done);
+    this.#connection?.end();
+    // Node hears of a finished shutdown in a later turn of its event loop.
+    this.#network.process.addImmediate(done);
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
@@ -255,8 +264,12 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
     const wholeSecondsMs = 1_000 * Math.floor(delayMs / 1_000);
     const idleMs = wholeSecondsMs || (this.#keepAliveMs ?? DEFAULT_KEEP_ALIVE_MS);
     this.#keepAliveMs = isEnabled ? idleMs : undefined;
-    this.#connection?.setKeepAlive(this.#keepAliveMs);
+    this.#connection?.setKeepAlive(this.#keepAlive);
     return this;
+  }
+
+  get #keepAlive(): KeepAlive | undefined {
+    return this.#keepAliveMs === undefined ? undefined : { idleMs: this.#keepAliveMs, ...KEEP_ALIVE_PROBES };
   }
 
   #restartIdleTimer(): void {
@@ -270,17 +283,17 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
     });
   }
 
-  #attach(connection: Connection): void {
-    const { remoteHost, remotePort, localPort } = connection;
+  #attach(connection: TcpSocket): void {
+    const { remoteAddress, remotePort, localAddress, localPort } = connection;
     this.#connection = connection;
     connection.handler = this;
-    connection.setKeepAlive(this.#keepAliveMs);
+    connection.setKeepAlive(this.#keepAlive);
     this.connecting = false;
     this.pending = false;
-    this.remoteAddress = getAddress(remoteHost);
+    this.remoteAddress = remoteAddress;
     this.remotePort = remotePort;
     this.remoteFamily = 'IPv4';
-    this.localAddress = getAddress(this.#network.process.node.id);
+    this.localAddress = localAddress;
     this.localPort = localPort;
   }
 
@@ -300,7 +313,7 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
       : { address: this.localAddress, family: 'IPv4', port: this.localPort };
   }
 
-  // Without effect: writes are never coalesced, and open handles do not keep a simulated process alive.
+  // Without effect: Nagle's algorithm is not simulated, and open handles do not keep a simulated process alive.
 
   setNoDelay(): this {
     return this;

@@ -1,7 +1,9 @@
 /** The simulated `tls` module. There is no handshake or encryption: secure sockets are plain sockets. */
+
 import { PassThrough } from 'node:stream';
 import { makeCallable } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
+import { ServiceProcess } from '../process/service-process.ts';
 import { connect, type NetModule } from './net-module.ts';
 import { SimulatedServer } from './server.ts';
 import { currentNetwork, SimulatedSocket } from './socket.ts';
@@ -36,7 +38,9 @@ export function connectSecurely(...args: unknown[]): SimulatedSocket {
 /** Moves a plain socket's connection to a secure socket, once it is connected. */
 function upgrade(secureSocket: SimulatedSocket, plainSocket: unknown): SimulatedSocket {
   if (!(plainSocket instanceof SimulatedSocket))
-    throw new Error('TLS over a stream that is no socket is not simulated: pass a socket of net');
+    throw ServiceProcess.running.refuse(
+      'TLS over a stream that is no socket is not simulated: pass a socket of net',
+    );
   const takeOver = (): void => {
     secureSocket.takeOver(plainSocket);
     currentNetwork().process.addImmediate(() => secureSocket.emit('secure'));

@@ -1,7 +1,7 @@
 import { constants } from 'node:os';
 import { Readable, Writable } from 'node:stream';
 import { defineLazily } from './define-lazily.ts';
-import type { ServiceProcess } from './service-process.ts';
+import { ServiceProcess } from './service-process.ts';
 
 /** The uptime when a service's code starts. It is not 0 in a real process either. */
 const INITIAL_UPTIME_MS = 25;
@@ -13,7 +13,7 @@ export const MEMORY_USAGE = { rss: 1e8, heapTotal: 6e7, heapUsed: 5e7, external:
 
 /** Creates the `process` global that a service's code sees, backed by the simulated process. */
 export function createProcessObject(process: ServiceProcess): object {
-  const { plan, name, node, emitter } = process;
+  const { plan, name, kernel, emitter } = process;
   const realProcess = globalThis.process;
   const getUptimeMs = () => INITIAL_UPTIME_MS + process.now;
   // Times are `[seconds, nanoseconds]`.
@@ -21,7 +21,7 @@ export function createProcessObject(process: ServiceProcess): object {
     const ms = getUptimeMs() - (previous === undefined ? 0 : previous[0] * 1e3 + previous[1] / 1e6);
     return [Math.floor(ms / 1e3), Math.round((ms % 1e3) * 1e6)];
   };
-  const pid = FIRST_PID + node.id;
+  const pid = FIRST_PID + kernel.host;
   const exit = (code?: number | string): never => process.exit(Number(code ?? processObject.exitCode ?? 0));
   const processObject = Object.assign(emitter, {
     argv: ['/usr/bin/node', process.serviceFolder?.entryFile ?? '/srv/server', ...(plan.args ?? [])],
@@ -60,7 +60,9 @@ export function createProcessObject(process: ServiceProcess): object {
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(getUptimeMs()) * 1_000_000n }),
     kill: (targetPid: number, signal: string | number = 'SIGTERM') => {
       if (targetPid !== pid)
-        throw new Error(`process ${targetPid} is not simulated; a service sends signals to itself only`);
+        throw ServiceProcess.running.refuse(
+          `process ${targetPid} is not simulated; a service sends signals to itself only`,
+        );
       // Signal 0 only checks that the process exists.
       if (signal !== 0) signalSelf(process, parseSignal(signal));
       return true;

@@ -1,10 +1,12 @@
 import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
-import { must } from '../../../base/lib/assert.ts';
-import type { NodeContext } from '../../../sim/scenario/protocol.ts';
-import type { NodeRuntime } from '../../../sim/scenario/protocol-program.ts';
-import { nameServiceHosts, type ProcessPlan, type ServiceHost } from '../../../sim/scenario/services.ts';
+import { missing, must } from '../../../base/lib/assert.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
+import type { KernelProcess } from '../../../sim/kernel/process.ts';
+import { type ProcessPlan } from '../../../sim/scenario/services.ts';
+import type { CommonNote } from '../../../sim/trace/kinds.ts';
+import { AssertionLog } from '../../sandbox/assertion-log.ts';
 import { CustomProtocolError } from '../../sandbox/custom-protocol-error.ts';
 import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import { EventLoop } from '../../sandbox/globals/event-loop.ts';
@@ -29,7 +31,6 @@ const EXIT_SENTINEL = new Error('the process has exited');
 let currentProcess: ServiceProcess | undefined;
 
 interface ProcessOptions {
-  readonly hosts: readonly ServiceHost[];
   /** The folder with the service's code; undefined for a built-in server, which has no user files. */
   readonly serviceFolder: ServiceFolder | undefined;
   /** Returns where in the user's code an error was created, or an empty string. */
@@ -37,23 +38,23 @@ interface ProcessOptions {
 }
 
 /**
- * A simulated Node process, from its start until it exits or its host crashes. The simulator drives it in
- * steps: each step handles one event, such as a packet or a timer, and then runs the `nextTick` callbacks,
- * promise jobs and immediates that follow. The simulated built-in modules use it for time, timers, packets
- * and the trace.
+ * A simulated Node process, from its start until it exits or its host crashes. The kernel drives it in
+ * steps: each step runs one task, such as a read or a timer, and then runs the `nextTick` callbacks,
+ * promise jobs and immediates that follow. The simulated built-in modules use it for time, timers and the
+ * trace.
  */
 export class ServiceProcess {
-  /** The host's ID, network and disk. */
-  readonly node: NodeContext;
-  /** The host's clock, timers and assertions. */
-  readonly runtime: NodeRuntime;
+  readonly kernel: Kernel;
+  readonly kernelProcess: KernelProcess;
+  readonly assertions = new AssertionLog(() =>
+    this.#isOutsideStep || this.hasExited
+      ? undefined
+      : { note: (note) => this.kernel.record(note as CommonNote) },
+  );
   /** What the scenario says about this process: service, port, arguments and environment. */
   readonly plan: ProcessPlan;
-  /** The names of all hosts, indexed by host number minus 1. */
-  readonly hostNames: readonly string[];
-  readonly hosts: readonly ServiceHost[];
   readonly serviceFolder: ServiceFolder | undefined;
-  /** Hands `runtime` to the simulated globals that services share with custom protocols. */
+  /** Hands clock, randomness and assertions to the simulated globals that services share with custom protocols. */
   readonly loop = new EventLoop();
   /** The base of the service's `process` global. Emits `exit`, signals and uncaught errors. */
   readonly emitter = new EventEmitter();
@@ -63,56 +64,53 @@ export class ServiceProcess {
   #immediates: (() => void)[] = [];
   /** The uncaught error of the current step. Boxed, since any value can be thrown, even undefined. */
   #uncaught: { readonly error: unknown } | undefined;
-  /** Undefined while the process runs. */
-  exitCode: number | undefined;
-  /** Called at the end of each step. The TCP stack sends its acknowledgements then. */
-  onStepEnd: () => void = () => {};
   /** Called when the simulator discards the process, to release its resources. */
   onDiscard: () => void = () => {};
-  /** Called when the process exits, for example to close its connections. */
-  readonly exitListeners = new Set<() => void>();
   readonly #locateError: (error: Error) => string;
 
-  constructor(
-    node: NodeContext,
-    runtime: NodeRuntime,
-    { hosts, serviceFolder, locateError }: ProcessOptions,
-  ) {
+  constructor(kernel: Kernel, kernelProcess: KernelProcess, { serviceFolder, locateError }: ProcessOptions) {
     this.serviceFolder = serviceFolder;
     this.#locateError = locateError;
-    this.node = node;
-    this.hosts = hosts;
-    this.hostNames = nameServiceHosts(hosts);
-    this.plan = must(hosts[node.id - 1]?.process, 'process of host', node.id);
-    this.runtime = runtime;
-    this.loop.node = runtime;
+    this.kernel = kernel;
+    this.kernelProcess = kernelProcess;
+    this.plan = kernel.plan;
+    this.loop.node = {
+      get now(): number {
+        return kernel.wallTime;
+      },
+      random: (bound) => this.randomBelow(bound),
+      startTimer: () => missing('a timer of the event loop of protocols'),
+      stopTimer: () => {},
+      note: (text) => this.note(text),
+      assertions: this.assertions,
+    };
+    kernelProcess.runTask = (task) => this.#step(task);
   }
 
   get name(): string {
-    return must(this.hostNames[this.node.id - 1], 'name of host', this.node.id);
+    return this.kernel.hostName;
   }
 
-  /** The host's clock, in milliseconds since the start of the run. */
+  /** The monotonic clock, in milliseconds since the start of the run. */
   get now(): number {
-    return this.runtime.now;
+    return this.kernel.now;
   }
 
   /** The host's wall-clock time, in milliseconds since 1970. */
   get wallClock(): number {
-    return EPOCH_MS + this.now;
+    return EPOCH_MS + this.kernel.wallTime;
   }
 
   get hasExited(): boolean {
-    return this.exitCode !== undefined;
+    return this.kernelProcess.hasEnded;
   }
 
   /** Runs `callback` and all that it queues. Throws any uncaught error that the service does not handle. */
-  step(callback: () => void): void {
+  #step(callback: () => void): void {
     const previousProcess = currentProcess;
     currentProcess = this;
     try {
       this.#asyncContext.runInAsyncScope(() => this.#runJobs(callback));
-      this.onStepEnd();
     } finally {
       currentProcess = previousProcess;
     }
@@ -137,38 +135,33 @@ export class ServiceProcess {
     this.#immediates.push(callback);
   }
 
-  /** Starts a timer that is ignored if the process has exited by then. Returns a function that cancels it. */
+  /** Starts a timer, which ends with the process. Returns a function that cancels it. */
   startTimer(ms: number, callback: () => void): () => void {
-    return this.startSystemTimer(ms, () => {
-      if (!this.hasExited) callback();
-    });
-  }
-
-  /** Like `startTimer`, but for the simulated kernel: the timer fires even after the process has exited. */
-  startSystemTimer(ms: number, callback: () => void): () => void {
     if (this.#isOutsideStep) return () => {};
-    let timer: number | undefined = this.runtime.startTimer('system', ms, () => {
-      timer = undefined;
-      callback();
-    });
+    const stopTimer = this.kernelProcess.startTimer(ms, callback);
     return () => {
-      if (timer !== undefined) this.runtime.stopTimer(timer);
-      timer = undefined;
+      if (!this.#isOutsideStep) stopTimer();
     };
   }
 
-  /** Returns a seeded random integer in [0, bound). */
+  /** Returns a seeded random integer in [0, bound), where `bound` is at most 2^21. */
   randomBelow(bound: number): number {
-    return this.node.random(bound);
+    return this.kernel.programDice.below(bound);
   }
 
   /** Writes a line to the simulation's trace. */
   note(text: string): void {
-    if (!this.#isOutsideStep && !this.hasExited) this.node.note(text);
+    if (!this.#isOutsideStep && !this.hasExited) this.kernel.record({ kind: 'said', text });
   }
 
-  send(to: number, message: unknown): void {
-    if (!this.#isOutsideStep) this.node.send(to, message);
+  /**
+   * Returns the error to throw for a call that is not simulated. The run is undecided from now on, even if the
+   * service catches the error.
+   * @param text names the call, and says what to do
+   */
+  refuse(text: string): Error {
+    if (!this.#isOutsideStep && !this.hasExited) this.kernel.refuseCall(text);
+    return new Error(text);
   }
 
   /** Whether no step of this process is executing, as when its promises settle after the run has ended. */
@@ -193,7 +186,7 @@ export class ServiceProcess {
     // A listener may call `exit` again, with another code.
     this.#isExiting = true;
     if (isFirstCall) this.emitter.emit('exit', code);
-    return this.#end(code, `exits with code ${code}`);
+    return this.#end(`exits with code ${code}`);
   }
 
   /** Delivers a signal. Without a listener, a fatal one ends the process like `exit`, but emits no event. */
@@ -201,17 +194,13 @@ export class ServiceProcess {
     const signalNumber = constants.signals[name];
     if (name !== 'SIGKILL' && this.emitter.emit(name, name, signalNumber)) return;
     if (HARMLESS_SIGNALS.includes(name)) return;
-    // Shells report death by a signal as 128 plus the signal number.
-    this.#end(128 + signalNumber, `is ended by ${name}`);
+    this.#end(`is ended by ${name}`);
   }
 
   /** Marks the process as exited, and unwinds the service's code by throwing. */
-  #end(code: number, text: string): never {
-    if (!this.hasExited) {
-      this.note(text);
-      this.exitCode = code;
-      for (const listener of this.exitListeners) listener();
-    }
+  #end(text: string): never {
+    this.note(text);
+    if (!this.#isOutsideStep) this.kernelProcess.end();
     throw EXIT_SENTINEL;
   }
 

@@ -58,13 +58,13 @@ export function defineAssertions(loop: EventLoop) {
     always: (name: string, condition: unknown): void => {
       if (!evaluateAlways(name, condition))
         throw new CustomProtocolError(`always ${name}: the condition is false`);
-      loop.node.recordPassedAssertion(name);
+      loop.node.assertions.recordPassed(name);
     },
     sometimes: (name: string): void => loop.node.note(`${SOMETIMES_PREFIX}${name}`),
     eventually: (name: string, condition: () => unknown): void =>
       // The error is thrown only if the run ends first, but created now, so that its stack points to the
       // call.
-      loop.node.expectEventually(
+      loop.node.assertions.expectEventually(
         createEventuallyPredicate(name, condition),
         new CustomProtocolError(`eventually ${name}: the condition never became true`),
       ),

@@ -4,16 +4,12 @@ import { JobQueue } from './job-queue.ts';
 
 /** A placeholder node, used while a protocol is loaded only to read its exports. */
 const NO_NODE: NodeRuntime = {
-  hostKey: {},
   now: 0,
-  isDiskFull: false,
   random: () => 0,
   startTimer: () => 0,
   stopTimer: () => {},
   note: () => {},
-  recordPassedAssertion: () => {},
-  recordFailedAssertion: () => {},
-  expectEventually: () => {},
+  assertions: { recordPassed: () => {}, expectEventually: () => {} },
 };
 
 /** A rejected promise. */

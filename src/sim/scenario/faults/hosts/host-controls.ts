@@ -7,7 +7,7 @@ import type { Ratio } from '../../../../base/lib/ratio.ts';
 export interface HostControls<Host, Result> {
   /** Simulates a power failure: everything that is not durable is lost. */
   crash(host: Host): Result;
-  /** Restarts the host. If it is up, it crashes first. */
+  /** Restarts the host. If it is up it crashes first, except that a service with its disk kept only gets a new process. */
   restart(host: Host, disk: DiskAtRestart): Result;
   pause(host: Host): Result;
   resume(host: Host): Result;
@@ -17,6 +17,8 @@ export interface HostControls<Host, Result> {
   setDisk(host: Host, disk: DiskFault): Result;
   /** Sends a signal to the process of a service. */
   signal(host: Host, name: SignalName): Result;
+  /** Ends the process of a service, until `restart` or `heal`. */
+  kill(host: Host): Result;
   /** Asks the host to leave the ring. */
   leave(host: Host): Result;
   /** Asks another host to remove this one from the ring. `isLost` declares its records permanently lost. */
@@ -47,7 +49,7 @@ export type ClockFault =
   | { readonly kind: 'offset'; readonly ticks: number }
   /** Runs at `numerator / denominator` of the normal speed. */
   | { readonly kind: 'drift'; readonly numerator: number; readonly denominator: number }
-  /** Jumps once. Time never runs backward for a node: after a backward step, the clock stands still to catch up. */
+  /** Jumps once. Only a service sees time run backward. The clock of any other node stands still to catch up. */
   | { readonly kind: 'step'; readonly ticks: number }
   | { readonly kind: 'freeze' };
 

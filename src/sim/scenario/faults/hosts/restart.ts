@@ -12,7 +12,7 @@ export interface Restart {
 /** Defines the `restart` fault of scenario files: hosts boot again, crashing first if they are still up. */
 export const restart = defineHostFault({
   kind: 'restart',
-  helpText: 'hosts restart; a running host crashes first',
+  helpText: 'hosts restart; a running host crashes first, but of a running service only the process restarts',
   fields: (kit) => ({ restart: kit.required(kit.anyHosts, 'affected hosts'), disk: defineDiskField(kit) }),
   getHosts: (entry) => entry.restart,
   createAction: ({ disk }) => restartWith(disk),

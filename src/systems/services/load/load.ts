@@ -4,23 +4,24 @@
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { Script } from 'node:vm';
+import { must } from '../../../base/lib/assert.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import { badInput } from '../../../base/os/user-error.ts';
-import type { ProtocolProgram } from '../../../sim/scenario/protocol-program.ts';
+import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
 import { getProgramKey, type ProcessPlan, type ServerName } from '../../../sim/scenario/services.ts';
+import { CommandProcess } from '../../native/command-process.ts';
 import { ProgramError } from '../../native/program-error.ts';
 import type { StartServer } from '../../native/server-program.ts';
 import { ServerRunner } from '../../native/server-runner.ts';
+import { type BundledService, bundleService } from '../../node/load/bundle.ts';
+import { loadBundle } from '../../node/load/compile.ts';
+import { SourceLocator } from '../../node/load/source-locator.ts';
+import { ServiceProcess } from '../../node/process/service-process.ts';
+import { BUNDLE_SUFFIX } from '../../node/process/stack.ts';
+import { type ServiceBundle, startGateway, startNodeProcess } from '../../node/start-process.ts';
 import { findAssertions } from '../../sandbox/load/find-assertions.ts';
 import { findStuckLine, runWithTimeLimit } from '../../sandbox/load/watchdog.ts';
-import { createServicesProgram, type ServiceBundle } from '../create-program.ts';
-import { ServiceFolder } from '../fs/service-folder.ts';
-import { findMentionedGlobals } from '../process/globals.ts';
-import { ServiceProcess } from '../process/service-process.ts';
-import { BUNDLE_SUFFIX } from '../process/stack.ts';
-import { type BundledService, bundleService } from './bundle.ts';
-import { SourceLocator } from './source-locator.ts';
+import type { ServicesCode } from '../services-code.ts';
 
 /** Extra time for runs with external commands, which compute in real time and have their own timeouts. */
 const COMMAND_TIMEOUT_MS = 60_000;
@@ -46,7 +47,7 @@ function bundlePlan(scenarioFile: string, plan: ProcessPlan): BundledService | E
 }
 
 /** Compiles the output of `bundleServices` into the plug-in through which the simulator runs the hosts. */
-export function loadServices(bundlesJson: string): ProtocolProgram {
+export function loadServices(bundlesJson: string): ServicesCode {
   const servicesByKey = JSON.parse(bundlesJson) as Record<string, BundledService | ExternalCommand>;
   const starters = new Map<string, ServiceBundle | StartServer>();
   const bundles = new Map<string, BundledService>();
@@ -58,7 +59,13 @@ export function loadServices(bundlesJson: string): ProtocolProgram {
   const assertions = [...bundles.values()].map(({ script }) => findAssertions(script));
   const hasCommands = starters.size > bundles.size;
   return {
-    ...createServicesProgram(starters, (error) => locator.locateCaller(error)),
+    startProgram: (kernel, process, hostKey) => {
+      const starter = must(starters.get(getProgramKey(kernel.plan)), 'code of', kernel.hostName);
+      return typeof starter === 'function'
+        ? new CommandProcess(kernel, process, starter, hostKey)
+        : startNodeProcess(kernel, process, starter, (error) => locator.locateCaller(error));
+    },
+    startGateway,
     ...createWatchdog(locator, hasCommands ? COMMAND_TIMEOUT_MS : 0),
     locateError: (error) => locator.locateError(error),
     // What the `sometimes` and `always` assertions in the services' code ask for.
@@ -77,18 +84,11 @@ function createCommandStarter({ command, folder, prepare }: ExternalCommand): St
   }
 }
 
-function loadBundle(key: string, service: BundledService): ServiceBundle {
-  const { script, entryPath: program, projectRoot, packageFolders: packages } = service;
-  const serviceFolder =
-    projectRoot === undefined ? undefined : new ServiceFolder(projectRoot, { entryFile: program, packages });
-  return { evaluate: compile(key, script), serviceFolder };
-}
-
 /** Creates the hooks that interrupt a service in an endless loop, and find the loop in its source. */
 function createWatchdog(
   locator: SourceLocator,
   extraTimeMs: number,
-): Pick<ProtocolProgram, 'runWithTimeLimit' | 'locateEndlessLoop'> {
+): Pick<LoadedCode, 'runWithTimeLimit' | 'locateEndlessLoop'> {
   const runAsService = <T>(work: () => T): T =>
     ServiceProcess.runWithServiceSettings(work, (stack) => locator.translateStack(stack));
   return {
@@ -99,31 +99,6 @@ function createWatchdog(
       return position === undefined ? undefined : locator.locateError({ stack: ` at ${position}` });
     },
   };
-}
-
-/**
- * Matches an assignment to a property of the global object. Other code may then read it as a global variable,
- * which requires a slower `with` statement.
- */
-const GLOBAL_ASSIGNMENT = /\bglobal(?:This)?\.[\w$]+ = /;
-/** An indirect `eval` as esbuild writes it. It has to be redirected to the simulated `eval`. */
-const INDIRECT_EVAL = '(0, eval)(';
-
-/** Wraps a bundle in a function that takes the simulated globals and `require`, and compiles it. */
-function compile(key: string, script: string): ServiceBundle['evaluate'] {
-  const body = script.replaceAll(INDIRECT_EVAL, '(0, globalThis.eval)(');
-  const globalsBinding = GLOBAL_ASSIGNMENT.test(body)
-    ? 'with (globals)'
-    : `const { ${findMentionedGlobals(body).join(', ')} } = globals;`;
-  // The wrapper mimics Node's CommonJS loader, with the service as the main module.
-  const wrapped = `((globals, require) => { const module = { exports: {} }; require.main = module; ${globalsBinding}
-(function (module, exports) { ${body}
-}).call(module.exports, module, module.exports); })`;
-  return new Script(wrapped, {
-    filename: `${key}${BUNDLE_SUFFIX}`,
-    // Do not count the wrapper's first line.
-    lineOffset: -1,
-  }).runInThisContext() as ServiceBundle['evaluate'];
 }
 
 /** Built-in servers get an empty source map, so that traces only show positions in the user's code. */

@@ -1,0 +1,50 @@
+/** IP addresses and names on the simulated network. Hosts are identified by numbers from 1. */
+import { nameServiceHosts, type ServiceHost } from '../scenario/services.ts';
+
+export const LOOPBACK_ADDRESS = '127.0.0.1';
+
+/** Returns a host's IP address: 10.0.0.1 for host 1. */
+export function getAddress(host: number): string {
+  return `10.${(host >> 16) & 0xff}.${(host >> 8) & 0xff}.${host & 0xff}`;
+}
+
+export function isLoopback(address: string): boolean {
+  return address === 'localhost' || address === '::1' || /^(::ffff:)?127\.[\d.]+$/.test(address);
+}
+
+/** Whether a socket that is bound to this address accepts packets for all addresses of its host. */
+export function isWildcard(address: string): boolean {
+  return address === '' || address === '0.0.0.0' || address === '::';
+}
+
+/** The names of the hosts of one run. */
+export class HostNames {
+  readonly plans: readonly ServiceHost[];
+  readonly #names: readonly string[];
+  readonly #hostsByName = new Map<string, number[]>();
+
+  constructor(plans: readonly ServiceHost[]) {
+    this.plans = plans;
+    this.#names = nameServiceHosts(plans);
+    for (const { number, process } of plans)
+      for (const name of new Set([this.getName(number), process?.service ?? '', getAddress(number)]))
+        this.#hostsByName.set(name, [...this.findHosts(name), number]);
+  }
+
+  getName(host: number): string {
+    return this.#names[host - 1] ?? '';
+  }
+
+  /** Returns the hosts that match a host name (`shop2`), a service name (`shop`) or an IP address. */
+  findHosts(name: string): readonly number[] {
+    return this.#hostsByName.get(name.toLowerCase()) ?? [];
+  }
+
+  /** Formats an `/etc/hosts` file that lists all hosts and services. */
+  formatHostsFile(): string {
+    const lines = this.plans.map(({ number, process }) =>
+      [getAddress(number), this.getName(number), process?.service].join(' '),
+    );
+    return [`${LOOPBACK_ADDRESS} localhost`, ...lines, ''].join('\n');
+  }
+}

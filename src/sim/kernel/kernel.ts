@@ -1,0 +1,227 @@
+/**
+ * The simulated operating system of a host that runs a service, from a boot until the power fails. It outlives
+ * the host's processes: after one has ended, the kernel still sends what it wrote and answers its peers.
+ *
+ * The world hands the kernel one event at a time: a packet, a timer or a finished disk write. The kernel handles
+ * it, which may post tasks to processes, and `settle` then runs those and sends what they have written.
+ */
+import { must } from '../../base/lib/assert.ts';
+import type { NodeId, Ticks, Timer } from '../../base/lib/numbers.ts';
+import { Queue } from '../../base/lib/queue.ts';
+import type { Dice } from '../../base/lib/random.ts';
+import type { NetworkOptions } from '../scenario/scenario.ts';
+import type { ProcessPlan } from '../scenario/services.ts';
+import type { CommonNote, CustomMessage } from '../trace/kinds.ts';
+import type { HostEffects } from '../world/hosted-node.ts';
+import { type HostNames, isLoopback, isWildcard } from './addresses.ts';
+import type { DiskLog } from './disk-log.ts';
+import { EPHEMERAL_PORT_COUNT, EphemeralPorts, type Machine } from './machine.ts';
+import { KernelProcess } from './process.ts';
+import type { Packet } from './segment.ts';
+import { type Route, TcpStack } from './tcp-stack.ts';
+import { UdpStack } from './udp-stack.ts';
+import type { WallClock } from './wall-clock.ts';
+
+/** A packet on the simulated network. The trace has `text`, and the receiver saves itself parsing that. */
+export interface PacketMessage extends CustomMessage {
+  readonly packet: Packet;
+}
+
+export interface KernelOptions {
+  readonly host: number;
+  readonly names: HostNames;
+  readonly network: NetworkOptions;
+  readonly effects: HostEffects;
+  readonly disk: DiskLog;
+  readonly wallClock: WallClock;
+  readonly dice: Dice;
+  /** The random numbers that programs get. */
+  readonly programDice: Dice;
+  /** Returns a host's current node ID, which changes when the host loses its disk. */
+  readonly getNodeId: (host: number) => NodeId;
+  readonly shared: SharedState;
+}
+
+/** What all kernels of a run know. */
+export interface SharedState {
+  /** The hosts that are meant to listen on each port, or have done so in this run. */
+  readonly hostsByPort: Map<number, Set<number>>;
+  /** Whether a program has made a call that is not simulated. */
+  hasRefusedCall: boolean;
+}
+
+/** After this many packets over loopback in one step, the rest wait 1 ms, so that time goes on. */
+const MAX_LOOPBACK_PACKETS = 10_000;
+
+export class Kernel implements Machine {
+  readonly host: number;
+  readonly names: HostNames;
+  readonly network: NetworkOptions;
+  readonly dice: Dice;
+  readonly programDice: Dice;
+  readonly disk: DiskLog;
+  readonly tcp: TcpStack;
+  readonly udp: UdpStack;
+  /** Set by the host before each step. */
+  now = 0;
+  readonly #options: KernelOptions;
+  #processes: readonly KernelProcess[] = [];
+  readonly #loopback = new Queue<Packet>();
+  /** The callbacks of pending timers, by number. Numbers are reused. */
+  readonly #timers: ((() => void) | undefined)[] = [];
+  readonly #freeTimers: Timer[] = [];
+  readonly #recordedOnce = new Set<string>();
+
+  constructor(options: KernelOptions) {
+    const { host, dice } = options;
+    const { hostsByPort } = options.shared;
+    this.#options = options;
+    this.host = host;
+    this.names = options.names;
+    this.network = options.network;
+    this.dice = dice;
+    this.programDice = options.programDice;
+    this.disk = options.disk;
+    const ports = new EphemeralPorts(dice.below(EPHEMERAL_PORT_COUNT));
+    this.tcp = new TcpStack(this, ports);
+    this.udp = new UdpStack(this, ports);
+    this.tcp.onListen.add((port) => hostsByPort.set(port, (hostsByPort.get(port) ?? new Set()).add(host)));
+  }
+
+  get hostName(): string {
+    return this.names.getName(this.host);
+  }
+
+  /** What the scenario says about the process of this host. */
+  get plan(): ProcessPlan {
+    return must(this.names.plans[this.host - 1]?.process, 'process of host', this.host);
+  }
+
+  /** The time of day, in milliseconds since the start of the run. Clock faults move it. */
+  get wallTime(): number {
+    return this.#options.wallClock.read(this.now);
+  }
+
+  /** Creates a process. `onError` is called with what its tasks throw. */
+  spawn(onError: (error: unknown) => void): KernelProcess {
+    const process = new KernelProcess(this, () => this.tcp.flush(), onError);
+    this.#processes = [...this.#processes.filter(({ hasEnded }) => !hasEnded), process];
+    return process;
+  }
+
+  startTimer(ms: number, callback: () => void): () => void {
+    const timer = this.#freeTimers.pop() ?? (this.#timers.length as Timer);
+    // A function of its own, by which `stop` knows that the number has not been reused.
+    const fire = (): void => callback();
+    this.#timers[timer] = fire;
+    this.#options.effects.setTimer(timer, ms as Ticks);
+    return () => {
+      if (this.#timers[timer] !== fire) return;
+      this.#options.effects.cancelTimer(timer);
+      this.#releaseTimer(timer);
+    };
+  }
+
+  send(to: number, packet: Packet): void {
+    if (to === this.host) return this.#loopback.push(packet);
+    const message: PacketMessage = { kind: 'guest', text: JSON.stringify(packet), packet };
+    this.#options.effects.send(this.#options.getNodeId(to), message);
+  }
+
+  /** Returns where packets for an IP address go, or undefined if no host has it, so that they are lost. */
+  findRoute(address: string): Route | undefined {
+    // Linux takes the wildcard address for loopback.
+    if (isLoopback(address) || isWildcard(address)) return { host: this.host, loopback: true };
+    const [host] = this.names.findHosts(address);
+    return host === undefined ? undefined : { host };
+  }
+
+  /**
+   * Like `findRoute`, for a TCP connection. Unless addresses are real, loopback leads to another host if that is
+   * the only one with the port, as it would with all services on a developer's machine.
+   */
+  findTcpRoute(address: string, port: number): Route | undefined {
+    const route = this.findRoute(address);
+    if (route?.loopback !== true || this.network.addresses === 'real') return route;
+    const hosts = [...(this.#options.shared.hostsByPort.get(port) ?? [])];
+    if (hosts.includes(this.host)) return route;
+    const [onlyHost] = hosts;
+    if (onlyHost !== undefined && hosts.length === 1) return { host: onlyHost };
+    const names = hosts.map((host) => this.names.getName(host)).join(', ');
+    const advice =
+      hosts.length === 0
+        ? 'connect to the name of a service, or give that service its port'
+        : `${names} use that port; connect to one by name or, if the program learned this address from a client, set network: { addresses: real }`;
+    this.recordOnce({
+      kind: 'warned',
+      text: `${this.hostName} connects to ${address}:${port}, where nobody listens; ${advice}`,
+    });
+    return route;
+  }
+
+  record(note: CommonNote): void {
+    this.#options.effects.note(note);
+  }
+
+  /** Records a note unless this kernel has already done so. */
+  recordOnce(note: CommonNote): void {
+    const key = JSON.stringify(note);
+    if (!this.#recordedOnce.has(key)) this.record(note);
+    this.#recordedOnce.add(key);
+  }
+
+  /** Records that a program has made a call that is not simulated, which makes the run undecided. */
+  refuseCall(text: string): void {
+    this.#options.shared.hasRefusedCall = true;
+    this.recordOnce({ kind: 'not-simulated', text });
+  }
+
+  /** Whether `refuseCall` has been called on any host. */
+  get hasRefusedCall(): boolean {
+    return this.#options.shared.hasRefusedCall;
+  }
+
+  // The events of the world.
+
+  receive(from: number, packet: Packet): void {
+    if ('id' in packet) this.tcp.receive(from, packet);
+    else this.udp.receive(from, packet);
+  }
+
+  fireTimer(timer: Timer): void {
+    const callback = must(this.#timers[timer], 'timer', timer);
+    this.#releaseTimer(timer);
+    callback();
+  }
+
+  /** Runs all tasks that can run and sends what they write, until nothing is left to do in this millisecond. */
+  settle(): void {
+    for (let packetCount = 0; packetCount < MAX_LOOPBACK_PACKETS; packetCount += 1) {
+      while (this.#runTask());
+      this.tcp.flush();
+      const packet = this.#loopback.shift();
+      if (packet === undefined) return;
+      this.receive(this.host, packet);
+    }
+    this.startTimer(1, () => {});
+  }
+
+  #runTask(): boolean {
+    for (const process of this.#processes) {
+      const task = process.takeTask();
+      if (task === undefined) continue;
+      try {
+        process.runTask(task);
+      } catch (error) {
+        process.onError(error);
+      }
+      return true;
+    }
+    return false;
+  }
+
+  #releaseTimer(timer: Timer): void {
+    this.#timers[timer] = undefined;
+    this.#freeTimers.push(timer);
+  }
+}

@@ -1,0 +1,11 @@
+import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
+
+/** A program that runs as a process on a kernel: a Node service, or a real program under the tracer. */
+export interface RunningProgram {
+  /** Handles a signal other than SIGKILL. Called in a task of its process. */
+  signal(name: Exclude<SignalName, 'SIGKILL'>): void;
+  /** Returns the error of an `eventually` condition that has not been true yet. Called after each step. */
+  pollEventually?(): Error | undefined;
+  /** Releases what it holds outside of the simulation. It may be called more than once. */
+  discard(options: { readonly isRunOver: boolean }): void;
+}

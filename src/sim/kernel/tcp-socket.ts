@@ -1,0 +1,196 @@
+import { Queue } from '../../base/lib/queue.ts';
+import { getAddress, LOOPBACK_ADDRESS } from './addresses.ts';
+import type { Connection, ConnectionError, KeepAlive } from './connection.ts';
+import type { Machine } from './machine.ts';
+import type { KernelProcess } from './process.ts';
+
+/** Receives the events of a socket, each in a task of its process. */
+export interface SocketHandler {
+  /** The connection that the process asked for has been established. */
+  onOpen?(): void;
+  /** @returns false to stop reading until `resume` is called */
+  onData(bytes: string): boolean;
+  onEnd(): void;
+  /** Comes after the data that arrived before the error, as on Linux. */
+  onError(code: ConnectionError): void;
+}
+
+export const IGNORE_EVENTS: SocketHandler = { onData: () => true, onEnd: () => {}, onError: () => {} };
+
+/** A write that is waiting for room in the send buffer. */
+interface PendingWrite {
+  bytes: string;
+  readonly onDone: (error?: ConnectionError) => void;
+}
+
+/** A process's end of a TCP connection. */
+export class TcpSocket {
+  handler: SocketHandler = IGNORE_EVENTS;
+  readonly connection: Connection;
+  readonly process: KernelProcess;
+  /** Set if the program takes every write for done, so that `close` must still send those that wait. */
+  keepsPendingWrites = false;
+  readonly #machine: Machine;
+  /** Has the kernel send for this socket at the end of the step. */
+  readonly #markActive: (socket: TcpSocket) => void;
+  readonly #forget: () => void;
+  #pendingWrites = new Queue<PendingWrite>();
+  #isEndPending = false;
+  #isReading = true;
+  #isClosed = false;
+  #isDeliveryPosted = false;
+  readonly #reported = { open: false, end: false, error: false };
+
+  constructor(
+    machine: Machine,
+    process: KernelProcess,
+    connection: Connection,
+    markActive: (socket: TcpSocket) => void,
+  ) {
+    this.#machine = machine;
+    this.process = process;
+    this.connection = connection;
+    this.#markActive = markActive;
+    this.#reported.open = !connection.identity.isClient;
+    this.#forget = process.hold(() => this.close());
+    connection.onChange = (isMoreComing) => this.#handleChange(isMoreComing);
+    this.#handleChange(false);
+  }
+
+  get remoteHost(): number {
+    return this.connection.identity.remoteHost;
+  }
+
+  get remotePort(): number {
+    const { isClient, port, id } = this.connection.identity;
+    return isClient ? port : Number.parseInt(id, 10);
+  }
+
+  get localPort(): number {
+    const { isClient, port, id } = this.connection.identity;
+    return isClient ? Number.parseInt(id, 10) : port;
+  }
+
+  get remoteAddress(): string {
+    return this.connection.identity.loopback ? LOOPBACK_ADDRESS : getAddress(this.remoteHost);
+  }
+
+  get localAddress(): string {
+    return this.connection.identity.loopback ? LOOPBACK_ADDRESS : getAddress(this.#machine.host);
+  }
+
+  /** Writes bytes. `onDone` is called once the send buffer has taken them all, at once if they fit. */
+  write(bytes: string, onDone: (error?: ConnectionError) => void): void {
+    const { error, output } = this.connection;
+    if (error !== undefined) return onDone(this.#reported.error ? 'EPIPE' : error);
+    if (this.#isClosed || this.#isEndPending || output.hasEnded) return onDone('EPIPE');
+    if (bytes === '') return onDone();
+    this.#markActive(this);
+    if (this.#pendingWrites.length === 0 && bytes.length <= output.freeBytes) {
+      output.add(bytes);
+      return onDone();
+    }
+    this.#pendingWrites.push({ bytes, onDone });
+    this.#continueWriting();
+  }
+
+  /** Shuts down the writing side, after all that was written. */
+  end(): void {
+    this.#isEndPending = true;
+    this.#continueWriting();
+  }
+
+  /** Goes on reading after `onData` returned false. */
+  resume(): void {
+    if (this.#isReading) return;
+    this.#isReading = true;
+    this.#postDelivery();
+  }
+
+  setKeepAlive(keepAlive: KeepAlive | undefined): void {
+    this.connection.setKeepAlive(keepAlive);
+  }
+
+  /** Closes the socket. The kernel still sends what it has taken, but unread data turns the close into a reset. */
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#forget();
+    if (!this.keepsPendingWrites) this.#pendingWrites = new Queue();
+    this.connection.setKeepAlive(undefined);
+    if (!this.connection.isOpen || this.connection.input.unreadBytes > 0) this.reset();
+    else this.end();
+  }
+
+  /** Closes the socket with a reset, as SO_LINGER with a time of 0 does. */
+  reset(): void {
+    this.#isClosed = true;
+    this.#forget();
+    // A real kernel has sent earlier writes by now.
+    if (!this.process.isBlocked) this.connection.sendOutput();
+    this.connection.reset();
+  }
+
+  #handleChange(isMoreComing: boolean): void {
+    this.#markActive(this);
+    // Nobody can read data that arrives after the close.
+    if (this.#isClosed && this.connection.input.unreadBytes > 0) return this.connection.reset();
+    this.#continueWriting();
+    const { network, dice } = this.#machine;
+    // The process may wake only after the rest of this millisecond's packets, and then reads them together.
+    if (isMoreComing && !this.#isDeliveryPosted && network.reads !== 'whole' && dice.below(2) === 0) {
+      this.#isDeliveryPosted = true;
+      this.process.startTimer(0, () => this.#deliver());
+    } else this.#postDelivery();
+  }
+
+  #continueWriting(): void {
+    const { output, error } = this.connection;
+    for (let write = this.#pendingWrites.first; write !== undefined; write = this.#pendingWrites.first) {
+      const { bytes, onDone } = write;
+      if (error === undefined) {
+        const part = bytes.slice(0, output.freeBytes);
+        if (part !== '') output.add(part);
+        write.bytes = bytes.slice(part.length);
+        if (write.bytes !== '') return;
+      }
+      this.#pendingWrites.shift();
+      this.process.post(() => onDone(error));
+    }
+    if (this.#isEndPending) output.addEnd();
+    this.#markActive(this);
+  }
+
+  #postDelivery(): void {
+    if (this.#isDeliveryPosted || this.#findEvent() === undefined) return;
+    this.#isDeliveryPosted = true;
+    this.process.post(() => this.#deliver());
+  }
+
+  #findEvent(): 'open' | 'data' | 'end' | 'error' | undefined {
+    const { isOpen, input, error } = this.connection;
+    if (this.#isClosed) return undefined;
+    if (isOpen && !this.#reported.open) return 'open';
+    if (!this.#isReading) return undefined;
+    if (input.unreadBytes > 0) return 'data';
+    if (input.hasEnded && !this.#reported.end) return 'end';
+    return error !== undefined && !this.#reported.error ? 'error' : undefined;
+  }
+
+  #deliver(): void {
+    this.#isDeliveryPosted = false;
+    const event = this.#findEvent();
+    if (event === undefined) return;
+    const { input, error } = this.connection;
+    const { network, dice } = this.#machine;
+    const bytes = event === 'data' ? input.read(network.reads === 'whole' ? undefined : dice) : '';
+    if (event !== 'data') this.#reported[event] = true;
+    // Before the handler runs, since it may throw and its process may survive that.
+    this.#markActive(this);
+    this.#postDelivery();
+    if (event === 'open') this.handler.onOpen?.();
+    else if (event === 'end') this.handler.onEnd();
+    else if (event === 'error') this.handler.onError(error ?? 'ECONNRESET');
+    else if (!this.handler.onData(bytes)) this.#isReading = false;
+  }
+}

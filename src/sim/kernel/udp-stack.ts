@@ -1,0 +1,92 @@
+import { getAddress, LOOPBACK_ADDRESS } from './addresses.ts';
+import type { EphemeralPorts, Machine } from './machine.ts';
+import type { KernelProcess } from './process.ts';
+import type { Datagram } from './segment.ts';
+import { isReachable, type Route } from './tcp-stack.ts';
+
+/** The largest payload of a datagram over IPv4. A larger one fails with EMSGSIZE. */
+export const MAX_DATAGRAM_BYTES = 65_507;
+/** Source: Linux, rmem_default. Each datagram counts with the memory that the kernel needs for it. */
+const RECEIVE_BUFFER_BYTES = 212_992;
+const DATAGRAM_OVERHEAD_BYTES = 768;
+
+export interface UdpPeer {
+  readonly address: string;
+  readonly port: number;
+}
+
+/** Receives the events of a UDP socket, each in a task of its process. */
+export interface UdpHandler {
+  onMessage(bytes: string, from: UdpPeer): void;
+  /** Nobody listens where a datagram went. Linux tells only a socket that is connected to that peer. */
+  onUnreachable(peer: UdpPeer): void;
+}
+
+export interface UdpSocket {
+  readonly port: number;
+  /** Sends at most `MAX_DATAGRAM_BYTES`, which may be lost, duplicated or overtaken. */
+  send(bytes: string, route: Route, port: number): void;
+  close(): void;
+}
+
+interface Binding {
+  readonly process: KernelProcess;
+  readonly address: string;
+  readonly handler: UdpHandler;
+  queuedBytes: number;
+}
+
+/** The UDP layer of one host. */
+export class UdpStack {
+  readonly #machine: Machine;
+  readonly #ports: EphemeralPorts;
+  readonly #bindings = new Map<number, Binding>();
+
+  constructor(machine: Machine, ports: EphemeralPorts) {
+    this.#machine = machine;
+    this.#ports = ports;
+  }
+
+  /** Binds a socket, to an ephemeral port for 0. Returns undefined if the port is in use. */
+  bind(process: KernelProcess, local: UdpPeer, handler: UdpHandler): UdpSocket | undefined {
+    const fromPort = local.port === 0 ? this.#ports.take((port) => this.#bindings.has(port)) : local.port;
+    if (fromPort === undefined || this.#bindings.has(fromPort)) return undefined;
+    const binding = { process, address: local.address, handler, queuedBytes: 0 };
+    this.#bindings.set(fromPort, binding);
+    const close = (): void => {
+      forget();
+      if (this.#bindings.get(fromPort) === binding) this.#bindings.delete(fromPort);
+    };
+    const forget = process.hold(close);
+    const send = (data: string, { host, loopback }: Route, port: number): void => {
+      const transmit = (): void =>
+        this.#machine.send(host, { kind: 'datagram', fromPort, port, data, loopback });
+      if (process.isBlocked) process.post(transmit);
+      else transmit();
+    };
+    return { port: fromPort, send, close };
+  }
+
+  receive(from: number, { kind, fromPort, port, data = '', loopback }: Datagram): void {
+    const binding = this.#bindings.get(port);
+    if (
+      binding === undefined ||
+      (kind === 'datagram' && !isReachable(this.#machine, binding.address, loopback))
+    ) {
+      if (kind === 'datagram')
+        this.#machine.send(from, { kind: 'unreachable', fromPort: port, port: fromPort, loopback });
+      return;
+    }
+    // A process that does not read loses what does not fit.
+    if (binding.queuedBytes >= RECEIVE_BUFFER_BYTES) return;
+    const size = data.length + DATAGRAM_OVERHEAD_BYTES;
+    const peer = { address: loopback ? LOOPBACK_ADDRESS : getAddress(from), port: fromPort };
+    binding.queuedBytes += size;
+    binding.process.post(() => {
+      binding.queuedBytes -= size;
+      if (this.#bindings.get(port) !== binding) return;
+      if (kind === 'datagram') binding.handler.onMessage(data, peer);
+      else binding.handler.onUnreachable(peer);
+    });
+  }
+}

@@ -1,0 +1,51 @@
+/** The entry of this folder: starts simulated Node processes on a kernel. */
+import type Http from 'node:http';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { KernelProcess } from '../../sim/kernel/process.ts';
+import type { RunningProgram } from '../../sim/kernel/program.ts';
+import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
+import type { Globals } from '../sandbox/globals/create-globals.ts';
+import type { ServiceFolder } from './fs/service-folder.ts';
+import { ExternalRequests } from './http/external-request.ts';
+import { createModules } from './modules/create-modules.ts';
+import { ServiceProcess } from './process/service-process.ts';
+
+/** A Node service, bundled so that it can run in the simulator. */
+export interface ServiceBundle {
+  /** Runs the service's code from scratch. Called once per process, so processes share no module state. */
+  readonly evaluate: (globals: Globals, require: (name: string) => unknown) => void;
+  /** The folder with the service's code and data; undefined for a built-in server, which has no files. */
+  readonly serviceFolder: ServiceFolder | undefined;
+}
+
+/** @param locateError returns where in the user's code an error was created, or an empty string */
+export function startNodeProcess(
+  kernel: Kernel,
+  kernelProcess: KernelProcess,
+  { evaluate, serviceFolder }: ServiceBundle,
+  locateError: (error: Error) => string,
+): RunningProgram {
+  const process = new ServiceProcess(kernel, kernelProcess, { serviceFolder, locateError });
+  const { globals, requireBuiltin } = createModules(process);
+  kernelProcess.post(() => evaluate(globals, requireBuiltin));
+  return {
+    signal: (name) => process.signal(name),
+    pollEventually: () => process.assertions.pollEventually(),
+    discard: () => process.onDiscard(),
+  };
+}
+
+/** Starts a process without code of the user, which sends operations to the host's service as HTTP requests. */
+export function startGateway(kernel: Kernel, kernelProcess: KernelProcess) {
+  const process = new ServiceProcess(kernel, kernelProcess, {
+    serviceFolder: undefined,
+    locateError: () => '',
+  });
+  const { requireBuiltin } = createModules(process);
+  const requests = new ExternalRequests(process, () => (requireBuiltin('http') as typeof Http).request);
+  return {
+    send: (operation: ClientRequest, reply: (answer: Answer) => void): void =>
+      kernelProcess.post(() => requests.send(operation, reply)),
+    discard: (): void => process.onDiscard(),
+  };
+}

@@ -1,0 +1,201 @@
+import { assert } from '../../base/lib/assert.ts';
+import type { NodeId, Tick } from '../../base/lib/numbers.ts';
+import type { BatchedRequest, ClientInput } from '../../base/model/client-input.ts';
+import { UNAVAILABLE } from '../../base/model/operation.ts';
+import type { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import type { Kernel, PacketMessage } from '../../sim/kernel/kernel.ts';
+import type { KernelProcess } from '../../sim/kernel/process.ts';
+import type { RunningProgram } from '../../sim/kernel/program.ts';
+import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
+import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
+import type { AnyMessage } from '../../sim/trace/kinds.ts';
+import type { Host } from '../../sim/world/host.ts';
+import type { HostInput, NodeView } from '../../sim/world/hosted-node.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
+import type { Progress } from '../protocol/time-limit.ts';
+import { addErrorContext, getMessage, isProgramError } from '../sandbox/error-context.ts';
+import type { ServicesCode } from './services-code.ts';
+
+export interface KernelNodeOptions {
+  readonly host: Host;
+  readonly hostCount: number;
+  readonly code: ServicesCode;
+  readonly requests: RequestQueue;
+  readonly progress: Progress;
+  readonly onError: CustomProtocol['onError'];
+}
+
+/**
+ * One boot of a host that runs a service. It passes the world's events to the kernel, and does the job of a
+ * process manager: it starts, signals and restarts the service's process.
+ */
+export class KernelNode implements ServingNode {
+  readonly #kernel: Kernel;
+  readonly #options: KernelNodeOptions;
+  #process: KernelProcess | undefined;
+  #program: RunningProgram | undefined;
+  /** Whether `kill` or an error has ended the process, rather than the process itself or a signal. */
+  #hasFailed = false;
+  #stopRestartTimer: (() => void) | undefined;
+  #gateway: ReturnType<ServicesCode['startGateway']> | undefined;
+
+  constructor(kernel: Kernel, options: KernelNodeOptions) {
+    this.#kernel = kernel;
+    this.#options = options;
+  }
+
+  step(input: HostInput): void {
+    this.#beginStep(input.now);
+    assert(input.kind !== 'snapshotted', 'a kernel makes no snapshots');
+    if (input.kind === 'started') this.#start();
+    else if (input.kind === 'elapsed') this.#kernel.fireTimer(input.timer);
+    else this.#kernel.disk.handleDurable(input.index);
+    this.#endStep();
+  }
+
+  receive(from: NodeId, message: AnyMessage, now: Tick): void {
+    this.#beginStep(now);
+    this.#kernel.receive(hostNumber(from, this.#options.hostCount), (message as PacketMessage).packet);
+    this.#endStep();
+  }
+
+  request(input: ClientInput, now: Tick): void {
+    const { requests, host } = this.#options;
+    this.#beginStep(now);
+    if (input.kind === 'requested') this.#sendOperation(input);
+    else if (input.kind === 'requested-many')
+      for (const request of input.requests) this.#sendOperation(request);
+    else if (input.kind === 'requested-keys') requests.replyKeys(host, input.request, UNAVAILABLE);
+    this.#endStep();
+  }
+
+  timerName(): string {
+    return 'system';
+  }
+
+  view(): NodeView {
+    return { members: [this.#options.host.nodeId], records: [] };
+  }
+
+  /** Sends a signal. A paused process handles it when it resumes, but SIGKILL ends it at once. */
+  signal(name: SignalName, now: Tick): void {
+    if (this.#process === undefined || this.#process.hasEnded) return;
+    this.#beginStep(now);
+    this.#kernel.record({ kind: 'said', text: `gets ${name}` });
+    if (name === 'SIGKILL') {
+      this.#kernel.record({ kind: 'said', text: 'is ended by SIGKILL' });
+      this.#end();
+    } else this.#process.post(() => this.#program?.signal(name));
+    this.#endStep();
+  }
+
+  kill(now: Tick): void {
+    this.#hasFailed ||= this.#process?.hasEnded === false;
+    this.signal('SIGKILL', now);
+  }
+
+  restart(now: Tick): void {
+    this.#beginStep(now);
+    this.#end();
+    this.#start();
+    this.#endStep();
+  }
+
+  heal(now: Tick): void {
+    if (this.#hasFailed) this.restart(now);
+  }
+
+  updatePaused(now: Tick): void {
+    this.#beginStep(now);
+    if (this.#process !== undefined) this.#process.isPaused = this.#options.host.state === 'paused';
+    this.#endStep();
+  }
+
+  /** Called at the end of the run. Throws a `CustomProtocolError` if an `eventually` never became true. */
+  checkEventually(): void {
+    const error = this.#pollEventually();
+    if (error !== undefined && !this.#kernel.hasRefusedCall) throw this.#addContext(error);
+  }
+
+  /** Releases what the node holds outside of the simulation, when its host boots again or the run is over. */
+  discard(options: { readonly isRunOver: boolean }): void {
+    this.#program?.discard(options);
+    this.#gateway?.discard();
+  }
+
+  #start(): void {
+    const { code, host } = this.#options;
+    this.#stopRestartTimer?.();
+    this.#hasFailed = false;
+    this.#kernel.tcp.listenedPorts.clear();
+    const process = this.#kernel.spawn((error) => this.#handleError(error));
+    process.isPaused = host.state === 'paused';
+    this.#process = process;
+    process.post(() => {
+      this.#program = code.startProgram(this.#kernel, process, host);
+    });
+  }
+
+  #end(): void {
+    this.#process?.end();
+    this.#program?.discard({ isRunOver: false });
+  }
+
+  /** Ends the process if the scenario allows for errors, and otherwise the run. */
+  #handleError(thrown: unknown): void {
+    const { onError } = this.#options;
+    const error = this.#addContext(thrown);
+    // After a call that is not simulated the run is undecided anyway, and the error may come from that call.
+    if (!isProgramError(error) || (onError === undefined && !this.#kernel.hasRefusedCall)) throw error;
+    // Omit the source location: its path depends on the machine, and would change the run's digest.
+    this.#kernel.record({ kind: 'said', text: `throws ${getMessage(thrown)}` });
+    this.#end();
+    this.#hasFailed = true;
+    if (typeof onError === 'object')
+      this.#stopRestartTimer = this.#kernel.startTimer(onError.restart, () => this.#start());
+  }
+
+  #sendOperation({ request, operation }: BatchedRequest): void {
+    const { code, requests, host } = this.#options;
+    if (this.#process?.hasEnded !== false) return requests.reply(host, request, UNAVAILABLE);
+    this.#gateway ??= code.startGateway(
+      this.#kernel,
+      this.#kernel.spawn((error) => {
+        throw this.#addContext(error);
+      }),
+    );
+    let hasReplied = false;
+    this.#gateway.send(operation, (answer) => {
+      if (!hasReplied) requests.reply(host, request, answer);
+      hasReplied = true;
+    });
+  }
+
+  #beginStep(now: Tick): void {
+    const { host, progress } = this.#options;
+    this.#kernel.now = now;
+    // For the watchdog, which reports where a run hangs.
+    progress.steps += 1;
+    progress.host = host.number;
+    progress.now = now;
+  }
+
+  #endStep(): void {
+    this.#kernel.settle();
+    // A condition that is still false is no error until the run ends.
+    this.#pollEventually();
+  }
+
+  #pollEventually(): Error | undefined {
+    try {
+      return this.#hasFailed ? undefined : this.#program?.pollEventually?.();
+    } catch (error) {
+      throw this.#addContext(error);
+    }
+  }
+
+  #addContext(error: unknown): Error {
+    return addErrorContext(error, this.#options.code, `${this.#kernel.hostName}, tick ${this.#kernel.now}`);
+  }
+}

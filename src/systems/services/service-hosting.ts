@@ -1,0 +1,86 @@
+import type { Tick } from '../../base/lib/numbers.ts';
+import { Dice } from '../../base/lib/random.ts';
+import type { RequestQueue } from '../../sim/clients/request-queue.ts';
+import { HostNames } from '../../sim/kernel/addresses.ts';
+import { DiskLog } from '../../sim/kernel/disk-log.ts';
+import { Kernel, type SharedState } from '../../sim/kernel/kernel.ts';
+import { WallClock } from '../../sim/kernel/wall-clock.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Recovery } from '../../sim/world/disk/disk-content.ts';
+import type { Host } from '../../sim/world/host.ts';
+import type { Hosting, ProcessControls } from '../../sim/world/hosting.ts';
+import type { World } from '../../sim/world/world.ts';
+import type { Progress, WatchedHosting } from '../protocol/time-limit.ts';
+import { KernelNode } from './kernel-node.ts';
+import type { ServicesCode } from './services-code.ts';
+
+/** Runs services on simulated hosts. Each boot of a host gets a kernel, which runs the service's process. */
+export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
+  readonly requests: RequestQueue;
+  readonly progress: Progress = { steps: 0, host: 0, now: 0 };
+  readonly processes: ProcessControls<KernelNode> = {
+    signal: (host, name) => this.#world.callNode(host, (node, now) => node.signal(name, now)),
+    kill: (host) => this.#world.callNode(host, (node, now) => node.kill(now)),
+    restart: (host) => this.#world.callNode(host, (node, now) => node.restart(now)),
+    heal: (host) => this.#world.callNode(host, (node, now) => node.heal(now)),
+    updatePaused: (host) => this.#world.callNode(host, (node, now) => node.updatePaused(now)),
+    setWallClock: (host, fault) => this.#getWallClock(host).applyFault(fault, this.#world.now),
+  };
+  readonly #scenario: Scenario;
+  readonly #code: ServicesCode;
+  readonly #world: World<KernelNode>;
+  readonly #names: HostNames;
+  readonly #wallClocks: WallClock[] = [];
+  readonly #shared: SharedState = { hostsByPort: new Map(), hasRefusedCall: false };
+
+  constructor(scenario: Scenario, code: ServicesCode, world: World<KernelNode>, requests: RequestQueue) {
+    this.#scenario = scenario;
+    this.#code = code;
+    this.#world = world;
+    this.requests = requests;
+    this.#names = new HostNames(scenario.hosts);
+    const { hostsByPort } = this.#shared;
+    for (const { number, process: { port } = {} } of scenario.hosts)
+      if (port !== undefined) hostsByPort.set(port, (hostsByPort.get(port) ?? new Set()).add(number));
+  }
+
+  getHostName(host: number): string {
+    return this.#names.getName(host);
+  }
+
+  boot(host: Host<KernelNode>, recovered: Recovery, now: Tick): KernelNode {
+    // The node of the host's previous boot, if any.
+    host.node?.discard({ isRunOver: false });
+    const world = this.#world;
+    const { effects, random } = world;
+    const boot = `n${host.number}/${host.bootCount}`;
+    const kernel = new Kernel({
+      host: host.number,
+      names: this.#names,
+      network: this.#scenario.network,
+      effects,
+      disk: new DiskLog(host.disk, recovered, effects),
+      wallClock: this.#getWallClock(host),
+      dice: new Dice(random.openStream(`kernel/${boot}`)),
+      programDice: new Dice(random.openStream(`guest/${boot}`)),
+      getNodeId: (otherHost) => world.host(otherHost).nodeId,
+      shared: this.#shared,
+    });
+    kernel.now = now;
+    const { requests, progress } = this;
+    const onError = this.#scenario.protocol?.onError;
+    return new KernelNode(kernel, {
+      host,
+      code: this.#code,
+      requests,
+      progress,
+      onError,
+      hostCount: world.hosts.length,
+    });
+  }
+
+  #getWallClock({ number }: Host<KernelNode>): WallClock {
+    this.#wallClocks[number] ??= new WallClock();
+    return this.#wallClocks[number];
+  }
+}

@@ -1,0 +1,22 @@
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { KernelProcess } from '../../sim/kernel/process.ts';
+import type { RunningProgram } from '../../sim/kernel/program.ts';
+import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
+import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
+
+/** Sends an operation of a test or a workload to the service of a host. `reply` may be called more than once. */
+export type Gateway = (operation: ClientRequest, reply: (answer: Answer) => void) => void;
+
+/** The loaded programs of a scenario's services. `load/load.ts` creates it. */
+export interface ServicesCode extends LoadedCode {
+  /**
+   * Starts the program that the scenario assigns to the kernel's host.
+   * @param hostKey identifies the host: the same object across its boots, and unique to this run
+   */
+  startProgram(kernel: Kernel, process: KernelProcess, hostKey: object): RunningProgram;
+  /** Starts the process through which requests from outside reach a host. */
+  startGateway(
+    kernel: Kernel,
+    process: KernelProcess,
+  ): { readonly send: Gateway; readonly discard: () => void };
+}
