@@ -7,12 +7,12 @@ import { repositoryRoot } from '../tidy/repository.ts';
 import { applyMutant, type Mutant } from './mutant.ts';
 
 /** The entry of the unchanged core. The script has it under the global name `sound`, for comparison. */
-const SOUND = "export { failuresOf } from './src/runner/run/failures.ts';";
+const SOUND = "export { findFailures } from './src/runner/run/failures.ts';";
 /** The entry of the core with the bug, which runs the job of a worker. */
 const MUTANT = `
 import { parentPort, workerData } from 'node:worker_threads';
-import { runJob } from './worker.ts';
-runJob(workerData, (finding) => parentPort.postMessage(finding), sound.failuresOf);
+import { runJob } from './test/mutants/worker.ts';
+runJob(workerData, (finding) => parentPort.postMessage(finding), sound.findFailures);
 `;
 
 /** Makes scripts for workers out of the sources. */
