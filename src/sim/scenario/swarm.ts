@@ -6,8 +6,8 @@ import { SWARM_HEAL_TICK } from './expand/schedule.ts';
 import type { FaultEntry } from './faults/entry-types.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
 import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
+import { findRefusal } from './file/fault-refusals.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
-import { findServiceRefusal } from './file/service-faults.ts';
 import { planServices } from './file/service-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
 import type { SwarmTargets } from './swarm/fault-generator.ts';
@@ -174,7 +174,7 @@ function drawFaults(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRandom
     const { most: maxFaultsPerKind } = ranges;
     const length = random.integer(`${kind}/count`, { min: 1, max: maxFaultsPerKind });
     return Array.from({ length }, (_, index) => drawFault(kind, index, targets, getHealTick(file), random))
-      .filter((entries) => entries.every((entry) => findServiceRefusal(file, entry) === undefined))
+      .filter((entries) => entries.every((entry) => findRefusal(file, entry) === undefined))
       .flat();
   });
 }

@@ -1,13 +1,10 @@
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { type CheckerName, PROTOCOL_CHECKERS } from '../expectation.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
+import { findRefusal } from './fault-refusals.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
-import { findServiceRefusal } from './service-faults.ts';
 import type { ReportError } from './with-check.ts';
-
-/** Entries of `faults` that only make sense for the built-in store's ring. */
-const RING_FAULTS = ['leave', 'dismiss', 'change'];
 
 const NO_PROGRAM_PROBLEM = 'Maelstrom requests need a program that replies to them';
 const NO_PROGRAM_REMEDY = 'protocol: { command, speaks: maelstrom } in the same file';
@@ -30,11 +27,7 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
     const path = ['faults', index, entryKind];
     if (entryKind === 'call' && !isMaelstromProgram(protocol))
       reportError(path, NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
-    if (entryKind === 'signal' && services === undefined)
-      reportError(path, 'only services can receive signals', 'crash or restart');
-    if (entryKind === 'kill' && services === undefined)
-      reportError(path, 'only services have a process apart from their host', 'crash');
-    const refusal = findServiceRefusal(file, entry);
+    const refusal = findRefusal(file, entry);
     if (refusal !== undefined) reportError(path, refusal.problem, refusal.allowed);
   }
   if (protocol !== undefined || services !== undefined) rejectStoreFields(file, reportError);
@@ -46,9 +39,9 @@ function isMaelstromProgram(protocol: ScenarioFile['protocol']) {
   return typeof protocol === 'object';
 }
 
-/** Reports the fields, checkers and faults that apply only to the built-in store, in a file that runs something else. */
+/** Reports the fields and checkers that apply only to the built-in store, in a file that runs something else. */
 function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
-  const { protocol, expect, faults, fieldsInFile, cluster, workload } = file;
+  const { protocol, expect, fieldsInFile, cluster, workload } = file;
   const software = isMaelstromProgram(protocol) ? protocol.command : (protocol ?? SERVICES_PLACEHOLDER);
   const reject = (
     path: Path,
@@ -70,8 +63,6 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
     : PROTOCOL_CHECKERS;
   for (const { checker } of expect)
     if (!applicableCheckers.includes(checker)) reject(['expect', checker], joinWithOr(applicableCheckers));
-  for (const [index, { entryKind }] of faults.entries())
-    if (RING_FAULTS.includes(entryKind)) reject(['faults', index, entryKind]);
 }
 
 /** `services` replaces both `protocol` and `cluster`: each service declares its own program and hosts. */

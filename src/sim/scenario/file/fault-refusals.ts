@@ -1,0 +1,76 @@
+import type { FaultEntry } from '../faults/entry-types.ts';
+import { SERVICES_PLACEHOLDER } from '../services.ts';
+import type { AnyHosts } from './hosts.ts';
+import type { ScenarioFile } from './scenario-fields.ts';
+import { planServices } from './service-fields.ts';
+
+/** Why an entry of `faults` cannot take effect, and what is allowed instead. */
+export interface Refusal {
+  readonly problem: string;
+  readonly allowed: string;
+}
+
+/** Entries of `faults` that change the ring of the built-in store. */
+const RING_FAULTS = ['leave', 'dismiss', 'change'];
+
+/**
+ * Returns why a fault would have no effect on a host that it may hit, or undefined if it has one. Such a fault
+ * is refused in a file, and a swarm does not draw it.
+ */
+export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | undefined {
+  const { protocol, services } = file;
+  const { entryKind } = entry;
+  if (RING_FAULTS.includes(entryKind) && (protocol ?? services) !== undefined) {
+    const software = typeof protocol === 'object' ? protocol.command : (protocol ?? SERVICES_PLACEHOLDER);
+    return {
+      problem: `${entryKind} applies only to the built-in store, but the hosts run ${software}`,
+      allowed: `fields that apply to any protocol, or a scenario without ${software}`,
+    };
+  }
+  switch (entry.entryKind) {
+    case 'signal':
+      return services
+        ? undefined
+        : { problem: 'only services can receive signals', allowed: 'crash or restart' };
+    case 'kill':
+      return services
+        ? undefined
+        : { problem: 'only services have a process apart from their host', allowed: 'crash' };
+    case 'join':
+      return (
+        services && {
+          problem: 'a service has no cluster to join',
+          allowed: 'a service of its own with start: TICK',
+        }
+      );
+    case 'disk':
+      return findHostWithoutDisk(file, entry.disk.host);
+    case 'crash':
+    case 'restart': {
+      const isFromBackup = typeof entry.disk === 'object' && entry.disk.swapped === undefined;
+      return isFromBackup
+        ? findHostWithoutDisk(file, entry.entryKind === 'crash' ? entry.crash : entry.restart)
+        : undefined;
+    }
+    default:
+      return undefined;
+  }
+}
+
+function findHostWithoutDisk(file: ScenarioFile, hosts: AnyHosts): Refusal | undefined {
+  if (typeof file.protocol === 'object')
+    return {
+      problem: 'the disk of a Maelstrom program is not simulated',
+      allowed: 'crash, also with disk: lost',
+    };
+  // Hosts that are chosen during the run may be any.
+  const plans = planServices(file).flatMap(({ number, process }) =>
+    process && (!Array.isArray(hosts) || hosts.includes(number)) ? [process] : [],
+  );
+  const allowed = 'the host of a service with a file';
+  if (plans.some(({ use }) => use !== undefined))
+    return { problem: 'the small Redis keeps nothing on disk', allowed };
+  return plans.some(({ command }) => command !== undefined)
+    ? { problem: 'the disk of a service with a command is not simulated', allowed }
+    : undefined;
+}
