@@ -42,7 +42,7 @@ const period = { at: 300, until: 500 };
 function listFaults([a, b]: readonly string[]): Readonly<
   Record<string, readonly [faults: object[], without?: object[]]>
 > {
-  const crash = { at: 400, until: 450, crash: a };
+  const crash = { at: 405, until: 457, crash: a };
   const pause = { at: 300, pause: a };
   const loss = { at: 300, loss: '100%', fault: 7 };
   const alone = (entry: object) => [[{ ...period, ...entry }]] as [object[]];
