@@ -33,14 +33,15 @@ void create_clock(nanoseconds epoch) {
   virtual_clock->epoch = epoch;
 }
 
-/** Resumes the thread with a ptrace request and waits until it stops. SIGALRM may interrupt the wait. */
-static void run_to_next_stop(struct thread *thread, int request) {
+/** Resumes the thread with a ptrace request and returns the status of its next stop. SIGALRM may interrupt the wait. */
+static int run_to_next_stop(struct thread *thread, int request) {
   int status;
   ptrace(request, thread->tid, 0, 0);
   while (waitpid(thread->tid, &status, __WALL) < 0 && errno == EINTR) continue;
+  return status;
 }
 
-/** Makes a stopped thread execute a system call. The call must be one that the filter lets through. */
+/** Makes a stopped thread execute a system call. No handler sees it. */
 int64_t inject_call(struct thread *thread, int number, uint64_t arg1, uint64_t arg2, uint64_t arg3, uint64_t arg4,
                     uint64_t arg5, uint64_t arg6) {
   struct registers before, call;
@@ -55,7 +56,8 @@ int64_t inject_call(struct thread *thread, int number, uint64_t arg1, uint64_t a
   call.result = number;
   call.arg1 = arg1, call.arg2 = arg2, call.arg3 = arg3, call.arg4 = arg4, call.arg5 = arg5, call.arg6 = arg6;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
-  run_to_next_stop(thread, PTRACE_SINGLESTEP);
+  // A call that the filter intercepts, such as a server's `open`, stops once more on its way.
+  while (run_to_next_stop(thread, PTRACE_SINGLESTEP) >> 16 == PTRACE_EVENT_SECCOMP) continue;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &call);
   ptrace(PTRACE_POKETEXT, thread->tid, before.rip, saved_instruction);
   ptrace(PTRACE_SETREGS, thread->tid, 0, &before);
