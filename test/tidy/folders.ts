@@ -71,12 +71,11 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'prom-client',
     'valibot',
     'yaml',
-  ],
   'store/client': ['node:', 'undici'],
   'store/torture': ['node:'],
   'runner/open': ['node:', 'yaml'],
   'runner/sweep': ['node:', 'bullmq', 'ioredis'],
-  cli: ['node:', 'yargs', 'chalk', 'yaml', 'valibot', 'esbuild'],
+  cli: ['node:', 'yargs', 'chalk', 'yaml', 'valibot'],
   api: ['node:'],
   // Computed: the protocol that `orrery play` serves beside the page.
   web: ['vue', 'vite', '@vitejs/', 'uplot', 'd3-selection', 'd3-zoom', '@tanstack/', '(computed)'],

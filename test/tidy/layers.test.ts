@@ -37,7 +37,7 @@ test('every listed package is imported', (t) => {
 });
 
 test('only runner/run starts a simulation', (t) => {
-  const starters = sourcesUnder('src').filter(({ text }) => /new Simulation\b|playSimulation\(/.test(text));
+  const starters = sourcesUnder('src').filter(({ text }) => /new Simulation\b|\bplaySimulation\(/.test(text));
   t.deepEqual(starters.map(({ fileName }) => fileName).toSorted(), [
     'src/runner/run/simulate.ts',
     'src/runner/run/simulation.ts',

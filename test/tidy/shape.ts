@@ -21,7 +21,9 @@ function barrel(node: ts.Node): string | undefined {
     return 're-exports a whole file';
   if (!ts.isSourceFile(node) || ENTRY.test(node.fileName) || node.statements.length === 0) return undefined;
   const own = node.statements.filter(
-    (part) => !ts.isImportDeclaration(part) && !(ts.isExportDeclaration(part) && part.moduleSpecifier),
+    (part) =>
+      !(ts.isImportDeclaration(part) && part.importClause) &&
+      !(ts.isExportDeclaration(part) && part.moduleSpecifier),
   );
   return own.length === 0 ? 'only passes on what others export' : undefined;
 }
