@@ -70,7 +70,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'pino',
     'prom-client',
     'valibot',
-    'yaml',
+  ],
   'store/client': ['node:', 'undici'],
   'store/torture': ['node:'],
   'runner/open': ['node:', 'yaml'],
