@@ -18,7 +18,7 @@ const watcher = { client: { file: 'watcher.js', start: 50 } };
 const HOSTS = {
   store: {
     names: ['n1', 'n2'],
-    fields: { cluster: { nodes: 4 }, workload: { operations: 200, start: 150, think: 5 } },
+    fields: { cluster: { nodes: 4 }, settings: { agreedRing: true }, workload: { operations: 200, start: 150, think: 5 } },
   },
   protocol: { names: ['n1', 'n2'], fields: { protocol: 'protocol.js', cluster: { nodes: 2 } } },
   maelstrom: {
@@ -79,7 +79,7 @@ function listFaults([a, b]: readonly string[]): Readonly<
     change: [
       [
         { at: 300, leave: a },
-        { at: 302, change: 'cancel' },
+        { at: 305, change: 'cancel' },
       ],
       [{ at: 300, leave: a }],
     ],

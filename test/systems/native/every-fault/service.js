@@ -1,4 +1,4 @@
-// Appends the time to a file for each connection, syncs it, and answers with the file.
+// Appends the time to a file for each connection, syncs it, and answers with its count of connections and the file.
 import { open, readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 
@@ -13,7 +13,9 @@ async function append() {
   return readFile('log');
 }
 
+let count = 0;
 createServer({ allowHalfOpen: true }, async (socket) => {
   socket.on('error', () => {}).resume();
-  socket.end(await append().catch(({ code }) => code));
+  count += 1;
+  socket.end(`${count}: ${await append().catch(({ code }) => code)}`);
 }).listen(6379);

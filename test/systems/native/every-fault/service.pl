@@ -1,4 +1,4 @@
-# Appends the time to a file for each connection, syncs it, and answers with the file.
+# Appends the time to a file for each connection, syncs it, and answers with its count of connections and the file.
 use IO::Socket::INET;
 $SIG{PIPE} = 'IGNORE';
 my $server = IO::Socket::INET->new(LocalPort => 6379, Listen => 64) or die $!;
@@ -12,6 +12,6 @@ while (my $client = $server->accept) {
   $folder->sync;
   seek($file, 0, 0);
   my @log = <$file>;
-  print $client @log;
+  print $client ++$count, ': ', @log;
   1 while <$client>;
 }
