@@ -1,6 +1,8 @@
-import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
+import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { brotliDecompressSync, gunzipSync, inflateSync } from 'node:zlib';
+import { refuseOptions } from '../net/options.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
+import { createFetchAgent, limitRequest, toFetchError } from './fetch-limits.ts';
 
 /** A request, as Node's `fetch` passes it to its dispatcher. Source: undici, docs/api/Dispatcher.md. */
 interface DispatchOptions {
@@ -40,23 +42,27 @@ export function createFetch(
   httpRequest: RequestFunction,
   httpsRequest: RequestFunction,
 ): typeof fetch {
+  const agents: Record<string, Agent> = {};
   const dispatch = (options: DispatchOptions, handler: DispatchHandler): boolean => {
     const url = new URL(options.path, options.origin);
     const { headers, convertChunk } = withSeededBoundary(
       options.headers,
       serviceProcess.randomBelow(BOUNDARY_COUNT),
     );
+    agents[url.protocol] ??= createFetchAgent(url.protocol);
     const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, {
       method: options.method,
       headers,
+      agent: agents[url.protocol],
     });
     let isFinished = false;
     const fail = (error: Error): void => {
       if (isFinished) return;
       isFinished = true;
       request.destroy();
-      handler.onError(error);
+      handler.onError(toFetchError(error));
     };
+    limitRequest(serviceProcess, request, url, fail);
     handler.onConnect((reason) => fail(reason ?? new Error('aborted')));
     request.on('error', fail);
     request.on('response', (response) => {
@@ -70,7 +76,10 @@ export function createFetch(
     return true;
   };
   // `dispatcher` is undici's extension of the standard options.
-  return (input, init) => fetch(input, { ...init, dispatcher: { dispatch } } as object);
+  return (input, init) => {
+    refuseOptions('fetch', init, ['dispatcher']);
+    return fetch(input, { ...init, dispatcher: { dispatch } } as object);
+  };
 }
 
 /** Returns a request's headers and a converter for its body, with `boundaryNumber` in any form boundary. */

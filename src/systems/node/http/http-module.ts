@@ -3,15 +3,12 @@ import { ProcessClass } from '../modules/process-class.ts';
 import { connect } from '../net/net-module.ts';
 import { SimulatedServer } from '../net/server.ts';
 import type { SimulatedSocket } from '../net/socket.ts';
-import { connectSecurely } from '../net/tls-module.ts';
+import { connectSecurely, makeSecure } from '../net/tls-module.ts';
 import { defineLazily } from '../process/define-lazily.ts';
 import { ServiceProcess } from '../process/service-process.ts';
+import { type HttpSocket, ServerConnections } from './server-connections.ts';
 
 type Arguments = readonly unknown[];
-/** `_httpMessage` is Node's internal reference to the response in progress. Source: lib/_http_server.js. */
-interface HttpSocket {
-  readonly _httpMessage?: object | null;
-}
 
 let lastDate = { second: Number.NaN, text: '' };
 
@@ -53,7 +50,7 @@ class HttpServer extends http.Server {
   // The methods that are copied from `SimulatedServer` below need these fields.
   readonly sockets = new Set<SimulatedSocket>();
   bound: SimulatedServer['bound'] = undefined;
-  allowHalfOpen = true;
+  readonly httpConnections = new ServerConnections();
 
   constructor(...args: Arguments) {
     const [first, second] = args;
@@ -62,6 +59,17 @@ class HttpServer extends http.Server {
     if (typeof onRequest === 'function') this.on('request', onRequest as http.RequestListener);
     // Node's own listener starts a real timer, which closes connections with incomplete requests.
     this.removeAllListeners('listening');
+    this.on('listening', () => this.httpConnections.startChecking());
+    this.on('connection', function (this: HttpServer, socket: unknown) {
+      this.httpConnections.add(this, socket as HttpSocket);
+    });
+  }
+}
+
+class HttpsServer extends HttpServer {
+  constructor(...args: Arguments) {
+    super(...args);
+    makeSecure(this, args[0]);
   }
 }
 
@@ -69,22 +77,19 @@ class HttpServer extends http.Server {
 const { constructor: _, ...serverMethods } = Object.getOwnPropertyDescriptors(SimulatedServer.prototype);
 Object.defineProperties(HttpServer.prototype, serverMethods);
 Object.assign(HttpServer.prototype, {
-  closeIdleConnections,
+  closeIdleConnections(this: HttpServer): void {
+    this.httpConnections.closeIdle();
+  },
   closeAllConnections(this: HttpServer): void {
-    for (const socket of this.sockets) socket.destroy();
+    this.httpConnections.closeAll();
   },
   close(this: HttpServer, callback?: () => void): HttpServer {
     SimulatedServer.prototype.close.call(this as never, callback);
-    closeIdleConnections.call(this);
+    this.httpConnections.stopChecking();
+    this.httpConnections.closeIdle();
     return this;
   },
 });
-
-/** Closes the keep-alive connections that are between two requests. */
-function closeIdleConnections(this: HttpServer): void {
-  for (const socket of this.sockets)
-    if (!(socket as HttpSocket)._httpMessage && socket.bytesRead > 0) socket.destroy();
-}
 
 /** Adds a process's `ServerResponse` class to the arguments of a server constructor. */
 function withResponseClass(args: Arguments, ServerResponse: typeof SimulatedResponse): Arguments {
@@ -98,7 +103,8 @@ function withResponseClass(args: Arguments, ServerResponse: typeof SimulatedResp
  * Creates the classes of one process. Each `.current` is a shared class until the service reads `.exported`,
  * and from then on the subclass given here, which the service can safely patch. See `ProcessClass`.
  */
-function createClasses(AgentClass: typeof HttpAgent, globalAgent: HttpAgent) {
+function createClasses(AgentClass: typeof HttpAgent, globalAgent: HttpAgent, getAgent: () => http.Agent) {
+  const ServerClass = AgentClass === HttpsAgent ? HttpsServer : HttpServer;
   const ServerResponse = new ProcessClass(
     SimulatedResponse,
     () => class ServerResponse extends SimulatedResponse {},
@@ -115,14 +121,14 @@ function createClasses(AgentClass: typeof HttpAgent, globalAgent: HttpAgent) {
       () =>
         class ClientRequest extends http.ClientRequest {
           constructor(...args: Arguments) {
-            super(...(withAgent(args, globalAgent) as [string]));
+            super(...(withAgent(args, getAgent()) as [string]));
           }
         },
     ),
     Server: new ProcessClass(
-      HttpServer,
+      ServerClass,
       () =>
-        class Server extends HttpServer {
+        class Server extends ServerClass {
           constructor(...args: Arguments) {
             super(...withResponseClass(args, ServerResponse.current));
           }
@@ -136,10 +142,12 @@ function createClasses(AgentClass: typeof HttpAgent, globalAgent: HttpAgent) {
 export function createHttp(AgentClass: typeof HttpAgent): object {
   // The same options as Node's global agent.
   const globalAgent = new AgentClass({ keepAlive: true, timeout: 5_000 });
-  const classes = createClasses(AgentClass, globalAgent);
+  // A program may replace the global agent.
+  const getAgent = (): http.Agent => module.globalAgent;
+  const classes = createClasses(AgentClass, globalAgent, getAgent);
   // The shared classes lack this process's agent and response class, so the functions below add them too.
   const request = (...args: Arguments): http.ClientRequest =>
-    new classes.ClientRequest.current(...(withAgent(args, globalAgent) as [string]));
+    new classes.ClientRequest.current(...(withAgent(args, getAgent()) as [string]));
   const get = (...args: Arguments): http.ClientRequest => {
     const clientRequest = request(...args);
     clientRequest.end();

@@ -1,5 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { constants, getDefaultSettings } from 'node:http2';
+import { addAbortSignal } from 'node:stream';
+import { refuseCall } from '../net/options.ts';
 import type { SimulatedSocket } from '../net/socket.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { encodeFrame, type Frame, FrameReader, type Headers, normalizeHeaders } from './frame.ts';
@@ -12,6 +14,21 @@ const DEFAULT_WINDOW_BYTES = 65_535;
 const SESSION_STREAM_ID = 0;
 /** The size of the payload of a ping. Source: RFC 9113, 6.7. */
 const PING_BYTES = 8;
+
+/** No run has this many streams at once, so a higher limit has no effect. */
+const UNREACHED_STREAM_COUNT = 100_000;
+
+interface RequestOptions {
+  readonly endStream?: boolean;
+  readonly waitForTrailers?: boolean;
+  readonly signal?: AbortSignal;
+}
+
+/** Refuses a limit on streams. The other settings tune flow control and the encoding, which are not simulated. */
+export function checkSettings({ maxConcurrentStreams }: { readonly maxConcurrentStreams?: number } = {}): void {
+  if (maxConcurrentStreams !== undefined && maxConcurrentStreams < UNREACHED_STREAM_COUNT)
+    refuseCall('the setting maxConcurrentStreams of http2');
+}
 
 /** The simulated `Http2Session`: multiplexes streams over one socket. There is no HTTP/2 flow control. */
 export class Session extends EventEmitter {
@@ -32,7 +49,7 @@ export class Session extends EventEmitter {
   readonly #process: ServiceProcess;
   readonly #reader = new FrameReader();
   readonly #streams = new Map<number, SessionStream>();
-  readonly #pendingPings: { readonly sentAt: number; readonly callback: OnPing }[] = [];
+  readonly #pendingPings: { readonly sentAt: number; readonly payload: Buffer; readonly callback: OnPing }[] = [];
   /** Client streams have odd ids. */
   #nextStreamId = 1;
 
@@ -46,6 +63,7 @@ export class Session extends EventEmitter {
     });
     socket.on('error', (error: Error) => this.destroy(error));
     socket.on('close', () => this.destroy());
+    socket.on('timeout', () => this.emit('timeout'));
     if (socket.connecting) socket.once('connect', () => this.emit('connect', this, socket));
     else process.addImmediate(() => this.emit('connect', this, socket));
     this.send({ kind: 'settings', stream: SESSION_STREAM_ID });
@@ -61,7 +79,8 @@ export class Session extends EventEmitter {
     else this.socket.write(encodeFrame(frame), done);
   }
 
-  request(headers: Headers, { endStream = false }: { readonly endStream?: boolean } = {}): SessionStream {
+  request(headers: Headers = {}, options: RequestOptions = {}): SessionStream {
+    const { signal, endStream = /^(GET|HEAD|DELETE)$/.test(`${headers[':method'] ?? 'GET'}`) } = options;
     if (this.closed || this.destroyed)
       throw Object.assign(new Error('The session has been destroyed'), {
         code: 'ERR_HTTP2_INVALID_SESSION',
@@ -70,8 +89,9 @@ export class Session extends EventEmitter {
     this.#nextStreamId += 2;
     const defaults = { ':method': 'GET', ':path': '/', ':scheme': 'http' };
     this.send({ kind: 'headers', stream: stream.id, headers: { ...defaults, ...headers } });
+    stream.waitsForTrailers = options.waitForTrailers === true;
     if (endStream) stream.end();
-    return stream;
+    return signal === undefined ? stream : addAbortSignal(signal, stream);
   }
 
   /** Not Node's API: called by a stream that has closed. */
@@ -82,7 +102,7 @@ export class Session extends EventEmitter {
 
   ping(payload: Buffer | OnPing, callback?: OnPing): boolean {
     if (this.destroyed) return false;
-    this.#pendingPings.push({ sentAt: this.#process.now, callback: callback ?? (payload as OnPing) });
+    this.#pendingPings.push({ sentAt: this.#process.now, payload: typeof payload === 'function' ? Buffer.alloc(PING_BYTES) : payload, callback: callback ?? (payload as OnPing) });
     this.send({ kind: 'ping', stream: SESSION_STREAM_ID });
     return true;
   }
@@ -112,12 +132,23 @@ export class Session extends EventEmitter {
     });
   }
 
-  // Node's API, without effect here: settings, flow control and idle timeouts are not simulated.
-  settings(): void {}
-  setLocalWindowSize(): void {}
-  setTimeout(): this {
-    return this;
+  setTimeout(ms: number, callback?: () => void): this {
+    this.socket.setTimeout(ms);
+    return callback === undefined ? this : this.once('timeout', callback);
   }
+
+  settings(settings: object, callback?: (error: null, settings: object, duration: number) => void): void {
+    checkSettings(settings);
+    Object.assign(this.localSettings, settings);
+    // The peer acknowledges settings as it does a ping.
+    this.ping((_, duration) => {
+      callback?.(null, this.localSettings, duration);
+      this.emit('localSettings', this.localSettings);
+    });
+  }
+
+  // Node's API, without effect here: flow control is not simulated, and handles keep no process alive.
+  setLocalWindowSize(): void {}
   ref(): void {}
   unref(): void {}
 
@@ -133,7 +164,7 @@ export class Session extends EventEmitter {
     else if (kind === 'ping') this.send({ kind: 'pong', stream: SESSION_STREAM_ID });
     else if (kind === 'pong') {
       const ping = this.#pendingPings.shift();
-      ping?.callback(null, this.#process.now - ping.sentAt, Buffer.alloc(PING_BYTES));
+      ping?.callback(null, this.#process.now - ping.sentAt, ping.payload);
     } else if (kind === 'goaway') {
       this.emit('goaway', code, /* lastStreamID */ 0, /* opaqueData */ Buffer.alloc(0));
       this.close();

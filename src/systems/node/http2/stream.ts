@@ -1,5 +1,7 @@
 import { constants } from 'node:http2';
 import { Duplex } from 'node:stream';
+import { refuseCall } from '../net/options.ts';
+import { ServiceProcess } from '../process/service-process.ts';
 import { type Frame, type Headers, normalizeHeaders } from './frame.ts';
 
 const { NGHTTP2_CANCEL, NGHTTP2_FLAG_END_STREAM, NGHTTP2_NO_ERROR } = constants;
@@ -19,7 +21,7 @@ interface StreamSession {
 
 /**
  * The simulated `Http2Stream`: one request and its response, on either the client or the server. All public
- * members are Node's API, except `receive` and `abort`, which the session calls.
+ * members are Node's API, except `receive`, `abort` and `waitsForTrailers`, which are for the session.
  */
 export class SessionStream extends Duplex {
   readonly id: number;
@@ -29,7 +31,9 @@ export class SessionStream extends Duplex {
   aborted = false;
   headersSent = false;
   readonly pushAllowed = false;
-  #waitsForTrailers = false;
+  waitsForTrailers = false;
+  #idleMs = 0;
+  #stopIdleTimer: (() => void) | undefined;
   /** Whether the peer needs no `end` frame, because another frame has already ended the stream. */
   #isEndSignaled = false;
 
@@ -45,7 +49,7 @@ export class SessionStream extends Duplex {
 
   respond(headers: Headers = {}, { endStream = false, waitForTrailers = false }: RespondOptions = {}): void {
     this.headersSent = true;
-    this.#waitsForTrailers = waitForTrailers;
+    this.waitsForTrailers = waitForTrailers;
     const allHeaders = { ':status': 200, ...headers };
     this.session.send({ kind: 'headers', stream: this.id, headers: allHeaders, isLast: endStream });
     if (!endStream) return;
@@ -58,11 +62,35 @@ export class SessionStream extends Duplex {
     this.session.send({ kind: 'trailers', stream: this.id, headers });
   }
 
-  // Without effect here: informational headers, priorities and idle timeouts are not simulated.
-  additionalHeaders(): void {}
+  additionalHeaders(): void {
+    refuseCall('additionalHeaders of an http2 stream');
+  }
+
+  pushStream(): void {
+    refuseCall('pushStream of an http2 stream');
+  }
+
+  respondWithFile(): void {
+    refuseCall('respondWithFile of an http2 stream');
+  }
+
+  respondWithFD(): void {
+    refuseCall('respondWithFD of an http2 stream');
+  }
+
+  /** Without effect: a priority is only a hint. */
   priority(): void {}
-  setTimeout(): this {
-    return this;
+
+  setTimeout(ms: number, callback?: () => void): this {
+    this.#idleMs = Math.ceil(ms);
+    this.#restartIdleTimer();
+    return callback === undefined ? this : this.once('timeout', callback);
+  }
+
+  #restartIdleTimer(): void {
+    this.#stopIdleTimer?.();
+    if (this.#idleMs > 0 && !this.destroyed)
+      this.#stopIdleTimer = ServiceProcess.running.startTimer(this.#idleMs, () => this.emit('timeout'));
   }
 
   /** Resets the stream, ending both directions immediately. */
@@ -79,6 +107,7 @@ export class SessionStream extends Duplex {
 
   /** Handles a frame from the peer. Request headers never get here: they make the session open a stream. */
   receive({ kind, headers = {}, data = '', code = NGHTTP2_CANCEL, isLast }: Frame): void {
+    this.#restartIdleTimer();
     const receivedHeaders = normalizeHeaders(headers);
     if (kind === 'headers') this.emit('response', receivedHeaders, isLast ? NGHTTP2_FLAG_END_STREAM : 0);
     else if (kind === 'data') this.push(Buffer.from(data, 'latin1'));
@@ -107,18 +136,26 @@ export class SessionStream extends Duplex {
   override _read(): void {}
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: () => void): void {
+    this.#restartIdleTimer();
     const data = Buffer.from(chunk as string, encoding).toString('latin1');
     this.session.send({ kind: 'data', stream: this.id, data }, done);
   }
 
   override _final(done: () => void): void {
     // A listener may call `sendTrailers`, which ends the stream, so the flag is checked again afterward.
-    if (this.#waitsForTrailers && !this.#isEndSignaled) this.emit('wantTrailers');
+    if (this.waitsForTrailers && !this.#isEndSignaled) this.emit('wantTrailers');
     if (!this.#isEndSignaled) this.session.send({ kind: 'end', stream: this.id });
     done();
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    this.#stopIdleTimer?.();
+    // The peer must learn of a stream that is destroyed halfway, for example by an abort signal.
+    if (!this.#isEndSignaled && !(this.readableEnded && this.writableFinished)) {
+      const isFailure = error !== null && error.name !== 'AbortError';
+      const code = isFailure ? constants.NGHTTP2_INTERNAL_ERROR : NGHTTP2_CANCEL;
+      this.session.send({ kind: 'reset', stream: this.id, code });
+    }
     this.session.removeStream(this.id);
     done(error);
   }

@@ -19,8 +19,10 @@ export interface BundledService {
   readonly script: string;
   /** A source map as JSON. */
   readonly map: string;
-  /** `undefined` for a built-in server, like the two fields below. */
+  /** `undefined` for a built-in server, like the fields below. */
   readonly entryPath?: string;
+  /** The folder that the paths in `map` are relative to. */
+  readonly sourceRoot?: string;
   /** The folder where a user would start the service. */
   readonly projectRoot?: string;
   /** `node_modules` folders outside the project that supply some of its packages. */
@@ -54,6 +56,7 @@ export function bundleService(scenarioFile: string, file: string): BundledServic
   const projectRoot = findProjectFolder(dirname(path));
   const { code, map, format } = buildWithFallbacks(path, { format: 'cjs', missingPackages: [] });
   const sources = listSourceFiles(map);
+  const sourceRoot = dirname(resolve(scenarioFile));
   // esbuild's helpers come before the comment that names the first module.
   const [helpers = ''] = code.split(/^\/\/ /m, 1);
   // Decorators may need type metadata, which esbuild cannot emit.
@@ -61,7 +64,8 @@ export function bundleService(scenarioFile: string, file: string): BundledServic
   const body = fillImportMeta(code.replace(HASHBANG, ''), new Set(sources));
   return {
     script: defineDirnameAndFilename(format === 'esm' ? wrapInAsyncFunction(body) : body, path),
-    map: relativizeSourceMap(dirname(resolve(scenarioFile)), map),
+    map: relativizeSourceMap(sourceRoot, map),
+    sourceRoot,
     entryPath: path,
     projectRoot,
     packageFolders: findPackageFolders(projectRoot, sources),

@@ -1,4 +1,5 @@
 import { isBuiltin } from 'node:module';
+import { ATTEMPT_TIMEOUT_MS } from '../net/connect-attempts.ts';
 import { registerNetwork, SimulatedSocket } from '../net/socket.ts';
 import { createServiceGlobals } from '../process/globals.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
@@ -26,7 +27,8 @@ export function createModules(serviceProcess: ServiceProcess): ModuleContext {
   };
   // Unlike `net.Server`, this class is needed even if `net` is never required, for example by `http`.
   const Socket = new ProcessClass(SimulatedSocket, () => class Socket extends SimulatedSocket {});
-  registerNetwork({ process: serviceProcess, sockets, Socket });
+  const autoSelect = { isEnabled: true, attemptTimeoutMs: ATTEMPT_TIMEOUT_MS };
+  registerNetwork({ process: serviceProcess, sockets, Socket, autoSelect });
   const requireBuiltin = (name: string): unknown => {
     const shortName = name.replace(/^node:/, '');
     if (!modules.has(shortName)) modules.set(shortName, createModule(shortName));

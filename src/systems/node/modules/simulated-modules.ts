@@ -5,6 +5,7 @@ import { createFs } from '../fs/fs-module.ts';
 import { createPath } from '../fs/path-module.ts';
 import { createHttp, HttpAgent, HttpsAgent } from '../http/http-module.ts';
 import { createHttp2 } from '../http2/http2-module.ts';
+import { createDgram } from '../net/dgram-module.ts';
 import { createDns } from '../net/dns-module.ts';
 import { createNet, type NetModule } from '../net/net-module.ts';
 import { createTls } from '../net/tls-module.ts';
@@ -25,6 +26,7 @@ import { createZlib } from './zlib-module.ts';
 export const SIMULATED_MODULES: Readonly<Record<string, ModuleFactory>> = {
   console: ({ process }) => createConsole(process),
   crypto: ({ process }) => createCrypto(process),
+  dgram: createDgram,
   dns: ({ process }) => createDns(process),
   'dns/promises': ({ requireBuiltin }) => (requireBuiltin('dns') as { readonly promises: unknown }).promises,
   fs: createFs,

@@ -6,7 +6,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   'crypto.subtle': 'use the functions of node:crypto, such as createHmac',
   child_process: 'run the other program as a service of its own',
   cluster: 'give the service more hosts',
-  dgram: 'use connections of net',
   fs: 'use readFile, writeFile, open and the like',
   'fs.fsyncSync': 'await fsync, or sync() of a file handle, since only that can take time',
   'fs.fdatasyncSync': 'await fdatasync, or datasync() of a file handle, since only that can take time',

@@ -1,92 +1,122 @@
+import dns from 'node:dns';
+import { isIP } from 'node:net';
+import { promisify } from 'node:util';
 import type { ServiceProcess } from '../process/service-process.ts';
-import { resolveName } from './addresses.ts';
+import { resolveInFamily, resolveName } from './addresses.ts';
+import { refuseCall } from './options.ts';
 import { createSystemError } from './system-error.ts';
 
-/** The address family of all simulated hosts. */
-const IPV4 = 4;
-
 type Callback = (error: Error | null, ...results: unknown[]) => void;
+/** A query that returns its result at once, or throws. */
+type Query = (name: string, option?: unknown) => unknown;
+/** Turns a query into a function that takes a callback, or into one that returns a promise. */
+type Adapter = (query: Query) => (name: string, ...rest: unknown[]) => unknown;
 
-interface LookupOptions {
-  readonly all?: boolean;
-}
+/** The time to live of all records. Source: the DNS server of Docker. */
+const TTL_SECONDS = 600;
+/** The error codes, such as `NOTFOUND`, and the flags for the `hints` of `lookup`, which change nothing here. */
+const CONSTANTS = Object.fromEntries(Object.entries(dns).filter(([name]) => /^[A-Z\d_]+$/.test(name)));
+const QUERY_NAMES = Object.keys(dns).filter((name) => name.startsWith('resolve'));
 
 /** Creates the `dns` module of a simulated process. It resolves only the names of hosts and services. */
 export function createDns(process: ServiceProcess): object {
-  const resolveOrThrow = (name: string, syscall: string): readonly string[] => {
-    const addresses = resolveName(process, name);
-    if (addresses.length === 0) throw createSystemError('ENOTFOUND', syscall, { hostname: name });
+  const withPromise: Adapter = (query) => async (name, option) => query(name, option);
+  const withCallback =
+    (query: Query, toArguments = (result: unknown): unknown[] => [result]) =>
+    (name: string, ...rest: unknown[]): void => {
+      const callback = rest.pop() as Callback;
+      process.addImmediate(() => {
+        let result: unknown;
+        try {
+          result = query(name, rest[0]);
+        } catch (error) {
+          return callback(error as Error);
+        }
+        // Outside the `try`, so that a callback that throws is not called again with its own error.
+        callback(null, ...toArguments(result));
+      });
+    };
+  const lookup: Query = (hostname, option) => {
+    const { family = option, all } = (option ?? {}) as dns.LookupOptions;
+    const addresses = resolveInFamily(process, hostname, family);
+    if (addresses.length === 0) throw createSystemError('ENOTFOUND', 'getaddrinfo', { hostname });
+    const results = addresses.map((address) => ({ address, family: isIP(address) }));
+    return all ? results : results[0];
+  };
+  const servers: NameServers = { addresses: [] };
+  let resultOrder = 'verbatim';
+  const createModule = (adapt: Adapter) => ({
+    ...CONSTANTS,
+    ...createResolver(process, servers, adapt),
+    lookup: adapt(lookup),
+    lookupService: () => refuseCall('dns.lookupService'),
+    Resolver: class Resolver {
+      constructor() {
+        Object.assign(this, createResolver(process, { addresses: [] }, adapt));
+      }
+      // Without effect: queries take no time, and send no packets.
+      cancel(): void {}
+      setLocalAddress(): void {}
+    },
+    // The order changes no result, since a name has addresses of one family.
+    getDefaultResultOrder: () => resultOrder,
+    setDefaultResultOrder: (order: string) => {
+      resultOrder = order;
+    },
+  });
+  const promises = createModule(withPromise);
+  const lookupWithCallback = withCallback(lookup, (result) =>
+    Array.isArray(result) ? [result] : Object.values(result as dns.LookupAddress),
+  );
+  return {
+    ...createModule(withCallback),
+    lookup: Object.assign(lookupWithCallback, { [promisify.custom]: promises.lookup }),
+    promises,
+  };
+}
+
+/** The name servers that a program has chosen. */
+interface NameServers {
+  addresses: readonly string[];
+}
+
+/** Creates the methods of a resolver. Hosts have A and PTR records; queries for other types are refused. */
+function createResolver(process: ServiceProcess, servers: NameServers, adapt: Adapter): object {
+  const findAddresses = (hostname: string, syscall: string): readonly string[] => {
+    const addresses = resolveName(process, hostname);
+    if (addresses.length === 0) throw createSystemError('ENOTFOUND', syscall, { hostname });
     return addresses;
   };
-  const lookupAll = (name: string) =>
-    resolveOrThrow(name, 'getaddrinfo').map((address) => ({ address, family: IPV4 }));
-  const lookup = async (name: string, options?: LookupOptions | number): Promise<unknown> => {
-    const addresses = lookupAll(name);
-    return typeof options === 'object' && options.all === true ? addresses : addresses[0];
+  const resolve4: Query = (hostname, option) => {
+    const addresses = findAddresses(hostname, 'queryA');
+    const { ttl } = (option ?? {}) as Partial<dns.ResolveOptions>;
+    return ttl ? addresses.map((address) => ({ address, ttl: TTL_SECONDS })) : addresses;
   };
-  const resolve4 = async (name: string): Promise<readonly string[]> => resolveOrThrow(name, 'queryA');
-  const lookupWithCallback = (
-    name: string,
-    options: LookupOptions | Callback,
-    lastArgument?: Callback,
-  ): void => {
-    const callback = lastArgument ?? (options as Callback);
-    process.addImmediate(() => {
-      let addresses: ReturnType<typeof lookupAll>;
-      try {
-        addresses = lookupAll(name);
-      } catch (error) {
-        return callback(error as Error);
-      }
-      // Outside the `try`, so that a callback that throws is not called again with its own error.
-      if (typeof options === 'object' && options?.all === true) callback(null, addresses);
-      else callback(null, addresses[0]?.address, IPV4);
-    });
+  const resolve6: Query = (hostname) => {
+    findAddresses(hostname, 'queryAaaa');
+    throw createSystemError('ENODATA', 'queryAaaa', { hostname });
   };
-  const reverse = async (address: string): Promise<readonly string[]> => {
+  const resolve: Query = (hostname, type = 'A') => {
+    if (type !== 'A' && type !== 'AAAA') refuseCall(`dns.resolve of ${type} records`);
+    return (type === 'A' ? resolve4 : resolve6)(hostname);
+  };
+  const reverse: Query = (address) => {
     const route = process.kernel.findRoute(address);
     if (route === undefined) throw createSystemError('ENOTFOUND', 'getHostByAddr', { hostname: address });
     return [process.kernel.names.getName(route.host)];
   };
-  const reverseWithCallback = (address: string, callback: Callback): void => {
-    reverse(address).then((names) => callback(null, names), callback);
-  };
-  const resolveWithCallback = (name: string, ...rest: unknown[]): void => {
-    const callback = rest.at(-1) as Callback;
-    resolve4(name).then((addresses) => callback(null, addresses), callback);
-  };
-  const promises = { resolve: resolve4, resolve4, reverse };
-  const callbacks = {
-    resolve: resolveWithCallback,
-    resolve4: resolveWithCallback,
-    reverse: reverseWithCallback,
-  };
+  const queries = Object.entries({ resolve, resolve4, resolve6, reverse }).map(([name, query]) => [
+    name,
+    adapt((hostname, option) =>
+      servers.addresses.length > 0 ? refuseCall(`dns.${name} after setServers`) : query(hostname, option),
+    ),
+  ]);
   return {
-    lookup: lookupWithCallback,
-    ...callbacks,
-    Resolver: defineResolver(callbacks),
-    promises: { lookup, ...promises, Resolver: defineResolver(promises) },
-    getServers: () => [],
-    setServers: () => {},
-    setDefaultResultOrder: () => {},
-    getDefaultResultOrder: () => 'verbatim',
-    // Flags for the `hints` option of `lookup`, which ignores them.
-    ADDRCONFIG: 1024,
-    V4MAPPED: 2048,
-    ALL: 256,
-    NOTFOUND: 'ENOTFOUND',
-    NODATA: 'ENODATA',
-  };
-}
-
-/** Returns a `Resolver` class with these query methods, which take callbacks or return promises. */
-function defineResolver(queries: object) {
-  return class Resolver {
-    constructor() {
-      Object.assign(this, queries);
-    }
-    // There are no name servers to choose, and no queries in flight to cancel.
-    setServers(): void {}
-    cancel(): void {}
+    ...Object.fromEntries(QUERY_NAMES.map((name) => [name, () => refuseCall(`dns.${name}`)])),
+    ...Object.fromEntries(queries),
+    getServers: () => [...servers.addresses],
+    setServers: (addresses: readonly string[]) => {
+      servers.addresses = [...addresses];
+    },
   };
 }

@@ -1,9 +1,11 @@
 import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
 import { ProcessClass } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
-import { ATTEMPT_TIMEOUT_MS } from './connect-attempts.ts';
 import { SimulatedServer } from './server.ts';
 import { type ConnectOptions, currentNetwork, type SimulatedSocket } from './socket.ts';
+
+/** Source: Node's `net.setDefaultAutoSelectFamilyAttemptTimeout`. */
+const MIN_ATTEMPT_TIMEOUT_MS = 10;
 
 /** The part of the module that other simulated modules use. */
 export interface NetModule {
@@ -15,6 +17,7 @@ export interface NetModule {
 /** Creates the `net` module of a simulated process, whose sockets and servers use the simulated network. */
 export function createNet(): NetModule {
   const serverClass = new ProcessClass(SimulatedServer, () => class Server extends SimulatedServer {});
+  const { Socket: socketClass, autoSelect } = currentNetwork();
   const module = {
     createServer: (...args: ConstructorParameters<typeof SimulatedServer>) =>
       new serverClass.current(...args),
@@ -25,14 +28,16 @@ export function createNet(): NetModule {
     isIPv6,
     BlockList,
     SocketAddress,
-    // These defaults cannot be changed, so the setters have no effect.
-    getDefaultAutoSelectFamily: () => true,
-    setDefaultAutoSelectFamily: () => {},
-    getDefaultAutoSelectFamilyAttemptTimeout: () => ATTEMPT_TIMEOUT_MS,
-    setDefaultAutoSelectFamilyAttemptTimeout: () => {},
+    getDefaultAutoSelectFamily: () => autoSelect.isEnabled,
+    setDefaultAutoSelectFamily: (isEnabled: boolean) => {
+      autoSelect.isEnabled = isEnabled;
+    },
+    getDefaultAutoSelectFamilyAttemptTimeout: () => autoSelect.attemptTimeoutMs,
+    setDefaultAutoSelectFamilyAttemptTimeout: (ms: number) => {
+      autoSelect.attemptTimeoutMs = Math.max(ms, MIN_ATTEMPT_TIMEOUT_MS);
+    },
   };
   // Reading `exported` gives this process a subclass that it can patch, so put that off. See `ProcessClass`.
-  const { Socket: socketClass } = currentNetwork();
   defineLazily(module, 'Socket', () => socketClass.exported);
   // `Stream` is Node's old name for `Socket`.
   defineLazily(module, 'Stream', () => socketClass.exported);

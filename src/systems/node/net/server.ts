@@ -1,12 +1,17 @@
 import { EventEmitter } from 'node:events';
 import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../../sim/kernel/tcp-stack.ts';
-import { resolveName } from './addresses.ts';
+import { isLocalAddress, resolveLocalName } from './addresses.ts';
+import { HAS_REUSE_PORT, refuseOptions } from './options.ts';
 import { currentNetwork, SimulatedSocket, type SocketOptions } from './socket.ts';
-import { createSystemError } from './system-error.ts';
+import { createNodeError, createSystemError, parsePort } from './system-error.ts';
 
 type Callback = (...args: unknown[]) => void;
 type OnConnection = (socket: SimulatedSocket) => void;
+
+interface ServerOptions extends SocketOptions {
+  readonly pauseOnConnect?: boolean;
+}
 
 interface ListenOptions {
   readonly port?: number | string;
@@ -28,12 +33,25 @@ export class SimulatedServer extends EventEmitter {
   readonly sockets = new Set<SimulatedSocket>();
   /** Undefined unless the server listens. */
   bound: { readonly listener: Listener; readonly address: string } | undefined = undefined;
-  allowHalfOpen = false;
+  // These fields have the names and units of Node's, whose constructor sets them for an HTTP server.
+  allowHalfOpen: boolean;
+  pauseOnConnect: boolean;
+  keepAlive: boolean;
+  /** In seconds. */
+  keepAliveInitialDelay: number;
+  highWaterMark: number | undefined;
+  declare maxConnections: number | undefined;
 
-  constructor(options?: SocketOptions | OnConnection, callback?: OnConnection) {
+  constructor(first?: ServerOptions | OnConnection, callback?: OnConnection) {
     super();
-    const onConnection = typeof options === 'function' ? options : callback;
-    if (typeof options === 'object') this.allowHalfOpen = options.allowHalfOpen === true;
+    const onConnection = typeof first === 'function' ? first : callback;
+    const options = (typeof first === 'object' && first) || {};
+    refuseOptions('net.Server', options, ['blockList']);
+    this.allowHalfOpen = Boolean(options.allowHalfOpen);
+    this.pauseOnConnect = Boolean(options.pauseOnConnect);
+    this.keepAlive = Boolean(options.keepAlive);
+    this.keepAliveInitialDelay = Math.floor((options.keepAliveInitialDelay ?? 0) / 1_000);
+    this.highWaterMark = options.highWaterMark;
     if (onConnection !== undefined) this.on('connection', onConnection);
   }
 
@@ -45,26 +63,35 @@ export class SimulatedServer extends EventEmitter {
     const { process } = currentNetwork();
     const callback = args.findLast((argument) => typeof argument === 'function') as Callback | undefined;
     if (callback !== undefined) this.once('listening', callback);
-    const { port, host, backlog = DEFAULT_BACKLOG, reusePort, path, signal } = parseListenOptions(args);
-    if (path !== undefined) throw process.refuse('sockets of files are not simulated; listen at a port');
-    if (this.bound !== undefined) throw createAlreadyListeningError();
-    const [address = '::'] = host ? resolveName(process, host) : [];
-    const options = { port: Number(port ?? 0), address, backlog, reusePort };
-    const listener = process.kernel.tcp.listen(process.kernelProcess, options, (socket) =>
-      this.accept(socket),
-    );
-    this.bound = listener && { listener, address };
+    const options = parseListenOptions(args);
+    if (options.path !== undefined) throw process.refuse('sockets of files are not simulated; listen at a port');
+    refuseOptions('server.listen', options, ['fd', 'handle', '_handle', 'ipv6Only']);
+    if (this.bound !== undefined)
+      throw createNodeError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
+    const bound = bind(options, (socket) => this.accept(socket));
+    if (!(bound instanceof Error)) this.bound = bound;
     process.addImmediate(() => {
-      if (listener !== undefined) this.emit('listening');
-      else this.emit('error', createSystemError('EADDRINUSE', 'listen', { address, port: options.port }));
+      if (bound instanceof Error) this.emit('error', bound);
+      else if (this.bound === bound) this.emit('listening');
     });
-    signal?.addEventListener('abort', () => this.close());
+    if (options.signal?.aborted) this.close();
+    else options.signal?.addEventListener('abort', () => this.close());
     return this;
   }
 
   /** Handles an established connection. */
   accept(connection: TcpSocket): void {
-    const socket = SimulatedSocket.accept(connection, { allowHalfOpen: this.allowHalfOpen });
+    const { allowHalfOpen, highWaterMark, keepAlive, maxConnections } = this;
+    if (maxConnections && this.countConnections() >= maxConnections) {
+      const { localAddress, localPort, remoteAddress, remotePort } = connection;
+      connection.close();
+      const families = { localFamily: 'IPv4', remoteFamily: 'IPv4' };
+      return void this.emit('drop', { localAddress, localPort, remoteAddress, remotePort, ...families });
+    }
+    const keepAliveInitialDelay = 1_000 * this.keepAliveInitialDelay;
+    const options = { allowHalfOpen, highWaterMark, keepAlive, keepAliveInitialDelay };
+    const socket = SimulatedSocket.accept(connection, options);
+    if (this.pauseOnConnect) socket.pause();
     Object.assign(socket, { server: this });
     this.sockets.add(socket);
     socket.once('close', () => {
@@ -77,7 +104,7 @@ export class SimulatedServer extends EventEmitter {
   close(callback?: Callback): this {
     const { process } = currentNetwork();
     if (this.bound === undefined) {
-      const error = Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' });
+      const error = createNodeError('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
       if (callback !== undefined) process.addImmediate(() => callback(error));
       return this;
     }
@@ -101,8 +128,13 @@ export class SimulatedServer extends EventEmitter {
   }
 
   getConnections(callback: (error: null, count: number) => void): this {
-    currentNetwork().process.addImmediate(() => callback(null, this.sockets.size));
+    currentNetwork().process.addImmediate(() => callback(null, this.countConnections()));
     return this;
+  }
+
+  /** A socket stops counting when it is destroyed, which is before it emits `close`. */
+  countConnections(): number {
+    return [...this.sockets].filter(({ destroyed }) => !destroyed).length;
   }
 
   // Without effect: open handles do not decide when a simulated process ends.
@@ -126,7 +158,17 @@ function parseListenOptions([first, ...rest]: readonly unknown[]): ListenOptions
     : { host, backlog };
 }
 
-function createAlreadyListeningError(): Error {
-  const message = 'Listen method has been called more than once without closing.';
-  return Object.assign(new Error(message), { code: 'ERR_SERVER_ALREADY_LISTEN' });
+/** Opens a listening socket, or returns the error to emit. */
+function bind(
+  { port: portArgument, host, backlog, reusePort }: ListenOptions,
+  onAccept: (socket: TcpSocket) => void,
+): NonNullable<SimulatedServer['bound']> | Error {
+  const { process } = currentNetwork();
+  const port = parsePort(portArgument ?? 0);
+  const address = host ? resolveLocalName(process, host) : '::';
+  if (address === undefined) return createSystemError('ENOTFOUND', 'getaddrinfo', { hostname: host ?? '' });
+  if (!isLocalAddress(process, address)) return createSystemError('EADDRNOTAVAIL', 'listen', { address, port });
+  const options = { port, address, backlog: backlog || DEFAULT_BACKLOG, reusePort: HAS_REUSE_PORT && reusePort };
+  const listener = process.kernel.tcp.listen(process.kernelProcess, options, onAccept);
+  return listener === undefined ? createSystemError('EADDRINUSE', 'listen', { address, port }) : { listener, address };
 }

@@ -1,24 +1,29 @@
+import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
 import { must } from '../../../base/lib/assert.ts';
 import type { KeepAlive } from '../../../sim/kernel/connection.ts';
 import type { SocketHandler, TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
 import type { ProcessClass } from '../modules/process-class.ts';
 import { ServiceProcess } from '../process/service-process.ts';
-import { resolveName } from './addresses.ts';
-import { ATTEMPT_TIMEOUT_MS, type ConnectTarget, connectToAny } from './connect-attempts.ts';
+import { isLocalAddress, type Lookup, lookUp } from './addresses.ts';
+import { type ConnectTarget, connectToAny } from './connect-attempts.ts';
 import { HttpTrace } from './http-trace.ts';
-import { createSystemError, type ErrorCode } from './system-error.ts';
+import { refuseOptions } from './options.ts';
+import { createNodeError, createSystemError, type ErrorCode, parsePort } from './system-error.ts';
 
 /** Source: tcp(7), tcp_keepalive_time. */
 const DEFAULT_KEEP_ALIVE_MS = 7_200_000;
 /** Source: Node's `socket.setKeepAlive`. */
 const KEEP_ALIVE_PROBES = { probes: 10, intervalMs: 1_000 };
-const MAX_PORT = 65_535;
 
 export interface SocketOptions {
   readonly allowHalfOpen?: boolean;
   readonly signal?: AbortSignal;
-  readonly highWaterMark?: number;
+  readonly highWaterMark?: number | undefined;
+  readonly readableHighWaterMark?: number | undefined;
+  readonly writableHighWaterMark?: number | undefined;
+  readonly keepAlive?: boolean;
+  readonly keepAliveInitialDelay?: number;
 }
 
 export interface ConnectOptions extends SocketOptions {
@@ -28,8 +33,10 @@ export interface ConnectOptions extends SocketOptions {
   readonly timeout?: number;
   readonly autoSelectFamily?: boolean;
   readonly autoSelectFamilyAttemptTimeout?: number;
-  readonly keepAlive?: boolean;
-  readonly keepAliveInitialDelay?: number;
+  readonly lookup?: Lookup;
+  readonly family?: number | string;
+  readonly hints?: number;
+  readonly localAddress?: string;
   /** Not a Node option. False keeps the HTTP requests on this socket out of the trace. */
   readonly isTraced?: boolean;
 }
@@ -41,6 +48,8 @@ export interface Network {
   /** All open sockets. */
   readonly sockets: Set<SimulatedSocket>;
   readonly process: ServiceProcess;
+  /** The defaults for the options `autoSelectFamily` and `autoSelectFamilyAttemptTimeout`. */
+  readonly autoSelect: { isEnabled: boolean; attemptTimeoutMs: number };
   /** The process's `net.Socket`. `Socket.current` is the class to instantiate; see `ProcessClass`. */
   readonly Socket: ProcessClass<typeof SimulatedSocket>;
 }
@@ -72,6 +81,7 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
   remoteFamily: string | undefined;
   localAddress: string | undefined;
   localPort: number | undefined;
+  localFamily: string | undefined;
   readonly #network = currentNetwork();
   #connection: TcpSocket | undefined;
   #stopConnecting: (() => void) | undefined;
@@ -85,18 +95,17 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
   #httpTrace: HttpTrace | undefined;
 
   constructor(options: SocketOptions = {}) {
-    const { allowHalfOpen = false, highWaterMark, signal } = options;
+    const { allowHalfOpen = false, highWaterMark, readableHighWaterMark, writableHighWaterMark, signal } = options;
+    refuseOptions('net.Socket', options, ['fd', 'onread', 'blockList']);
     super({
       allowHalfOpen,
       // `_destroy` emits `close` itself, at the simulated time.
       emitClose: false,
       autoDestroy: true,
-      ...(signal === undefined ? {} : { signal }),
-      ...(highWaterMark === undefined ? {} : { highWaterMark }),
+      ...({ signal, highWaterMark, readableHighWaterMark, writableHighWaterMark } as object),
     });
     this.#network.sockets.add(this);
-    // Without half-open connections, the end of the peer's data also ends this side.
-    if (!allowHalfOpen) this.on('end', () => !this.writableEnded && this.end());
+    if (options.keepAlive) this.setKeepAlive(true, options.keepAliveInitialDelay);
   }
 
   /** Creates the socket of an accepted connection. */
@@ -114,34 +123,48 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
       throw ServiceProcess.running.refuse(
         'sockets of files are not simulated; connect to a port of a service',
       );
-    const port = Number(options.port);
-    if (!Number.isInteger(port) || port < 0 || port > MAX_PORT) throw createBadPortError(options.port);
+    refuseOptions('net.connect', options, ['localPort']);
+    const port = parsePort(options.port);
+    if (this.destroyed) this.#reopen();
     this.connecting = true;
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
-    const hostname = options.host ?? 'localhost';
-    const allAddresses = resolveName(this.#network.process, hostname);
-    const addresses = options.autoSelectFamily === false ? allAddresses.slice(0, 1) : allAddresses;
-    const { autoSelectFamilyAttemptTimeout: attemptTimeoutMs = ATTEMPT_TIMEOUT_MS } = options;
-    // Node resolves names in its thread pool, so connecting is always asynchronous.
-    this.#network.process.addImmediate(() =>
-      this.#dial(hostname, { addresses, port, attemptTimeoutMs }, options),
-    );
+    const { process, autoSelect } = this.#network;
+    const { lookup, family, hints, localAddress } = options;
+    const hostname = options.host || 'localhost';
+    const all = (options.autoSelectFamily ?? autoSelect.isEnabled) && !family && !localAddress;
+    const attemptTimeoutMs = options.autoSelectFamilyAttemptTimeout ?? autoSelect.attemptTimeoutMs;
+    lookUp(process, hostname, { lookup, family, hints, all }, (result) => {
+      if (this.destroyed) return;
+      // As in Node, there is no lookup for a host that is given as an IP address.
+      if (result instanceof Error) this.emit('lookup', result, undefined, undefined, hostname);
+      else if (result[0] !== hostname) this.emit('lookup', null, result[0], isIP(result[0] ?? ''), hostname);
+      if (result instanceof Error) this.destroy(result);
+      else if (!this.destroyed) this.#dial({ addresses: result, port, attemptTimeoutMs }, options);
+    });
     return this;
   }
 
-  #dial(hostname: string, target: ConnectTarget, options: ConnectOptions): void {
-    if (this.destroyed) return;
+  /** Prepares a closed socket for another `connect`, as programs do that reconnect with one object. */
+  #reopen(): void {
+    (this as this & { _undestroy(): void })._undestroy();
+    this.#network.sockets.add(this);
+    this.#connection = undefined;
+    this.#deferredWrite = undefined;
+    this.bytesRead = 0;
+    this.bytesWritten = 0;
+  }
+
+  #dial(target: ConnectTarget, options: ConnectOptions): void {
     const { process } = this.#network;
-    const [firstAddress] = target.addresses;
-    if (firstAddress === undefined)
-      return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname }));
-    // As in Node, there is no lookup for a host that is given as an IP address.
-    if (firstAddress !== hostname) this.emit('lookup', null, firstAddress, /* family */ 4, hostname);
+    const { localAddress: address } = options;
+    if (address && !isLocalAddress(process, address))
+      return void this.destroy(createSystemError('EADDRNOTAVAIL', 'bind', { address }));
     this.#stopConnecting = connectToAny(process, target, (result) => {
       if (result instanceof Error) return void this.destroy(result);
       if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remoteHost);
       this.#attach(result);
+      this.#restartIdleTimer();
       this.emit('connect');
       this.emit('ready');
       this.#continueWriting();
@@ -172,7 +195,7 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
     const bytes = Buffer.from(text, 'latin1');
     this.#restartIdleTimer();
     this.bytesRead += bytes.length;
-    this.#httpTrace?.recordReceived(bytes);
+    this.#httpTrace?.received.add(text);
     // A destroyed socket drops the data instead of pausing the connection.
     return this.destroyed || this.push(bytes);
   }
@@ -188,6 +211,17 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
     if (code !== 'EPIPE') this.destroy(createSystemError(code, 'read'));
   }
 
+  /** Source: `writeAfterFIN` in Node's lib/net.js. */
+  override write(chunk: unknown, encoding?: unknown, callback?: unknown): boolean {
+    if (this.allowHalfOpen || !this.writableEnded || !this.readableEnded)
+      return super.write(chunk, encoding as BufferEncoding, callback as Callback);
+    const error = createNodeError('EPIPE', 'This socket has been ended by the other party');
+    const done = typeof encoding === 'function' ? encoding : callback;
+    if (typeof done === 'function') this.#network.process.addImmediate(() => done(error));
+    this.destroy(error);
+    return false;
+  }
+
   override _read(): void {
     this.#connection?.resume();
   }
@@ -197,13 +231,12 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
       this.#deferredWrite = () => this._write(chunk, encoding, done);
       return;
     }
-    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk;
+    if (this.#connection === undefined) return done(createNodeError('ERR_SOCKET_CLOSED', 'Socket is closed'));
+    const bytes = (typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk).toString('latin1');
     this.#restartIdleTimer();
     this.bytesWritten += bytes.length;
-    this.#httpTrace?.recordSent(bytes);
-    must(this.#connection, 'an open connection').write(bytes.toString('latin1'), (code) =>
-      done(code && createSystemError(code, 'write')),
-    );
+    this.#httpTrace?.sent.add(bytes);
+    this.#connection.write(bytes, (code) => done(code && createSystemError(code, 'write')));
   }
 
   override _writev(
@@ -228,6 +261,7 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     this.connecting = false;
+    this.pending = true;
     this.#network.sockets.delete(this);
     this.#stopConnecting?.();
     this.#stopIdleTimer?.();
@@ -238,6 +272,7 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
   }
 
   resetAndDestroy(): this {
+    if (this.connecting) return this.once('connect', () => this.resetAndDestroy());
     this.#connection?.reset();
     return this.destroy();
   }
@@ -275,7 +310,7 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
   #restartIdleTimer(): void {
     // Activity also resets the underlying socket's timeout. Source: `_unrefTimer` in Node's lib/net.js.
     if (this.#plainSocket !== undefined) this.#plainSocket.#restartIdleTimer();
-    if (this.timeout <= 0) return;
+    if (this.timeout <= 0 || this.destroyed) return;
     this.#stopIdleTimer?.();
     this.#stopIdleTimer = this.#network.process.startTimer(Math.max(1, Math.trunc(this.timeout)), () => {
       this.#stopIdleTimer = undefined;
@@ -295,6 +330,7 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
     this.remoteFamily = 'IPv4';
     this.localAddress = localAddress;
     this.localPort = localPort;
+    this.localFamily = 'IPv4';
   }
 
   get readyState(): string {
@@ -326,11 +362,6 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
   unref(): this {
     return this;
   }
-}
-
-function createBadPortError(port: unknown): Error {
-  const message = `Port should be >= 0 and < 65536. Received ${String(port)}.`;
-  return Object.assign(new RangeError(message), { code: 'ERR_SOCKET_BAD_PORT' });
 }
 
 /** Parses the arguments of `connect`: options, or a port and an optional host, then an optional callback. */

@@ -1,10 +1,12 @@
 /** The simulated `tls` module. There is no handshake or encryption: secure sockets are plain sockets. */
 
+import type { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { makeCallable } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
 import { ServiceProcess } from '../process/service-process.ts';
 import { connect, type NetModule } from './net-module.ts';
+import { refuseOptions } from './options.ts';
 import { SimulatedServer } from './server.ts';
 import { currentNetwork, SimulatedSocket } from './socket.ts';
 
@@ -25,6 +27,7 @@ export function connectSecurely(...args: unknown[]): SimulatedSocket {
   const { socket: plainSocket } = (args.find((argument) => typeof argument === 'object') ?? {}) as {
     readonly socket?: unknown;
   };
+  for (const argument of args) refuseOptions('tls.connect', argument, ['pskCallback']);
   // The callback is withheld from `connect`, since it belongs to the `secureConnect` event.
   const socket = plainSocket
     ? upgrade(new (currentNetwork().Socket.current)(), plainSocket)
@@ -54,12 +57,20 @@ function upgrade(secureSocket: SimulatedSocket, plainSocket: unknown): Simulated
   return secureSocket;
 }
 
+/** Makes the connections of a server look secure. Refuses the options that need a real handshake. */
+export function makeSecure(server: EventEmitter, options: unknown): void {
+  refuseOptions('a TLS server', options, ['requestCert', 'SNICallback', 'ALPNCallback', 'pskCallback']);
+  server.on('connection', function (this: EventEmitter, socket: object) {
+    this.emit('secureConnection', Object.assign(socket, SECURE_MEMBERS));
+  });
+}
+
 class TlsServer extends SimulatedServer {
   constructor(...args: unknown[]) {
     super(typeof args[0] === 'object' ? { ...args[0] } : {});
     const callback = args.find((argument) => typeof argument === 'function');
     if (callback !== undefined) this.on('secureConnection', callback as () => void);
-    this.on('connection', (socket) => this.emit('secureConnection', Object.assign(socket, SECURE_MEMBERS)));
+    makeSecure(this, args[0]);
   }
 
   /** Without effect, since certificates are not simulated. */

@@ -12,8 +12,9 @@ import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import { EventLoop } from '../../sandbox/globals/event-loop.ts';
 import type { ServiceFolder } from '../fs/service-folder.ts';
 import { runAndDrainJobs, withRejectionHandler } from './drain-jobs.ts';
+import { addLoadAdvice } from './load-advice.ts';
 import { withServiceLocale } from './locale.ts';
-import { withServiceStacks } from './stack.ts';
+import { type StackTranslator, withServiceStacks } from './stack.ts';
 
 /**
  * The maximum rounds of `setImmediate` per step. The rest wait for 1 ms, so that an endless chain of
@@ -61,6 +62,8 @@ export class ServiceProcess {
   /** The async context of all steps. With one per process, no `AsyncLocalStorage` leaks between them. */
   readonly #asyncContext = new AsyncResource('ServiceProcess');
   #isExiting = false;
+  /** Whether the first step, which evaluates the service's files, is still to end. */
+  #isLoading = true;
   #immediates: (() => void)[] = [];
   /** The uncaught error of the current step. Boxed, since any value can be thrown, even undefined. */
   #uncaught: { readonly error: unknown } | undefined;
@@ -116,6 +119,9 @@ export class ServiceProcess {
     }
     const uncaught = this.#uncaught;
     this.#uncaught = undefined;
+    if (uncaught !== undefined && this.serviceFolder !== undefined)
+      addLoadAdvice(uncaught.error, { file: this.plan.file ?? '', isLoading: this.#isLoading });
+    this.#isLoading = false;
     if (uncaught !== undefined) throw uncaught.error;
   }
 
@@ -220,10 +226,9 @@ export class ServiceProcess {
   /**
    * Runs part of a simulation with the process-wide settings that services need (locale, stack format and
    * rejection handler), and restores them afterward.
-   * @param translateStack maps bundle positions to positions in the user's files
    */
-  static runWithServiceSettings<T>(callback: () => T, translateStack: (stack: string) => string): T {
-    const runWithStacks = (): T => withServiceStacks(callback, translateStack);
+  static runWithServiceSettings<T>(callback: () => T, translator: StackTranslator): T {
+    const runWithStacks = (): T => withServiceStacks(callback, translator);
     try {
       return withServiceLocale(() => withRejectionHandler(runWithStacks, ServiceProcess.#handleRejection));
     } finally {

@@ -6,35 +6,89 @@ export const BUNDLE_SUFFIX = '.service-bundle';
 /** Limit on the frames that a stack trace shows. */
 const MAX_FRAMES = 50;
 
-/** The part of V8's `CallSite` that is used here. */
-interface Frame {
-  getFileName(): string | null | undefined;
+type Frame = NodeJS.CallSite;
+type Formatter = (error: Error, frames: Frame[]) => unknown;
+
+/** Maps positions in bundles to positions in the user's files. */
+export interface StackTranslator {
+  translateStack(stack: string): string;
+  /** Returns the source of a position in a bundle. Lines and columns count from 1. */
+  findSource(bundle: string, line: number, column: number): SourcePosition | undefined;
 }
+
+export interface SourcePosition {
+  /** The file's `__filename`. */
+  readonly path: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** The methods of a call site that tell its position. */
+const POSITION_METHODS = new Map<string | symbol, keyof SourcePosition>([
+  ['getFileName', 'path'],
+  ['getScriptNameOrSourceURL', 'path'],
+  ['getLineNumber', 'line'],
+  ['getColumnNumber', 'column'],
+]);
+
+/** The values of `Error.prepareStackTrace` that take call sites as V8 gives them. */
+const ownFormatters = new WeakSet<Formatter>();
 
 /**
  * Runs `callback` with stack traces filtered to the frames of services. A service may send a stack to its
  * clients, and the simulator's paths would make that differ between machines.
- * @param translate maps bundle positions to positions in the user's files
+ * A formatter that a service sets gets call sites that name the user's files.
  */
-export function withServiceStacks<T>(callback: () => T, translate: (stack: string) => string): T {
+export function withServiceStacks<T>(callback: () => T, translator: StackTranslator): T {
   const { prepareStackTrace, stackTraceLimit } = Error;
   // Capture all frames. With a limit, the number of simulator frames would decide how many of the service's fit.
   Error.stackTraceLimit = Number.POSITIVE_INFINITY;
-  Error.prepareStackTrace = (error: Error, frames: readonly Frame[]): string => {
+  const formatStack: Formatter = (error, frames) => {
     const serviceFrames = frames.filter((frame) => frame.getFileName()?.endsWith(BUNDLE_SUFFIX));
     // Simulated system errors have a `code` and are meant for the service. Any other error without a service
     // frame may be a simulator bug, so it keeps its full stack.
     const isForService = serviceFrames.length > 0 || 'code' in error;
     const shownFrames = isForService && !(error instanceof InvariantError) ? serviceFrames : frames;
     const lines = shownFrames.slice(0, MAX_FRAMES).map((frame) => `\n    at ${frame}`);
-    return formatHeadline(error) + translate(lines.join(''));
+    return formatHeadline(error) + translator.translateStack(lines.join(''));
   };
+  ownFormatters.add(formatStack);
+  let formatter = formatStack;
+  Object.defineProperty(Error, 'prepareStackTrace', {
+    configurable: true,
+    get: () => formatter,
+    set: (value: Formatter | undefined) => {
+      if (typeof value !== 'function') formatter = formatStack;
+      else if (ownFormatters.has(value)) formatter = value;
+      else formatter = (error, frames) => value(error, frames.map((frame) => translateFrame(frame, translator)));
+      ownFormatters.add(formatter);
+    },
+  });
   try {
     return callback();
   } finally {
-    Error.prepareStackTrace = prepareStackTrace;
+    Object.defineProperty(Error, 'prepareStackTrace', { value: prepareStackTrace, writable: true });
     Error.stackTraceLimit = stackTraceLimit;
   }
+}
+
+/** Returns a call site that tells its position in the user's files. It looks that up only when asked. */
+function translateFrame(frame: Frame, translator: StackTranslator): Frame {
+  const callMethod = (name: string | symbol): unknown => {
+    const value: unknown = Reflect.get(frame, name).call(frame);
+    const field = POSITION_METHODS.get(name);
+    const file = frame.getFileName();
+    if (name === 'toString') return translator.translateStack(` at ${value}`).slice(' at '.length);
+    if (field === undefined || !file?.endsWith(BUNDLE_SUFFIX)) return value;
+    const bundle = file.slice(0, -BUNDLE_SUFFIX.length);
+    return translator.findSource(bundle, frame.getLineNumber() ?? 0, frame.getColumnNumber() ?? 0)?.[field] ?? value;
+  };
+  return new Proxy(frame, {
+    get: (_, name) => {
+      const member: unknown = Reflect.get(frame, name);
+      return typeof member === 'function' && name !== 'constructor' ? () => callMethod(name) : member;
+    },
+  });
 }
 
 /** Returns the first line of a stack trace. A custom `toString` may throw. */

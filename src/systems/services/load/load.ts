@@ -90,7 +90,7 @@ function createWatchdog(
   extraTimeMs: number,
 ): Pick<LoadedCode, 'runWithTimeLimit' | 'locateEndlessLoop'> {
   const runAsService = <T>(work: () => T): T =>
-    ServiceProcess.runWithServiceSettings(work, (stack) => locator.translateStack(stack));
+    ServiceProcess.runWithServiceSettings(work, locator);
   return {
     runWithTimeLimit: (work, limitMs) => runAsService(() => runWithTimeLimit(work, limitMs + extraTimeMs)),
     locateEndlessLoop: (work) => {

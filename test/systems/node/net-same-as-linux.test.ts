@@ -1,0 +1,31 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import anyTest, { type TestFn } from 'ava';
+import { PRELUDE, PROGRAMS } from './net-programs.ts';
+import { runPrograms } from './run-programs.ts';
+
+const test = anyTest as TestFn<{ real: readonly string[] }>;
+
+/** Runs all programs at once, and prints a line for each when it ends. */
+const SCRIPT = `${PRELUDE}
+const programs = [${Object.entries(PROGRAMS).map(([name, body]) => `[${JSON.stringify(name)}, async () => {${body}}]`)}];
+const print = (text) => new Promise((resolve) => process.stdout.write(text + '\\n', resolve));
+const runs = programs.map(async ([name, run]) => print(name + ': ' + JSON.stringify(await run())));
+Promise.all(runs).then(() => process.exit());`;
+
+test.before(async (t) => {
+  const args = ['--input-type=module', '--eval', SCRIPT];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 60_000 });
+  t.context.real = stdout.trimEnd().split('\n').sort();
+  t.is(t.context.real.length, Object.keys(PROGRAMS).length);
+});
+
+for (const reads of [undefined, 'whole'])
+  (process.platform === 'linux' ? test : test.skip)(
+    `socket programs print the same on Linux and simulated, with ${reads ?? 'seeded'} reads`,
+    async (t) => {
+      const { printed } = await runPrograms(t, { app: SCRIPT }, { network: { addresses: 'real', reads }, end: 10_000 });
+      const lines = printed.map((line) => line.replace('app1: ', ''));
+      t.deepEqual(lines.filter((line) => line !== 'exits with code 0').sort(), t.context.real);
+    },
+  );
