@@ -39,7 +39,7 @@ for (const ms of [0, 200, 400]) setTimeout(() => socket.send(String(ms), 53, 'se
 
 test('options and calls that are not simulated are refused by name', async (t) => {
   const calls = {
-    localPort: "net.connect({ port: 1, localPort: 2 })",
+    localPort: 'net.connect({ port: 1, localPort: 2 })',
     onread: 'new net.Socket({ onread: {} })',
     ipv6Only: 'net.createServer().listen({ port: 1, ipv6Only: true })',
     requestCert: 'https.createServer({ requestCert: true })',
@@ -84,7 +84,8 @@ test('the messages of an HTTP stream are found however it is cut into reads', (t
       lines.push(line);
       return 'always';
     });
-    for (let offset = 0; offset < stream.length; offset += size) framing.add(stream.slice(offset, offset + size));
+    for (let offset = 0; offset < stream.length; offset += size)
+      framing.add(stream.slice(offset, offset + size));
     t.deepEqual(lines, ['HTTP/1.1 200 OK', 'HTTP/1.1 201 OK', 'HTTP/1.1 202 OK']);
   }
 });

@@ -80,7 +80,8 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
   'a close with unread data is a reset': `const { client, peer } = await pair();
     client.write(Buffer.alloc(32 << 20));
     await next(peer, 'readable');
-    while (peer.readableLength < peer.readableHighWaterMark) await new Promise((resolve) => setTimeout(resolve, 5));
+    do await new Promise((resolve) => setTimeout(resolve, 5));
+    while (peer.readableLength < peer.readableHighWaterMark);
     peer.destroy();
     return (await next(client, 'error')).code;`,
   'small writes before a destroy all arrive': `const { client, peer } = await pair();
@@ -107,7 +108,8 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
     client.write('a');
     client.write('b');
     return [state, await readAll(client.end('c'))];`,
-  'a port without a listener refuses': `const { client } = await pair();
+  'a port without a listener refuses': `const { client } = await pair({}, { localAddress: HOST });
+    // The client is bound to this port, so nobody else can listen on it.
     return describe(await next(net.connect(client.localPort, HOST), 'error'));`,
   'a port in use cannot be listened on': `const port = await listen(net.createServer());
     return describe(await next(net.createServer().listen(port, HOST), 'error'));`,

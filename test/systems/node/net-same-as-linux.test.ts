@@ -24,7 +24,11 @@ for (const reads of [undefined, 'whole'])
   (process.platform === 'linux' ? test : test.skip)(
     `socket programs print the same on Linux and simulated, with ${reads ?? 'seeded'} reads`,
     async (t) => {
-      const { printed } = await runPrograms(t, { app: SCRIPT }, { network: { addresses: 'real', reads }, end: 10_000 });
+      const { printed } = await runPrograms(
+        t,
+        { app: SCRIPT },
+        { network: { addresses: 'real', reads }, end: 10_000 },
+      );
       const lines = printed.map((line) => line.replace('app1: ', ''));
       t.deepEqual(lines.filter((line) => line !== 'exits with code 0').sort(), t.context.real);
     },

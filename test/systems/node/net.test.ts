@@ -53,7 +53,7 @@ socket.on('close', () => console.log(performance.now() > 127_000));`;
 test('a host that has started anew resets the connections of its earlier boot', async (t) => {
   const client = `${connect("{ host: 'server', port: 7 }")}
 setTimeout(() => socket.write('still there?'), 500);`;
-  const faults = [{ at: 300, restart: 'server1' }];
+  const faults = [{ at: 300, crash: 'server1', until: 310 }];
   const { printed } = await runPrograms(t, { server: ECHO, client }, { faults });
   t.deepEqual(printed.slice(1), [
     'client1: {"errno":-104,"code":"ECONNRESET","syscall":"read"}',
@@ -119,7 +119,7 @@ for (const [title, faults, answers] of [
 
 for (const [peer, faults, codes] of [
   ['is up', [], []],
-  ['has restarted', [{ at: 300, restart: 'server1' }], ['ECONNRESET']],
+  ['has restarted', [{ at: 300, crash: 'server1', until: 310 }], ['ECONNRESET']],
   ['is cut off', [{ at: 300, partition: [['server1'], ['client1']] }], ['ETIMEDOUT']],
 ] as const)
   test(`an idle connection with keep-alive finds out that its peer ${peer}`, async (t) => {

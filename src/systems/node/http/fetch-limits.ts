@@ -20,7 +20,11 @@ const idleLimits = new WeakMap<Duplex, number>();
 /** Creates the pool of connections of `fetch`, which shares none with `http`. */
 export function createFetchAgent(protocol: string): HttpAgent {
   const AgentClass = protocol === 'https:' ? HttpsAgent : HttpAgent;
-  const options = { keepAlive: true, keepAliveMsecs: TCP_KEEP_ALIVE_MS, maxFreeSockets: Number.POSITIVE_INFINITY };
+  const options = {
+    keepAlive: true,
+    keepAliveMsecs: TCP_KEEP_ALIVE_MS,
+    maxFreeSockets: Number.POSITIVE_INFINITY,
+  };
   return Object.assign(new AgentClass(options), { keepSocketAlive });
 }
 
@@ -66,7 +70,9 @@ export function limitRequest(
     socket.once('connect', waitForResponse);
     const address = `${url.hostname}:${url.port || (url.protocol === 'https:' ? 443 : 80)}`;
     const message = `Connect Timeout Error (attempted address: ${address}, timeout: ${CONNECT_TIMEOUT_MS}ms)`;
-    failAfter(CONNECT_TIMEOUT_MS, () => createUndiciError('ConnectTimeoutError', 'UND_ERR_CONNECT_TIMEOUT', message));
+    failAfter(CONNECT_TIMEOUT_MS, () =>
+      createUndiciError('ConnectTimeoutError', 'UND_ERR_CONNECT_TIMEOUT', message),
+    );
   });
   request.on('finish', waitForResponse).on('close', () => stopTimer());
   request.once('response', (message) => {

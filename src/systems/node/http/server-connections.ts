@@ -83,7 +83,8 @@ export class ServerConnections {
 
   /** A server without connections needs no timer. */
   #scheduleCheck(limits: Limits): void {
-    if (this.#stopTimer !== undefined || this.#checkedSince === undefined || this.#connections.size === 0) return;
+    if (this.#stopTimer !== undefined || this.#checkedSince === undefined || this.#connections.size === 0)
+      return;
     const intervalMs = Math.max(1, limits.connectionsCheckingInterval);
     const delayMs = intervalMs - ((this.#process.now - this.#checkedSince) % intervalMs);
     this.#stopTimer = this.#process.startTimer(delayMs, () => {
@@ -96,11 +97,14 @@ export class ServerConnections {
   #failExpired({ headersTimeout, requestTimeout }: Limits): void {
     // Node swaps the limits if the one for headers is the longer.
     const isSwapped = requestTimeout > 0 && headersTimeout > requestTimeout;
-    const [headersMs, requestMs] = isSwapped ? [requestTimeout, headersTimeout] : [headersTimeout, requestTimeout];
+    const [headersMs, requestMs] = isSwapped
+      ? [requestTimeout, headersTimeout]
+      : [headersTimeout, requestTimeout];
     for (const [socket, progress] of this.#connections) {
       const { request, startedAt, onError } = progress;
       const limitMs = (request === undefined && headersMs) || requestMs;
-      if (!socket.parser || request?.complete || !limitMs || this.#process.now - startedAt <= limitMs) continue;
+      if (!socket.parser || request?.complete || !limitMs || this.#process.now - startedAt <= limitMs)
+        continue;
       // A request expires only once, even if a listener keeps its socket open.
       progress.startedAt = Number.POSITIVE_INFINITY;
       onError.call(socket, createNodeError('ERR_HTTP_REQUEST_TIMEOUT', 'Request timeout'));

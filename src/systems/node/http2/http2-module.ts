@@ -26,7 +26,8 @@ export function createHttp2({ process }: ModuleContext): object {
     const url = new URL(authority);
     const defaultPort = url.protocol === 'https:' ? 443 : 80;
     const port = url.port === '' ? defaultPort : Number(url.port);
-    const socket = options?.createConnection?.(url, options) ?? connectSocket({ ...options, host: url.hostname, port });
+    const socket =
+      options?.createConnection?.(url, options) ?? connectSocket({ ...options, host: url.hostname, port });
     const session = new Session(process, socket, 'client');
     if (callback !== undefined) session.once('connect', callback);
     return session;

@@ -25,7 +25,11 @@ interface RequestOptions {
 }
 
 /** Refuses a limit on streams. The other settings tune flow control and the encoding, which are not simulated. */
-export function checkSettings({ maxConcurrentStreams }: { readonly maxConcurrentStreams?: number } = {}): void {
+export function checkSettings({
+  maxConcurrentStreams,
+}: {
+  readonly maxConcurrentStreams?: number;
+} = {}): void {
   if (maxConcurrentStreams !== undefined && maxConcurrentStreams < UNREACHED_STREAM_COUNT)
     refuseCall('the setting maxConcurrentStreams of http2');
 }
@@ -49,7 +53,8 @@ export class Session extends EventEmitter {
   readonly #process: ServiceProcess;
   readonly #reader = new FrameReader();
   readonly #streams = new Map<number, SessionStream>();
-  readonly #pendingPings: { readonly sentAt: number; readonly payload: Buffer; readonly callback: OnPing }[] = [];
+  readonly #pendingPings: { readonly sentAt: number; readonly payload: Buffer; readonly callback: OnPing }[] =
+    [];
   /** Client streams have odd ids. */
   #nextStreamId = 1;
 
@@ -102,7 +107,11 @@ export class Session extends EventEmitter {
 
   ping(payload: Buffer | OnPing, callback?: OnPing): boolean {
     if (this.destroyed) return false;
-    this.#pendingPings.push({ sentAt: this.#process.now, payload: typeof payload === 'function' ? Buffer.alloc(PING_BYTES) : payload, callback: callback ?? (payload as OnPing) });
+    this.#pendingPings.push({
+      sentAt: this.#process.now,
+      payload: typeof payload === 'function' ? Buffer.alloc(PING_BYTES) : payload,
+      callback: callback ?? (payload as OnPing),
+    });
     this.send({ kind: 'ping', stream: SESSION_STREAM_ID });
     return true;
   }

@@ -40,14 +40,19 @@ class DatagramSocket extends EventEmitter {
     if (this.#options?.type === 'udp6') throw this.#process.refuse('udp6 is not simulated: use udp4');
     if (this.#options?.type !== 'udp4')
       throw createNodeError('ERR_SOCKET_BAD_TYPE', 'Bad socket type specified. Valid types are: udp4, udp6');
-    refuseOptions('dgram.createSocket', this.#options, ['recvBufferSize', 'receiveBlockList', 'sendBlockList']);
+    refuseOptions('dgram.createSocket', this.#options, [
+      'recvBufferSize',
+      'receiveBlockList',
+      'sendBlockList',
+    ]);
     if (onMessage !== undefined) this.on('message', onMessage);
     this.#options.signal?.addEventListener('abort', () => this.#isClosed || this.close());
   }
 
   bind(...args: unknown[]): this {
     this.#checkRunning();
-    if (this.#bound !== undefined) throw createNodeError('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
+    if (this.#bound !== undefined)
+      throw createNodeError('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
     const callback = takeCallback(args);
     const [first, second] = args;
     refuseOptions('socket.bind', first, ['fd']);
@@ -64,7 +69,8 @@ class DatagramSocket extends EventEmitter {
     const process = this.#process;
     const address = resolveLocalName(process, hostname);
     if (address === undefined) return createSystemError('ENOTFOUND', 'getaddrinfo', { hostname });
-    if (!isLocalAddress(process, address)) return createSystemError('EADDRNOTAVAIL', 'bind', { address, port });
+    if (!isLocalAddress(process, address))
+      return createSystemError('EADDRNOTAVAIL', 'bind', { address, port });
     const socket = process.kernel.udp.bind(
       process.kernelProcess,
       { address, port },
@@ -110,7 +116,8 @@ class DatagramSocket extends EventEmitter {
     const peer = typeof this.#peer === 'object' ? this.#peer : undefined;
     const hasRange = peer === undefined ? Boolean(rest[2] || rest[3]) : typeof rest[1] === 'number';
     const [offset = 0, length = Number.POSITIVE_INFINITY] = (hasRange ? rest.splice(0, 2) : []) as number[];
-    if (peer !== undefined && rest[0]) throw createNodeError('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
+    if (peer !== undefined && rest[0])
+      throw createNodeError('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
     const port = peer?.port ?? parsePort(rest[0], 1);
     const bytes = Buffer.concat([message].flat().map(toBuffer)).subarray(offset, offset + length);
     const transmit = (address: string | Error): void => {
@@ -147,7 +154,8 @@ class DatagramSocket extends EventEmitter {
   }
 
   remoteAddress(): object {
-    if (typeof this.#peer !== 'object') throw createNodeError('ERR_SOCKET_DGRAM_NOT_CONNECTED', 'Not connected');
+    if (typeof this.#peer !== 'object')
+      throw createNodeError('ERR_SOCKET_DGRAM_NOT_CONNECTED', 'Not connected');
     return { address: this.#peer.address, family: 'IPv4', port: this.#peer.port };
   }
 
@@ -160,7 +168,8 @@ class DatagramSocket extends EventEmitter {
     const lookup: Lookup | undefined = custom && ((name, _, callback) => custom(name, 4, callback));
     lookUp(this.#process, hostname, { lookup, all: false }, (result) => {
       // A close cancels what waits for a name.
-      if (!this.#isClosed || isIP(hostname) !== 0) onResult(result instanceof Error ? result : (result[0] ?? ''));
+      if (!this.#isClosed || isIP(hostname) !== 0)
+        onResult(result instanceof Error ? result : (result[0] ?? ''));
     });
   }
 
@@ -211,7 +220,9 @@ function takeCallback(args: unknown[]): Callback | undefined {
 }
 
 function toBuffer(part: Message): Buffer {
-  return typeof part === 'string' ? Buffer.from(part) : Buffer.from(part.buffer, part.byteOffset, part.byteLength);
+  return typeof part === 'string'
+    ? Buffer.from(part)
+    : Buffer.from(part.buffer, part.byteOffset, part.byteLength);
 }
 
 /** Creates the `dgram` module of a simulated process. */

@@ -50,6 +50,7 @@ export class HttpTrace {
   }
 
   #noteOutcome(request: string, outcome: string): void {
-    if (TRACED_REQUEST.test(request)) this.#process.note(`asked ${this.#serverName}: ${request} → ${outcome}`);
+    if (TRACED_REQUEST.test(request))
+      this.#process.note(`asked ${this.#serverName}: ${request} → ${outcome}`);
   }
 }

@@ -64,10 +64,14 @@ export class SimulatedServer extends EventEmitter {
     const callback = args.findLast((argument) => typeof argument === 'function') as Callback | undefined;
     if (callback !== undefined) this.once('listening', callback);
     const options = parseListenOptions(args);
-    if (options.path !== undefined) throw process.refuse('sockets of files are not simulated; listen at a port');
+    if (options.path !== undefined)
+      throw process.refuse('sockets of files are not simulated; listen at a port');
     refuseOptions('server.listen', options, ['fd', 'handle', '_handle', 'ipv6Only']);
     if (this.bound !== undefined)
-      throw createNodeError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
+      throw createNodeError(
+        'ERR_SERVER_ALREADY_LISTEN',
+        'Listen method has been called more than once without closing.',
+      );
     const bound = bind(options, (socket) => this.accept(socket));
     if (!(bound instanceof Error)) this.bound = bound;
     process.addImmediate(() => {
@@ -167,8 +171,16 @@ function bind(
   const port = parsePort(portArgument ?? 0);
   const address = host ? resolveLocalName(process, host) : '::';
   if (address === undefined) return createSystemError('ENOTFOUND', 'getaddrinfo', { hostname: host ?? '' });
-  if (!isLocalAddress(process, address)) return createSystemError('EADDRNOTAVAIL', 'listen', { address, port });
-  const options = { port, address, backlog: backlog || DEFAULT_BACKLOG, reusePort: HAS_REUSE_PORT && reusePort };
+  if (!isLocalAddress(process, address))
+    return createSystemError('EADDRNOTAVAIL', 'listen', { address, port });
+  const options = {
+    port,
+    address,
+    backlog: backlog || DEFAULT_BACKLOG,
+    reusePort: HAS_REUSE_PORT && reusePort,
+  };
   const listener = process.kernel.tcp.listen(process.kernelProcess, options, onAccept);
-  return listener === undefined ? createSystemError('EADDRINUSE', 'listen', { address, port }) : { listener, address };
+  return listener === undefined
+    ? createSystemError('EADDRINUSE', 'listen', { address, port })
+    : { listener, address };
 }

@@ -95,7 +95,13 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
   #httpTrace: HttpTrace | undefined;
 
   constructor(options: SocketOptions = {}) {
-    const { allowHalfOpen = false, highWaterMark, readableHighWaterMark, writableHighWaterMark, signal } = options;
+    const {
+      allowHalfOpen = false,
+      highWaterMark,
+      readableHighWaterMark,
+      writableHighWaterMark,
+      signal,
+    } = options;
     refuseOptions('net.Socket', options, ['fd', 'onread', 'blockList']);
     super({
       allowHalfOpen,

@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 import { missing, must } from '../../../base/lib/assert.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../../sim/kernel/process.ts';
-import { type ProcessPlan } from '../../../sim/scenario/services.ts';
+import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import type { CommonNote } from '../../../sim/trace/kinds.ts';
 import { AssertionLog } from '../../sandbox/assertion-log.ts';
 import { CustomProtocolError } from '../../sandbox/custom-protocol-error.ts';

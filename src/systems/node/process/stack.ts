@@ -60,7 +60,12 @@ export function withServiceStacks<T>(callback: () => T, translator: StackTransla
     set: (value: Formatter | undefined) => {
       if (typeof value !== 'function') formatter = formatStack;
       else if (ownFormatters.has(value)) formatter = value;
-      else formatter = (error, frames) => value(error, frames.map((frame) => translateFrame(frame, translator)));
+      else
+        formatter = (error, frames) =>
+          value(
+            error,
+            frames.map((frame) => translateFrame(frame, translator)),
+          );
       ownFormatters.add(formatter);
     },
   });
@@ -81,7 +86,10 @@ function translateFrame(frame: Frame, translator: StackTranslator): Frame {
     if (name === 'toString') return translator.translateStack(` at ${value}`).slice(' at '.length);
     if (field === undefined || !file?.endsWith(BUNDLE_SUFFIX)) return value;
     const bundle = file.slice(0, -BUNDLE_SUFFIX.length);
-    return translator.findSource(bundle, frame.getLineNumber() ?? 0, frame.getColumnNumber() ?? 0)?.[field] ?? value;
+    return (
+      translator.findSource(bundle, frame.getLineNumber() ?? 0, frame.getColumnNumber() ?? 0)?.[field] ??
+      value
+    );
   };
   return new Proxy(frame, {
     get: (_, name) => {

@@ -89,8 +89,7 @@ function createWatchdog(
   locator: SourceLocator,
   extraTimeMs: number,
 ): Pick<LoadedCode, 'runWithTimeLimit' | 'locateEndlessLoop'> {
-  const runAsService = <T>(work: () => T): T =>
-    ServiceProcess.runWithServiceSettings(work, locator);
+  const runAsService = <T>(work: () => T): T => ServiceProcess.runWithServiceSettings(work, locator);
   return {
     runWithTimeLimit: (work, limitMs) => runAsService(() => runWithTimeLimit(work, limitMs + extraTimeMs)),
     locateEndlessLoop: (work) => {
