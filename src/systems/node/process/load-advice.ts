@@ -6,7 +6,8 @@ export function addLoadAdvice(
   error: unknown,
   { file, isLoading }: { readonly file: string; readonly isLoading: boolean },
 ): void {
-  if (!(error instanceof Error)) return;
+  // An error with a cause, such as that of a failed `fetch`, has another explanation.
+  if (!(error instanceof Error) || error.cause !== undefined) return;
   const isMissingValue = error instanceof TypeError || error instanceof ReferenceError;
   const isMissingModule = 'code' in error && error.code === 'MODULE_NOT_FOUND';
   if (!isMissingModule && !(isLoading && isMissingValue)) return;
