@@ -41,7 +41,7 @@ throw new Error('early');`;
     'server1: early',
     'server1: exit 3',
     'server1: exits with code 3',
-    'client1: ECONNRESET',
+    'client1: UND_ERR_SOCKET',
     'client1: ECONNREFUSED',
   ]);
 });
