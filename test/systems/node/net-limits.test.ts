@@ -43,7 +43,7 @@ test('options and calls that are not simulated are refused by name', async (t) =
     onread: 'new net.Socket({ onread: {} })',
     ipv6Only: 'net.createServer().listen({ port: 1, ipv6Only: true })',
     requestCert: 'https.createServer({ requestCert: true })',
-    resolveSrv: "dns.promises.resolveSrv('a')",
+    resolveAny: "dns.promises.resolveAny('a')",
     udp6: "dgram.createSocket('udp6')",
     addMembership: "dgram.createSocket('udp4').addMembership('224.0.0.1')",
     maxConcurrentStreams: 'http2.createServer({ settings: { maxConcurrentStreams: 1 } })',
@@ -56,6 +56,13 @@ test('options and calls that are not simulated are refused by name', async (t) =
   const { printed } = await runPrograms(t, { client });
   for (const [index, name] of Object.keys(calls).entries())
     t.regex(printed[index] ?? '', new RegExp(`${name}.* is not simulated`));
+});
+
+test('a name has no TXT records, for which gRPC asks', async (t) => {
+  const client = `import { resolveTxt } from 'node:dns';
+for (const name of ['client', 'nobody']) resolveTxt(name, ({ message }) => console.log(message));`;
+  const { printed } = await runPrograms(t, { client });
+  t.deepEqual(printed, ['client1: queryTxt ENODATA client', 'client1: queryTxt ENOTFOUND nobody']);
 });
 
 test('a call site names its file as __filename does', async (t) => {

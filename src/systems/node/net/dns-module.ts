@@ -16,7 +16,8 @@ type Adapter = (query: Query) => (name: string, ...rest: unknown[]) => unknown;
 const TTL_SECONDS = 600;
 /** The error codes, such as `NOTFOUND`, and the flags for the `hints` of `lookup`, which change nothing here. */
 const CONSTANTS = Object.fromEntries(Object.entries(dns).filter(([name]) => /^[A-Z\d_]+$/.test(name)));
-const QUERY_NAMES = Object.keys(dns).filter((name) => name.startsWith('resolve'));
+/** The types of records that no host has, as the names of their queries spell them. */
+const ABSENT_TYPES = ['Aaaa', 'Caa', 'Cname', 'Mx', 'Naptr', 'Ns', 'Ptr', 'Soa', 'Srv', 'Txt'];
 
 /** Creates the `dns` module of a simulated process. It resolves only the names of hosts and services. */
 export function createDns(process: ServiceProcess): object {
@@ -80,7 +81,7 @@ interface NameServers {
   addresses: readonly string[];
 }
 
-/** Creates the methods of a resolver. Hosts have A and PTR records; queries for other types are refused. */
+/** Creates the methods of a resolver. The name of a host or a service has only A records. */
 function createResolver(process: ServiceProcess, servers: NameServers, adapt: Adapter): object {
   const findAddresses = (hostname: string, syscall: string): readonly string[] => {
     const addresses = resolveName(process, hostname);
@@ -92,27 +93,37 @@ function createResolver(process: ServiceProcess, servers: NameServers, adapt: Ad
     const { ttl } = (option ?? {}) as Partial<dns.ResolveOptions>;
     return ttl ? addresses.map((address) => ({ address, ttl: TTL_SECONDS })) : addresses;
   };
-  const resolve6: Query = (hostname) => {
-    findAddresses(hostname, 'queryAaaa');
-    throw createSystemError('ENODATA', 'queryAaaa', { hostname });
-  };
+  const queryAbsent =
+    (type: string): Query =>
+    (hostname) => {
+      findAddresses(hostname, `query${type}`);
+      throw createSystemError('ENODATA', `query${type}`, { hostname });
+    };
   const resolve: Query = (hostname, type = 'A') => {
-    if (type !== 'A' && type !== 'AAAA') refuseCall(`dns.resolve of ${type} records`);
-    return (type === 'A' ? resolve4 : resolve6)(hostname);
+    if (type === 'A') return resolve4(hostname);
+    const absent = ABSENT_TYPES.find((name) => name.toUpperCase() === type);
+    return absent === undefined
+      ? refuseCall(`dns.resolve of ${type} records`)
+      : queryAbsent(absent)(hostname);
   };
   const reverse: Query = (address) => {
     const route = process.kernel.findRoute(address);
     if (route === undefined) throw createSystemError('ENOTFOUND', 'getHostByAddr', { hostname: address });
     return [process.kernel.names.getName(route.host)];
   };
-  const queries = Object.entries({ resolve, resolve4, resolve6, reverse }).map(([name, query]) => [
-    name,
-    adapt((hostname, option) =>
-      servers.addresses.length > 0 ? refuseCall(`dns.${name} after setServers`) : query(hostname, option),
-    ),
-  ]);
+  const absentQueries = ABSENT_TYPES.map(
+    (type) => [`resolve${type === 'Aaaa' ? 6 : type}`, queryAbsent(type)] as const,
+  );
+  const queries = [...Object.entries({ resolve, resolve4, reverse }), ...absentQueries].map(
+    ([name, query]) => [
+      name,
+      adapt((hostname, option) =>
+        servers.addresses.length > 0 ? refuseCall(`dns.${name} after setServers`) : query(hostname, option),
+      ),
+    ],
+  );
   return {
-    ...Object.fromEntries(QUERY_NAMES.map((name) => [name, () => refuseCall(`dns.${name}`)])),
+    resolveAny: () => refuseCall('dns.resolveAny'),
     ...Object.fromEntries(queries),
     getServers: () => [...servers.addresses],
     setServers: (addresses: readonly string[]) => {
