@@ -14,7 +14,7 @@ import type { ProcessPlan } from '../scenario/services.ts';
 import type { CommonNote, CustomMessage } from '../trace/kinds.ts';
 import type { HostEffects } from '../world/hosted-node.ts';
 import { type HostNames, isLoopback, isWildcard } from './addresses.ts';
-import type { DiskLog } from './disk-log.ts';
+import type { DiskLog } from './disk/disk-log.ts';
 import { EPHEMERAL_PORT_COUNT, EphemeralPorts, type Machine } from './machine.ts';
 import { KernelProcess } from './process.ts';
 import type { Packet } from './segment.ts';

@@ -173,7 +173,7 @@ function drawFaults(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRandom
     if (!isEnabled(kind, ranges, random)) return [];
     const { most: maxFaultsPerKind } = ranges;
     const length = random.integer(`${kind}/count`, { min: 1, max: maxFaultsPerKind });
-    return Array.from({ length }, (_, index) => drawFault(kind, index, targets, getHealTick(file), random))
+    return Array.from({ length }, (_, index) => drawFault(kind, index, { ...targets, runsServices: file.services !== undefined }, getHealTick(file), random))
       .filter((entries) => entries.every((entry) => findServiceRefusal(file, entry) === undefined))
       .flat();
   });

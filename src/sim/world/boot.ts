@@ -14,7 +14,7 @@ const BLANK_DISK = 0 as NodeId;
  *
  * First applies `diskAtRestart`, which says whether the disk was lost, swapped or replaced by a copy while
  * the host was down. If the disk is then blank or holds another node's log, it is wiped and the host gets a
- * new node ID.
+ * new node ID. A service keeps the files of another host.
  * @param salvageEntry returns the part of a corrupt snapshot entry that can still be read
  */
 export function prepareAndRecoverDisk(
@@ -42,6 +42,7 @@ export function prepareAndRecoverDisk(
       host.disk.restoreBackup(diskAtRestart.ticks);
       break;
   }
+  if (host.disk.holdsFiles && host.diskOwnerId !== BLANK_DISK) host.diskOwnerId = host.nodeId;
   if (host.diskOwnerId !== host.nodeId) {
     host.disk.wipe();
     host.nodeId = nextNodeId(host.nodeId, hosts.length);

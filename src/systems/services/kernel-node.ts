@@ -9,7 +9,7 @@ import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { RunningProgram } from '../../sim/kernel/program.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
-import type { AnyMessage } from '../../sim/trace/kinds.ts';
+import type { AnyLogEntry, AnyMessage } from '../../sim/trace/kinds.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
@@ -68,6 +68,10 @@ export class KernelNode implements ServingNode {
       for (const request of input.requests) this.#sendOperation(request);
     else if (input.kind === 'requested-keys') requests.replyKeys(host, input.request, UNAVAILABLE);
     this.#endStep();
+  }
+
+  losePower(): readonly AnyLogEntry[] {
+    return this.#kernel.disk.losePower();
   }
 
   timerName(): string {

@@ -2,7 +2,7 @@ import type { Tick } from '../../base/lib/numbers.ts';
 import { Dice } from '../../base/lib/random.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import { HostNames } from '../../sim/kernel/addresses.ts';
-import { DiskLog } from '../../sim/kernel/disk-log.ts';
+import { DiskLog } from '../../sim/kernel/disk/disk-log.ts';
 import { Kernel, type SharedState } from '../../sim/kernel/kernel.ts';
 import { WallClock } from '../../sim/kernel/wall-clock.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -39,6 +39,8 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     this.#world = world;
     this.requests = requests;
     this.#names = new HostNames(scenario.hosts);
+    for (const { number, process } of scenario.hosts)
+      world.host(number).disk.holdsFiles = process?.command === undefined;
     const { hostsByPort } = this.#shared;
     for (const { number, process: { port } = {} } of scenario.hosts)
       if (port !== undefined) hostsByPort.set(port, (hostsByPort.get(port) ?? new Set()).add(number));

@@ -34,6 +34,8 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
       reportError(path, 'only services can receive signals', 'crash or restart');
     if (entryKind === 'kill' && services === undefined)
       reportError(path, 'only services have a process apart from their host', 'crash');
+    if (entryKind === 'disk' && services === undefined && (entry.disk.eio ?? entry.disk.spikes) !== undefined)
+      reportError(path, 'only services make file calls, which eio and spikes affect', 'slow, stall, full, torn or rot');
     const refusal = findServiceRefusal(file, entry);
     if (refusal !== undefined) reportError(path, refusal.problem, refusal.allowed);
   }

@@ -9,6 +9,8 @@ export interface SwarmTargets {
   readonly untouched: readonly number[];
   /** The hosts that may start late and join the cluster. */
   readonly newcomers: readonly number[];
+  /** Whether the hosts run services. */
+  readonly runsServices?: boolean;
 }
 
 /** The input for generating one fault. */

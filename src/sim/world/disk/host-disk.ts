@@ -53,6 +53,11 @@ const SYNCS_PER_SNAPSHOT = 4;
  * corrupt entries (bit rot). The `sound` fault clears all of this, but corrupt entries stay corrupt.
  */
 export class HostDisk {
+  /**
+   * Whether the log holds a file system. Such a disk stores what it has accepted even when it is full, since the
+   * file system refuses writes in advance, and its files are readable on any host.
+   */
+  holdsFiles = false;
   /** How long a sync takes on a healthy disk. */
   readonly #normalSyncTicks: number;
   readonly #random: RandomStream;
@@ -68,6 +73,9 @@ export class HostDisk {
   /** How long a sync takes at present. Greater than `#normalSyncTicks` on a slow disk. */
   #syncTicks: number;
   #tearsAtCrash = false;
+  #failsSyncs = false;
+  #hasFault = false;
+  #isFull = false;
   /** Entries whose 32-bit random draw is below this value get corrupted. */
   #corruptionThreshold = 0;
 
@@ -88,7 +96,24 @@ export class HostDisk {
   }
 
   get isFull(): boolean {
-    return this.#state === 'full';
+    return this.#isFull;
+  }
+
+  get isStalled(): boolean {
+    return this.#state === 'stall';
+  }
+
+  get tearsAtCrash(): boolean {
+    return this.#tearsAtCrash;
+  }
+
+  get failsSyncs(): boolean {
+    return this.#failsSyncs;
+  }
+
+  /** Whether any fault has been applied since the disk was last sound. */
+  get hasFault(): boolean {
+    return this.#hasFault;
   }
 
   /** Starts writing an entry. Returns the tick at which it will be durable, or undefined if not yet known. */
@@ -135,8 +160,10 @@ export class HostDisk {
 
   /** Applies a disk fault. Returns the pending writes that it rescheduled, in order. */
   applyFault(fault: DiskFault, now: number): readonly DueWrite[] {
+    this.#hasFault = fault.kind !== 'sound';
     switch (fault.kind) {
       case 'sound':
+        this.#failsSyncs = false;
         this.#applyRot();
         this.#tearsAtCrash = false;
         this.#corruptionThreshold = 0;
@@ -150,6 +177,11 @@ export class HostDisk {
       case 'torn':
         this.#tearsAtCrash = true;
         return [];
+      case 'eio':
+        this.#failsSyncs = true;
+        return [];
+      case 'spikes':
+        return [];
       case 'rot':
         this.#applyRot();
         this.#corruptionThreshold = threshold(fault.ratio);
@@ -162,14 +194,16 @@ export class HostDisk {
   /**
    * Handles a crash of the host. Writes that are due survive, even if the node was not yet notified; the rest
    * are lost. With the `torn` fault, the first pending entry and a pending snapshot are left half-written.
+   * @param lastEntries are stored after the writes that are due
    */
-  crash(now: number): void {
+  crash(now: number, lastEntries: readonly AnyLogEntry[] = []): void {
     let oldestWrite = this.#pendingEntries[0];
     while (oldestWrite !== undefined && isDue(oldestWrite, now)) {
       this.completeEntry(oldestWrite.index, now);
       oldestWrite = this.#pendingEntries[0];
     }
     if (this.#pendingSnapshot !== undefined) this.completeSnapshot(this.#pendingSnapshot.index, now);
+    for (const entry of lastEntries) this.#content.write(entry, now);
     if (this.#tearsAtCrash && this.#pendingEntries[0]?.hasSpace === true) this.#content.tearLastEntry();
     if (this.#tearsAtCrash && this.#pendingSnapshot?.hasSpace === true) this.#content.tearSnapshot();
     this.#pendingEntries = [];
@@ -259,7 +293,8 @@ export class HostDisk {
    * later than if appended now; the others keep waiting for the next sync.
    */
   #setState(state: 'running' | 'stall' | 'full', syncTicks: number, now: number): readonly DueWrite[] {
-    this.#state = state;
+    this.#isFull = state === 'full';
+    this.#state = this.#isFull && this.holdsFiles ? 'running' : state;
     this.#syncTicks = syncTicks;
     const isSyncing = this.#pendingEntries.some(({ durableAt }) => durableAt !== UNKNOWN_TICK);
     const rescheduled: DueWrite[] = [];

@@ -6,8 +6,11 @@ import { parseCallback } from './arguments.ts';
 export type FileCall = (...args: readonly unknown[]) => unknown;
 export type FileCalls = Readonly<Record<string, FileCall>>;
 
-/** Schedules a callback to run later, imitating Node's thread pool. */
-export type RunAsync = (callback: () => void) => void;
+/**
+ * Runs a call later, imitating Node's thread pool. The call must not throw. It returns a function that delivers
+ * its result, which runs once the syncs that the call has started are complete.
+ */
+export type RunAsync = (call: () => () => void) => void;
 
 /**
  * Wraps a synchronous function in callback style, as in `readFile(path, callback)`.
@@ -21,14 +24,12 @@ export function withCallback(
   return (...args) => {
     const callback = parseCallback(args.at(-1));
     runAsync(() => {
-      let results: readonly unknown[];
       try {
-        results = toCallbackArguments(call(...args.slice(0, -1)));
+        const results = toCallbackArguments(call(...args.slice(0, -1)));
+        return () => callback(null, ...results);
       } catch (error) {
-        callback(withoutStack(error));
-        return;
+        return () => callback(withoutStack(error));
       }
-      callback(null, ...results);
     });
   };
 }
@@ -42,9 +43,10 @@ export function withPromise(
     new Promise((resolve, reject) => {
       runAsync(() => {
         try {
-          resolve(call(...args));
+          const result = call(...args);
+          return () => resolve(result);
         } catch (error) {
-          reject(withoutStack(error));
+          return () => reject(withoutStack(error));
         }
       });
     });
@@ -63,7 +65,7 @@ function withoutStack(error: unknown): unknown {
 export function createExists(exists: FileCall, runAsync: RunAsync): FileCall {
   const existsWithCallback: FileCall = (path, callback) => {
     const onDone = parseCallback(callback);
-    runAsync(() => (onDone as FileCall)(exists(path)));
+    runAsync(() => (onDone as FileCall).bind(undefined, exists(path)));
   };
   return Object.assign(existsWithCallback, { [promisify.custom]: withPromise(exists, runAsync) });
 }

@@ -5,7 +5,6 @@ import type { Transfer } from './transfer.ts';
 export interface HandleModule {
   /** The promise variants of the `fs` functions, by name. */
   readonly calls: Readonly<Record<string, (...args: readonly unknown[]) => Promise<unknown>>>;
-  readonly sync: (fd: number) => Promise<void>;
   readonly streams: ReturnType<typeof createStreams>;
 }
 
@@ -42,20 +41,32 @@ export class FileHandle {
     return this.#call('appendFile', data, options);
   }
 
-  stat(): Promise<unknown> {
-    return this.#call('fstat');
+  stat(options?: unknown): Promise<unknown> {
+    return this.#call('fstat', options);
   }
 
   truncate(size = 0): Promise<unknown> {
     return this.#call('ftruncate', size);
   }
 
-  async sync(): Promise<void> {
-    await this.#module.sync(this.fd);
+  chmod(mode: unknown): Promise<unknown> {
+    return this.#call('fchmod', mode);
   }
 
-  async datasync(): Promise<void> {
-    await this.#module.sync(this.fd);
+  chown(uid: unknown, gid: unknown): Promise<unknown> {
+    return this.#call('fchown', uid, gid);
+  }
+
+  utimes(atime: unknown, mtime: unknown): Promise<unknown> {
+    return this.#call('futimes', atime, mtime);
+  }
+
+  sync(): Promise<unknown> {
+    return this.#call('fsync');
+  }
+
+  datasync(): Promise<unknown> {
+    return this.#call('fdatasync');
   }
 
   async close(): Promise<void> {

@@ -1,18 +1,13 @@
+import { Inode } from './inode.ts';
 import type { StoredFile } from './stored-file.ts';
-import { TreeEntry } from './tree-entry.ts';
 
 export type TreeNode = StoredFile | Folder;
 
 /** A directory in the simulated file system. */
-export class Folder extends TreeEntry {
+export class Folder extends Inode {
   readonly #entries = new Map<string, TreeNode>();
-  #loadEntries: (() => readonly (readonly [string, TreeNode])[]) | undefined;
-
-  /** @param loadEntries returns the initial entries; called lazily, on first access */
-  constructor(changedAt: number, loadEntries?: () => readonly (readonly [string, TreeNode])[]) {
-    super(changedAt);
-    this.#loadEntries = loadEntries;
-  }
+  /** Adds the initial entries. Called lazily, on first access. */
+  load: (() => void) | undefined;
 
   /** The entry names, sorted by UTF-16 code units. */
   get names(): readonly string[] {
@@ -26,26 +21,21 @@ export class Folder extends TreeEntry {
   /** Adds an entry, replacing any with the same name. */
   set(name: string, node: TreeNode): void {
     this.delete(name);
-    this.#attach(name, node);
+    this.#entries.set(name, node);
+    node.nameCount += 1;
   }
 
   delete(name: string): void {
-    const node = this.#getEntries().get(name);
+    const node = this.get(name);
     if (node === undefined) return;
     this.#entries.delete(name);
-    node.folder = undefined;
+    node.nameCount -= 1;
   }
 
   #getEntries(): Map<string, TreeNode> {
-    const initialEntries = this.#loadEntries?.() ?? [];
-    this.#loadEntries = undefined;
-    for (const [name, node] of initialEntries) this.#attach(name, node);
+    const { load } = this;
+    this.load = undefined;
+    load?.();
     return this.#entries;
-  }
-
-  #attach(name: string, node: TreeNode): void {
-    this.#entries.set(name, node);
-    node.folder = this;
-    node.name = name;
   }
 }

@@ -3,7 +3,8 @@ import type { Writable } from 'node:stream';
 import { promisify } from 'node:util';
 import type { ModuleContext } from '../modules/module-context.ts';
 import { createUnsupportedModule, withUnsupported } from '../modules/unsupported-module.ts';
-import { parseCallback, parsePath } from './arguments.ts';
+import { parsePath, parseSize, parseStatOptions } from './arguments.ts';
+import { createDescriptorAttributeCalls } from './attribute-calls.ts';
 import type { FileCall, FileCalls, RunAsync } from './call-variants.ts';
 import { createExists, mapCalls, withCallback, withPromise } from './call-variants.ts';
 import { FileHandle, type HandleModule } from './file-handle.ts';
@@ -12,7 +13,7 @@ import { OpenFiles, STDOUT_FD } from './open-files.ts';
 import { createPathCalls } from './path-calls.ts';
 import { Dirent, Stats } from './stats.ts';
 import { createStreams } from './streams.ts';
-import { runInPool } from './thread-pool.ts';
+import { ThreadPool } from './thread-pool.ts';
 import { readFromArguments, type Transfer, writeFromArguments } from './transfer.ts';
 
 /**
@@ -21,35 +22,33 @@ import { readFromArguments, type Transfer, writeFromArguments } from './transfer
  */
 export function createFs({ process, requireBuiltin }: ModuleContext): object {
   const files = HostFiles.of(process);
-  const openFiles = new OpenFiles(files, (descriptor, bytes) => {
+  const pool = new ThreadPool(process, files.cache);
+  const openFiles = new OpenFiles(files, pool, (descriptor, bytes) => {
     const { stdout, stderr } = requireBuiltin('process') as Readonly<Record<'stdout' | 'stderr', Writable>>;
     (descriptor === STDOUT_FD ? stdout : stderr).write(`${Buffer.from(bytes)}`);
   });
-  const runAsync: RunAsync = (callback) => runInPool(process, callback);
+  const runAsync = pool.run;
   const unsupported = createUnsupportedModule('fs', process) as UnsupportedModule;
 
   // The synchronous functions. A "transfer" is a read or write, whose result differs between the variants.
   const pathCalls = createPathCalls(files, openFiles, (limit) => process.randomBelow(limit));
-  const syncCalls = { ...pathCalls, ...createDescriptorCalls(openFiles) };
+  const syncCalls = { ...pathCalls, ...createDescriptorCalls(openFiles), ...createDescriptorAttributeCalls(files, openFiles) };
   const transfers = createTransfers(openFiles);
   const existsSync = createExistsSync(pathCalls);
 
   // The callback variants, and the streams that use them.
-  const fsync = createFsync(process, files, openFiles);
   const callbackCalls = {
     ...mapCalls(syncCalls, (call) => withCallback(call, runAsync)),
     read: createTransferWithCallback(transfers.read, runAsync, 'bytesRead'),
     write: createTransferWithCallback(transfers.write, runAsync, 'bytesWritten'),
     exists: createExists(existsSync, runAsync),
-    fdatasync: fsync,
-    fsync,
+    close: createClose(withCallback(syncCalls.close, runAsync)),
   };
   const streams = createStreams(callbackCalls);
 
   // The promise variants.
   const handleModule: HandleModule = {
     calls: mapCalls({ ...syncCalls, ...transfers }, (call) => withPromise(call, runAsync)),
-    sync: promisify(fsync) as (fd: number) => Promise<void>,
     streams,
   };
   const promiseCalls = {
@@ -78,20 +77,18 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
   return module;
 }
 
-/** Creates `fsync`. It has no synchronous variant, since it waits for the simulated disk. */
-function createFsync(process: ModuleContext['process'], files: HostFiles, openFiles: OpenFiles): FileCall {
-  return (fd, callback) => {
-    const onSynced = parseCallback(callback);
-    const { inode } = openFiles.get(fd as number, 'fsync');
-    process.traceWait();
-    files.sync(inode, () => process.kernelProcess.post(() => onSynced(null)));
+/** Creates `fs.close`, whose callback is optional. */
+function createClose(close: FileCall): FileCall {
+  const throwError = (error: unknown): void => {
+    if (error !== null) throw error;
   };
+  return (fd, callback = throwError) => close(fd, callback);
 }
 
 /** Creates `open` of `fs/promises`, which returns a `FileHandle` instead of a descriptor. */
 function createOpenHandle(handleModule: HandleModule, unsupported: UnsupportedModule): FileCall {
-  return async (path, flags) => {
-    const fd = (await handleModule.calls['open']?.(path, flags)) as number;
+  return async (path, flags, mode) => {
+    const fd = (await handleModule.calls['open']?.(path, flags, mode)) as number;
     const unsupportedMethods = Object.fromEntries(
       UNSUPPORTED_HANDLE_METHODS.map((name) => [name, unsupported.FileHandle[name]]),
     );
@@ -112,7 +109,7 @@ function createExistsSync(pathCalls: FileCalls): FileCall {
 }
 
 /** Methods of Node's file handles that are not simulated. */
-const UNSUPPORTED_HANDLE_METHODS = 'chmod chown readLines readableWebStream readv utimes writev'.split(' ');
+const UNSUPPORTED_HANDLE_METHODS = ['readLines', 'readableWebStream', 'readv', 'writev'];
 
 interface UnsupportedModule extends Readonly<Record<string, unknown>> {
   readonly FileHandle: Readonly<Record<string, unknown>>;
@@ -128,12 +125,17 @@ function returnByteCount(call: FileCall): FileCall {
   return (...args) => (call(...args) as Transfer).byteCount;
 }
 
-function createDescriptorCalls(openFiles: OpenFiles): FileCalls {
+function createDescriptorCalls(openFiles: OpenFiles): FileCalls & { readonly close: FileCall } {
   return {
-    open: (path, flags) => openFiles.open(parsePath(path), flags),
+    open: (path, flags, mode) => openFiles.open(parsePath(path), flags, mode),
     close: (fd) => openFiles.close(fd as number),
-    fstat: (fd) => new Stats(openFiles.get(fd as number, 'fstat').inode),
-    ftruncate: (fd, size = 0) => openFiles.truncate(fd as number, size as number),
+    fstat: (fd, options) => {
+      parseStatOptions(options, 'fstat');
+      return new Stats(openFiles.get(fd as number, 'fstat').inode);
+    },
+    ftruncate: (fd, size) => openFiles.truncate(fd as number, parseSize(size)),
+    fsync: (fd) => openFiles.sync(fd as number, 'fsync'),
+    fdatasync: (fd) => openFiles.sync(fd as number, 'fdatasync'),
   };
 }
 

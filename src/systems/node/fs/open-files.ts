@@ -1,8 +1,9 @@
 import { constants } from 'node:fs';
-import { parseFlags } from './arguments.ts';
+import { parseFlags, parseMode } from './arguments.ts';
 import { FileSystemError, runSystemCall } from './file-error.ts';
 import { Folder, type TreeNode } from './folder.ts';
 import type { HostFiles } from './host-files.ts';
+import type { ThreadPool } from './thread-pool.ts';
 
 /** Descriptors 0 to 2 are standard input, output and error. */
 const FIRST_DESCRIPTOR = 3;
@@ -12,7 +13,7 @@ const OUTPUT_DESCRIPTORS = new Map([
   ['/dev/stdout', STDOUT_FD],
   ['/dev/stderr', 2],
 ]);
-const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
+const { O_APPEND, O_CREAT, O_DIRECTORY, O_DSYNC, O_EXCL, O_RDONLY, O_TRUNC, O_WRONLY, R_OK, W_OK } = constants;
 /** The bits of the flags that hold the access mode. Node does not export it. Source: open(2). */
 const O_ACCMODE = 3;
 
@@ -21,6 +22,7 @@ interface OpenFile {
   readonly canRead: boolean;
   readonly canWrite: boolean;
   readonly appends: boolean;
+  readonly syncsWrites: boolean;
   /** Position of the next read or write. */
   position: number;
 }
@@ -28,20 +30,23 @@ interface OpenFile {
 /** The file descriptor table of a simulated process, with the system calls that operate on descriptors. */
 export class OpenFiles {
   readonly #files: HostFiles;
+  readonly #pool: ThreadPool;
   readonly #print: (descriptor: number, bytes: Uint8Array) => void;
   readonly #byDescriptor = new Map<number, OpenFile>();
 
   /** @param print writes to the process's standard output (descriptor 1) or standard error (2) */
-  constructor(files: HostFiles, print: (descriptor: number, bytes: Uint8Array) => void) {
+  constructor(files: HostFiles, pool: ThreadPool, print: (descriptor: number, bytes: Uint8Array) => void) {
     this.#files = files;
+    this.#pool = pool;
     this.#print = print;
   }
 
-  open(path: string, flagsArgument: unknown = 'r'): number {
-    const flags = parseFlags(flagsArgument);
+  open(path: string, flagsArgument: unknown, modeArgument: unknown): number {
+    const flags = parseFlags(flagsArgument ?? 'r');
+    const mode = parseMode(modeArgument ?? 0o666);
     const output = OUTPUT_DESCRIPTORS.get(path);
     if (output !== undefined) return output;
-    const inode = runSystemCall('open', { path }, () => this.#findOrCreate(this.#files.resolve(path), flags));
+    const inode = runSystemCall('open', { path }, () => this.#findOrCreate(this.#files.resolve(path), flags, mode));
     const access = flags & O_ACCMODE;
     // As in POSIX, take the lowest free descriptor.
     let descriptor = FIRST_DESCRIPTOR;
@@ -51,6 +56,8 @@ export class OpenFiles {
       canRead: access !== O_WRONLY,
       canWrite: access !== O_RDONLY,
       appends: (flags & O_APPEND) !== 0,
+      // O_SYNC includes this bit.
+      syncsWrites: (flags & O_DSYNC) !== 0,
       position: 0,
     });
     return descriptor;
@@ -94,6 +101,16 @@ export class OpenFiles {
       const offset = file.appends ? file.inode.size : (position ?? file.position);
       this.#files.write(file.inode, offset, bytes);
       if (position === null) file.position = offset + bytes.length;
+      if (file.syncsWrites) this.#pool.sync(file.inode);
+    });
+  }
+
+  /** `fdatasync` stores times and modes too, which Linux may do. */
+  sync(descriptor: number, syscall: 'fsync' | 'fdatasync'): void {
+    runSystemCall(syscall, {}, () => {
+      // Standard output and standard error are pipes.
+      if (isOutput(descriptor)) throw new FileSystemError('EINVAL');
+      this.#pool.sync(this.get(descriptor, syscall).inode);
     });
   }
 
@@ -105,16 +122,20 @@ export class OpenFiles {
     });
   }
 
-  #findOrCreate(path: string, flags: number): TreeNode {
+  #findOrCreate(path: string, flags: number, mode: number): TreeNode {
     const existing = this.#files.tree.findIfPresent(path);
     if (existing === undefined) {
       if ((flags & O_CREAT) === 0) throw new FileSystemError('ENOENT');
-      return this.#files.add(path, 'file');
+      return this.#files.add(path, 'file', mode);
     }
     if ((flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0) throw new FileSystemError('EEXIST');
-    if (existing instanceof Folder) {
-      if ((flags & O_ACCMODE) !== O_RDONLY) throw new FileSystemError('EISDIR');
-    } else if ((flags & O_TRUNC) !== 0 && existing.size > 0) this.#files.resize(existing, 0);
+    const access = flags & O_ACCMODE;
+    const isFolder = existing instanceof Folder;
+    const changes = access !== O_RDONLY || (flags & O_TRUNC) !== 0;
+    if (isFolder && (changes || (flags & O_CREAT) !== 0)) throw new FileSystemError('EISDIR');
+    if (!isFolder && (flags & O_DIRECTORY) !== 0) throw new FileSystemError('ENOTDIR');
+    existing.checkAccess((access === O_WRONLY ? 0 : R_OK) | (changes ? W_OK : 0));
+    if (!isFolder && (flags & O_TRUNC) !== 0) this.#files.resize(existing, 0);
     return existing;
   }
 }

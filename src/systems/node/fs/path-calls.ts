@@ -1,7 +1,8 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import { ServiceProcess } from '../process/service-process.ts';
-import { type FileOptions, parseData, parseOptions, parsePath } from './arguments.ts';
+import { type FileOptions, parseData, parseMode, parseOptions, parsePath, parseSize, parseStatOptions } from './arguments.ts';
+import { createPathAttributeCalls } from './attribute-calls.ts';
 import type { FileCall, FileCalls } from './call-variants.ts';
 import { FileSystemError, runSystemCall } from './file-error.ts';
 import { Folder, type TreeNode } from './folder.ts';
@@ -25,24 +26,26 @@ export function createPathCalls(
   const { tree } = files;
   const find = (path: string): TreeNode => tree.find(files.resolve(path));
   const stat = (syscall: string, pathArgument: unknown, options: unknown): Stats | undefined =>
-    readStats(syscall, parsePath(pathArgument), parseOptions(options), find);
+    readStats(syscall, parsePath(pathArgument), parseStatOptions(options, syscall), find);
   return {
-    ...createContentCalls(openFiles),
+    ...createContentCalls(files, openFiles),
+    ...createPathAttributeCalls(files),
     ...createFolderCalls(files, random),
     stat: (path, options) => stat('stat', path, options),
     // There are no symbolic links, so this differs from `stat` only in its errors.
     lstat: (path, options) => stat('lstat', path, options),
     access: (pathArgument, mode = constants.F_OK) => {
       const path = parsePath(pathArgument);
-      runSystemCall('access', { path }, () => {
-        const checksExecute = (Number(mode) & constants.X_OK) !== 0;
-        // No simulated file is executable.
-        if (!(find(path) instanceof Folder) && checksExecute) throw new FileSystemError('EACCES');
-      });
+      runSystemCall('access', { path }, () => find(path).checkAccess(Number(mode)));
     },
-    realpath: (pathArgument) => {
+    realpath: (pathArgument, options) => {
       const path = parsePath(pathArgument);
-      return runSystemCall('realpath', { path }, () => tree.getPath(find(path)));
+      runSystemCall('realpath', { path }, () => find(path));
+      return encodeName(files.resolve(path), parseOptions(options));
+    },
+    link: (from, to) => {
+      const paths = { path: parsePath(from, 'existingPath'), dest: parsePath(to, 'newPath') };
+      runSystemCall('link', paths, () => files.link(files.resolve(paths.path), files.resolve(paths.dest)));
     },
     rename: (from, to) => {
       const paths = { path: parsePath(from, 'oldPath'), dest: parsePath(to, 'newPath') };
@@ -70,11 +73,9 @@ export function createPathCalls(
 function readStats(
   syscall: string,
   path: string,
-  { bigint, throwIfNoEntry }: FileOptions,
+  { throwIfNoEntry }: FileOptions,
   find: (path: string) => TreeNode,
 ): Stats | undefined {
-  if (bigint)
-    throw ServiceProcess.running.refuse(`fs.${syscall} with bigint is not simulated: leave bigint out`);
   const read = (): Stats => new Stats(find(path));
   return runSystemCall(syscall, { path }, throwIfNoEntry === false ? () => unlessMissing(read) : read);
 }
@@ -86,10 +87,10 @@ function createFolderError(path: string): Error {
 }
 
 /** Implements the functions that read or write a whole file, given by path or descriptor. */
-function createContentCalls(openFiles: OpenFiles): FileCalls {
-  const withFile = <T>(file: unknown, flag: unknown, callback: (descriptor: number) => T): T => {
+function createContentCalls(files: HostFiles, openFiles: OpenFiles): FileCalls {
+  const withFile = <T>(file: unknown, { flag, mode }: FileOptions, callback: (descriptor: number) => T): T => {
     if (typeof file === 'number') return callback(file);
-    const descriptor = openFiles.open(parsePath(file), flag);
+    const descriptor = openFiles.open(parsePath(file), flag, mode);
     try {
       return callback(descriptor);
     } finally {
@@ -100,16 +101,15 @@ function createContentCalls(openFiles: OpenFiles): FileCalls {
     (defaultFlag: string): FileCall =>
     (file, data, optionsArgument) => {
       const options = parseOptions(optionsArgument);
-      if (options.flush)
-        throw ServiceProcess.running.refuse(
-          'fs.writeFile with flush is not simulated: open the file, write, and await sync()',
-        );
       const bytes = parseData(data, options.encoding);
-      withFile(file, options.flag ?? defaultFlag, (descriptor) => openFiles.write(descriptor, bytes, null));
+      withFile(file, { ...options, flag: options.flag ?? defaultFlag }, (descriptor) => {
+        openFiles.write(descriptor, bytes, null);
+        if (options.flush) openFiles.sync(descriptor, 'fsync');
+      });
     };
   const readFile: FileCall = (file, options) => {
     const { encoding, flag = 'r' } = parseOptions(options);
-    const bytes = withFile(file, flag, (descriptor) =>
+    const bytes = withFile(file, { flag }, (descriptor) =>
       openFiles.read(descriptor, Number.POSITIVE_INFINITY, null),
     );
     return decode(bytes, encoding);
@@ -124,10 +124,12 @@ function createContentCalls(openFiles: OpenFiles): FileCalls {
         const bytes = unwrapErrors(() => readFile(paths.path));
         const isExclusive = (Number(mode) & constants.COPYFILE_EXCL) !== 0;
         unwrapErrors(() => createWriteFile(isExclusive ? 'wx' : 'w')(paths.dest, bytes));
+        const [source, copy] = [files.tree.find(files.resolve(paths.path)), files.tree.find(files.resolve(paths.dest))];
+        if (copy.mode !== source.mode) files.setAttributes(copy, { mode: source.mode });
       });
     },
-    truncate: (pathArgument, size = 0) =>
-      withFile(parsePath(pathArgument), 'r+', (descriptor) => openFiles.truncate(descriptor, Number(size))),
+    truncate: (pathArgument, size) =>
+      withFile(parsePath(pathArgument), { flag: 'r+' }, (descriptor) => openFiles.truncate(descriptor, parseSize(size))),
   };
 }
 
@@ -145,17 +147,22 @@ function decode(bytes: Buffer, encoding: FileOptions['encoding']): Buffer | stri
   return typeof encoding === 'string' && encoding !== 'buffer' ? bytes.toString(encoding) : bytes;
 }
 
+function encodeName(name: string, { encoding }: FileOptions): Buffer | string {
+  return decode(Buffer.from(name), encoding ?? 'utf8');
+}
+
 /** Like `mkdir -p`. Returns the first folder that it created, or undefined if all existed. */
-function addWithParents(files: HostFiles, path: string): string | undefined {
+function addWithParents(files: HostFiles, path: string, mode: number): string | undefined {
   if (path === '/') return undefined;
-  const firstCreated = addWithParents(files, posix.dirname(path));
+  const firstCreated = addWithParents(files, posix.dirname(path), mode);
   const existing = files.tree.findIfPresent(path);
-  if (existing === undefined) files.add(path, 'folder');
+  if (existing === undefined) files.add(path, 'folder', mode);
   else if (!(existing instanceof Folder)) throw new FileSystemError('ENOTDIR');
   return firstCreated ?? (existing === undefined ? path : undefined);
 }
 
 function listFolder(folder: Folder, path: string, isRecursive: boolean): readonly Dirent[] {
+  folder.checkAccess(constants.R_OK);
   return folder.names.flatMap((name) => {
     const node = folder.get(name);
     if (node === undefined) return [];
@@ -176,41 +183,42 @@ function createFolderCalls(files: HostFiles, random: (limit: number) => number):
   return {
     mkdir: (pathArgument, options) => {
       const path = parsePath(pathArgument);
-      // Instead of options, callers may pass a mode, which is ignored.
-      const { recursive } = typeof options === 'object' ? parseOptions(options) : {};
+      // Instead of options, callers may pass a mode.
+      const { recursive, mode: modeArgument } = typeof options === 'object' ? parseOptions(options) : { mode: options };
+      const mode = parseMode(modeArgument ?? 0o777);
       return runSystemCall('mkdir', { path }, () => {
         const absolutePath = files.resolve(path);
-        if (!recursive) return void files.add(absolutePath, 'folder');
+        if (!recursive) return void files.add(absolutePath, 'folder', mode);
         const existing = unlessMissing(() => tree.find(absolutePath));
         if (existing !== undefined && !(existing instanceof Folder)) throw new FileSystemError('EEXIST');
-        return addWithParents(files, absolutePath);
+        return addWithParents(files, absolutePath, mode);
       });
     },
     mkdtemp: (prefix, options) => {
-      // The options are only validated.
-      parseOptions(options);
+      const nameOptions = parseOptions(options);
       const suffix = Array.from(
         { length: SUFFIX_LENGTH },
         () => SUFFIX_CHARACTERS[random(SUFFIX_CHARACTERS.length)],
       );
       const path = `${parsePath(prefix, 'prefix')}${suffix.join('')}`;
-      runSystemCall('mkdtemp', { path: `${prefix}XXXXXX` }, () => files.add(files.resolve(path), 'folder'));
-      return path;
+      runSystemCall('mkdtemp', { path: `${prefix}XXXXXX` }, () => files.add(files.resolve(path), 'folder', 0o700));
+      return encodeName(path, nameOptions);
     },
     readdir: (pathArgument, options) => {
       const path = parsePath(pathArgument);
       const { recursive = false, withFileTypes, encoding } = parseOptions(options);
-      if (encoding === 'buffer')
-        throw ServiceProcess.running.refuse('fs.readdir of buffers is not simulated: read names as text');
+      if (!/^utf-?8$/i.test(encoding ?? 'utf8'))
+        throw ServiceProcess.running.refuse(`fs.readdir with the encoding ${encoding} is not simulated: read names as UTF-8`);
       const entries = runSystemCall('scandir', { path }, () => listFolder(findFolder(path), path, recursive));
       return withFileTypes
         ? entries
         : entries.map((entry) => posix.relative(path, posix.join(entry.parentPath, entry.name)));
     },
-    rmdir: (pathArgument) => {
+    rmdir: (pathArgument, options) => {
+      const { recursive } = parseOptions(options);
       const path = parsePath(pathArgument);
       runSystemCall('rmdir', { path }, () => {
-        if (findFolder(path).names.length > 0) throw new FileSystemError('ENOTEMPTY');
+        if (findFolder(path).names.length > 0 && !recursive) throw new FileSystemError('ENOTEMPTY');
         files.remove(files.resolve(path));
       });
     },

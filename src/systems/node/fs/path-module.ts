@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { WORKING_DIRECTORY } from './host-files.ts';
+import { WORKING_DIRECTORY } from './initial-files.ts';
 
 /** Creates the `path` module, which resolves against the service's working directory, not the simulator's. */
 export function createPath(): object {

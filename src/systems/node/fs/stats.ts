@@ -1,5 +1,7 @@
 import { constants } from 'node:fs';
+import { createHash } from 'node:crypto';
 import { Folder, type TreeNode } from './folder.ts';
+import { OWNER_ID } from './inode.ts';
 
 const BLOCK_BYTES = 4096;
 
@@ -34,15 +36,14 @@ class EntryType {
   }
 }
 
-/** The simulated `fs.Stats`. All four timestamps are the time of the last change. */
+/** The simulated `fs.Stats`. */
 export class Stats extends EntryType {
   readonly dev = 1;
-  /** 0 means unknown. With any other constant, programs would take all files for the same one. */
-  readonly ino = 0;
+  readonly ino: number;
   readonly mode: number;
-  readonly nlink = 1;
-  readonly uid = 1000;
-  readonly gid = 1000;
+  readonly nlink: number;
+  readonly uid = OWNER_ID;
+  readonly gid = OWNER_ID;
   readonly rdev = 0;
   readonly blksize = BLOCK_BYTES;
   readonly size: number;
@@ -59,20 +60,27 @@ export class Stats extends EntryType {
   constructor(node: TreeNode) {
     super(node);
     const isFolder = node instanceof Folder;
-    this.mode = isFolder ? constants.S_IFDIR | 0o755 : constants.S_IFREG | 0o644;
+    this.ino = getInodeNumber(node);
+    this.mode = (isFolder ? constants.S_IFDIR : constants.S_IFREG) | node.mode;
+    // Folders have 1, as on Btrfs.
+    this.nlink = isFolder ? 1 : node.nameCount;
     this.size = isFolder ? BLOCK_BYTES : node.size;
     // `blocks` counts 512-byte units, regardless of `blksize`.
     this.blocks = Math.ceil(this.size / BLOCK_BYTES) * (BLOCK_BYTES / 512);
-    const time = node.changedAt;
-    this.atimeMs = time;
-    this.mtimeMs = time;
-    this.ctimeMs = time;
-    this.birthtimeMs = time;
-    this.atime = new Date(time);
-    this.mtime = new Date(time);
-    this.ctime = new Date(time);
-    this.birthtime = new Date(time);
+    this.atimeMs = node.accessedAt;
+    this.mtimeMs = node.modifiedAt;
+    this.ctimeMs = node.changedAt;
+    this.birthtimeMs = node.createdAt;
+    this.atime = new Date(Math.round(node.accessedAt));
+    this.mtime = new Date(Math.round(node.modifiedAt));
+    this.ctime = new Date(node.changedAt);
+    this.birthtime = new Date(node.createdAt);
   }
+}
+
+/** An initial file gets a hash of its original path, which is the same in every boot. */
+function getInodeNumber({ id }: TreeNode): number {
+  return typeof id === 'number' ? id : createHash('sha1').update(id).digest().readUIntBE(0, 6);
 }
 
 /** The simulated `fs.Dirent`, returned by `readdir` with `withFileTypes`. */

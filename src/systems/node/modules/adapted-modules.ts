@@ -5,7 +5,7 @@ import url from 'node:url';
 import util from 'node:util';
 import v8 from 'node:v8';
 import workerThreads from 'node:worker_threads';
-import { WORKING_DIRECTORY } from '../fs/host-files.ts';
+import { WORKING_DIRECTORY } from '../fs/initial-files.ts';
 import { MEMORY_USAGE } from '../process/process-object.ts';
 import type { ModuleContext } from './module-context.ts';
 import { createUnsupportedModule, withUnsupported } from './unsupported-module.ts';

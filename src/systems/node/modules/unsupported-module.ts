@@ -8,8 +8,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   cluster: 'give the service more hosts',
   dgram: 'use connections of net',
   fs: 'use readFile, writeFile, open and the like',
-  'fs.fsyncSync': 'await fsync, or sync() of a file handle, since only that can take time',
-  'fs.fdatasyncSync': 'await fdatasync, or datasync() of a file handle, since only that can take time',
   'fs.watch': 'read the file again, by a timer',
   'fs.watchFile': 'read the file again, by a timer',
   'fs.promises.watch': 'read the file again, by a timer',

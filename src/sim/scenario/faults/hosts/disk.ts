@@ -27,17 +27,21 @@ export const disk = defineHostFault({
         full: optional(trueFlag, 'writes in progress complete; new ones wait for free space'),
         torn: optional(trueFlag, 'a crash leaves a half-written entry'),
         rot: optional(share, 'share of durable entries that are corrupt at the next boot'),
+        eio: optional(trueFlag, 'for services: a sync fails with EIO, and its writes are never stored'),
+        spikes: optional(trueFlag, 'for services: some file calls take up to a second'),
         sound: optional(trueFlag, 'restore a healthy disk'),
       },
     );
     return { disk: required(diskFields, 'affected hosts, and exactly one kind of fault') };
   },
   getHosts: (entry) => entry.disk.host,
-  createAction: ({ disk: { slow, stall, full, torn, rot } }): SetDisk => {
+  createAction: ({ disk: { slow, stall, full, torn, rot, eio, spikes } }): SetDisk => {
     if (slow !== undefined) return setDisk({ kind: 'slow', ticks: slow });
     if (rot !== undefined) return setDisk({ kind: 'rot', ratio: rot });
     if (stall !== undefined) return setDisk({ kind: 'stall' });
     if (full !== undefined) return setDisk({ kind: 'full' });
+    if (eio !== undefined) return setDisk({ kind: 'eio' });
+    if (spikes !== undefined) return setDisk({ kind: 'spikes' });
     return setDisk({ kind: torn === undefined ? 'sound' : 'torn' });
   },
   formatEntry: ({ disk: fault }, hosts) => {
@@ -63,6 +67,10 @@ export const disk = defineHostFault({
         return 'full';
       case 'torn':
         return 'prone to tear an entry in a crash';
+      case 'eio':
+        return 'failing (a sync ends with EIO)';
+      case 'spikes':
+        return 'erratic (some file calls take up to a second)';
       case 'rot':
         return `rotting (${formatPercent(fault.ratio)} of its entries cannot be read at the next start)`;
     }
@@ -80,11 +88,16 @@ const DRAWN_DELAY_TICKS = { min: 1, max: 50 };
 /** Swarms corrupt one in this many entries. */
 const DRAWN_ROT_DENOMINATOR = { min: 1, max: 40 };
 
-/** Generator for swarms (random scenarios): any disk fault that loses no durable data. */
-export const drawDisk = withRandomVictim(({ period, victim, random }) => {
+/**
+ * Generator for swarms (random scenarios): any disk fault that loses no durable data. The disk of a service also
+ * has latency spikes from the start of the run.
+ */
+export const drawDisk = withRandomVictim(({ period, atEnd, victim, random, runsServices }) => {
   const slow = random.integer('slow', DRAWN_DELAY_TICKS);
   const diskFields = random.pick('what', [{ slow }, { stall: true }, { full: true }, { torn: true }]);
-  return [{ entryKind: 'disk', ...period, disk: { host: [victim], ...diskFields } }];
+  const fault = { entryKind: 'disk', ...period, disk: { host: [victim], ...diskFields } };
+  if (!runsServices) return [fault];
+  return [{ entryKind: 'disk', at: 0, number: atEnd.number, disk: { host: [victim], spikes: true } }, fault];
 });
 
 /** Generator for swarms: bit rot combined with a crash, since a node only notices corruption when it restarts. */

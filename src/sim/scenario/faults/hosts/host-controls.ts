@@ -64,5 +64,9 @@ export type DiskFault =
   | { readonly kind: 'full' }
   /** A crash leaves the first pending entry half-written. */
   | { readonly kind: 'torn' }
+  /** The syncs of a service fail with EIO. */
+  | { readonly kind: 'eio' }
+  /** Some file calls of a service take very long, as they do under every other disk fault. */
+  | { readonly kind: 'spikes' }
   /** Bit rot: this fraction of the durable entries is corrupt at the next boot. */
   | { readonly kind: 'rot'; readonly ratio: Ratio };

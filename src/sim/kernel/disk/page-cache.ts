@@ -1,0 +1,149 @@
+import { Queue } from '../../../base/lib/queue.ts';
+import type { Machine } from '../machine.ts';
+import type { KernelProcess } from '../process.ts';
+import { alters, type Change, type InodeId } from './change.ts';
+import type { DiskLog } from './disk-log.ts';
+import { chooseSurvivors, getList, type Survivor } from './survivors.ts';
+
+/** Whoever holds the bytes of a host's files. Both methods return entries for the disk's log, if it keeps any. */
+export interface ByteHolder<C extends Change> {
+  /** Called when these changes are sent to the disk. */
+  writeBack(changes: readonly C[]): readonly unknown[];
+  /** Called when they have become durable. */
+  onDurable?(changes: readonly C[]): void;
+  /** Called at a power failure. Of the changes that were not durable, all but these are lost. */
+  keep(survivors: readonly Survivor<C>[]): readonly unknown[];
+}
+
+/**
+ * How long Linux waits before it writes back metadata and contents without a sync. Source: Linux,
+ * Documentation/admin-guide/ext4.rst (`commit`), and mm/page-writeback.c (`dirty_expire_interval`).
+ */
+const METADATA_DELAY_MS = 5000;
+const CONTENTS_DELAY_MS = 30_000;
+
+/** A change with its position among all changes of this boot. */
+interface Numbered<C> {
+  readonly number: number;
+  readonly change: C;
+}
+
+/**
+ * Tracks the changes to a host's files that are not durable yet: writes them back at a sync or after a while,
+ * and lets the seed decide about the rest when the power fails. It holds no bytes. A kernel has at most one.
+ */
+export class PageCache<C extends Change> {
+  readonly #machine: Pick<Machine, 'dice' | 'startTimer'>;
+  readonly #disk: DiskLog;
+  readonly #holder: ByteHolder<C>;
+  #changeCount = 0;
+  readonly #metadata: Numbered<C>[] = [];
+  readonly #writes = new Map<InodeId, Numbered<C>[]>();
+  /** The batches that are on their way to the disk. */
+  readonly #inFlight = new Set<readonly Numbered<C>[]>();
+  readonly #pendingTimers = new Set<'metadata' | 'contents'>();
+  /** Whether a blocking sync is under way. What its caller does next has not happened yet, and is postponed. */
+  #isBlocked = false;
+  readonly #postponed = new Queue<() => void>();
+
+  constructor(machine: Pick<Machine, 'dice' | 'startTimer'>, disk: DiskLog, holder: ByteHolder<C>) {
+    this.#machine = machine;
+    this.#disk = disk;
+    this.#holder = holder;
+    disk.onPowerFailure = () => holder.keep(this.#chooseSurvivors());
+  }
+
+  add(change: C): void {
+    this.#inTurn(() => {
+      this.#changeCount += 1;
+      const isWrite = change.kind === 'write';
+      (isWrite ? getList(this.#writes, change.inode) : this.#metadata).push({ number: this.#changeCount, change });
+      this.#scheduleWriteBack(isWrite ? 'contents' : 'metadata');
+    });
+  }
+
+  /**
+   * Implements fsync(2): makes the writes to a file durable, and all metadata up to the last change of this
+   * file or folder. `onDone` is called when the disk has answered, outside of any process.
+   *
+   * A sync that fails drops the writes: they stay readable, but no later sync stores them. Source: Rebello et
+   * al., "Can applications recover from fsync failures?", USENIX ATC 2020.
+   * @returns the error that the call ends with, which is known in advance
+   */
+  sync(inode: InodeId, onDone: () => void): 'EIO' | undefined {
+    const error = this.#disk.syncError;
+    this.#inTurn(() => this.#startSync(inode, error, onDone));
+    return error;
+  }
+
+  /**
+   * Like `sync`, for code that cannot wait and runs on at once. Its process is blocked, and its later changes
+   * cannot reach the disk, until the sync has completed.
+   */
+  syncAndBlock(inode: InodeId, process: KernelProcess): 'EIO' | undefined {
+    const error = this.#disk.syncError;
+    const unblock = process.block();
+    this.#inTurn(() => {
+      this.#isBlocked = true;
+      this.#startSync(inode, error, () => {
+        this.#isBlocked = false;
+        while (!this.#isBlocked && this.#postponed.first !== undefined) this.#postponed.shift()?.();
+        unblock();
+      });
+    });
+    return error;
+  }
+
+  /** Blocks a new process until the blocking syncs of its predecessor are over, since it sees what came after them. */
+  admit(process: KernelProcess): void {
+    if (this.#isBlocked) this.#postponed.push(process.block());
+  }
+
+  #inTurn(action: () => void): void {
+    if (this.#isBlocked) this.#postponed.push(action);
+    else action();
+  }
+
+  #startSync(inode: InodeId, error: 'EIO' | undefined, onDone: () => void): void {
+    const writes = this.#writes.get(inode) ?? [];
+    this.#writes.delete(inode);
+    if (error !== undefined) return this.#writeBack([], onDone);
+    const metadataCount = this.#metadata.findLastIndex(({ change }) => alters(change, inode)) + 1;
+    this.#writeBack([...this.#metadata.splice(0, metadataCount), ...writes], onDone);
+  }
+
+  #scheduleWriteBack(what: 'metadata' | 'contents'): void {
+    if (this.#pendingTimers.has(what)) return;
+    this.#pendingTimers.add(what);
+    this.#machine.startTimer(what === 'metadata' ? METADATA_DELAY_MS : CONTENTS_DELAY_MS, () => {
+      this.#pendingTimers.delete(what);
+      const writes = what === 'contents' ? [...this.#writes.values()].flat() : [];
+      if (what === 'contents') this.#writes.clear();
+      const batch = [...this.#metadata.splice(0), ...writes];
+      if (batch.length > 0) this.#writeBack(batch, () => {});
+    });
+  }
+
+  #writeBack(batch: readonly Numbered<C>[], onDone: () => void): void {
+    const changes = inOrder(batch);
+    this.#inFlight.add(batch);
+    for (const entry of this.#holder.writeBack(changes)) this.#disk.save(entry);
+    // Entries become durable in order, so this empty one completes after the above and all earlier batches.
+    this.#disk.save(null, () => {
+      this.#inFlight.delete(batch);
+      this.#holder.onDurable?.(changes);
+      onDone();
+    });
+  }
+
+  #chooseSurvivors(): readonly Survivor<C>[] {
+    const { isStalled, tearsWrites } = this.#disk;
+    if (isStalled) return [];
+    const changes = inOrder([...this.#inFlight, this.#metadata, ...this.#writes.values()].flat());
+    return chooseSurvivors(changes, this.#machine.dice, { tearsWrites });
+  }
+}
+
+function inOrder<C>(changes: readonly Numbered<C>[]): readonly C[] {
+  return changes.toSorted((a, b) => a.number - b.number).map(({ change }) => change);
+}

@@ -1,0 +1,124 @@
+/**
+ * Decides which unsynced changes survive a power failure. Every outcome is possible on ext4, XFS or Btrfs:
+ *
+ * - Metadata goes through a journal, so it survives in order, up to some change. Each change is atomic.
+ * - Contents are written back apart from metadata, and block by block in any order. A block holds the writes
+ *   to it up to some moment. A lost block before a surviving one keeps its old bytes, or reads as zeros.
+ * - A write is lost if an earlier creation or resize of its file is.
+ *
+ * Source: Pillai et al., "All file systems are not created equal", OSDI 2014, table 1.
+ */
+import type { Dice } from '../../../base/lib/random.ts';
+import type { ByteRange, Change, InodeId, Write } from './change.ts';
+
+/** A change that has reached the disk. */
+export interface Survivor<C extends Change> {
+  readonly change: C;
+  /** For a write, the parts that have, in ascending order. */
+  readonly ranges?: readonly ByteRange[];
+}
+
+const BLOCK_BYTES = 4096;
+const SECTOR_BYTES = 512;
+
+/** How much of a file's unsynced contents survives. Linux is in no hurry to write them, so mostly nothing. */
+const FATES = ['nothing', 'nothing', 'nothing', 'nothing', 'all', 'in-order', 'in-order', 'any-order'] as const;
+type Fate = (typeof FATES)[number] | 'torn';
+
+/** The part of a write that lies in one block. */
+interface Piece extends ByteRange {
+  readonly write: Write;
+  readonly block: number;
+}
+
+/**
+ * Returns the survivors in the order of `changes`. After the failure, the disk holds what was durable, with
+ * the survivors applied to it.
+ * @param changes all changes that are not known to be durable, in the order in which they were made
+ * @param tearsWrites whether the disk stops in the middle of each file's writes, even within a block
+ */
+export function chooseSurvivors<C extends Change>(
+  changes: readonly C[],
+  dice: Dice,
+  { tearsWrites }: { readonly tearsWrites: boolean },
+): readonly Survivor<C>[] {
+  const metadata = changes.filter(({ kind }) => kind !== 'write');
+  const kept = new Set<Change>(metadata.slice(0, tearsWrites ? undefined : drawCount(metadata.length, dice)));
+  const ranges = new Map<Change, ByteRange[]>();
+  for (const writes of groupPossibleWrites(changes, kept)) {
+    const pieces = writes.flatMap((write) => split(write, tearsWrites ? SECTOR_BYTES : BLOCK_BYTES));
+    for (const { write, offset, length } of choosePieces(pieces, tearsWrites ? 'torn' : dice.pick(FATES), dice)) {
+      const parts = getList(ranges, write);
+      const last = parts.at(-1);
+      if (last === undefined || last.offset + last.length < offset) parts.push({ offset, length });
+      else parts[parts.length - 1] = { offset: last.offset, length: last.length + length };
+    }
+  }
+  return changes.flatMap((change): Survivor<C>[] => {
+    const parts = ranges.get(change);
+    if (parts !== undefined) return [{ change, ranges: parts }];
+    return kept.has(change) ? [{ change }] : [];
+  });
+}
+
+/** Draws a number from 0 to `most`. Both ends are likely, however large `most` is. */
+function drawCount(most: number, dice: Dice): number {
+  return most === 0 ? 0 : dice.pick([0, most, drawBelow(most + 1, dice)]);
+}
+
+const MAX_BOUND = 2 ** 21;
+
+/** Like `dice.below`, for any bound. Above `MAX_BOUND` it draws in steps. */
+function drawBelow(bound: number, dice: Dice): number {
+  return bound <= MAX_BOUND ? dice.below(bound) : Math.floor((dice.below(MAX_BOUND) / MAX_BOUND) * bound);
+}
+
+/** Returns the writes of each file that depend on no lost metadata. */
+function groupPossibleWrites(changes: readonly Change[], kept: ReadonlySet<Change>): Iterable<Write[]> {
+  const writes = new Map<InodeId, Write[]>();
+  const cutOff = new Set<InodeId>();
+  for (const change of changes) {
+    const { kind, inode } = change;
+    if (kind === 'write' && !cutOff.has(inode)) getList(writes, inode).push(change);
+    else if ((kind === 'create' || kind === 'resize') && !kept.has(change)) cutOff.add(inode);
+  }
+  return writes.values();
+}
+
+function split(write: Write, blockBytes: number): readonly Piece[] {
+  const pieces: Piece[] = [];
+  const end = write.offset + write.length;
+  for (let offset = write.offset; offset < end; ) {
+    const block = Math.floor(offset / blockBytes);
+    const length = Math.min(end, (block + 1) * blockBytes) - offset;
+    pieces.push({ write, block, offset, length });
+    offset += length;
+  }
+  return pieces;
+}
+
+function choosePieces(pieces: readonly Piece[], fate: Fate, dice: Dice): readonly Piece[] {
+  switch (fate) {
+    case 'nothing':
+      return [];
+    case 'all':
+      return pieces;
+    case 'in-order':
+      return pieces.slice(0, drawBelow(pieces.length + 1, dice));
+    case 'torn':
+      return pieces.length < 2 ? [] : pieces.slice(0, 1 + drawBelow(pieces.length - 1, dice));
+    case 'any-order': {
+      const byBlock = new Map<number, Piece[]>();
+      for (const piece of pieces) getList(byBlock, piece.block).push(piece);
+      const kept = new Set([...byBlock.values()].flatMap((all) => all.slice(0, drawCount(all.length, dice))));
+      return pieces.filter((piece) => kept.has(piece));
+    }
+  }
+}
+
+/** Returns the list for a key, which is added if it is missing. */
+export function getList<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
+  const list = lists.get(key) ?? [];
+  lists.set(key, list);
+  return list;
+}

@@ -1,0 +1,49 @@
+import { posix } from 'node:path';
+import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
+import { FileTree } from './file-tree.ts';
+import { Folder } from './folder.ts';
+import type { ServiceFolder } from './service-folder.ts';
+import { StoredFile } from './stored-file.ts';
+
+/** The working directory of every service, which contains its code. */
+export const WORKING_DIRECTORY = '/srv';
+
+const FILE_MODE = 0o644;
+const FOLDER_MODE = 0o755;
+
+/** Returns the files of a host with a blank disk: its project, its packages and `/tmp`, dated at the run's start. */
+export function createInitialFiles(serviceFolder: ServiceFolder | undefined): FileTree {
+  const tree = new FileTree(new Folder('/', FOLDER_MODE, EPOCH_MS));
+  mirror(tree, addFolders(tree, WORKING_DIRECTORY), serviceFolder);
+  // Programs see their real folder in `__dirname`, and may create files next to it.
+  for (const path of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)]) addFolders(tree, path);
+  for (const packageFolder of serviceFolder?.packages ?? [])
+    mirror(tree, addFolders(tree, packageFolder.path), packageFolder);
+  return tree;
+}
+
+/** Returns the folder at `path`, after creating it and its parents if they are missing. */
+function addFolders(tree: FileTree, path: string): Folder {
+  if (path === '/') return tree.root;
+  const parent = addFolders(tree, posix.dirname(path));
+  const existing = parent.get(posix.basename(path));
+  if (existing instanceof Folder) return existing;
+  const folder = new Folder(path, FOLDER_MODE, EPOCH_MS);
+  tree.insert(parent, posix.basename(path), folder);
+  return folder;
+}
+
+/** Fills `folder` lazily with what a real folder has at `path`. */
+function mirror(tree: FileTree, folder: Folder, source: ServiceFolder | undefined, path = ''): void {
+  if (source === undefined) return;
+  folder.load = () => {
+    for (const { name, isFolder } of source.list(path)) {
+      const id = `${folder.id}/${name}`;
+      const innerPath = posix.join(path, name);
+      const node = isFolder ? new Folder(id, FOLDER_MODE, EPOCH_MS) : new StoredFile(id, FILE_MODE, EPOCH_MS);
+      if (node instanceof Folder) mirror(tree, node, source, innerPath);
+      else node.load = () => source.read(innerPath);
+      tree.insert(folder, name, node);
+    }
+  };
+}
