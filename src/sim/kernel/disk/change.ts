@@ -19,8 +19,10 @@ export interface Write extends ByteRange {
  */
 export type Change =
   | Write
-  /** `resize` sets the size explicitly, as truncate(2) does. `attributes` are mode, owner and times. */
-  | { readonly kind: 'resize' | 'attributes'; readonly inode: InodeId }
+  /** Sets the size explicitly, as truncate(2) does. */
+  | { readonly kind: 'resize'; readonly inode: InodeId; readonly size: number }
+  /** Sets mode, owner or times. */
+  | { readonly kind: 'attributes'; readonly inode: InodeId }
   | { readonly kind: 'create' | 'link' | 'unlink'; readonly inode: InodeId; readonly folder: InodeId }
   | { readonly kind: 'rename'; readonly inode: InodeId; readonly folder: InodeId; readonly toFolder: InodeId };
 

@@ -124,7 +124,19 @@ export class PageCache<C extends Change> {
     });
   }
 
-  #writeBack(batch: readonly Numbered<C>[], onDone: () => void): void {
+  /** Takes the unsynced writes that a change cuts off entirely. Once it is durable, they no longer matter. */
+  #takeTruncatedWrites({ number, change }: Numbered<Change>): readonly Numbered<C>[] {
+    const writes = this.#writes.get(change.inode);
+    if (change.kind !== 'resize' || writes === undefined) return [];
+    const isCutOff = (write: Numbered<Change>): boolean =>
+      write.number < number && write.change.kind === 'write' && write.change.offset >= change.size;
+    this.#writes.set(change.inode, writes.filter((write) => !isCutOff(write)));
+    return writes.filter(isCutOff);
+  }
+
+  #writeBack(due: readonly Numbered<C>[], onDone: () => void): void {
+    // The last truncation of a file usually takes all writes, which keeps the earlier ones cheap.
+    const batch = [...due, ...due.toReversed().flatMap((entry) => this.#takeTruncatedWrites(entry))];
     const changes = inOrder(batch);
     this.#inFlight.add(batch);
     for (const entry of this.#holder.writeBack(changes)) this.#disk.save(entry);

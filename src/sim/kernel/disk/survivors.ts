@@ -22,7 +22,7 @@ const BLOCK_BYTES = 4096;
 const SECTOR_BYTES = 512;
 
 /** How much of a file's unsynced contents survives. Linux is in no hurry to write them, so mostly nothing. */
-const FATES = ['nothing', 'nothing', 'nothing', 'nothing', 'all', 'in-order', 'in-order', 'any-order'] as const;
+const FATES = ['nothing', 'nothing', 'nothing', 'all', 'in-order', 'any-order', 'nothing', 'nothing'] as const;
 type Fate = (typeof FATES)[number] | 'torn';
 
 /** The part of a write that lies in one block. */

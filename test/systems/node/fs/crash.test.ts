@@ -1,117 +1,170 @@
-import test from 'ava';
-import { runPrograms } from '../run-programs.ts';
+import test, { type ExecutionContext } from 'ava';
+import { listOutputs } from './run-seeds.ts';
 
-/** The host of `client` crashes at tick 1000, or later, and starts again a little later. */
-const crashAt = (at: number) => ({
-  faults: [
-    { at, crash: 'client1' },
-    { at: at + 100, restart: 'client1' },
-  ],
-  end: at + 1000,
-});
-
-/** Runs `first` on the first start, and prints the files of its folder on the second. */
+/** Runs `first` at tick 100, and prints the files of its folder after a restart. */
 const program = (first: string): string => `import fs from 'node:fs';
-const { open, readFile } = fs.promises;
-if (fs.existsSync('/tmp/started')) {
-  for (const name of fs.readdirSync('/tmp')) console.log(name, JSON.stringify(fs.readFileSync('/tmp/' + name, 'utf8')));
+const { open } = fs.promises;
+const syncFolder = () => fs.fsyncSync(fs.openSync('/data', 'r'));
+const show = (text) => (text.length > 20 ? text.length : text);
+if (fs.existsSync('/data')) {
+  for (const name of fs.readdirSync('/data')) console.log(name + '=' + show(fs.readFileSync('/data/' + name, 'utf8')));
 } else {
-  const started = await open('/tmp/started', 'w');
-  await started.sync();
+  fs.mkdirSync('/data');
+  await (await open('/data')).sync();
+  await new Promise((resolve) => setTimeout(resolve, 100));
   ${first}
 }`;
 
-const linesOf = (printed: readonly string[]): readonly string[] =>
-  printed.map((line) => line.replace('client1: ', ''));
+interface Options {
+  readonly crashAt?: number;
+  /** A disk fault that begins before `first` runs. */
+  readonly disk?: object;
+  readonly restartWith?: unknown;
+  readonly seedCount?: number;
+}
 
-test('a crash keeps what was synced, and loses what was written after it', async (t) => {
-  const client = program(`const file = await open('/tmp/log', 'a');
-  await file.write('synced ');
-  await file.sync();
-  await file.write('lost');
-  await fs.promises.writeFile('/tmp/other', 'lost');`);
-  t.deepEqual(linesOf((await runPrograms(t, { client }, crashAt(1000))).printed), [
-    'log "synced "',
-    'started ""',
-  ]);
-});
-
-test('the system writes names after 5 seconds and contents after 30, so a file that was never synced may be found empty', async (t) => {
-  const client = program(`fs.writeFileSync('/tmp/new', 'text');
-  fs.renameSync('/tmp/new', '/tmp/settings');`);
-  const found = async (at: number) => linesOf((await runPrograms(t, { client }, crashAt(at))).printed);
-  t.deepEqual(await found(1000), ['started ""']);
-  t.deepEqual(await found(10_000), ['settings ""', 'started ""']);
-  t.deepEqual(await found(40_000), ['settings "text"', 'started ""']);
-});
-
-test('a file that is synced before it is renamed is found whole, under one of its names', async (t) => {
-  const client = program(`const file = await open('/tmp/new', 'w');
-  await file.writeFile('text');
-  await file.sync();
-  await file.close();
-  fs.renameSync('/tmp/new', '/tmp/settings');`);
-  const found = async (at: number) => linesOf((await runPrograms(t, { client }, crashAt(at))).printed);
-  t.deepEqual(await found(1000), ['new "text"', 'started ""']);
-  t.deepEqual(await found(10_000), ['settings "text"', 'started ""']);
-});
-
-test('parts that are written, cut and written again are the same after a restart', async (t) => {
-  const client = program(`const file = await open('/tmp/log', 'w+');
-  await file.write('0123456789');
-  await file.sync();
-  await file.write('ab', 2);
-  await file.truncate(6);
-  await file.write('Z', 8);
-  await file.sync();
-  console.log(JSON.stringify(await readFile('/tmp/log', 'utf8')));`);
-  t.deepEqual(linesOf((await runPrograms(t, { client }, crashAt(1000))).printed), [
-    '"01ab45\\u0000\\u0000Z"',
-    'log "01ab45\\u0000\\u0000Z"',
-    'started ""',
-  ]);
-});
-
-test('a sync waits for as long as the disk of its host does', async (t) => {
-  const client = `import { open } from 'node:fs/promises';
-import { setTimeout } from 'node:timers/promises';
-const file = await open('/tmp/log', 'w');
-await file.write('text');
-await setTimeout(200);
-const before = Date.now();
-await file.sync();
-console.log(Date.now() - before >= 500);`;
-  const faults = [{ at: 200, disk: { host: 'client1', slow: 500 } }];
-  t.deepEqual((await runPrograms(t, { client }, { faults })).printed, ['client1: true']);
-});
-
-test('a crash in the middle of a sync leaves a torn write of whole blocks', async (t) => {
-  const client = `import fs from 'node:fs';
-if (fs.existsSync('/tmp/log')) console.log(fs.statSync('/tmp/log').size);
-else {
-  const file = await fs.promises.open('/tmp/log', 'w');
-  setTimeout(async () => {
-    await file.write(Buffer.alloc(100_000, 'x'));
-    await file.sync();
-    console.log('synced');
-  }, 200);
-}`;
-  const slow = { at: 200, disk: { host: 'client1', slow: 500 } };
-  const run = async (at: number) => {
-    const { faults, end } = crashAt(at);
-    return linesOf((await runPrograms(t, { client }, { faults: [slow, ...faults], end })).printed);
-  };
-  const [size] = await run(1000);
-  t.true(Number(size) > 0 && Number(size) < 100_000);
-  t.is(Number(size) % 4096, 0);
-  t.deepEqual(await run(2000), ['synced', '100000']);
-});
-
-test('a restart with another disk finds none of the files', async (t) => {
-  const client = program('');
+function listAfterCrash(t: ExecutionContext, first: string, options: Options = {}): Promise<readonly string[]> {
+  const { crashAt = 4000, disk, restartWith = 'kept', seedCount } = options;
   const faults = [
-    { at: 1000, crash: 'client1' },
-    { at: 1100, restart: 'client1', disk: 'lost' },
+    ...(disk === undefined ? [] : [{ at: 150, disk: { host: 'client1', ...disk } }]),
+    { at: crashAt, crash: 'client1' },
+    { at: crashAt + 100, restart: 'client1', disk: restartWith },
   ];
-  t.deepEqual((await runPrograms(t, { client }, { faults, end: 2000 })).printed, []);
+  return listOutputs(t, { client: program(first) }, { faults, end: crashAt + 200 }, seedCount);
+}
+
+const FEW = { seedCount: 8 };
+const REPLACE = `fs.writeFileSync('/data/new', 'text'); fs.renameSync('/data/new', '/data/a');`;
+const SYNC_AND_REPLACE = REPLACE.replace("'text'", "'text', { flush: true }");
+
+test('a crash keeps what was synced, and may lose what was written after it', async (t) => {
+  const first = `const file = await open('/data/log', 'a');
+  await file.write('synced');
+  await file.sync();
+  await file.write('+more');`;
+  t.deepEqual(await listAfterCrash(t, first), ['log=synced', 'log=synced+more']);
+});
+
+test('without a sync, names are safe after 5 seconds and contents after 30', async (t) => {
+  t.deepEqual(await listAfterCrash(t, REPLACE, { seedCount: 80 }), ['', 'a=', 'a=text', 'new=', 'new=text']);
+  t.deepEqual(await listAfterCrash(t, REPLACE, { crashAt: 6000 }), ['a=', 'a=text']);
+  t.deepEqual(await listAfterCrash(t, REPLACE, { crashAt: 31_000, ...FEW }), ['a=text']);
+});
+
+test('a rename is safe only after a sync of its folder', async (t) => {
+  t.deepEqual(await listAfterCrash(t, SYNC_AND_REPLACE), ['a=text', 'new=text']);
+  t.deepEqual(await listAfterCrash(t, `${SYNC_AND_REPLACE} syncFolder();`, FEW), ['a=text']);
+});
+
+test('a write that a synced truncation has cut off does not come back', async (t) => {
+  const first = `fs.writeFileSync('/data/a', '0123456789');
+  fs.truncateSync('/data/a', 2);
+  fs.linkSync('/data/a', '/data/b');
+  syncFolder();`;
+  t.deepEqual(await listAfterCrash(t, first), ['a=\0\0; b=\0\0', 'a=01; b=01']);
+});
+
+test('nothing that follows a synchronous sync survives before it has completed', async (t) => {
+  const first = `fs.writeFileSync('/data/a', 'text', { flush: true });
+  fs.writeFileSync('/data/done', '', { flush: true });`;
+  const during = await listAfterCrash(t, first, { disk: { slow: 500 }, crashAt: 600 });
+  t.deepEqual(during, ['', 'a=', 'a=text']);
+  t.deepEqual(await listAfterCrash(t, first, { disk: { slow: 500 }, ...FEW }), ['a=text; done=']);
+});
+
+test('a reply that follows a synchronous sync is sent after it has completed', async (t) => {
+  const server = `import fs from 'node:fs';
+import net from 'node:net';
+net.createServer((socket) => { fs.fdatasyncSync(fs.openSync('a', 'w')); socket.end('saved'); }).listen(80);`;
+  const client = `import net from 'node:net';
+net.connect(80, 'server1').on('data', () => console.log(performance.now() >= 500));`;
+  const faults = [{ at: 1, disk: { host: 'server1', slow: 500 } }];
+  t.deepEqual(await listOutputs(t, { server, client }, { faults, end: 2000 }, 3), ['true']);
+});
+
+test('an asynchronous sync waits for a slow disk, while timers go on', async (t) => {
+  const first = `setTimeout(() => console.log('timer'), 2000);
+  await fs.promises.writeFile('/data/a', 'text', { flush: true });
+  console.log('synced');`;
+  t.deepEqual(await listAfterCrash(t, first, { disk: { slow: 2500 }, ...FEW }), ['timer; synced; a=text']);
+});
+
+test('a stalled disk completes no sync and stores nothing', async (t) => {
+  const first = `await fs.promises.writeFile('/data/a', 'text', { flush: true }); console.log('synced');`;
+  t.deepEqual(await listAfterCrash(t, first, { disk: { stall: true }, ...FEW }), ['']);
+});
+
+test('a full disk refuses writes, but completes syncs', async (t) => {
+  const first = `try { fs.writeFileSync('/data/a', 'text'); } catch ({ code }) { console.log(code); }
+  await (await open('/data/a')).sync();
+  console.log('synced');`;
+  t.deepEqual(await listAfterCrash(t, first, { disk: { full: true }, ...FEW }), ['ENOSPC; synced; a=']);
+});
+
+test('the writes of a failed sync stay readable, but are never stored', async (t) => {
+  const first = `try { fs.writeFileSync('/data/a', 'text', { flush: true }); } catch ({ message }) { console.log(message); }
+  console.log(fs.readFileSync('/data/a', 'utf8'));`;
+  t.deepEqual(await listAfterCrash(t, first, { disk: { eio: true }, crashAt: 40_000, ...FEW }), [
+    'EIO: i/o error, fsync; text; a=',
+  ]);
+});
+
+test('a disk that tears writes keeps a part of one', async (t) => {
+  const first = `fs.writeFileSync('/data/a', 'x'.repeat(1000));`;
+  t.deepEqual(await listAfterCrash(t, first, { disk: { torn: true }, ...FEW }), ['a=512']);
+});
+
+test('rot destroys what was synced', async (t) => {
+  const outputs = await listAfterCrash(t, `${SYNC_AND_REPLACE} syncFolder();`, { disk: { rot: '1/4' } });
+  t.true(outputs.includes('a=') && outputs.includes('a=text'));
+});
+
+test('a lost disk has no files, and an older one has the earlier ones', async (t) => {
+  const first = `console.log('first');
+  fs.writeFileSync('/data/a', 'old', { flush: true });
+  setTimeout(() => fs.writeFileSync('/data/a', 'new', { flush: true }), 3000);`;
+  t.deepEqual(await listAfterCrash(t, first, { restartWith: { older: 2000 }, ...FEW }), ['first; a=old']);
+  t.deepEqual(await listAfterCrash(t, first, { restartWith: 'lost', ...FEW }), ['first']);
+});
+
+for (const disk of [{ swapped: 'other1' }, { copied: 'other1' }])
+  test(`a ${Object.keys(disk)} disk has the files of the other host`, async (t) => {
+    const other = `import fs from 'node:fs'; fs.writeFileSync('mine', 'of other', { flush: true });`;
+    const client = `import fs from 'node:fs'; console.log(fs.existsSync('mine'));`;
+    const faults = [
+      { at: 500, crash: ['client1', 'other1'] },
+      { at: 600, restart: 'client1', disk },
+    ];
+    t.deepEqual(await listOutputs(t, { other, client }, { faults, end: 700 }, 1), ['false; true']);
+  });
+
+test('changes to the files of the project, and their attributes, are the same after a restart', async (t) => {
+  const client = `import fs from 'node:fs';
+if (fs.existsSync('data.mjs')) {
+  fs.renameSync('data.mjs', '/tmp/moved');
+  fs.appendFileSync('/tmp/moved', '2;');
+  fs.linkSync('/tmp/moved', 'link');
+  fs.chmodSync('link', 0o600);
+  fs.utimesSync('link', 5, 7);
+  fs.fsyncSync(fs.openSync('link'));
+}
+const { mode, nlink, mtimeMs, ino } = fs.statSync('/tmp/moved');
+console.log(fs.readFileSync('link', 'utf8'), mode.toString(8), nlink, mtimeMs, ino);`;
+  const faults = [{ at: 500, crash: 'client1', until: 600 }];
+  const outputs = await listOutputs(t, { client, data: '1;' }, { faults, end: 700 }, 3);
+  t.regex(`${outputs}`, /^(1;2; 100600 2 7000 \d+); \1$/);
+});
+
+test('file calls take at most 2 ms, but have a long tail under a disk fault', async (t) => {
+  const client = `import fs from 'node:fs';
+let longest = 0;
+for (let call = 0; call < 100; call += 1) {
+  const start = Date.now();
+  await fs.promises.stat('.');
+  longest = Math.max(longest, Date.now() - start);
+}
+console.log(longest > 100 ? 'long' : longest);`;
+  const faults = [{ at: 101, disk: { host: 'client1', spikes: true } }];
+  t.deepEqual(await listOutputs(t, { client }, { end: 1000 }, 3), ['2']);
+  t.deepEqual(await listOutputs(t, { client }, { faults, end: 30_000 }, 3), ['long']);
 });

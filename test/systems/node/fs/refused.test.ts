@@ -5,8 +5,7 @@ test('functions that are not simulated say what to do instead', async (t) => {
   const client = `import fs from 'node:fs';
 import { open, symlink, watch } from 'node:fs/promises';
 const handle = await open('/tmp/b', 'w');
-const file = fs.openSync('/tmp/a', 'w');
-for (const use of [() => fs.watch('.'), () => watch('.'), () => fs.fsyncSync(file), () => symlink('a', 'b'), () => handle.readLines(), () => fs.openSync('a', 'as')])
+for (const use of [() => fs.watch('.'), () => watch('.'), () => fs.fstatSync(handle.fd, { bigint: true }), () => symlink('a', 'b'), () => handle.readLines(), () => fs.openSync('a', 0o40000)])
   try { use(); } catch ({ message }) { process.emitWarning(message); }`;
   const { printed } = await runPrograms(t, { client });
   t.deepEqual(
@@ -14,10 +13,10 @@ for (const use of [() => fs.watch('.'), () => watch('.'), () => fs.fsyncSync(fil
     [
       'fs.watch is not simulated: read the file again, by a timer',
       'fs.promises.watch is not simulated: read the file again, by a timer',
-      'fs.fsyncSync is not simulated: await fsync, or sync() of a file handle, since only that can take time',
+      'fs.fstat with bigint is not simulated: leave bigint out',
       'fs.promises.symlink is not simulated: use readFile, writeFile, open and the like',
       'fs.FileHandle.readLines is not simulated: use readFile, writeFile, open and the like',
-      "the flags 'as' of fs are not simulated: open without s, and await fsync",
+      "the flags 0o40000 of fs.open are not simulated: open the file without them",
     ],
   );
 });
@@ -27,6 +26,21 @@ test('what is written to the output of a process is printed', async (t) => {
 writeSync(1, 'at once');
 write(2, 'later', () => {});`;
   t.deepEqual((await runPrograms(t, { client })).printed, ['client1: at once', 'client1: later']);
+});
+
+test('modes are enforced, and files cannot be given away, since a service is not root', async (t) => {
+  const client = `import fs from 'node:fs';
+fs.writeFileSync('a', '', { mode: 0o400 });
+fs.mkdirSync('b', 0o500);
+fs.mkdirSync('c', 0o600);
+for (const use of [() => fs.writeFileSync('a', ''), () => fs.mkdirSync('b/b'), () => fs.statSync('c/c'), () => fs.chownSync('a', 0, 0)])
+  try { use(); } catch ({ message }) { console.log(message); }`;
+  t.deepEqual((await runPrograms(t, { client })).printed, [
+    "client1: EACCES: permission denied, open 'a'",
+    "client1: EACCES: permission denied, mkdir 'b/b'",
+    "client1: EACCES: permission denied, stat 'c/c'",
+    "client1: EPERM: operation not permitted, chown 'a'",
+  ]);
 });
 
 test('files grow up to a limit, and no further', async (t) => {

@@ -181,6 +181,143 @@ const CASES: Readonly<Record<string, Steps>> = {
     const handle = await fs.promises.open(`${folder}/a`);
     for await (const part of handle.createReadStream({ end: 3 })) print(`${part}`);
   },
+  'new files and folders get their mode, less the umask': (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, '', { mode: 0o622 });
+fs.writeFileSync(file, '', { mode: 0o644 });
+fs.closeSync(fs.openSync(`${file}b`, 'w', '755'));
+fs.mkdirSync(`${file}c/d`, { recursive: true, mode: 0o750 });
+fs.mkdirSync(`${file}e`, 0o700);
+const paths = [file, `${file}b`, `${file}c`, `${file}c/d`, `${file}e`, fs.mkdtempSync(file)];
+print(paths.map((path) => fs.statSync(path).mode));
+  },
+  'modes are changed, and copied with a file': async (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, 'text');
+fs.chmodSync(file, 0o777);
+fs.accessSync(file, fs.constants.X_OK);
+fs.copyFileSync(file, `${file}b`);
+const handle = await fs.promises.open(file);
+await handle.chmod('640');
+print((await handle.stat()).mode, fs.statSync(`${file}b`).mode);
+await handle.close();
+  },
+  'a file can be given to its owner': async (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, 'text');
+const { uid, gid } = fs.statSync(file);
+const handle = await fs.promises.open(file);
+print(fs.chownSync(file, uid, gid), fs.lchownSync(file, -1, gid), await handle.chown(uid, -1));
+print(fs.statSync(file).uid === process.getuid?.());
+await handle.close();
+  },
+  'times are set from seconds, text and dates': async (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, 'text');
+fs.utimesSync(file, 1000.5, '2000');
+print(fs.statSync(file).atimeMs, fs.statSync(file).mtime, fs.statSync(file).ctimeMs > 2e6);
+await fs.promises.lutimes(folder, new Date(5000), new Date(7250));
+print(fs.statSync(folder).mtime.getTime());
+  },
+  'a write changes the time of its file, and a new name that of its folder': (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, 'text');
+const fd = fs.openSync(file, 'r+');
+fs.futimesSync(fd, 1, 1);
+fs.utimesSync(folder, 1, 1);
+fs.renameSync(file, `${file}b`);
+print(fs.fstatSync(fd).mtimeMs, fs.statSync(folder).mtimeMs > 1000);
+fs.writeSync(fd, 'x');
+print(fs.fstatSync(fd).mtimeMs > 1000);
+fs.closeSync(fd);
+  },
+  'hard links share one file': (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, 'text');
+fs.linkSync(file, `${file}b`);
+fs.appendFileSync(`${file}b`, '!');
+print(fs.readFileSync(file, 'utf8'), fs.statSync(file).nlink);
+print([`${file}b`, folder].map((path) => fs.statSync(path).ino === fs.statSync(file).ino));
+fs.renameSync(file, `${file}b`);
+print(fs.readdirSync(folder));
+  },
+  'links are counted down when names go': (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, 'text');
+const fd = fs.openSync(file, 'r');
+fs.mkdirSync(`${folder}/b`);
+for (const name of ['b/a', 'c']) fs.linkSync(file, `${folder}/${name}`);
+fs.rmSync(`${folder}/b`, { recursive: true });
+print(fs.fstatSync(fd).nlink);
+fs.writeFileSync(`${folder}/d`, 'other');
+fs.renameSync(`${folder}/d`, `${folder}/c`);
+fs.unlinkSync(file);
+print(fs.fstatSync(fd).nlink, fs.readFileSync(fd, 'utf8'));
+fs.closeSync(fd);
+  },
+  'links, modes, times and syncs fail with the same codes': (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, 'text');
+for (const fail of [
+() => fs.linkSync(file, file),
+() => fs.linkSync(folder, `${file}b`),
+() => fs.linkSync(`${file}b`, `${file}c`),
+() => fs.chmodSync(`${file}b`, 0o600),
+() => fs.chmodSync(file, 'rw'),
+() => fs.chownSync(`${file}b`, -1, -1),
+() => fs.chownSync(file, -2, -1),
+() => fs.utimesSync(`${file}b`, 1, 1),
+() => fs.utimesSync(file, 'now', 1),
+() => fs.fsyncSync(1e9),
+() => fs.fdatasyncSync(1e9),
+() => fs.fchmodSync(1e9, 0o600),
+() => fs.truncateSync(file, 1.5),
+() => fs.openSync(file, fs.constants.O_DIRECTORY),
+]) {
+try { fail(); print('succeeds'); } catch (error) { const { code, syscall } = error as NodeJS.ErrnoException; print(code, syscall); }
+}
+  },
+  'files and folders are synced in every style': async (fs, folder, print) => {
+const file = `${folder}/a`;
+fs.writeFileSync(file, 'text');
+for (const path of [file, folder]) {
+const handle = await fs.promises.open(path);
+print(fs.fsyncSync(handle.fd), fs.fdatasyncSync(handle.fd), await handle.datasync());
+print(await new Promise((done) => fs.fsync(handle.fd, done)));
+await handle.close();
+}
+print(await new Promise((done) => fs.fsync(1e9, (error) => done(error?.message))));
+  },
+  'writes are flushed on request': async (fs, folder, print) => {
+const file = `${folder}/a`;
+const options = { encoding: 'utf8', flush: true } as const;
+fs.writeFileSync(file, 'a', options);
+await fs.promises.appendFile(file, 'b', options);
+fs.writeFileSync(file, 'c', { flag: 'as' });
+const stream = fs.createWriteStream(file, { ...options, flags: 'a' }).end('d');
+await new Promise<void>((done) => stream.on('close', done));
+print(fs.readFileSync(file, 'utf8'));
+  },
+  'only one of several calls gets a lock': async (fs, folder, print) => {
+const takers = [() => fs.promises.mkdir(`${folder}/a`), () => fs.promises.writeFile(`${folder}/b`, '', { flag: 'wx' })];
+for (const take of takers) {
+const results = await Promise.allSettled([take(), take(), take()]);
+print(results.map((result) => (result.status === 'rejected' ? result.reason.code : 'locked')).sort());
+}
+  },
+  'an aborted call writes nothing': async (fs, folder, print) => {
+const signal = AbortSignal.abort();
+await fs.promises.writeFile(`${folder}/a`, 'text', { signal }).catch(({ name, code }) => print(name, code));
+print(fs.readdirSync(folder));
+  },
+  'an open file follows its renamed folder': (fs, folder, print) => {
+fs.mkdirSync(`${folder}/a`);
+const fd = fs.openSync(`${folder}/a/file`, 'w');
+fs.renameSync(`${folder}/a`, `${folder}/b`);
+fs.writeSync(fd, 'x', 3);
+fs.closeSync(fd);
+print(fs.readFileSync(`${folder}/b/file`, 'hex'), Buffer.isBuffer(fs.realpathSync(folder, 'buffer')));
+  },
 };
 
 for (const [title, steps] of Object.entries(CASES))
