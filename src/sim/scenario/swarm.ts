@@ -6,8 +6,8 @@ import { SWARM_HEAL_TICK } from './expand/schedule.ts';
 import type { FaultEntry } from './faults/entry-types.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
 import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
+import { findRefusal } from './file/fault-refusals.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
-import { findServiceRefusal } from './file/service-faults.ts';
 import { planServices } from './file/service-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
 import type { SwarmTargets } from './swarm/fault-generator.ts';
@@ -168,13 +168,13 @@ function getHealTick(file: ScenarioFile): number {
 
 /** Enables each allowed kind of fault by a coin flip, and draws one or more faults of each enabled kind. */
 function drawFaults(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRandom): readonly FaultEntry[] {
-  const targets = chooseTargets(file, ranges, random);
+  const targets = { ...chooseTargets(file, ranges, random), runsServices: file.services !== undefined };
   return SWARM_KINDS.flatMap((kind) => {
     if (!isEnabled(kind, ranges, random)) return [];
     const { most: maxFaultsPerKind } = ranges;
     const length = random.integer(`${kind}/count`, { min: 1, max: maxFaultsPerKind });
-    return Array.from({ length }, (_, index) => drawFault(kind, index, { ...targets, runsServices: file.services !== undefined }, getHealTick(file), random))
-      .filter((entries) => entries.every((entry) => findServiceRefusal(file, entry) === undefined))
+    return Array.from({ length }, (_, index) => drawFault(kind, index, targets, getHealTick(file), random))
+      .filter((entries) => entries.every((entry) => findRefusal(file, entry) === undefined))
       .flat();
   });
 }

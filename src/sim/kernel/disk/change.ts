@@ -24,7 +24,12 @@ export type Change =
   /** Sets mode, owner or times. */
   | { readonly kind: 'attributes'; readonly inode: InodeId }
   | { readonly kind: 'create' | 'link' | 'unlink'; readonly inode: InodeId; readonly folder: InodeId }
-  | { readonly kind: 'rename'; readonly inode: InodeId; readonly folder: InodeId; readonly toFolder: InodeId };
+  | {
+      readonly kind: 'rename';
+      readonly inode: InodeId;
+      readonly folder: InodeId;
+      readonly toFolder: InodeId;
+    };
 
 /** Whether a change alters this file or folder. A change of a name alters the file and its folders. */
 export function alters(change: Change, inode: InodeId): boolean {

@@ -57,7 +57,10 @@ export class PageCache<C extends Change> {
     this.#inTurn(() => {
       this.#changeCount += 1;
       const isWrite = change.kind === 'write';
-      (isWrite ? getList(this.#writes, change.inode) : this.#metadata).push({ number: this.#changeCount, change });
+      (isWrite ? getList(this.#writes, change.inode) : this.#metadata).push({
+        number: this.#changeCount,
+        change,
+      });
       this.#scheduleWriteBack(isWrite ? 'contents' : 'metadata');
     });
   }
@@ -130,7 +133,10 @@ export class PageCache<C extends Change> {
     if (change.kind !== 'resize' || writes === undefined) return [];
     const isCutOff = (write: Numbered<Change>): boolean =>
       write.number < number && write.change.kind === 'write' && write.change.offset >= change.size;
-    this.#writes.set(change.inode, writes.filter((write) => !isCutOff(write)));
+    this.#writes.set(
+      change.inode,
+      writes.filter((write) => !isCutOff(write)),
+    );
     return writes.filter(isCutOff);
   }
 

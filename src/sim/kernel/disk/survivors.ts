@@ -22,7 +22,16 @@ const BLOCK_BYTES = 4096;
 const SECTOR_BYTES = 512;
 
 /** How much of a file's unsynced contents survives. Linux is in no hurry to write them, so mostly nothing. */
-const FATES = ['nothing', 'nothing', 'nothing', 'all', 'in-order', 'any-order', 'nothing', 'nothing'] as const;
+const FATES = [
+  'nothing',
+  'nothing',
+  'nothing',
+  'all',
+  'in-order',
+  'any-order',
+  'nothing',
+  'nothing',
+] as const;
 type Fate = (typeof FATES)[number] | 'torn';
 
 /** The part of a write that lies in one block. */
@@ -47,7 +56,11 @@ export function chooseSurvivors<C extends Change>(
   const ranges = new Map<Change, ByteRange[]>();
   for (const writes of groupPossibleWrites(changes, kept)) {
     const pieces = writes.flatMap((write) => split(write, tearsWrites ? SECTOR_BYTES : BLOCK_BYTES));
-    for (const { write, offset, length } of choosePieces(pieces, tearsWrites ? 'torn' : dice.pick(FATES), dice)) {
+    for (const { write, offset, length } of choosePieces(
+      pieces,
+      tearsWrites ? 'torn' : dice.pick(FATES),
+      dice,
+    )) {
       const parts = getList(ranges, write);
       const last = parts.at(-1);
       if (last === undefined || last.offset + last.length < offset) parts.push({ offset, length });

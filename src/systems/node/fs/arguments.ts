@@ -26,7 +26,18 @@ const FLAGS: Readonly<Record<string, number>> = {
 const { O_DIRECTORY, O_NOATIME, O_NOCTTY, O_NOFOLLOW, O_NONBLOCK } = constants;
 /** The flags that are simulated, or make no difference without devices, symbolic links and access times. */
 const KNOWN_FLAGS =
-  O_WRONLY | O_RDWR | O_APPEND | O_CREAT | O_EXCL | O_TRUNC | O_SYNC | O_DIRECTORY | O_NOATIME | O_NOCTTY | O_NOFOLLOW | O_NONBLOCK;
+  O_WRONLY |
+  O_RDWR |
+  O_APPEND |
+  O_CREAT |
+  O_EXCL |
+  O_TRUNC |
+  O_SYNC |
+  O_DIRECTORY |
+  O_NOATIME |
+  O_NOCTTY |
+  O_NOFOLLOW |
+  O_NONBLOCK;
 
 function createInvalidTypeError(name: string, allowed: string, value: unknown): Error {
   const message = `The "${name}" argument must be ${allowed}. Received ${inspect(value, { depth: 0 })}`;

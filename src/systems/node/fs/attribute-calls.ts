@@ -11,7 +11,10 @@ type ToAttributes = (...args: readonly unknown[]) => Partial<Attributes>;
 
 const toMode: ToAttributes = (mode) => ({ mode: parseMode(mode) });
 
-const toTimes: ToAttributes = (atime, mtime) => ({ accessedAt: parseTime(atime), modifiedAt: parseTime(mtime) });
+const toTimes: ToAttributes = (atime, mtime) => ({
+  accessedAt: parseTime(atime),
+  modifiedAt: parseTime(mtime),
+});
 
 /** A service is not root, so it cannot give a file away. -1 leaves an ID as it is. Source: chown(2). */
 const toOwner: ToAttributes = (uid, gid) => {

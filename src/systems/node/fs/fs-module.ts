@@ -32,7 +32,11 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
 
   // The synchronous functions. A "transfer" is a read or write, whose result differs between the variants.
   const pathCalls = createPathCalls(files, openFiles, (limit) => process.randomBelow(limit));
-  const syncCalls = { ...pathCalls, ...createDescriptorCalls(openFiles), ...createDescriptorAttributeCalls(files, openFiles) };
+  const syncCalls = {
+    ...pathCalls,
+    ...createDescriptorCalls(openFiles),
+    ...createDescriptorAttributeCalls(files, openFiles),
+  };
   const transfers = createTransfers(openFiles);
   const existsSync = createExistsSync(pathCalls);
 

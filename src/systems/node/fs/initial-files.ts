@@ -16,7 +16,8 @@ export function createInitialFiles(serviceFolder: ServiceFolder | undefined): Fi
   const tree = new FileTree(new Folder('/', FOLDER_MODE, EPOCH_MS));
   mirror(tree, addFolders(tree, WORKING_DIRECTORY), serviceFolder);
   // Programs see their real folder in `__dirname`, and may create files next to it.
-  for (const path of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)]) addFolders(tree, path);
+  for (const path of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)])
+    addFolders(tree, path);
   for (const packageFolder of serviceFolder?.packages ?? [])
     mirror(tree, addFolders(tree, packageFolder.path), packageFolder);
   return tree;

@@ -13,7 +13,8 @@ const OUTPUT_DESCRIPTORS = new Map([
   ['/dev/stdout', STDOUT_FD],
   ['/dev/stderr', 2],
 ]);
-const { O_APPEND, O_CREAT, O_DIRECTORY, O_DSYNC, O_EXCL, O_RDONLY, O_TRUNC, O_WRONLY, R_OK, W_OK } = constants;
+const { O_APPEND, O_CREAT, O_DIRECTORY, O_DSYNC, O_EXCL, O_RDONLY, O_TRUNC, O_WRONLY, R_OK, W_OK } =
+  constants;
 /** The bits of the flags that hold the access mode. Node does not export it. Source: open(2). */
 const O_ACCMODE = 3;
 
@@ -46,7 +47,9 @@ export class OpenFiles {
     const mode = parseMode(modeArgument ?? 0o666);
     const output = OUTPUT_DESCRIPTORS.get(path);
     if (output !== undefined) return output;
-    const inode = runSystemCall('open', { path }, () => this.#findOrCreate(this.#files.resolve(path), flags, mode));
+    const inode = runSystemCall('open', { path }, () =>
+      this.#findOrCreate(this.#files.resolve(path), flags, mode),
+    );
     const access = flags & O_ACCMODE;
     // As in POSIX, take the lowest free descriptor.
     let descriptor = FIRST_DESCRIPTOR;

@@ -1,7 +1,15 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import { ServiceProcess } from '../process/service-process.ts';
-import { type FileOptions, parseData, parseMode, parseOptions, parsePath, parseSize, parseStatOptions } from './arguments.ts';
+import {
+  type FileOptions,
+  parseData,
+  parseMode,
+  parseOptions,
+  parsePath,
+  parseSize,
+  parseStatOptions,
+} from './arguments.ts';
 import { createPathAttributeCalls } from './attribute-calls.ts';
 import type { FileCall, FileCalls } from './call-variants.ts';
 import { FileSystemError, runSystemCall } from './file-error.ts';
@@ -88,7 +96,11 @@ function createFolderError(path: string): Error {
 
 /** Implements the functions that read or write a whole file, given by path or descriptor. */
 function createContentCalls(files: HostFiles, openFiles: OpenFiles): FileCalls {
-  const withFile = <T>(file: unknown, { flag, mode }: FileOptions, callback: (descriptor: number) => T): T => {
+  const withFile = <T>(
+    file: unknown,
+    { flag, mode }: FileOptions,
+    callback: (descriptor: number) => T,
+  ): T => {
     if (typeof file === 'number') return callback(file);
     const descriptor = openFiles.open(parsePath(file), flag, mode);
     try {
@@ -124,12 +136,17 @@ function createContentCalls(files: HostFiles, openFiles: OpenFiles): FileCalls {
         const bytes = unwrapErrors(() => readFile(paths.path));
         const isExclusive = (Number(mode) & constants.COPYFILE_EXCL) !== 0;
         unwrapErrors(() => createWriteFile(isExclusive ? 'wx' : 'w')(paths.dest, bytes));
-        const [source, copy] = [files.tree.find(files.resolve(paths.path)), files.tree.find(files.resolve(paths.dest))];
+        const [source, copy] = [
+          files.tree.find(files.resolve(paths.path)),
+          files.tree.find(files.resolve(paths.dest)),
+        ];
         if (copy.mode !== source.mode) files.setAttributes(copy, { mode: source.mode });
       });
     },
     truncate: (pathArgument, size) =>
-      withFile(parsePath(pathArgument), { flag: 'r+' }, (descriptor) => openFiles.truncate(descriptor, parseSize(size))),
+      withFile(parsePath(pathArgument), { flag: 'r+' }, (descriptor) =>
+        openFiles.truncate(descriptor, parseSize(size)),
+      ),
   };
 }
 
@@ -184,7 +201,8 @@ function createFolderCalls(files: HostFiles, random: (limit: number) => number):
     mkdir: (pathArgument, options) => {
       const path = parsePath(pathArgument);
       // Instead of options, callers may pass a mode.
-      const { recursive, mode: modeArgument } = typeof options === 'object' ? parseOptions(options) : { mode: options };
+      const { recursive, mode: modeArgument } =
+        typeof options === 'object' ? parseOptions(options) : { mode: options };
       const mode = parseMode(modeArgument ?? 0o777);
       return runSystemCall('mkdir', { path }, () => {
         const absolutePath = files.resolve(path);
@@ -201,14 +219,18 @@ function createFolderCalls(files: HostFiles, random: (limit: number) => number):
         () => SUFFIX_CHARACTERS[random(SUFFIX_CHARACTERS.length)],
       );
       const path = `${parsePath(prefix, 'prefix')}${suffix.join('')}`;
-      runSystemCall('mkdtemp', { path: `${prefix}XXXXXX` }, () => files.add(files.resolve(path), 'folder', 0o700));
+      runSystemCall('mkdtemp', { path: `${prefix}XXXXXX` }, () =>
+        files.add(files.resolve(path), 'folder', 0o700),
+      );
       return encodeName(path, nameOptions);
     },
     readdir: (pathArgument, options) => {
       const path = parsePath(pathArgument);
       const { recursive = false, withFileTypes, encoding } = parseOptions(options);
       if (!/^utf-?8$/i.test(encoding ?? 'utf8'))
-        throw ServiceProcess.running.refuse(`fs.readdir with the encoding ${encoding} is not simulated: read names as UTF-8`);
+        throw ServiceProcess.running.refuse(
+          `fs.readdir with the encoding ${encoding} is not simulated: read names as UTF-8`,
+        );
       const entries = runSystemCall('scandir', { path }, () => listFolder(findFolder(path), path, recursive));
       return withFileTypes
         ? entries

@@ -1,5 +1,5 @@
-import { constants } from 'node:fs';
 import { createHash } from 'node:crypto';
+import { constants } from 'node:fs';
 import { Folder, type TreeNode } from './folder.ts';
 import { OWNER_ID } from './inode.ts';
 

@@ -9,7 +9,9 @@ function listOutcomes(changes: readonly Change[], options = { tearsWrites: false
   const dice = new Dice(new RandomStreams(1, undefined).openStream('test'));
   const outcomes = Array.from({ length: 2000 }, () =>
     chooseSurvivors(changes, dice, options)
-      .flatMap(({ change, ranges }) => ranges?.map(({ offset, length }) => `${offset}+${length}`) ?? change.kind)
+      .flatMap(
+        ({ change, ranges }) => ranges?.map(({ offset, length }) => `${offset}+${length}`) ?? change.kind,
+      )
       .join(' '),
   );
   return [...new Set(outcomes)].sort();
@@ -38,7 +40,11 @@ test('a block never has a write without the earlier ones', (t) => {
 });
 
 test('a write does not survive without the truncation before it', (t) => {
-  t.deepEqual(listOutcomes([{ kind: 'resize', inode: 1, size: 0 }, write(0, 5)]), ['', 'resize', 'resize 0+5']);
+  t.deepEqual(listOutcomes([{ kind: 'resize', inode: 1, size: 0 }, write(0, 5)]), [
+    '',
+    'resize',
+    'resize 0+5',
+  ]);
 });
 
 test('a disk that tears writes stops at a sector in the middle', (t) => {

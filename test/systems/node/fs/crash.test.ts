@@ -23,7 +23,11 @@ interface Options {
   readonly seedCount?: number;
 }
 
-function listAfterCrash(t: ExecutionContext, first: string, options: Options = {}): Promise<readonly string[]> {
+function listAfterCrash(
+  t: ExecutionContext,
+  first: string,
+  options: Options = {},
+): Promise<readonly string[]> {
   const { crashAt = 4000, disk, restartWith = 'kept', seedCount } = options;
   const faults = [
     ...(disk === undefined ? [] : [{ at: 150, disk: { host: 'client1', ...disk } }]),

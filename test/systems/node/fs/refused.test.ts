@@ -16,7 +16,7 @@ for (const use of [() => fs.watch('.'), () => watch('.'), () => fs.fstatSync(han
       'fs.fstat with bigint is not simulated: leave bigint out',
       'fs.promises.symlink is not simulated: use readFile, writeFile, open and the like',
       'fs.FileHandle.readLines is not simulated: use readFile, writeFile, open and the like',
-      "the flags 0o40000 of fs.open are not simulated: open the file without them",
+      'the flags 0o40000 of fs.open are not simulated: open the file without them',
     ],
   );
 });
