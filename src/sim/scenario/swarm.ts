@@ -168,7 +168,7 @@ function getHealTick(file: ScenarioFile): number {
 
 /** Enables each allowed kind of fault by a coin flip, and draws one or more faults of each enabled kind. */
 function drawFaults(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRandom): readonly FaultEntry[] {
-  const targets = chooseTargets(file, ranges, random);
+  const targets = { ...chooseTargets(file, ranges, random), runsServices: file.services !== undefined };
   return SWARM_KINDS.flatMap((kind) => {
     if (!isEnabled(kind, ranges, random)) return [];
     const { most: maxFaultsPerKind } = ranges;

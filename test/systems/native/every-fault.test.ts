@@ -22,7 +22,7 @@ const HOSTS = {
   },
   protocol: { names: ['n1', 'n2'], fields: { protocol: 'protocol.js', cluster: { nodes: 2 } } },
   maelstrom: {
-    names: ['n0', 'n1'],
+    names: ['n1', 'n0'],
     fields: { protocol: { command: 'perl maelstrom.pl', speaks: 'maelstrom' }, cluster: { nodes: 2 } },
   },
   file: {

@@ -7,8 +7,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   child_process: 'run the other program as a service of its own',
   cluster: 'give the service more hosts',
   fs: 'use readFile, writeFile, open and the like',
-  'fs.fsyncSync': 'await fsync, or sync() of a file handle, since only that can take time',
-  'fs.fdatasyncSync': 'await fdatasync, or datasync() of a file handle, since only that can take time',
   'fs.watch': 'read the file again, by a timer',
   'fs.watchFile': 'read the file again, by a timer',
   'fs.promises.watch': 'read the file again, by a timer',
