@@ -73,6 +73,8 @@ function listFaults([a, b]: readonly string[]): Readonly<
     'disk, stall': alone({ disk: { host: a, stall: true } }),
     'disk, full': alone({ disk: { host: a, full: true } }),
     'disk, torn': beforeCrash({ torn: true }, [{ at: 250, disk: { host: a, slow: 40 } }]),
+    'disk, eio': alone({ disk: { host: a, eio: true } }),
+    'disk, spikes': alone({ disk: { host: a, spikes: true } }),
     'disk, rot': beforeCrash({ rot: '1/2' }),
     leave: once({ leave: a }),
     dismiss: once({ dismiss: a }),
