@@ -36,7 +36,7 @@ test('a run does not pass if its program has caught a call that is not simulated
 
 test('faults of file calls are refused for the store', (t) => {
   for (const field of ['eio', 'spikes']) {
-    const faults = [{ at: 1, disk: { host: 1, [field]: true } }];
+    const faults = [{ at: 1, disk: { host: 'n1', [field]: true } }];
     t.throws(() => loadPrograms(t, {}, { services: undefined, faults }), { message: /only services make/ });
   }
 });
