@@ -6,7 +6,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   'crypto.subtle': 'use the functions of node:crypto, such as createHmac',
   child_process: 'run the other program as a service of its own',
   cluster: 'give the service more hosts',
-  dgram: 'use connections of net',
   fs: 'use readFile, writeFile, open and the like',
   'fs.watch': 'read the file again, by a timer',
   'fs.watchFile': 'read the file again, by a timer',
