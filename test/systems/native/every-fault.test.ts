@@ -118,10 +118,11 @@ function listFaults([a, b]: readonly string[]): Readonly<
 }
 
 const RING = ['leave', 'dismiss', 'change'];
+const FILE_CALLS = ['disk, eio', 'disk, spikes'];
 const DISK = Object.keys(listFaults([])).filter((name) => /^disk|older|copied/.test(name));
 const REFUSED = {
-  store: ['kill', 'signal'],
-  protocol: ['kill', 'signal', ...RING],
+  store: ['kill', 'signal', ...FILE_CALLS],
+  protocol: ['kill', 'signal', ...RING, ...FILE_CALLS],
   maelstrom: ['kill', 'signal', ...RING, ...DISK],
   file: ['join', ...RING],
   redis: ['join', ...RING, ...DISK],
@@ -172,7 +173,10 @@ for (const [kind, { names, fields }] of Object.entries(HOSTS)) {
   test.serial(
     `${kind}: each fault has an effect or is refused${isSkipped ? ' (SKIPPED, no tracer or no perl)' : ''}`,
     async (t) => {
-      if (isSkipped) return t.pass();
+      if (isSkipped) {
+        t.pass();
+        return;
+      }
       const program = {};
       const undisturbed = await observe(fields, [], program);
       t.is(await observe(fields, [], program), undisturbed);
