@@ -14,6 +14,7 @@ interface FileProgram {
   readonly use?: never;
   readonly command?: never;
   readonly prepare?: never;
+  readonly cwd?: never;
 }
 
 interface BuiltInServer {
@@ -21,12 +22,14 @@ interface BuiltInServer {
   readonly file?: never;
   readonly command?: never;
   readonly prepare?: never;
+  readonly cwd?: never;
 }
 
 /** A program in any language, whose sockets are simulated. */
 interface ExternalCommand {
-  /** Paths in the command are relative to the scenario's folder. */
   readonly command: string;
+  /** The folder in which the commands start, relative to the scenario's. */
+  readonly cwd?: string;
   /** A command that populates the host's folder once. Each run gets a copy of the result. */
   readonly prepare?: string;
   readonly file?: never;
@@ -48,9 +51,8 @@ interface ProcessFields {
 export function getProgramKey(plan: ProcessPlan): string {
   if (plan.file !== undefined) return plan.file;
   if (plan.use !== undefined) return `use:${plan.use}`;
-  return plan.prepare === undefined
-    ? `command:${plan.command}`
-    : `${plan.prepare} && command:${plan.command}`;
+  const steps = [plan.cwd && `cd ${plan.cwd}`, plan.prepare, `command:${plan.command}`];
+  return steps.filter((step) => step !== undefined).join(' && ');
 }
 
 /** The part of a host's plan that programs can see. */

@@ -13,6 +13,6 @@ trap 'rm -rf "$temporary"' EXIT
 cc $flags -fPIC -ffreestanding -fno-stack-protector -fcf-protection=none -fno-asynchronous-unwind-tables \
   -nostdlib -shared -Wl,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1,-T,"$here/vdso/layout.lds" \
   -o "$temporary/vdso.so" "$here/vdso/clock.c"
-$compiler -static -s -DVDSO="\"$temporary/vdso.so\"" -o "$temporary/pace" "$here"/tracer/*.c
+$compiler -static -s -DVDSO="\"$temporary/vdso.so\"" -o "$temporary/pace" "$here"/tracer/*.c "$here"/tracer/*/*.c
 # Replace the file instead of writing into it, since the old tracer may still be running.
 mv "$temporary/pace" "$out"

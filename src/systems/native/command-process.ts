@@ -8,6 +8,7 @@ import type { RunningProgram } from '../../sim/kernel/program.ts';
 import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
+import { type CommandDisk, getCommandDisk } from './command-disk.ts';
 import type {
   ProgramInput,
   ProgramOutput,
@@ -15,6 +16,7 @@ import type {
   ServerProgram,
   StartServer,
 } from './server-program.ts';
+import { parseChange } from './undo-log.ts';
 
 const NANOSECONDS_PER_TICK = 1_000_000;
 /** A program that needs more steps than this within one tick is assumed to be in an endless loop. */
@@ -39,6 +41,8 @@ export class CommandProcess implements RunningProgram {
   readonly #kernel: Kernel;
   readonly #process: KernelProcess;
   readonly #program: ServerProgram;
+  readonly #disk: CommandDisk;
+  #isDiskFull = false;
   readonly #sockets = new Map<number, ProgramSocket>();
   readonly #listeners = new Map<number, Listener>();
   /** The last signal that the program was sent. Once it has got one, it may end in any way. */
@@ -62,6 +66,7 @@ export class CommandProcess implements RunningProgram {
     this.#kernel = kernel;
     this.#process = process;
     this.#program = startServer(prepareServer(kernel, hostKey));
+    this.#disk = getCommandDisk(kernel, this.#program.folder);
     this.#runSoon();
   }
 
@@ -72,7 +77,7 @@ export class CommandProcess implements RunningProgram {
 
   discard({ isRunOver }: { readonly isRunOver: boolean }): void {
     this.#program.kill();
-    if (isRunOver) this.#program.removeFiles();
+    if (isRunOver) this.#program.folder.remove();
   }
 
   #runSoon(): void {
@@ -95,6 +100,15 @@ export class CommandProcess implements RunningProgram {
         kind: 'clock',
         connection: 0,
         number: this.#wallOffsetMs,
+        bytes: NO_BYTES,
+      });
+    }
+    if (this.#kernel.disk.isFull !== this.#isDiskFull) {
+      this.#isDiskFull = !this.#isDiskFull;
+      this.#pendingInputs.push({
+        kind: 'disk-full',
+        connection: 0,
+        number: Number(this.#isDiskFull),
         bytes: NO_BYTES,
       });
     }
@@ -135,6 +149,10 @@ export class CommandProcess implements RunningProgram {
     else if (kind === 'unlisten') this.#listeners.get(/* port */ number)?.close();
     else if (kind === 'connect') this.#connect(id, Buffer.from(bytes).toString(), /* port */ number);
     else if (kind === 'output') this.#logOutputLines(this.#outputDecoder.write(bytes));
+    else if (kind === 'change') this.#disk.add(parseChange(bytes));
+    else if (kind === 'sync')
+      this.#disk.sync(number, (error) => this.#sendInput('synced', id, error ? constants.errno[error] : 0));
+    else if (kind === 'read-only') this.#warnOfReadOnly(Buffer.from(bytes).toString());
     else if (kind === 'data') this.#write(id, bytes);
     else if (kind === 'full') this.#setPaused(id, number === 1);
     else if (kind === 'reset') this.#removeSocket(id)?.reset();
@@ -234,6 +252,13 @@ export class CommandProcess implements RunningProgram {
     };
   }
 
+  #warnOfReadOnly(path: string): void {
+    this.#kernel.recordOnce({
+      kind: 'warned',
+      text: `${this.#kernel.hostName} could not write to ${path}, which is read-only; a service can write to its project, HOME, /tmp and /run`,
+    });
+  }
+
   #note(text: string): void {
     this.#kernel.record({ kind: 'said', text });
   }
@@ -261,6 +286,7 @@ function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
     hostKey,
     keepsFiles,
     address: getAddress(kernel.host),
+    hostName: kernel.hostName,
     hostsFile: kernel.names.formatHostsFile(),
     environment: { HOSTNAME: kernel.hostName, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
     // Combine two 16-bit halves into a 32-bit seed.

@@ -34,7 +34,9 @@ export function describeEnd({ kind, detail }: TracerReply, { command, limits }: 
     case 'memory-file-failed':
       return `its tracer could not create files in memory (error ${detail}): allow memfd_create for this user or container, and check ulimit -f and -n`;
     case 'open-failed':
-      return `its folder or the file of its standard error cannot be opened (error ${detail})`;
+      return `the file of its standard error cannot be opened (error ${detail})`;
+    case 'copy-failed':
+      return `a file that it changes could not be copied (error ${detail}): check that it is readable, and that TMPDIR has room`;
     case 'start-failed':
       if (detail === ENOENT)
         return `there is no program ${command}: give its path, or a name that PATH leads to`;

@@ -1,6 +1,7 @@
 /** Finds the executables of external programs, and builds their environment variables. */
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { HOME } from './host-folder.ts';
 import { ProgramError } from './program-error.ts';
 
 /** Debian installs the PostgreSQL servers outside PATH, in one subfolder per version. */
@@ -68,10 +69,20 @@ export function createEnvironment(
  */
 const OPENSSL_ia32cap = '~0x4000000000000010';
 
-/** Like `createEnvironment`, with an extended PATH and deterministic OpenSSL for servers. */
+/** PATH and its padding together have a multiple of this length. */
+const PATH_BLOCK_BYTES = 4096;
+
+/**
+ * Like `createEnvironment`, with the host's own HOME, an extended PATH and deterministic OpenSSL.
+ * @param toViewPath returns the path under which the program sees a real folder
+ */
 export function serverEnvironment(
   seed: number,
-  overrides: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string>>,
+  toViewPath: (path: string) => string,
 ): Readonly<Record<string, string>> {
-  return createEnvironment(seed, { PATH: searchPath(), OPENSSL_ia32cap, ...overrides });
+  const PATH = searchPath().split(delimiter).map(toViewPath).join(delimiter);
+  // The environment is on the stack, so its length moves addresses, on which a program may depend.
+  const ORRERY_PADDING = '.'.repeat(PATH_BLOCK_BYTES - (Buffer.byteLength(PATH) % PATH_BLOCK_BYTES));
+  return createEnvironment(seed, { PATH, ORRERY_PADDING, HOME, OPENSSL_ia32cap, ...overrides });
 }

@@ -1,110 +1,123 @@
-/** The `prepare` field of a service: a command such as `initdb` fills a folder that each host copies. */
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { isAbsolute } from 'node:path';
-import { findProgram, serverEnvironment } from './environment.ts';
+/** The `prepare` field of a service: a command such as `initdb` changes the files that each host starts with. */
+import { lstatSync, readFileSync, type Stats, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { HostFolder } from './host-folder.ts';
 import { ProgramError } from './program-error.ts';
-import { LIMITS, lastLines } from './program-runner.ts';
-import { type ToProgramRecord, TracedServer } from './traced-server.ts';
+import { lastLines } from './program-runner.ts';
+import { listPossiblePaths } from './project.ts';
+import type { CommandOptions, ServerCommand } from './server-command.ts';
+import type { ProgramInput } from './server-program.ts';
+import type { TracedServer } from './traced-server.ts';
 
-/** All runs share the prepared folder, so its content must not depend on the seed of a run. */
-const SEED = 1;
-/** The command runs on a network without other hosts. */
-const NETWORK = { address: '10.0.0.1', hostsFile: '127.0.0.1 localhost\n' };
+/** All runs share the result, so it must not depend on a run's seed. The command's network has no other hosts. */
+const OPTIONS: CommandOptions = {
+  seed: 1,
+  environment: {},
+  hostName: 'localhost',
+  address: '10.0.0.1',
+  hostsFile: '127.0.0.1 localhost\n',
+};
 /** Source: errno(3). */
 const ECONNREFUSED = 111;
 
-/** Keyed by the command line and the modification times of the files that it names. */
+/** Keyed by the command line, its folder, and the modification times of the files that it names. */
 const preparedFolders = new Map<string, PreparedFolder>();
 
 /**
  * Returns the prepared folder of a command. The command runs once, and again only after its files have changed.
- * @param createFolderPath returns the path of a folder that does not exist yet
- * @throws ProgramError if there is no such program
+ * @param serverWords the command line of the service itself
  */
-export function getPreparedFolder(
-  argv: readonly string[],
-  tracerPath: string,
-  createFolderPath: () => string,
-): PreparedFolder {
-  const files = argv.filter(isAbsolute);
-  const modificationTimes = files.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs);
-  const key = JSON.stringify([argv, modificationTimes]);
-  const folder = preparedFolders.get(key) ?? new PreparedFolder(argv, tracerPath, createFolderPath());
+export function getPreparedFolder(command: ServerCommand, serverWords: readonly string[]): PreparedFolder {
+  const { words, project } = command;
+  const findPaths = (line: readonly string[]): readonly string[] =>
+    listPossiblePaths(line).map((word) => resolve(project.workingFolder, word));
+  const modificationTimes = findPaths(words).map((path) => tryStat(statSync, path)?.mtimeMs);
+  const dataFolders = findPaths(serverWords.slice(1)).filter(
+    (path) => path.startsWith(`${project.workingFolder}/`) && tryStat(lstatSync, path)?.isDirectory(),
+  );
+  const key = JSON.stringify([words, project, modificationTimes, dataFolders]);
+  const folder = preparedFolders.get(key) ?? new PreparedFolder(command, dataFolders);
   preparedFolders.set(key, folder);
   return folder;
 }
 
-/** A template folder, filled once by running a command in virtual time. Each host starts with a copy. */
+/** An argument may be anything, such as too long for a path. */
+function tryStat(stat: (path: string) => Stats, path: string): Stats | undefined {
+  try {
+    return stat(path);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A host's folder in which a command has run, once and in virtual time. Each host starts with a copy. */
 export class PreparedFolder {
-  readonly #argv: readonly string[];
-  readonly #tracerPath: string;
-  readonly #folder: string;
+  readonly #command: ServerCommand;
+  readonly #dataFolders: readonly string[];
+  readonly #folder = new HostFolder();
   #isFilled = false;
 
-  constructor(argv: readonly string[], tracerPath: string, folder: string) {
-    const [program = '', ...args] = argv;
-    this.#argv = [findProgram(program, argv.join(' ')), ...args];
-    this.#tracerPath = tracerPath;
-    this.#folder = folder;
+  /** @param dataFolders real folders that the service's arguments name, and that the command may want to create */
+  constructor(command: ServerCommand, dataFolders: readonly string[]) {
+    this.#command = command;
+    this.#dataFolders = dataFolders;
   }
 
   /**
-   * Copies the folder, running the command first if necessary.
-   * @param destination a path that does not exist yet
+   * Returns the folder, running the command first if necessary.
    * @throws ProgramError if the command fails
    */
-  copy(destination: string): void {
-    if (!this.#isFilled) this.#fill();
-    execFileSync('cp', ['-a', this.#folder, destination]);
+  fill(): HostFolder {
+    if (this.#isFilled) return this.#folder;
+    const failure = this.#run([]);
+    // `initdb` refuses a folder that has data, such as that of the developer's own server.
+    if (
+      failure !== undefined &&
+      (this.#dataFolders.length === 0 || this.#run(this.#dataFolders) !== undefined)
+    ) {
+      this.#folder.remove();
+      throw new ProgramError(`prepare: ${this.#command.words.join(' ')}: ${failure}`.trim());
+    }
+    this.#folder.clearMemory();
+    this.#isFilled = true;
+    return this.#folder;
   }
 
-  #fill(): void {
-    // Remove what a failed earlier attempt may have left behind.
-    rmSync(this.#folder, { recursive: true, force: true });
-    mkdirSync(this.#folder, { recursive: true });
-    const [command = '', ...args] = this.#argv;
-    const errorFile = `${this.#folder}.log`;
-    const program = new TracedServer(this.#tracerPath, {
-      command,
-      args,
-      folder: this.#folder,
-      environment: serverEnvironment(SEED),
-      errorFile,
-      seed: SEED,
-      limits: LIMITS,
-      ...NETWORK,
-    });
+  /** Returns why the command failed, if it did. */
+  #run(hiddenFolders: readonly string[]): string | undefined {
+    const { project } = this.#command;
+    const folder = this.#folder;
+    const outermost = hiddenFolders.filter(
+      (path) => !hiddenFolders.some((other) => path.startsWith(`${other}/`)),
+    );
+    folder.reset(project);
+    for (const path of outermost) folder.hide(project, path);
+    const program = this.#command.start(folder, OPTIONS);
     const exitReason = runToEnd(program);
     program.kill();
-    if (exitReason === 'exit status 0') {
-      this.#isFilled = true;
-      return;
-    }
-    const errorOutput = lastLines(readFileSync(errorFile, 'utf8'));
-    for (const path of [this.#folder, errorFile]) rmSync(path, { recursive: true });
-    throw new ProgramError(`prepare: ${command} ${args.join(' ')}: ${exitReason}\n${errorOutput}`.trim());
+    if (exitReason !== 'exit status 0')
+      return `${exitReason}\n${lastLines(readFileSync(folder.errorFile, 'utf8'))}`;
+    for (const path of outermost) folder.reveal(project, path);
+    return undefined;
   }
 }
 
 /**
- * Runs a program until it exits. All its connection attempts are refused, since there are no other hosts.
+ * Runs a program until it exits. Its syncs end at once, and its connections are refused.
  * @returns a description of how it ended
  */
 function runToEnd(program: TracedServer): string {
-  let refusals: readonly ToProgramRecord[] = [];
+  let replies: readonly ProgramInput[] = [];
   for (let now = 0; ; ) {
-    const { records, wakeAt, ended } = program.run(now, refusals);
+    const { records, wakeAt, ended } = program.run(now, replies);
     if (ended !== undefined) return ended;
-    refusals = records
-      .filter(({ kind }) => kind === 'connect')
-      .map(({ connection }) => ({
-        kind: 'reset',
-        connection,
-        number: ECONNREFUSED,
-        bytes: new Uint8Array(),
-      }));
-    if (wakeAt === undefined && refusals.length === 0) return 'it waits for something that never comes';
-    now = wakeAt ?? now;
+    replies = records.flatMap(({ kind, connection }): readonly ProgramInput[] => {
+      const bytes = new Uint8Array();
+      if (kind === 'sync') return [{ kind: 'synced', connection, number: 0, bytes }];
+      return kind === 'connect' ? [{ kind: 'reset', connection, number: ECONNREFUSED, bytes }] : [];
+    });
+    if (replies.length > 0) continue;
+    if (wakeAt === undefined) return 'it waits for something that never comes';
+    now = wakeAt;
   }
 }

@@ -18,8 +18,9 @@ export interface ProgramPlan {
 export interface NetworkedPlan extends ProgramPlan {
   /** The IP address of the program's host, such as `10.0.0.1`. */
   readonly address: string;
-  /** The content of the program's `/etc/hosts`, which lists all simulated hosts. */
-  readonly hostsFile: string;
+  /** The real folders that make up the program's view of the files. `folder` is a path in that view. */
+  readonly hostFolder: string;
+  readonly projectFolder: string;
 }
 
 /** A program that exceeds a limit is killed. */

@@ -1,3 +1,6 @@
+import type { HostFolder } from './host-folder.ts';
+import type { CommandOptions } from './server-command.ts';
+
 /** A socket event or a piece of output, exchanged with an external program. It mirrors the pipe's format. */
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
@@ -20,9 +23,11 @@ export interface NetworkRecord<Kind extends string> {
  * | `sent` | the network has taken written data | its byte count | |
  * | `signal` | a signal for the first process | its number | |
  * | `clock` | the time of day has been changed | how many ms it is ahead | |
+ * | `synced` | the sync of the thread `connection` has ended | 0, or an errno | |
+ * | `disk-full` | the disk is full, or no longer | 1 if it is full | |
  */
 export type ProgramInput = NetworkRecord<
-  'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent' | 'signal' | 'clock'
+  'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent' | 'signal' | 'clock' | 'synced' | 'disk-full'
 >;
 /**
  * Sent by the program.
@@ -34,9 +39,22 @@ export type ProgramInput = NetworkRecord<
  * | `data`, `output` | a write to a socket, or to the program's log | | the data |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
  * | `full` | the receive buffer is full, or no longer | 1 if it is full | |
+ * | `change` | a file or name is changed | | see `undo-log.ts` |
+ * | `sync` | the thread `connection` waits for a sync | the inode, or 0 for all | |
+ * | `read-only` | a change outside of the host's folders was refused | | the path |
  */
 export type ProgramOutput = NetworkRecord<
-  'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
+  | 'listen'
+  | 'unlisten'
+  | 'connect'
+  | 'data'
+  | 'end'
+  | 'reset'
+  | 'full'
+  | 'output'
+  | 'change'
+  | 'sync'
+  | 'read-only'
 >;
 
 /**
@@ -44,6 +62,7 @@ export type ProgramOutput = NetworkRecord<
  * Implemented in `systems/native/server-runner.ts`.
  */
 export interface ServerProgram {
+  readonly folder: HostFolder;
   /**
    * Runs the program until it waits for input or for a later time.
    * @param now virtual time in nanoseconds; never decreases
@@ -62,21 +81,13 @@ export interface ServerProgram {
   lastErrorOutput(): string;
   /** Kills the program and all processes that it has started. */
   kill(): void;
-  /** Deletes the files of the program. Called when the simulation is over. */
-  removeFiles(): void;
 }
 
-export interface ServerOptions {
+export interface ServerOptions extends CommandOptions {
   /** Identifies the host within its simulation. The same object is passed on every restart. */
   readonly hostKey: object;
   /** Whether to keep the files that the program wrote before its host restarted. */
   readonly keepsFiles: boolean;
-  readonly address: string;
-  /** The content of the program's `/etc/hosts`. */
-  readonly hostsFile: string;
-  readonly environment: Readonly<Record<string, string>>;
-  /** The 32-bit seed for the program's random numbers. */
-  readonly seed: number;
 }
 
 export type StartServer = (options: ServerOptions) => ServerProgram;

@@ -26,7 +26,7 @@ class TracerSpawner {
 
   /** Starts a tracer for the program, and returns the pipes to it. */
   start(plan: ProgramPlan | NetworkedPlan): TracerPipes {
-    const { address, hostsFile } = 'address' in plan ? plan : { address: '', hostsFile: '' };
+    const host = 'address' in plan ? [plan.address, plan.hostFolder, plan.projectFolder] : ['', '', ''];
     const { command, args, folder, environment, errorFile, seed, limits } = plan;
     const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
     // The order of the fields must match `enum field` in `tracer/program.c`.
@@ -38,8 +38,7 @@ class TracerSpawner {
       limits.memoryBytes,
       limits.outputBytes,
       limits.stepMs * 1e6, // in nanoseconds
-      address,
-      hostsFile,
+      ...host,
       variables.length,
       ...variables,
       command,

@@ -49,20 +49,28 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
           problem: 'eio and spikes affect file calls, which only services make',
           allowed: 'another fault of the disk',
         };
-      return findHostWithoutDisk(file, entry.disk.host);
+      return findHostWithoutDisk(file, entry.disk.host, (entry.disk.rot ?? entry.disk.spikes) !== undefined);
     case 'crash':
     case 'restart': {
-      const isFromBackup = typeof entry.disk === 'object' && entry.disk.swapped === undefined;
-      return isFromBackup
-        ? findHostWithoutDisk(file, entry.entryKind === 'crash' ? entry.crash : entry.restart)
-        : undefined;
+      if (typeof entry.disk !== 'object') return undefined;
+      const hosts = entry.entryKind === 'crash' ? entry.crash : entry.restart;
+      const { swapped } = entry.disk;
+      if (swapped === undefined) return findHostWithoutDisk(file, hosts, true);
+      return (
+        services && (findHostWithoutDisk(file, hosts, true) ?? findHostWithoutDisk(file, [swapped], true))
+      );
     }
     default:
       return undefined;
   }
 }
 
-function findHostWithoutDisk(file: ScenarioFile, hosts: AnyHosts): Refusal | undefined {
+/** @param needsOwnFiles whether the fault needs files that the simulator holds itself, unlike those of a command */
+function findHostWithoutDisk(
+  file: ScenarioFile,
+  hosts: AnyHosts,
+  needsOwnFiles: boolean,
+): Refusal | undefined {
   if (typeof file.protocol === 'object')
     return {
       problem: 'the disk of a Maelstrom program is not simulated',
@@ -75,7 +83,10 @@ function findHostWithoutDisk(file: ScenarioFile, hosts: AnyHosts): Refusal | und
   const allowed = 'the host of a service with a file';
   if (plans.some(({ use }) => use !== undefined))
     return { problem: 'the small Redis keeps nothing on disk', allowed };
-  return plans.some(({ command }) => command !== undefined)
-    ? { problem: 'the disk of a service with a command is not simulated', allowed }
+  return needsOwnFiles && plans.some(({ command }) => command !== undefined)
+    ? {
+        problem: 'this fault is not simulated for a service with a command',
+        allowed: 'a disk that is slow, stalled, full, torn, failing (eio) or lost',
+      }
     : undefined;
 }

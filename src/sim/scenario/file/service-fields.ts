@@ -52,6 +52,10 @@ const commandService = objectOf({
     pathOrCommand,
     'command that populates the folder of a host, such as initdb -D pgdata; it runs once, and each run gets a copy of the result',
   ),
+  cwd: optional(
+    pathOrCommand,
+    "folder in which both commands start, if not the scenario's; each host has a private view of it",
+  ),
   ...commandFields,
   start: startField,
 });

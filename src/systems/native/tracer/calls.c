@@ -2,7 +2,7 @@
  * The tables of intercepted and stubbed system calls, and the seccomp filter that is built from them. All
  * other calls go straight to the kernel.
  */
-#include "tracer.h"
+#include "fs/fs.h"
 
 #include <errno.h>
 #include <linux/audit.h>
@@ -76,8 +76,8 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_getsid] = { translate_ids, return_virtual_id },
   // Calls that may block in the kernel
   [SYS_read] = { before_read },
-  [SYS_write] = { before_write },
-  [SYS_writev] = { before_writev },
+  [SYS_write] = { before_write, after_write },
+  [SYS_writev] = { before_writev, after_write },
   [SYS_readv] = { before_receive },
   [SYS_recvfrom] = { before_receive },
   [SYS_recvmsg] = { before_receive },
@@ -97,22 +97,89 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_getpeername] = { before_getpeername, SERVERS_ONLY },
   [SYS_getsockopt] = { before_getsockopt, SERVERS_ONLY },
   [SYS_setsockopt] = { before_setsockopt, SERVERS_ONLY },
-  // Files, shared memory and users
-  [SYS_open] = { before_open, restore_arguments, SERVERS_ONLY },
-  [SYS_openat] = { before_open, restore_arguments, SERVERS_ONLY },
-  [SYS_unlink] = { before_unlink, SERVERS_ONLY },
-  [SYS_chmod] = { before_chmod, SERVERS_ONLY },
+  // Files
+  [SYS_open] = { before_open, after_open, SERVERS_ONLY },
+  [SYS_openat] = { before_open, after_open, SERVERS_ONLY },
+  [SYS_creat] = { before_open, after_open, SERVERS_ONLY },
+  [SYS_execve] = { before_exec, restore_arguments, SERVERS_ONLY },
+  [SYS_execveat] = { before_exec, restore_arguments, SERVERS_ONLY },
+  [SYS_chdir] = { before_chdir, restore_arguments, SERVERS_ONLY },
+  [SYS_inotify_add_watch] = { before_inotify_add_watch, restore_arguments, SERVERS_ONLY },
+  [SYS_getcwd] = { emulate_getcwd, SERVERS_ONLY },
+  [SYS_readlink] = { emulate_readlink, SERVERS_ONLY },
+  [SYS_readlinkat] = { emulate_readlink, SERVERS_ONLY },
+  [SYS_access] = { emulate_access, SERVERS_ONLY },
+  [SYS_faccessat] = { emulate_access, SERVERS_ONLY },
+  [439 /* faccessat2 */] = { emulate_access, SERVERS_ONLY },
+  [SYS_stat] = { emulate_stat, SERVERS_ONLY },
+  [SYS_lstat] = { emulate_stat, SERVERS_ONLY },
+  [SYS_fstat] = { emulate_stat, SERVERS_ONLY },
+  [SYS_newfstatat] = { emulate_stat, SERVERS_ONLY },
+  [SYS_statx] = { emulate_statx, SERVERS_ONLY },
+  [SYS_statfs] = { emulate_statfs, SERVERS_ONLY },
+  [SYS_fstatfs] = { emulate_statfs, SERVERS_ONLY },
+  [SYS_getdents64] = { before_getdents, after_getdents, SERVERS_ONLY },
+  [SYS_mkdir] = { emulate_mkdir, SERVERS_ONLY },
+  [SYS_mkdirat] = { emulate_mkdir, SERVERS_ONLY },
+  [SYS_mknod] = { emulate_mknod, SERVERS_ONLY },
+  [SYS_mknodat] = { emulate_mknod, SERVERS_ONLY },
+  [SYS_symlink] = { emulate_symlink, SERVERS_ONLY },
+  [SYS_symlinkat] = { emulate_symlink, SERVERS_ONLY },
+  [SYS_link] = { emulate_link, SERVERS_ONLY },
+  [SYS_linkat] = { emulate_link, SERVERS_ONLY },
+  [SYS_unlink] = { emulate_unlink, SERVERS_ONLY },
+  [SYS_unlinkat] = { emulate_unlink, SERVERS_ONLY },
+  [SYS_rmdir] = { emulate_unlink, SERVERS_ONLY },
+  [SYS_rename] = { emulate_rename, SERVERS_ONLY },
+  [SYS_renameat] = { emulate_rename, SERVERS_ONLY },
+  [SYS_renameat2] = { emulate_rename, SERVERS_ONLY },
+  [SYS_chmod] = { emulate_chmod, SERVERS_ONLY },
+  [SYS_fchmod] = { emulate_chmod, SERVERS_ONLY },
+  [SYS_fchmodat] = { emulate_chmod, SERVERS_ONLY },
+  [452 /* fchmodat2 */] = { emulate_chmod, SERVERS_ONLY },
+  [SYS_chown] = { emulate_chown, SERVERS_ONLY },
+  [SYS_lchown] = { emulate_chown, SERVERS_ONLY },
+  [SYS_fchown] = { emulate_chown, SERVERS_ONLY },
+  [SYS_fchownat] = { emulate_chown, SERVERS_ONLY },
+  [SYS_utime] = { emulate_utimes, SERVERS_ONLY },
+  [SYS_utimes] = { emulate_utimes, SERVERS_ONLY },
+  [SYS_futimesat] = { emulate_utimes, SERVERS_ONLY },
+  [SYS_utimensat] = { emulate_utimes, SERVERS_ONLY },
+  [SYS_pwrite64] = { before_file_write, after_write, SERVERS_ONLY },
+  [SYS_pwritev] = { before_file_write, after_write, SERVERS_ONLY },
+  [SYS_pwritev2] = { before_file_write, after_write, SERVERS_ONLY },
+  [SYS_sendfile] = { before_splice, SERVERS_ONLY },
+  [SYS_splice] = { before_splice, SERVERS_ONLY },
+  [SYS_truncate] = { emulate_truncate, SERVERS_ONLY },
+  [SYS_ftruncate] = { emulate_truncate, SERVERS_ONLY },
+  [SYS_fallocate] = { before_fallocate, SERVERS_ONLY },
+  [SYS_fsync] = { emulate_sync, SERVERS_ONLY },
+  [SYS_fdatasync] = { emulate_sync, SERVERS_ONLY },
+  [SYS_msync] = { emulate_sync, SERVERS_ONLY },
+  [SYS_sync] = { emulate_sync, SERVERS_ONLY },
+  [SYS_syncfs] = { emulate_sync, SERVERS_ONLY },
+  [SYS_getxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_lgetxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_fgetxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_listxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_llistxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_flistxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_setxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_lsetxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_fsetxattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_removexattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_lremovexattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_fremovexattr] = { refuse_as_unsupported, SERVERS_ONLY },
+  [SYS_getdents] = { refuse_as_missing, SERVERS_ONLY },
+  [SYS_copy_file_range] = { refuse_as_missing, SERVERS_ONLY },
+  [437 /* openat2 */] = { refuse_as_missing, SERVERS_ONLY },
+  // Shared memory and users
   [SYS_shmget] = { before_shmget, restore_arguments, SERVERS_ONLY },
   [SYS_shmat] = { stop_after_call, after_shmat, SERVERS_ONLY },
   [SYS_getuid] = { emulate_getuid, SERVERS_ONLY },
   [SYS_geteuid] = { emulate_getuid, SERVERS_ONLY },
   [SYS_getgid] = { emulate_getuid, SERVERS_ONLY },
   [SYS_getegid] = { emulate_getuid, SERVERS_ONLY },
-  [SYS_stat] = { stop_after_call, after_stat, SERVERS_ONLY },
-  [SYS_lstat] = { stop_after_call, after_stat, SERVERS_ONLY },
-  [SYS_fstat] = { stop_after_call, after_stat, SERVERS_ONLY },
-  [SYS_newfstatat] = { stop_after_call, after_stat, SERVERS_ONLY },
-  [SYS_statx] = { stop_after_call, after_stat, SERVERS_ONLY },
 };
 
 /** A system call that the filter skips. It fails with `error`, or succeeds if `error` is 0. */
@@ -130,7 +197,7 @@ static const struct stub stubs[] = {
   // Exposes the CPU that a thread runs on.
   { SYS_rseq, ENOSYS },
   { SYS_ptrace, EPERM },
-  // No-ops: the real machine does not crash, so written data survives the program anyway.
+  // No-ops for a program without a simulated disk. sync_file_range makes nothing durable in any case.
   { SYS_fsync, 0 },
   { SYS_fdatasync, 0 },
   { SYS_sync_file_range, 0 },
@@ -186,7 +253,8 @@ void install_filter(void) {
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr), 0, 0);
   emit(BPF_JMP | BPF_JGE | BPF_K, x32_syscall_bit, 0, 1);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
-  add_output_rule();
+  // A server's standard output may be a file on its disk.
+  if (!has_network()) add_output_rule();
   add_socket_rule();
   for (uint32_t call = 0; call < CALL_TABLE_SIZE; call++)
     if (calls[call].before != NULL && (has_network() || !calls[call].is_for_servers))

@@ -26,7 +26,7 @@
  *
  * The simulator assigns odd connection ids, and the tracer even ones.
  */
-#include "tracer.h"
+#include "fs/fs.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -202,6 +202,8 @@ static void apply_record(const char *kind, int id, int64_t number, char *bytes, 
   if (strcmp(kind, "accept") == 0) return accept_peer(id, (int)number, bytes);
   if (strcmp(kind, "signal") == 0) return signal_program((int)number);
   if (strcmp(kind, "clock") == 0) return shift_wall_clock(number * MILLISECOND);
+  if (strcmp(kind, "synced") == 0) return finish_sync(id, (int)number);
+  if (strcmp(kind, "disk-full") == 0) return (void)(is_disk_full = number);
   struct socket *socket = NULL;
   // The stages after LISTENING are those of a connection.
   for (int i = 0; i < socket_slot_count && socket == NULL; i++)

@@ -2,7 +2,7 @@
  * Handlers for reads and writes. They capture standard output, serve the random devices from the seed, and
  * park threads that would block.
  */
-#include "tracer.h"
+#include "fs/fs.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -103,7 +103,7 @@ enum action before_write(struct thread *thread) {
   struct stat status;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
   if (is_stderr(status.st_ino)) check_stderr_limit();
-  if (!is_stdout(status.st_ino)) return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
+  if (!is_stdout(status.st_ino)) return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : before_file_write(thread);
   add_output(thread->tid, buffer, size);
   return finish_call(thread, size);
 }
@@ -116,7 +116,7 @@ enum action before_writev(struct thread *thread) {
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
   if (is_stderr(status.st_ino)) check_stderr_limit();
   if (!is_stdout(status.st_ino) || count > IOV_MAX)
-    return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
+    return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : before_file_write(thread);
   if (!read_memory(thread->tid, thread->call.arg2, parts, count * sizeof *parts)) return finish_call(thread, -EFAULT);
   for (uint64_t i = 0; i < count; i++) {
     add_output(thread->tid, (uint64_t)parts[i].iov_base, parts[i].iov_len);

@@ -2,7 +2,7 @@
  * Patches a program after execve. The kernel passes the vDSO (vdso(7)) and 16 random bytes through the
  * auxiliary vector (getauxval(3)). They are replaced by a vDSO that reads virtual time, and by seeded bytes.
  */
-#include "tracer.h"
+#include "fs/fs.h"
 
 #include <elf.h>
 #include <errno.h>
@@ -28,7 +28,8 @@ static int clock_fd;
 void create_clock(nanoseconds epoch) {
   size_t size = vdso_end - vdso_start;
   clock_fd = create_memory_file("clock", CLOCK_SIZE, vdso_start, size);
-  virtual_clock = mmap(NULL, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED, clock_fd, 0);
+  // At the same address as in the program, which passes a path in this page before its first execve too.
+  virtual_clock = mmap((void *)CLOCK_ADDRESS, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED, clock_fd, 0);
   if (virtual_clock == MAP_FAILED) end_program("memory-file-failed", errno);
   virtual_clock->epoch = epoch;
 }
@@ -89,6 +90,9 @@ static uint64_t find_auxv(struct thread *thread) {
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
   uint64_t argc = 0, pointer, address = registers.rsp;
   read_memory(thread->tid, address, &argc, sizeof argc);
+  // The path of a script follows that of its interpreter, which may have an argument or be a script itself.
+  for (uint64_t i = 1; i < argc && i <= 4; i++)
+    if (read_memory(thread->tid, address + (i + 1) * sizeof pointer, &pointer, sizeof pointer)) hide_real_name(thread->tid, pointer);
   // Skip argc, argv and its NULL, then scan past the NULL that ends envp.
   address += (argc + 2) * sizeof pointer;
   do {
@@ -109,6 +113,7 @@ void prepare_program(struct thread *thread) {
   for (uint64_t address = find_auxv(thread); address != 0; address += sizeof entry) {
     if (!read_memory(thread->tid, address, &entry, sizeof entry) || entry.a_type == AT_NULL) return;
     if (entry.a_type == AT_RANDOM) fill_randomly(thread, entry.a_un.a_val, 16);
+    if (entry.a_type == AT_EXECFN) hide_real_name(thread->tid, entry.a_un.a_val);
     if (entry.a_type != AT_SYSINFO_EHDR) continue;
     // Without a vDSO the program falls back to system calls, which are slower but return the same time.
     entry = is_mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { VDSO_ADDRESS } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };

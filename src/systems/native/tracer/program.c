@@ -2,7 +2,7 @@
  * The tracer's main loop: starts the program, then runs one step for each request from the simulator. A step
  * delivers input, runs the program until all of its threads wait, and replies with the output.
  */
-#include "tracer.h"
+#include "fs/fs.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -22,6 +22,8 @@ static const nanoseconds MAX_CLOCK_LEAD = 100000;
 
 pid_t first_pid;
 
+static const char *working_directory;
+
 /** Carries errno from the child to the tracer if execvp fails. */
 static int exec_error_pipe[2];
 
@@ -39,6 +41,7 @@ _Noreturn void end_program(const char *reason, int64_t detail) {
     detail = limits.output;
     discard_output();
   }
+  set_pending_time();
   send_reply(reason, detail);
   // The kernel kills all tracees (PTRACE_O_EXITKILL).
   _exit(0);
@@ -67,9 +70,8 @@ static _Noreturn void exec_program(char **command, int gate) {
   // main.c ignores these signals, which the program would inherit.
   signal(SIGPIPE, SIG_DFL);
   signal(SIGXFSZ, SIG_DFL);
-  raise_oom_score();
   install_filter();
-  execvp(command[0], command);
+  if (chdir(working_directory) == 0) execvp(command[0], command);
   int error = errno;
   // The exit statuses are a shell's for a command that cannot be run or is not found.
   if (write(exec_error_pipe[1], &error, sizeof error) < 0) _exit(126);
@@ -117,7 +119,9 @@ enum field {
   STEP_LIMIT,
   /** Empty if the program has no simulated network. */
   IP_ADDRESS,
-  HOSTS_FILE,
+  /** The real folders of the host and of the project, if it has a network. The working directory is in their view. */
+  HOST_FOLDER,
+  PROJECT_FOLDER,
   VARIABLE_COUNT,
   /** The environment variables are followed by the command and its arguments. */
   FIRST_VARIABLE,
@@ -134,7 +138,7 @@ static char **apply_start_request(char *request, size_t size) {
   char **fields = calloc(2 * field_count + 2, sizeof *fields), **command = fields + field_count + 1;
   for (size_t i = 0; i < field_count; i++, request += strlen(request) + 1) fields[i] = request;
   own_address = *fields[IP_ADDRESS] == 0 ? 0 : inet_addr(fields[IP_ADDRESS]);
-  if (has_network()) create_virtual_files(fields[HOSTS_FILE]);
+  if (has_network()) mount_view(fields[HOST_FOLDER], fields[PROJECT_FOLDER]);
   size_t variable_count = strtoull(fields[VARIABLE_COUNT], NULL, 10);
   environ = calloc(variable_count + 1, sizeof *environ);
   memcpy(environ, fields + FIRST_VARIABLE, variable_count * sizeof *environ);
@@ -146,9 +150,11 @@ static char **apply_start_request(char *request, size_t size) {
   limits.output = strtoull(fields[OUTPUT_LIMIT], NULL, 10);
   limits.step_time = strtoll(fields[STEP_LIMIT], NULL, 10);
   int stderr_fd = open(fields[STDERR_PATH], O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
-  if (stderr_fd < 0 || dup2(stderr_fd, STDERR_FILENO) < 0 || chdir(fields[WORKING_DIRECTORY]) != 0)
-    end_program("open-failed", errno);
+  if (stderr_fd < 0 || dup2(stderr_fd, STDERR_FILENO) < 0) end_program("open-failed", errno);
   set_stderr_limit();
+  working_directory = fields[WORKING_DIRECTORY];
+  raise_oom_score();
+  if (has_network()) forbid_writes_elsewhere();
   return command;
 }
 
@@ -185,6 +191,7 @@ _Noreturn void trace_program(char *request, size_t size) {
       deadline = run_until_idle();
     } while (transfer_io());
     check_stderr_limit();
+    set_pending_time();
     send_reply("wait", deadline == NEVER ? -1 : deadline);
   }
   // The kernel kills all tracees (PTRACE_O_EXITKILL).

@@ -72,7 +72,7 @@ static bool will_handle_signal(struct thread *thread, int signal) {
 /** Wakes the thread if it is parked and will handle `signal`. Returns whether it will handle the signal. */
 static bool interrupt_wait(struct thread *thread, int signal) {
   if (thread->tid == 0 || thread->state == EXITED_LEADER || !will_handle_signal(thread, signal)) return false;
-  if (thread->state == PARKED && thread->vfork_child == 0) {
+  if (thread->state == PARKED && thread->vfork_child == 0 && !thread->wait.is_for_disk) {
     // A thread that blocks in the kernel is still in its call, which the signal interrupts or restarts.
     if (thread->may_block) {
       thread->state = READY;

@@ -8,9 +8,6 @@
 #include <sys/ptrace.h>
 #include <sys/wait.h>
 
-/** The virtual duration of a system call. Not 0, so that a loop that polls a clock sees time pass. */
-static const nanoseconds CALL_TIME = 100;
-
 bool has_any_thread_run;
 
 /** @param request PTRACE_CONT, or PTRACE_SYSCALL to stop again when the current system call returns */

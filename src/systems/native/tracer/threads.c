@@ -92,7 +92,7 @@ enum action park_until(struct thread *thread, nanoseconds deadline, int64_t time
   thread->wait.deadline = deadline;
   thread->wait.timeout_result = timeout_result;
   thread->wait.futex = 0;
-  thread->wait.should_retry = thread->wait.is_for_stdin = false;
+  thread->wait.should_retry = thread->wait.is_for_stdin = thread->wait.is_for_disk = false;
   thread->wait.seen_progress = progress_count;
   thread->wait.sequence = next_sequence++;
   return STAY_STOPPED;

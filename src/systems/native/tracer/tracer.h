@@ -74,6 +74,8 @@ struct thread {
     bool should_retry;
     /** Whether the call reads standard input. */
     bool is_for_stdin;
+    /** Whether the call waits for a sync, which no signal interrupts. */
+    bool is_for_disk;
     /** The value of `progress_count` at the latest attempt. */
     uint64_t seen_progress;
     /** Increases with each wait, so that futex waiters wake in FIFO order. */
@@ -124,6 +126,8 @@ void wake_thread(struct thread *thread, int64_t result);
 nanoseconds run_until_idle(void);
 
 /* stops.c */
+/** The virtual duration of a system call. Not 0, so that a loop that polls a clock sees time pass. */
+static const nanoseconds CALL_TIME = 100;
 /** Whether any thread has run since the output was last read. */
 extern bool has_any_thread_run;
 void resume_thread(struct thread *thread, int request, int signal);
@@ -299,9 +303,8 @@ before_handler before_socket, before_bind, before_listen, before_accept, before_
 before_handler before_getsockname, before_getpeername, before_getsockopt, before_setsockopt;
 after_handler after_socket, after_accept;
 
-/* virtual_paths.c */
-void create_virtual_files(const char *hosts);
-before_handler before_open, before_unlink, before_chmod, before_unix_bind, before_unix_connect;
+/* unix_sockets.c */
+before_handler before_unix_bind, before_unix_connect;
 after_handler after_bind;
 
 /* segments.c */
@@ -309,10 +312,7 @@ before_handler before_shmget;
 after_handler after_shmat;
 
 /* users.c */
-/** The content of the virtual /etc/passwd. */
-extern const char PASSWD_FILE[];
 before_handler emulate_getuid;
-after_handler after_stat;
 
 /* signal_files.c */
 before_handler emulate_signalfd;

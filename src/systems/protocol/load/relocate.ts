@@ -28,9 +28,9 @@ function moveProcess(plan: ProcessPlan, fromFolder: string, toFolder: string): P
   if (plan.file !== undefined) return { ...plan, file: movePath(plan.file, fromFolder, toFolder) };
   // `use` names a built-in server, which has no paths.
   if (plan.use !== undefined) return plan;
-  const move = (command: string): string => moveCommand(command, fromFolder, toFolder);
-  const prepare = plan.prepare === undefined ? {} : { prepare: move(plan.prepare) };
-  return { ...plan, command: move(plan.command), ...prepare };
+  const { cwd = '.', ...rest } = plan;
+  const movedCwd = movePath(cwd, fromFolder, toFolder);
+  return movedCwd === '' ? rest : { ...rest, cwd: movedCwd };
 }
 
 function movePath(path: string, fromFolder: string, toFolder: string): string {

@@ -34,15 +34,15 @@ export function bundleServices(scenarioFile: string, plans: readonly ProcessPlan
 
 interface ExternalCommand {
   readonly command: string;
-  /** Paths in the command are relative to this folder. */
+  /** The real folder in whose private view the command starts. */
   readonly folder: string;
   /** A setup command that populates the host's folder. Each run gets a copy of that folder. */
   readonly prepare: string | undefined;
 }
 
 function bundlePlan(scenarioFile: string, plan: ProcessPlan): BundledService | ExternalCommand {
-  const { file, use, command, prepare } = plan;
-  if (command !== undefined) return { command, folder: resolve(dirname(scenarioFile)), prepare };
+  const { file, use, command, prepare, cwd = '.' } = plan;
+  if (command !== undefined) return { command, folder: resolve(dirname(scenarioFile), cwd), prepare };
   return file === undefined ? readBuiltInServer(use) : bundleService(scenarioFile, file);
 }
 

@@ -1,0 +1,109 @@
+import type { InodeId } from '../../sim/kernel/disk/change.ts';
+import { type ByteHolder, PageCache } from '../../sim/kernel/disk/page-cache.ts';
+import { getList, type Survivor } from '../../sim/kernel/disk/survivors.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { HostFolder } from './host-folder.ts';
+import {
+  type ContentChange,
+  changesContent,
+  type FileChange,
+  type NameChange,
+  rewriteFile,
+  undoName,
+} from './undo-log.ts';
+
+const disks = new WeakMap<Kernel, CommandDisk>();
+
+/** Returns the disk of a kernel's commands. It outlives each of their processes. */
+export function getCommandDisk(kernel: Kernel, folder: HostFolder): CommandDisk {
+  const disk = disks.get(kernel) ?? new CommandDisk(kernel, folder);
+  disks.set(kernel, disk);
+  return disk;
+}
+
+/**
+ * Connects the real files of a host to the kernel's disk model. The files always hold what the program has
+ * written. When the power fails, the changes that the model does not keep are undone.
+ */
+export class CommandDisk implements ByteHolder<FileChange> {
+  readonly #folder: HostFolder;
+  readonly #cache: PageCache<FileChange>;
+  /** The changes that are not durable, in order. */
+  readonly #pending = new Set<FileChange>();
+  /** How many of those alter each file or folder. */
+  readonly #pendingCounts = new Map<InodeId, number>();
+  /** The changes to each file, from the first one that is not durable. */
+  readonly #contents = new Map<InodeId, ContentChange[]>();
+
+  constructor(kernel: Kernel, folder: HostFolder) {
+    this.#folder = folder;
+    this.#cache = new PageCache(kernel, kernel.disk, this);
+  }
+
+  add(change: FileChange): void {
+    this.#pending.add(change);
+    this.#count(change, 1);
+    if (changesContent(change)) getList(this.#contents, change.inode).push(change);
+    this.#cache.add(change);
+  }
+
+  /** Makes the changes to a file or folder durable, or all changes if `inode` is 0. With none it ends at once. */
+  sync(inode: number, onDone: (error: 'EIO' | undefined) => void): void {
+    const inodes =
+      inode === 0 ? [...this.#pendingCounts.keys()] : [inode].filter((id) => this.#pendingCounts.has(id));
+    if (inodes.length === 0) return onDone(undefined);
+    let remaining = inodes.length;
+    for (const id of inodes) {
+      const error = this.#cache.sync(id, () => {
+        remaining -= 1;
+        if (remaining === 0) onDone(error);
+      });
+    }
+  }
+
+  writeBack(): readonly unknown[] {
+    return [];
+  }
+
+  onDurable(changes: readonly FileChange[]): void {
+    for (const change of changes) {
+      this.#pending.delete(change);
+      this.#count(change, -1);
+    }
+    for (const inode of new Set(changes.map((change) => change.inode))) {
+      const all = this.#contents.get(inode) ?? [];
+      const firstPending = all.findIndex((change) => this.#pending.has(change));
+      if (firstPending < 0) this.#contents.delete(inode);
+      else all.splice(0, firstPending);
+    }
+  }
+
+  keep(survivors: readonly Survivor<FileChange>[]): readonly unknown[] {
+    const { path } = this.#folder;
+    const surviving = new Map(survivors.map(({ change, ranges }) => [change, ranges ?? []]));
+    for (const [inode, changes] of this.#contents)
+      rewriteFile(path, Number(inode), changes, (change) => {
+        if (this.#pending.has(change)) return surviving.get(change);
+        return change.kind === 'write' ? [change] : [];
+      });
+    // Names survive in order, so the lost changes are the latest ones.
+    const lost = [...this.#pending].filter(
+      (change): change is NameChange => !changesContent(change) && !surviving.has(change),
+    );
+    for (const change of lost.toReversed()) undoName(path, change);
+    this.#folder.clearMemory();
+    return [];
+  }
+
+  #count(change: FileChange, step: 1 | -1): void {
+    const folders = [
+      ...('folder' in change ? [change.folder] : []),
+      ...('toFolder' in change ? [change.toFolder] : []),
+    ];
+    for (const inode of [change.inode, ...folders]) {
+      const count = (this.#pendingCounts.get(inode) ?? 0) + step;
+      if (count === 0) this.#pendingCounts.delete(inode);
+      else this.#pendingCounts.set(inode, count);
+    }
+  }
+}

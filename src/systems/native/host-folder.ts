@@ -1,0 +1,140 @@
+/**
+ * The real folder that holds what a host has of its own. The tracer shows it to the program in place of `/srv`,
+ * `/tmp` and some other paths; see `tracer/fs/README.md`.
+ */
+import { execFileSync } from 'node:child_process';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { getLauncher } from './launcher.ts';
+import { isWithin, PROJECT_MOUNT, type Project, toMountedPath } from './project.ts';
+
+/** Starts the target of a link that stands for a real file or folder. Must match `tracer/fs/fs.h`. */
+const PLACEHOLDER = '/./././.';
+export const HOME = '/home/user';
+const IN_MEMORY = ['/run', '/dev/shm'];
+const OWN_FOLDERS = [HOME, '/tmp', '/var/tmp', ...IN_MEMORY];
+/** Debian's packages create these for their servers. */
+const SERVER_FOLDERS = ['/run/postgresql', '/run/mysqld', '/run/redis', '/run/lock'];
+/** Where installers put languages and packages in a user's home, and look for them later. */
+const TOOLCHAINS = '.asdf .cargo .gem .local .m2 .nvm .pyenv .rbenv .rustup .volta'.split(' ');
+
+export interface HostIdentity {
+  readonly hostName: string;
+  /** The content of `/etc/hosts`. */
+  readonly hostsFile: string;
+}
+
+/** Used to give each folder a unique name. */
+let folderCount = 0;
+
+export class HostFolder {
+  readonly path = join(realpathSync(getLauncher().folder), `host${(folderCount += 1)}`);
+  /** The file for the standard error of the host's programs. */
+  readonly errorFile = `${this.path}.log`;
+
+  /** Starts anew, with the project as it is. */
+  reset({ root }: Project): void {
+    this.#removeFolder();
+    mkdirSync(join(this.path, HOME), { recursive: true });
+    this.#addPlaceholder(PROJECT_MOUNT, root);
+    for (const name of TOOLCHAINS) this.#addPlaceholder(join(HOME, name), join(homedir(), name));
+  }
+
+  /** Starts anew, with the files of another host. */
+  resetTo(original: HostFolder): void {
+    this.#removeFolder();
+    execFileSync('cp', ['-a', original.path, this.path]);
+  }
+
+  /**
+   * Adds what a program finds on any machine, unless it is there.
+   * @param namedPaths real paths in the command or its environment, which the host's own folders must not hide
+   */
+  complete({ hostName, hostsFile }: HostIdentity, project: Project, namedPaths: readonly string[]): void {
+    for (const folder of [...OWN_FOLDERS, ...SERVER_FOLDERS, '/etc', '/inodes'])
+      mkdirSync(join(this.path, folder), { recursive: true });
+    const files = {
+      hosts: hostsFile,
+      hostname: `${hostName}\n`,
+      passwd: `root:x:0:0:root:/root:/bin/sh\nuser:x:1000:1000:user:${HOME}:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/sh\n`,
+      group: 'root:x:0:\nuser:x:1000:\nnogroup:x:65534:\n',
+      'nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files\n',
+      'resolv.conf': 'nameserver 127.0.0.1\n',
+    };
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(this.path, 'etc', name), text);
+    for (const path of namedPaths) {
+      const folder = OWN_FOLDERS.find((own) => path.startsWith(`${own}/`));
+      if (folder === undefined || (isWithin(path, project.root) && project.root !== folder)) continue;
+      const top = join(folder, relative(folder, path).split('/')[0] ?? '');
+      if (!isWithin(this.path, top)) this.#addPlaceholder(top, top);
+    }
+  }
+
+  /** Hides a real folder of the project. */
+  hide(project: Project, folder: string): void {
+    const path = toMountedPath(project.root, folder);
+    this.#expand(dirname(path));
+    rmSync(join(this.path, path), { force: true });
+  }
+
+  /** Shows a hidden folder again, unless something else has taken its place. */
+  reveal(project: Project, folder: string): void {
+    this.#addPlaceholder(toMountedPath(project.root, folder), folder);
+  }
+
+  /** Forgets what a power failure takes: the file systems in memory, and the links of the undo log. */
+  clearMemory(): void {
+    for (const folder of [...IN_MEMORY, '/inodes']) removeTree(join(this.path, folder));
+  }
+
+  remove(): void {
+    this.#removeFolder();
+    rmSync(this.errorFile, { force: true });
+  }
+
+  #removeFolder(): void {
+    removeTree(this.path);
+  }
+
+  #addPlaceholder(path: string, original: string): void {
+    const link = join(this.path, path);
+    if (existsSync(original) && lstatSync(link, { throwIfNoEntry: false }) === undefined)
+      symlinkSync(`${PLACEHOLDER}${realpathSync(original)}`, link);
+  }
+
+  /** Turns the placeholders down to a folder into folders of placeholders, as `tracer/fs/copy_up.c` does. */
+  #expand(path: string): void {
+    if (path !== PROJECT_MOUNT) this.#expand(dirname(path));
+    const folder = join(this.path, path);
+    if (!lstatSync(folder).isSymbolicLink()) return;
+    const original = realpathSync(folder);
+    rmSync(folder);
+    mkdirSync(folder);
+    for (const entry of readdirSync(original, { withFileTypes: true })) {
+      if (entry.isSymbolicLink())
+        symlinkSync(readlinkSync(join(original, entry.name)), join(folder, entry.name));
+      else this.#addPlaceholder(join(path, entry.name), join(original, entry.name));
+    }
+  }
+}
+
+/** Removes a file or folder, also if a program has taken away the rights for that. It follows no link. */
+export function removeTree(path: string | Buffer): void {
+  try {
+    rmSync(path, { recursive: true, force: true });
+  } catch {
+    execFileSync('chmod', ['-R', 'u+rwX', path.toString()]);
+    rmSync(path, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,63 @@
+import { existsSync, realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { findProgram, serverEnvironment } from './environment.ts';
+import type { HostFolder, HostIdentity } from './host-folder.ts';
+import { LIMITS } from './program-runner.ts';
+import { listPossiblePaths, type Project, toMountedPath, toViewPath } from './project.ts';
+import { TracedServer } from './traced-server.ts';
+
+export interface CommandOptions extends HostIdentity {
+  /** The address of the host, such as `10.0.0.1`. */
+  readonly address: string;
+  readonly environment: Readonly<Record<string, string>>;
+  /** The 32-bit seed for the program's random numbers. */
+  readonly seed: number;
+}
+
+/** A command line of a service, which runs in a host's view of a project. Its arguments stay as they are. */
+export class ServerCommand {
+  readonly words: readonly string[];
+  readonly project: Project;
+  readonly #tracerPath: string;
+  /** The real path of the program. */
+  readonly #program: string;
+
+  /**
+   * @param mayBeBuilt whether a program in the project may be missing, since `prepare` can create it
+   * @throws ProgramError if there is no such program
+   */
+  constructor(words: readonly string[], project: Project, tracerPath: string, mayBeBuilt = false) {
+    const [name = ''] = words;
+    const program = name.includes('/') ? resolve(project.workingFolder, name) : name;
+    this.#program = mayBeBuilt && program !== name ? program : findProgram(program, words.join(' '));
+    this.words = words;
+    this.project = project;
+    this.#tracerPath = tracerPath;
+  }
+
+  start(folder: HostFolder, options: CommandOptions): TracedServer {
+    const { project } = this;
+    const args = this.words.slice(1);
+    const environment = serverEnvironment(options.seed, options.environment, (path) =>
+      toViewPath(project, path),
+    );
+    const target = existsSync(this.#program) ? realpathSync(this.#program) : '';
+    folder.complete(
+      options,
+      project,
+      listPossiblePaths([this.#program, target, ...args, ...Object.values(environment)]),
+    );
+    return new TracedServer(this.#tracerPath, {
+      command: toViewPath(project, this.#program),
+      args,
+      folder: toMountedPath(project.root, project.workingFolder),
+      environment,
+      errorFile: folder.errorFile,
+      seed: options.seed,
+      limits: LIMITS,
+      address: options.address,
+      hostFolder: folder.path,
+      projectFolder: project.root,
+    });
+  }
+}

@@ -1,0 +1,33 @@
+/**
+ * Starts programs that are in the view. The kernel copies the real path to the new stack, and passes it to the
+ * interpreter of a script. So that path gets a fixed length, and is then overwritten with the program's own.
+ */
+#include "fs.h"
+
+enum { PADDED_SIZE = 1024 };
+
+/** The name that the latest call gave, if the kernel got another. */
+static char given_name[PATH_MAX];
+
+/** execveat(folder, path, argv, envp, flags) */
+enum action before_exec(struct thread *thread) {
+  const struct arguments call = get_arguments(thread);
+  struct place place;
+  given_name[0] = 0;
+  int error = resolve_existing(thread, call.a1, call.a2, call.a5, &place);
+  if (error != 0) return finish_lookup(thread, error);
+  if (!place.is_translated || place.is_descriptor) return CONTINUE;
+  read_string(thread->tid, call.a2, given_name, sizeof given_name);
+  if ((int)call.a1 != AT_FDCWD) strcpy(given_name, place.path);
+  return run_with_path(thread, place.real, PADDED_SIZE);
+}
+
+/** After execve: if the string at `address` is the padded real path, replaces it by the name that was given. */
+void hide_real_name(pid_t tid, uint64_t address) {
+  char text[PADDED_SIZE + 1];
+  if (given_name[0] == 0 || strlen(given_name) > PADDED_SIZE) return;
+  if (read_string(tid, address, text, sizeof text) != PADDED_SIZE || strncmp(text, "//", 2) != 0) return;
+  memset(text, 0, sizeof text);
+  strcpy(text, given_name);
+  write_memory(tid, address, text, PADDED_SIZE);
+}

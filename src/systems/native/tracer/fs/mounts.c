@@ -1,0 +1,101 @@
+/** Maps the paths that a server sees to those of the machine, and back. ../../host-folder.ts creates the folders. */
+#include "fs.h"
+
+#include <stdlib.h>
+
+#define PROJECT "/srv"
+
+enum access { READ_ONLY, IN_MEMORY, ON_DISK };
+
+/** What the host has of its own, at the same path below `host_folder`. */
+static const struct {
+  const char *path;
+  enum access access;
+} mounts[] = {
+  { PROJECT, ON_DISK },           { "/home/user", ON_DISK },        { "/tmp", ON_DISK },
+  { "/var/tmp", ON_DISK },        { "/run", IN_MEMORY },            { "/dev/shm", IN_MEMORY },
+  { "/etc/hosts", READ_ONLY },    { "/etc/hostname", READ_ONLY },   { "/etc/passwd", READ_ONLY },
+  { "/etc/group", READ_ONLY },    { "/etc/resolv.conf", READ_ONLY }, { "/etc/nsswitch.conf", READ_ONLY },
+};
+
+const char *host_folder;
+/** The real path of the project, or NULL if the view has something else there. */
+static const char *project_alias;
+static const char *project;
+
+/** Returns the part of `path` below `folder`, which is empty or starts with a slash, or NULL if it is elsewhere. */
+const char *skip_folder(const char *path, const char *folder) {
+  size_t size = strlen(folder);
+  return strncmp(path, folder, size) == 0 && (path[size] == 0 || path[size] == '/') ? path + size : NULL;
+}
+
+static int find_mount(const char *path) {
+  for (size_t i = 0; i < sizeof mounts / sizeof *mounts; i++)
+    if (skip_folder(path, mounts[i].path) != NULL) return i;
+  return -1;
+}
+
+bool is_writable(const char *path) {
+  int mount = find_mount(path);
+  return mount >= 0 && mounts[mount].access != READ_ONLY;
+}
+
+/** Whether changes at this path need a sync to survive a power failure. */
+bool is_on_disk(const char *path) {
+  int mount = find_mount(path);
+  return mount >= 0 && mounts[mount].access == ON_DISK;
+}
+
+bool is_mount_point(const char *path) {
+  int mount = find_mount(path);
+  return mount >= 0 && strcmp(path, mounts[mount].path) == 0;
+}
+
+/** Both paths are real, and have no links. */
+void mount_view(const char *new_host_folder, const char *new_project) {
+  host_folder = new_host_folder;
+  project = new_project;
+  bool is_hidden = strcmp(project, "/") == 0 || is_mount_point(project) || skip_folder(project, PROJECT) != NULL;
+  project_alias = is_hidden ? NULL : project;
+}
+
+/** Concatenates into a buffer of PATH_MAX bytes, which may hold either part. Returns false if it is too long. */
+bool join_path(char *to, const char *start, const char *rest) {
+  char joined[PATH_MAX];
+  if (snprintf(joined, sizeof joined, "%s%s", start, rest) >= PATH_MAX) return false;
+  strcpy(to, joined);
+  return true;
+}
+
+/**
+ * The real path of the project leads into the view too, since links and scripts may name it. Replaces that path,
+ * and returns true for the folders above it and above the mounts, which need not exist.
+ */
+bool leads_to_project(char *path) {
+  if (project_alias != NULL && strcmp(path, project_alias) == 0) strcpy(path, PROJECT);
+  return project_alias != NULL && !is_mount_point(path) && skip_folder(project_alias, path) != NULL;
+}
+
+/** Translates /proc/ID and /proc/ID/task/ID. An id that `convert` does not know becomes 0, which does not exist. */
+static bool convert_ids(const char *path, char *to, int (*convert)(int)) {
+  int id, size = 0, task_size = 0, task_id;
+  if (sscanf(path, "/proc/%d%n", &id, &size) != 1) return join_path(to, path, "");
+  char start[64];
+  int length = snprintf(start, sizeof start, "/proc/%d", convert(id) == id ? 0 : convert(id));
+  if (sscanf(path + size, "/task/%d%n", &task_id, &task_size) == 1)
+    snprintf(start + length, sizeof start - length, "/task/%d", convert(task_id));
+  return join_path(to, start, path + size + task_size);
+}
+
+/** The result may pass through placeholders, or be one. Returns false if it is too long. */
+bool to_real(const char *path, char *real) {
+  return find_mount(path) >= 0 ? join_path(real, host_folder, path) : convert_ids(path, real, to_real_id);
+}
+
+/** Rewrites a path that the kernel reports for an open file. */
+void to_view(char *path) {
+  const char *rest = skip_folder(path, host_folder);
+  if (rest != NULL) join_path(path, rest, "");
+  else if ((rest = skip_folder(path, project)) != NULL) join_path(path, PROJECT, rest);
+  else convert_ids(path, path, to_virtual_id);
+}

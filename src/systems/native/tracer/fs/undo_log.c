@@ -1,0 +1,117 @@
+/**
+ * Reports each change of the host's disk to the simulator, with what is needed to undo it, and gives changed files
+ * the virtual time. ../../undo-log.ts defines the records.
+ */
+#include "fs.h"
+
+#include <stdarg.h>
+#include <time.h>
+
+/** Returns the path of the hard link by which a file can be reached after its names are gone. */
+void format_kept_path(const struct stat *status, char *path) {
+  snprintf(path, PATH_MAX, "%s/inodes/%lu", host_folder, (unsigned long)status->st_ino);
+}
+
+bool is_kept(const struct stat *status) {
+  char path[PATH_MAX];
+  struct stat kept;
+  format_kept_path(status, path);
+  return lstat(path, &kept) == 0;
+}
+
+/** Reads the status of a private file, and adds its hard link. A folder can have none. */
+bool keep_inode(const char *real, struct stat *status) {
+  char path[PATH_MAX];
+  if (lstat(real, status) != 0) return false;
+  format_kept_path(status, path);
+  return link(real, path) == 0 || errno == EEXIST;
+}
+
+static void set_time(const char *real, nanoseconds time) {
+  const struct timespec times[2] = { { 0, UTIME_OMIT }, { time / SECOND, time % SECOND } };
+  utimensat(AT_FDCWD, real, times, AT_SYMLINK_NOFOLLOW);
+}
+
+/** The file that was last written, and when. The kernel makes the write later, and sets the real time. */
+static char pending_path[PATH_MAX];
+static nanoseconds pending_time;
+
+/** Call this before a file's time is read, and at the end of a step. */
+void set_pending_time(void) {
+  if (pending_path[0] != 0) set_time(pending_path, pending_time);
+  pending_path[0] = 0;
+}
+
+/** Sets the time of the folder that holds a place, and returns the folder's inode. */
+static ino_t touch_folder(const struct place *place) {
+  char folder[PATH_MAX];
+  struct stat status = { 0 };
+  strcpy(folder, place->real);
+  *strrchr(folder, '/') = 0;
+  set_time(folder, read_clock(CLOCK_REALTIME));
+  lstat(folder, &status);
+  return status.st_ino;
+}
+
+/** Adds a record of text fields, each ended by NUL in place of `|`. Returns where `size` more bytes belong. */
+static __attribute__((format(printf, 2, 3))) char *add_change(size_t size, const char *fields, ...) {
+  char text[256];
+  va_list values;
+  va_start(values, fields);
+  const int length = vsnprintf(text, sizeof text, fields, values);
+  va_end(values);
+  char *bytes = add_record("change", 0, 0, length + size);
+  for (int i = 0; i < length; i++) bytes[i] = text[i] == '|' ? 0 : text[i];
+  return bytes + length;
+}
+
+/** After a name was added or removed. `kind` is `create`, `link` or `unlink`. */
+void log_name(const char *kind, const struct place *place, const struct stat *status) {
+  const ino_t folder = touch_folder(place);
+  if (!is_on_disk(place->path)) return;
+  const size_t size = strlen(place->path);
+  memcpy(add_change(size, "%s|%lu|%lu|%u|", kind, status->st_ino, folder, status->st_mode), place->path, size);
+}
+
+void log_creation(const struct place *place) {
+  struct stat status;
+  if (lstat(place->real, &status) != 0) return;
+  renumber_inode(&status, 0);
+  set_time(place->real, read_clock(CLOCK_REALTIME));
+  log_name("create", place, &status);
+}
+
+/** @param replaced what had the new name before, or NULL */
+void log_rename(const struct place *from, const struct place *to, const struct stat *moved, const struct stat *replaced) {
+  const ino_t folder = touch_folder(from), to_folder = touch_folder(to);
+  if (!is_on_disk(to->path)) return;
+  const size_t from_size = strlen(from->path) + 1, to_size = strlen(to->path);
+  char *paths = add_change(from_size + to_size, "rename|%lu|%lu|%lu|%lu|%u|", moved->st_ino, folder, to_folder,
+                           replaced == NULL ? 0 : replaced->st_ino, replaced == NULL ? 0 : replaced->st_mode);
+  memcpy(paths, from->path, from_size);
+  memcpy(paths + from_size, to->path, to_size);
+}
+
+/** Logs a change of contents, with the bytes that the file has between `start` and `end`. */
+static void log_contents(const char *kind, const struct stat *status, off_t start, off_t end, off_t number) {
+  const off_t old_end = end < status->st_size ? end : status->st_size, size = old_end > start ? old_end - start : 0;
+  char *old_bytes = add_change(size, "%s|%lu|%ld|%ld|%ld|", kind, status->st_ino, status->st_size, start, number), path[PATH_MAX];
+  format_kept_path(status, path);
+  if (strcmp(path, pending_path) != 0) set_pending_time();
+  strcpy(pending_path, path);
+  pending_time = read_clock(CLOCK_REALTIME);
+  if (size == 0) return;
+  const int fd = open(path, O_RDONLY | O_CLOEXEC);
+  if (fd < 0 || pread(fd, old_bytes, size, start) != size) end_program("copy-failed", errno);
+  close(fd);
+}
+
+/** Before a write to a kept file. */
+void log_write(const struct stat *status, off_t offset, off_t length) {
+  log_contents("write", status, offset, offset + length, length);
+}
+
+/** Before the size of a kept file is set. */
+void log_resize(const struct stat *status, off_t size) {
+  log_contents("resize", status, size, status->st_size, 0);
+}

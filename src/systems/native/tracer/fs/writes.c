@@ -1,0 +1,143 @@
+/** The calls that change the contents of a file, and those that wait until changes are durable. */
+#include "fs.h"
+
+#include <sys/mman.h>
+#include <sys/uio.h>
+
+bool is_disk_full;
+
+/** Flags of pwritev2(2). */
+enum { WRITE_SYNCS = 0x2 | 0x4, WRITE_APPENDS = 0x10 };
+
+/** Whether a descriptor is that of a regular file on the host's disk, which is then kept for the undo log. */
+static bool find_disk_file(struct thread *thread, int descriptor, struct stat *status) {
+  char real[PATH_MAX];
+  read_descriptor_path(thread, descriptor, real);
+  const char *path = skip_folder(real, host_folder);
+  if (path == NULL || !is_on_disk(path) || !stat_descriptor(thread, descriptor, status) || !S_ISREG(status->st_mode)) return false;
+  char link[64], kept[PATH_MAX];
+  sprintf(link, "/proc/%d/fd/%d", thread->tid, descriptor);
+  format_kept_path(status, kept);
+  return is_kept(status) || linkat(AT_FDCWD, link, AT_FDCWD, kept, AT_SYMLINK_FOLLOW) == 0;
+}
+
+/** Returns how many bytes a call of the write family writes. */
+static off_t count_bytes(struct thread *thread) {
+  const struct registers *call = &thread->call;
+  if (call->number == SYS_write || call->number == SYS_pwrite64) return call->arg3;
+  struct iovec parts[IOV_MAX];
+  off_t count = 0;
+  if (call->arg3 > IOV_MAX || !read_memory(thread->tid, call->arg2, parts, call->arg3 * sizeof *parts)) return 0;
+  for (uint64_t i = 0; i < call->arg3; i++) count += parts[i].iov_len;
+  return count;
+}
+
+/** write, writev, pwrite64, pwritev or pwritev2 on a regular file. Such a write is never short. */
+enum action before_file_write(struct thread *thread) {
+  const struct registers *call = &thread->call;
+  struct stat status;
+  off_t offset, size = count_bytes(thread);
+  int flags, call_flags = call->number == SYS_pwritev2 ? call->arg6 : 0;
+  if (!has_network() || size <= 0 || !find_disk_file(thread, call->arg1, &status)) return CONTINUE;
+  read_position(thread, call->arg1, &offset, &flags);
+  if ((flags & O_ACCMODE) == O_RDONLY) return CONTINUE;
+  if (call->number != SYS_write && call->number != SYS_writev && (off_t)call->arg4 >= 0) offset = call->arg4;
+  if (flags & O_APPEND || call_flags & WRITE_APPENDS) offset = status.st_size;
+  if (is_disk_full && offset + size > status.st_size) return finish_call(thread, -ENOSPC);
+  log_write(&status, offset, size);
+  return flags & O_DSYNC || call_flags & WRITE_SYNCS ? STOP_AFTER_CALL : CONTINUE;
+}
+
+/** Parks the thread until the simulator's disk has stored the changes to an inode, or to all with 0. */
+static enum action wait_for_disk(struct thread *thread, ino_t inode, int64_t result) {
+  add_record("sync", thread->virtual_id, inode, 0);
+  park_until(thread, NEVER, result);
+  thread->wait.is_for_disk = true;
+  return STAY_STOPPED;
+}
+
+void finish_sync(int thread_id, int error) {
+  struct thread *thread = find_thread(to_real_id(thread_id));
+  if (thread != NULL && thread->state == PARKED && thread->wait.is_for_disk)
+    wake_thread(thread, error != 0 ? -error : thread->wait.timeout_result);
+}
+
+/** After a write that must be durable when it returns. */
+enum action after_write(struct thread *thread, int64_t result) {
+  struct stat status;
+  if (result <= 0 || !has_network() || !find_disk_file(thread, thread->call.arg1, &status)) return finish_call(thread, result);
+  return wait_for_disk(thread, status.st_ino, result);
+}
+
+/** sendfile(to, from, …) and splice(from, _, to, …): the undo log would miss their bytes. Programs fall back to write. */
+enum action before_splice(struct thread *thread) {
+  struct stat status;
+  const int to = thread->call.number == SYS_sendfile ? thread->call.arg1 : thread->call.arg3;
+  return find_disk_file(thread, to, &status) ? finish_call(thread, -EINVAL) : before_blocking_call(thread);
+}
+
+/** Logs a change of size that the kernel is about to make on an open file. */
+static enum action prepare_resize(struct thread *thread, off_t size, bool only_grows) {
+  struct stat status;
+  off_t position;
+  int flags;
+  if (size < 0 || !find_disk_file(thread, thread->call.arg1, &status)) return CONTINUE;
+  read_position(thread, thread->call.arg1, &position, &flags);
+  if ((flags & O_ACCMODE) == O_RDONLY || size == status.st_size || (only_grows && size < status.st_size)) return CONTINUE;
+  if (only_grows && is_disk_full) return finish_call(thread, -ENOSPC);
+  log_resize(&status, size);
+  return CONTINUE;
+}
+
+/** truncate(path, size) and ftruncate */
+enum action emulate_truncate(struct thread *thread) {
+  const struct arguments call = get_arguments(thread);
+  if (thread->call.number == SYS_ftruncate) return prepare_resize(thread, call.a3, false);
+  struct place place;
+  struct stat status;
+  int error = (off_t)call.a3 < 0 ? -EINVAL : resolve_existing(thread, call.a1, call.a2, 0, &place);
+  if (error == 0) error = make_private(&place);
+  if (error == 0) error = to_result(access(place.real, W_OK));
+  if (error != 0) return finish_call(thread, error);
+  if (is_on_disk(place.path) && keep_inode(place.real, &status) && S_ISREG(status.st_mode)) log_resize(&status, call.a3);
+  return finish_call(thread, to_result(truncate(place.real, call.a3)));
+}
+
+/** fallocate(file, mode, offset, size): it only reserves space, as on file systems that cannot punch holes. */
+enum action before_fallocate(struct thread *thread) {
+  const int mode = thread->call.arg2;
+  if (mode == FALLOC_FL_KEEP_SIZE) return finish_call(thread, is_disk_full ? -ENOSPC : 0);
+  return mode != 0 ? finish_call(thread, -EOPNOTSUPP) : prepare_resize(thread, thread->call.arg3 + thread->call.arg4, true);
+}
+
+/** Returns the inode of the file that is mapped at an address, or 0; see proc_pid_maps(5). */
+static ino_t find_mapped_inode(struct thread *thread, uint64_t address) {
+  char line[PATH_MAX + 128];
+  sprintf(line, "/proc/%d/maps", thread->tid);
+  FILE *maps = fopen(line, "re");
+  uint64_t start, end, inode, found = 0;
+  while (maps != NULL && found == 0 && fgets(line, sizeof line, maps) != NULL)
+    if (sscanf(line, "%lx-%lx %*s %*s %*s %lu", &start, &end, &inode) == 3 && start <= address && address < end && strstr(line, host_folder))
+      found = inode;
+  if (maps != NULL) fclose(maps);
+  return found;
+}
+
+/** fsync(file), fdatasync, msync(address, size, flags), sync() and syncfs. No real disk has to store anything. */
+enum action emulate_sync(struct thread *thread) {
+  const uint64_t number = thread->call.number;
+  if (number == SYS_sync || number == SYS_syncfs) return wait_for_disk(thread, 0, 0);
+  if (number == SYS_msync) {
+    const ino_t inode = thread->call.arg3 & MS_SYNC ? find_mapped_inode(thread, thread->call.arg1) : 0;
+    return inode == 0 ? finish_call(thread, 0) : wait_for_disk(thread, inode, 0);
+  }
+  struct stat status;
+  struct place place;
+  if (!stat_descriptor(thread, thread->call.arg1, &status)) return finish_call(thread, -EBADF);
+  if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) return finish_call(thread, -EINVAL);
+  // It may have been opened before it was copied.
+  if (resolve_name(thread, thread->call.arg1, "", AT_EMPTY_PATH, &place) == 0 && !place.is_descriptor) {
+    if (!is_on_disk(place.path) || lstat(place.real, &status) != 0) return finish_call(thread, 0);
+  }
+  return wait_for_disk(thread, status.st_ino, 0);
+}

@@ -1,0 +1,127 @@
+/** The changes to a host's files that `tracer/fs/undo_log.c` reports, and how to take them back on the real files. */
+import {
+  chmodSync,
+  closeSync,
+  constants,
+  fstatSync,
+  ftruncateSync,
+  futimesSync,
+  linkSync,
+  lstatSync,
+  mkdirSync,
+  openSync,
+  readSync,
+  renameSync,
+  writeSync,
+} from 'node:fs';
+import type { ByteRange, Change } from '../../sim/kernel/disk/change.ts';
+import { removeTree } from './host-folder.ts';
+
+/** What a name led to. Inodes are the real numbers, which are only ever compared. */
+interface Entry {
+  readonly inode: number;
+  readonly mode: number;
+}
+
+export type ContentChange = Extract<Change, { kind: 'write' | 'resize' }> & {
+  readonly oldSize: number;
+  /** The bytes that were overwritten or cut off. */
+  readonly oldBytes: Buffer;
+};
+
+/** Paths are those of the view, as Latin-1, since their bytes need not be UTF-8. */
+export type NameChange = { readonly path: string } & (
+  | (Extract<Change, { kind: 'create' | 'link' | 'unlink' }> & Entry)
+  | (Extract<Change, { kind: 'rename' }> & { readonly toPath: string; readonly replaced: Entry | undefined })
+);
+
+export type FileChange = ContentChange | NameChange;
+
+export function changesContent(change: FileChange): change is ContentChange {
+  return change.kind === 'write' || change.kind === 'resize';
+}
+
+/** Parses a `change` record: the kind and some numbers, each ended by NUL, and then paths or bytes. */
+export function parseChange(record: Uint8Array): FileChange {
+  let rest = Buffer.from(record);
+  const takeText = (): string => {
+    const end = rest.indexOf(0);
+    const text = rest.toString('latin1', 0, end < 0 ? undefined : end);
+    rest = rest.subarray(text.length + 1);
+    return text;
+  };
+  const take = (): number => Number(takeText());
+  const kind = takeText() as FileChange['kind'];
+  const inode = take();
+  if (kind === 'write' || kind === 'resize') {
+    const [oldSize, offset, length] = [take(), take(), take()];
+    const undo = { inode, oldSize, oldBytes: rest };
+    return kind === 'write' ? { kind, offset, length, ...undo } : { kind, size: offset, ...undo };
+  }
+  const folder = take();
+  if (kind !== 'rename') return { kind, inode, folder, mode: take(), path: takeText() };
+  const toFolder = take();
+  const target = { inode: take(), mode: take() };
+  const replaced = target.inode === 0 ? undefined : target;
+  return { kind, inode, folder, toFolder, replaced, path: takeText(), toPath: takeText() };
+}
+
+/** Takes back the latest change of a name in a host's folder. */
+export function undoName(hostFolder: string, change: NameChange): void {
+  const locate = (path: string): Buffer =>
+    Buffer.concat([Buffer.from(hostFolder), Buffer.from(path, 'latin1')]);
+  const restore = (path: string, { inode, mode }: Entry): void => {
+    if ((mode & constants.S_IFMT) === constants.S_IFDIR) mkdirSync(locate(path), mode & 0o7777);
+    else linkSync(getKeptPath(hostFolder, inode), locate(path));
+  };
+  if (change.kind === 'unlink') restore(change.path, change);
+  else if (change.kind === 'rename') {
+    renameSync(locate(change.toPath), locate(change.path));
+    if (change.replaced !== undefined) restore(change.toPath, change.replaced);
+  } else removeTree(locate(change.path));
+}
+
+/**
+ * Takes back the changes to one file, and makes those again that survive.
+ * @param changes all of them since the first one that may be lost, in order
+ * @param findSurviving returns undefined for a lost change, and for a write the parts that survive
+ */
+export function rewriteFile(
+  hostFolder: string,
+  inode: number,
+  changes: readonly ContentChange[],
+  findSurviving: (change: ContentChange) => readonly ByteRange[] | undefined,
+): void {
+  const path = getKeptPath(hostFolder, inode);
+  const { mode } = lstatSync(path);
+  chmodSync(path, mode | 0o600);
+  const file = openSync(path, constants.O_RDWR | constants.O_NOFOLLOW);
+  const { atime, mtime } = fstatSync(file);
+  const redos = changes.toReversed().map((change) => {
+    const ranges = findSurviving(change);
+    const parts = (ranges ?? []).map(({ offset, length }) => {
+      const bytes = Buffer.alloc(length);
+      return { offset, bytes: bytes.subarray(0, readSync(file, bytes, 0, length, offset)) };
+    });
+    ftruncateSync(file, change.oldSize);
+    writeSync(
+      file,
+      change.oldBytes,
+      0,
+      change.oldBytes.length,
+      change.kind === 'write' ? change.offset : change.size,
+    );
+    return () => {
+      if (change.kind === 'resize' && ranges !== undefined) ftruncateSync(file, change.size);
+      for (const { offset, bytes } of parts) writeSync(file, bytes, 0, bytes.length, offset);
+    };
+  });
+  for (const redo of redos.toReversed()) redo();
+  futimesSync(file, atime, mtime);
+  closeSync(file);
+  chmodSync(path, mode);
+}
+
+function getKeptPath(hostFolder: string, inode: number): string {
+  return `${hostFolder}/inodes/${inode}`;
+}
