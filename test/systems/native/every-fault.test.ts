@@ -18,7 +18,7 @@ const watcher = { client: { file: 'watcher.js', start: 50 } };
 const HOSTS = {
   store: {
     names: ['n1', 'n2'],
-    fields: { cluster: { nodes: 4 }, settings: { agreedRing: true }, workload: { operations: 200, start: 150, think: 5 } },
+    fields: { cluster: { nodes: 4 }, workload: { operations: 200, start: 150, think: 5 } },
   },
   protocol: { names: ['n1', 'n2'], fields: { protocol: 'protocol.js', cluster: { nodes: 2 } } },
   maelstrom: {
@@ -80,10 +80,10 @@ function listFaults([a, b]: readonly string[]): Readonly<
     dismiss: once({ dismiss: a }),
     change: [
       [
-        { at: 300, leave: a },
-        { at: 305, change: 'cancel' },
+        { at: 500, leave: b },
+        { at: 560, change: 'cancel' },
       ],
-      [{ at: 300, leave: a }],
+      [{ at: 500, leave: b }],
     ],
     join: once({ join: b }),
     loss: alone({ loss: '50%' }),

@@ -50,7 +50,9 @@ export async function runScenario(scenario: Scenario): Promise<PrintedRun> {
   const names = nameServiceHosts(scenario.hosts);
   const printed: string[] = [];
   const onRareEvent = (event: RareEvent): void => {
-    if (event.kind !== 'noted' || event.note.kind !== 'said') return;
+    if (event.kind !== 'noted') return;
+    if (event.note.kind !== 'said' && event.note.kind !== 'not-simulated' && event.note.kind !== 'warned')
+      return;
     if (!/^(asks|asked|waits) /.test(event.note.text))
       printed.push(`${names[event.node - 1]}: ${event.note.text}`);
   };
