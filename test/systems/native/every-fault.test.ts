@@ -125,12 +125,20 @@ const REFUSED = {
   protocol: ['kill', 'signal', ...RING, ...FILE_CALLS],
   maelstrom: ['kill', 'signal', ...RING, ...DISK],
   file: ['join', ...RING],
-  redis: ['join', ...RING, ...DISK],
-  command: ['join', ...RING, ...DISK],
+  redis: ['join', ...RING, ...DISK, 'crash, disk swapped'],
+  command: [
+    'join',
+    ...RING,
+    'disk, rot',
+    'disk, spikes',
+    'crash, disk swapped',
+    'crash, disk older',
+    'crash, disk copied',
+  ],
 };
 
 /** The small Redis has no files, so it starts with an empty disk in any case. */
-const NOTHING_TO_LOSE = ['redis: crash, disk lost', 'redis: crash, disk swapped'];
+const NOTHING_TO_LOSE = ['redis: crash, disk lost'];
 
 /** The packets that arrive in a run. They leave out the events that only announce a fault. */
 async function observe(

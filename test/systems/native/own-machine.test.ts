@@ -46,11 +46,11 @@ traced(
       // Two hosts do not meet, though both have the same names.
       { services: { server: { command, hosts: 2 } }, end: 1000 },
     );
-    const lines = ['user 1000 user 1000', 'socket hello', 'memory 7 False'];
+    const lines = ['user 1000 user 1000', 'socket hello', 'memory 7 True'];
     t.deepEqual(
       printed.filter((line) => line.startsWith('server')),
       [1, 2].flatMap((host) => lines.map((line) => `server${host}: ${line}`)),
     );
-    t.false(existsSync(path));
+    t.false(existsSync(path) || existsSync('/dev/shm/orrery-test'));
   },
 );

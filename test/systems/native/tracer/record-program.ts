@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findTracer } from '../../../../src/systems/native/find-tracer.ts';
+import { HostFolder } from '../../../../src/systems/native/host-folder.ts';
 import type {
   NetworkedPlan,
   ProgramLimits,
@@ -39,7 +40,16 @@ function planProgram(
 }
 
 export function planServer(words: readonly string[]): NetworkedPlan {
-  return { ...planProgram(words), address: '10.0.0.1', hostsFile: '' };
+  const folder = new HostFolder();
+  const project = { root: PROGRAMS, workingFolder: PROGRAMS };
+  folder.reset(project);
+  folder.complete(
+    { hostName: 'host', hostsFile: '' },
+    project,
+    [...words, process.env['PATH'] ?? ''].flatMap((word) => word.split(':')),
+  );
+  const view = { folder: '/srv', hostFolder: folder.path, projectFolder: PROGRAMS };
+  return { ...planProgram(words), ...view, address: '10.0.0.1' };
 }
 
 export function startTraced(...plan: Parameters<typeof planProgram>): TracedProgram {

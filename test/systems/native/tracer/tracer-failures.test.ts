@@ -13,21 +13,18 @@ const NO_FILES =
 
 /** `ulimit` counts the size of files in blocks of 512 bytes, and memory in KiB. */
 const FAILURES = [
-  { lack: 'its clock', ulimit: '-f 1', hostsBytes: 0, inputBytes: 0, ended: NO_FILES },
-  { lack: '/etc/hosts', ulimit: '-f 0', hostsBytes: 1, inputBytes: 0, ended: NO_FILES },
-  { lack: 'all of /etc/hosts', ulimit: '-f 256', hostsBytes: 2 ** 18, inputBytes: 0, ended: NO_FILES },
+  { lack: 'its clock', ulimit: '-f 1', inputBytes: 0, ended: NO_FILES },
   {
     lack: 'its input',
     ulimit: '-v 32768',
-    hostsBytes: 0,
     inputBytes: 2 ** 25,
     ended: 'its tracer has ended',
   },
 ];
 
-for (const { lack, ulimit, hostsBytes, inputBytes, ended } of FAILURES)
+for (const { lack, ulimit, inputBytes, ended } of FAILURES)
   traced(`a program is not blamed when its tracer has no room for ${lack}`, 'sh -c true', (t) => {
     const limited = join(temporaryFolder(t), 'tracer');
     writeFileSync(limited, `#!/bin/sh\nulimit ${ulimit}\nexec '${tracer}' "$@"\n`, { mode: 0o755 });
-    t.is(`${execFileSync(process.execPath, [script, limited, `${hostsBytes}`, `${inputBytes}`])}`, ended);
+    t.is(`${execFileSync(process.execPath, [script, limited, `${inputBytes}`])}`, ended);
   });

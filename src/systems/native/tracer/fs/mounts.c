@@ -53,6 +53,7 @@ bool is_mount_point(const char *path) {
 
 /** Both paths are real, and have no links. */
 void mount_view(const char *new_host_folder, const char *new_project) {
+  umask(022);
   host_folder = strdup(new_host_folder);
   project = strdup(new_project);
   bool is_hidden = strcmp(project, "/") == 0 || is_mount_point(project) || skip_folder(project, PROJECT) != NULL;

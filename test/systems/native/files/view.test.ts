@@ -1,0 +1,133 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { repositoryRoot } from '../../../tidy/repository.ts';
+import { traced } from '../tracer/traced.ts';
+import { compileInto, createFiles, describeFiles, runIn } from './run-command.ts';
+
+const shell = (script: string, fields: object = {}) => ({ app: { command: `sh -c '${script}'`, ...fields } });
+
+traced(
+  'file calls do the same in the view as on Linux, and change no real file',
+  'cc --version',
+  async (t) => {
+    const folder = createFiles(t, {});
+    compileInto(folder, 'file-calls');
+    const run = (...args: string[]) =>
+      execFileSync('./file-calls', args, { cwd: folder, encoding: 'utf8' }).trim().split('\n');
+    const names = run();
+    for (const name of names) {
+      mkdirSync(join(folder, name, 'd'), { recursive: true });
+      for (const file of ['a', 'd/b']) writeFileSync(join(folder, name, file), 'abc');
+      symlinkSync('d', join(folder, name, 'l'));
+    }
+    const before = describeFiles(folder);
+    const { lines } = await runIn(folder, { services: { app: { command: './file-calls run' } } });
+    t.is(describeFiles(folder), before);
+    t.is(lines.length, names.length);
+    t.deepEqual(lines, run('run'));
+  },
+);
+
+traced(
+  'a program that tries 25 ways to write outside of its host changes no real file',
+  'cc --version',
+  async (t) => {
+    // Not below /tmp, which the host's own would hide.
+    const target = mkdtempSync(join(repositoryRoot, 'dist/target-'));
+    t.teardown(() => rmSync(target, { recursive: true }));
+    writeFileSync(join(target, 'a'), 'abc');
+    mkdirSync(join(target, 'd'));
+    const folder = createFiles(t, { target });
+    compileInto(folder, 'escape');
+    const before = describeFiles(target);
+    // If the checkout is below /tmp itself, naming the target makes it a private copy, and the calls succeed.
+    const isCopied = /^\/(tmp|var\/tmp|home\/user)\//.test(target);
+    const { lines } = await runIn(folder, {
+      services: shell('./escape <target', { env: { TARGET: target } }),
+    });
+    t.is(describeFiles(target), before);
+    t.is(lines.at(-1), 'tried 25');
+    if (isCopied) return;
+    t.deepEqual(
+      lines.filter((line) => !line.includes('read-only')),
+      ['tried 25'],
+    );
+    t.true(lines.some((line) => line.startsWith(`app1 could not write to ${target}/a,`)));
+  },
+);
+
+traced(
+  'each host has its own project, HOME and /tmp, and keeps them when its process is killed',
+  'sh -c true',
+  async (t) => {
+    const folder = createFiles(t, { 'data/count': 'real\n' });
+    const script =
+      'for f in data/count ~/count /tmp/count; do echo $HOSTNAME >>$f; echo $(cat $f); done; sleep 9';
+    const { lines } = await runIn(folder, {
+      services: shell(script, { hosts: 2 }),
+      faults: [{ at: 100, restart: 'app1' }],
+    });
+    t.deepEqual(lines, ['real app1', 'app1', 'app1', 'real app1 app1', 'app1 app1', 'app1 app1']);
+  },
+);
+
+traced(
+  'a command starts in the folder of the scenario or in cwd, and finds the project above it',
+  'sh -c true',
+  async (t) => {
+    const folder = createFiles(t, {
+      'package.json': 'top\n',
+      'test/a': '',
+      'api/start': '#!/bin/sh\necho $0 $1 $PWD',
+    });
+    const run = async (app: object) => (await runIn(join(folder, 'test'), { services: { app } })).lines;
+    t.deepEqual(await run(shell('pwd; cat ../package.json').app), ['/srv/test', 'top']);
+    t.deepEqual(await run({ command: './start start', cwd: '../api' }), ['/srv/api/start start /srv/api']);
+    t.deepEqual(await run(shell(`echo new >${folder}/package.json; cat /srv/package.json`).app), ['new']);
+    await t.throwsAsync(run({ command: 'pwd', cwd: 'none' }), { message: /cwd: there is no folder .*none/ });
+  },
+);
+
+traced(
+  'an argument finds a file above the scenario, also without a package.json',
+  'sh -c true',
+  async (t) => {
+    const folder = createFiles(t, { 'test/a': '', 'start.sh': 'echo started' });
+    t.deepEqual(
+      (await runIn(join(folder, 'test'), { services: { app: { command: 'sh ../start.sh' } } })).lines,
+      ['started'],
+    );
+  },
+);
+
+traced('what prepare creates hides a real folder of that name', 'sh -c true', async (t) => {
+  const folder = createFiles(t, { 'data/real': '', 'other/real': '' });
+  const app = { prepare: "sh -c 'mkdir data && touch data/prepared'", command: 'find data other -type f' };
+  t.deepEqual((await runIn(folder, { services: { app } })).lines, ['data/prepared', 'other/real']);
+});
+
+traced(
+  'a run is the same in another folder, with files that were made in another order',
+  'sh -c true',
+  async (t) => {
+    const files = Object.entries({
+      a: '',
+      b: '',
+      c: '',
+      d: '',
+      show: '#!/bin/sh\necho $0; touch e; ls -Ulia --full-time; stat -f .; date +%N',
+    });
+    const services = { app: { command: './show' } };
+    const run = (folder: string, entries: typeof files) => {
+      const top = createFiles(
+        t,
+        Object.fromEntries(entries.map(([name, text]) => [`${folder}/${name}`, text])),
+      );
+      return runIn(join(top, folder), { services });
+    };
+    const first = await run('a', files);
+    t.deepEqual(await run('a-longer-path', files.toReversed()), first);
+    t.true(first.lines.some((line) => /user user +0 2020-01-01 00:00:00\.000\d+ \+0000 e$/.test(line)));
+  },
+);
