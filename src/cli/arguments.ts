@@ -70,10 +70,11 @@ export function checkSwitches(args: readonly string[], switchNames: readonly str
   }
 }
 
-/** For `check`, replaces each `-` with `STANDARD_INPUT`, unless it is the value of a flag. */
+/** For commands that take a pipe, replaces each `-` with `STANDARD_INPUT`, unless it is the value of a flag. */
 export function replaceDashWithStdin(args: readonly string[]): readonly string[] {
-  if (args[0] !== 'check') return args;
+  const command = args[0] === 'store' ? args[1] : args[0];
+  if (!['check', 'snapshot', 'restore'].includes(command ?? '')) return args;
   return args.map((arg, i) =>
-    arg === '-' && !/^--(absent|initial)$/.test(args[i - 1] ?? '') ? STANDARD_INPUT : arg,
+    arg === '-' && !/^--(absent|initial|token|cluster|data)$/.test(args[i - 1] ?? '') ? STANDARD_INPUT : arg,
   );
 }

@@ -1,5 +1,4 @@
 import { assert } from '../../src/base/lib/assert.ts';
-import { KEYS_PER_PLANNING_STEP } from '../../src/store/node/repair/stabilizer.ts';
 import { manyKeys, Pair, putAll } from '../store/node/repair/pair.ts';
 import { bytesOf } from '../store/node/repair/wire-size.ts';
 import { type Figure, millisOf } from './measure.ts';
@@ -11,8 +10,6 @@ const NAME = 'anti-entropy, a million keys';
 export function benchAntiEntropy(): readonly Figure[] {
   const keys = manyKeys(KEYS);
   const pair = new Pair([putAll(keys), putAll(keys.slice(1))]);
-  // A starting node plans its offers in steps, and sends none until it is done. `Pair` fires no timers by itself.
-  for (let planned = 0; planned < KEYS; planned += KEYS_PER_PLANNING_STEP) pair.stabilize();
   const first = millisOf(() => pair.round());
   const mended = costOf(pair);
   assert(

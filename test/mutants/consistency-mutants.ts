@@ -26,8 +26,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'snapshot-without-promises',
     file: 'src/store/node/durability/durable-state.ts',
-    find: "...Array.from(this.promises, ([key, ballot]): LogEntry => ({ kind: 'promise', key, ballot })),",
-    replace: '',
+    find: '[[...this.promises.keys()], ',
+    replace: '[[] as Key[], ',
     breaks: 'a snapshot drops the promises of the log that it replaces',
   },
   {

@@ -178,7 +178,7 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'done-before-looking',
     file: 'src/store/node/repair/stabilizer.ts',
-    find: 'if (this.#isScheduled && this.#plannedRing !== this.#view.ring) return false;',
+    find: 'if (this.#isScheduled && this.#sweep?.ring !== this.#view.ring) return false;',
     replace: '',
     breaks: 'an old owner reports its handover as done before it has planned it',
   },
@@ -206,9 +206,9 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'nothing-handed-over',
     file: 'src/store/node/repair/stabilizer.ts',
-    find: 'if (ring !== this.#plannedRing && !this.#store.isEmpty) {',
+    find: 'if (sweep?.cursor === undefined) return;',
     replace:
-      'if (this.#view.epoch?.target !== undefined) this.#plannedRing = ring;\n    if (ring !== this.#plannedRing && !this.#store.isEmpty) {',
+      'if (this.#view.epoch?.target !== undefined) sweep?.moveTo(undefined, now);\n    if (sweep?.cursor === undefined) return;',
     breaks: 'while a change is pending nothing is offered to the next replicas',
   },
   {
@@ -221,9 +221,8 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'promises-not-handed-over',
     file: 'src/store/node/repair/stabilizer.ts',
-    find: 'return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise(key);',
-    replace:
-      "return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise('' as Key);",
+    find: 'return this.#view.epoch?.target === undefined ? undefined : this.#store.getPromise(key);',
+    replace: "return this.#view.epoch?.target === undefined ? undefined : this.#store.getPromise('' as Key);",
     breaks: 'the next replicas of a key do not know what was promised',
   },
   {

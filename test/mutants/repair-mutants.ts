@@ -12,8 +12,8 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'surplus-forgotten-at-restart',
     file: 'src/store/node/repair/stabilizer.ts',
-    find: 'this.onRecordArrived(key, this.#view.getReplicas(key), now, effects);',
-    replace: '',
+    find: 'start(now: Tick, effects: Effects): void {\n    this.#advanceSweep(now);',
+    replace: 'start(now: Tick, effects: Effects): void {',
     breaks: 'a restarted node does not repeat the offers that were open at its crash',
   },
   {
@@ -40,8 +40,8 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'offer-not-repeated',
     file: 'src/store/node/repair/pending-offers.ts',
-    find: 'keys.set(key, now + retryAfter);',
-    replace: 'keys.set(key, 1e9);',
+    find: 'offer.dueAt = now + delay;',
+    replace: 'offer.dueAt = 1e9;',
     breaks: 'an offer that is lost is never made again',
   },
   {
@@ -54,7 +54,7 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'dropped-in-an-old-ring',
     file: 'src/store/node/repair/stabilizer.ts',
-    find: 'if (this.#plannedRing !== this.#view.ring) continue;',
+    find: 'if (this.#sweep?.ring !== this.#view.ring) continue;',
     replace: '',
     breaks: 'a former owner drops its copy when the replicas of an outdated ring have confirmed',
     escapes:

@@ -43,6 +43,10 @@ export class SortedTexts<Text extends string> {
     if (block.length === 0) this.#blocks.splice(blockIndex, 1);
   }
 
+  clear(): void {
+    this.#blocks.length = 0;
+  }
+
   /** Yields the strings at or after `start`. The set must not be modified during the iteration. */
   *from(start: string): Iterable<Text> {
     const blockIndex = this.#findBlock(start);
@@ -56,6 +60,21 @@ export class SortedTexts<Text extends string> {
   #findBlock(text: string): number {
     return findPartitionPoint(this.#blocks.length, (index) => (this.#blocks[index]?.at(-1) ?? '') < text);
   }
+}
+
+/** Yields the union of two ascending sequences of distinct strings, in ascending order. */
+export function* mergeSorted<Text extends string>(
+  first: Iterable<Text>,
+  second: Iterable<Text>,
+): Iterable<Text> {
+  const others = second[Symbol.iterator]();
+  let other = others.next();
+  for (const text of first) {
+    for (; other.done !== true && other.value <= text; other = others.next())
+      if (other.value !== text) yield other.value;
+    yield text;
+  }
+  for (; other.done !== true; other = others.next()) yield other.value;
 }
 
 /** Returns the index of the first string in `block` that is at or after `text`, or the block's length. */

@@ -1,6 +1,7 @@
 import type { RequestId } from './ids.ts';
 import type { Listing } from './listing.ts';
 import type { Operation } from './operation.ts';
+import type { Ticks } from './time.ts';
 import type { KeyVersion } from './version.ts';
 import type { Selection, WatchPosition } from './watch-event.ts';
 
@@ -11,6 +12,7 @@ export type ClientInput =
       readonly kind: 'requested';
       readonly request: RequestId;
       readonly operation: Operation;
+      readonly timeouts?: ClientTimeouts | undefined;
     }
   /** A client sends a batch of operations. Each gets its own reply. */
   | { readonly kind: 'requested-many'; readonly requests: readonly BatchedRequest[] }
@@ -27,10 +29,19 @@ export type ClientInput =
   /** A client ends its watch. */
   | { readonly kind: 'unwatched'; readonly watch: RequestId };
 
+/** Lengthens the timeouts of an operation whose client has chosen to wait. A shorter time has no effect. */
+export interface ClientTimeouts {
+  /** The time for this attempt, after which the client may make another. */
+  readonly attempt: Ticks;
+  /** How much longer the client waits. A write that has been sent gets all of it, as it cannot be repeated. */
+  readonly total: Ticks;
+}
+
 /** One operation of a batch, with the ID that identifies its reply. */
 export interface BatchedRequest {
   readonly request: RequestId;
   readonly operation: Operation;
+  readonly timeouts?: ClientTimeouts | undefined;
 }
 
 /** A client's request to watch keys. */

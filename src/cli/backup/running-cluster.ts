@@ -10,6 +10,7 @@ import { UnansweredError } from '../../store/client/errors.ts';
 import { findProblemMessage, formatResponse, withRequestErrors } from '../client/request.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
+import { openSnapshotSource, printSnapshotLine } from './snapshot-streams.ts';
 
 const CONCURRENT_REQUESTS = 64;
 const MAX_KEYS_PER_PAGE = 2_000;
@@ -32,7 +33,7 @@ export async function snapshotCluster(client: Client, file: string): Promise<Exi
   const keyCount = await writeSnapshot(file, readPages(client), (keysSoFar) =>
     showProgress(`  ${formatCount(keysSoFar, 'key')}`),
   ).finally(() => showProgress(''));
-  out.line(`${file}: ${formatCount(keyCount, 'key')}`);
+  printSnapshotLine(file, `${file}: ${formatCount(keyCount, 'key')}`);
   return EXIT.ok;
 }
 
@@ -46,7 +47,8 @@ export async function restoreToCluster(
   file: string,
   { onlyAbsent }: { readonly onlyAbsent: boolean },
 ): Promise<ExitStatus> {
-  const keyCount = await verifySnapshot(file);
+  const source = openSnapshotSource(file);
+  const keyCount = await verifySnapshot(source);
   let writtenCount = 0;
   let existingCount = 0;
   const putKey = async ({ key, value, expires }: SavedKey): Promise<void> => {
@@ -72,7 +74,7 @@ export async function restoreToCluster(
     );
   };
   let batch: SavedKey[] = [];
-  for await (const savedKey of readSnapshot(file)) {
+  for await (const savedKey of readSnapshot(source)) {
     batch.push(savedKey);
     if (batch.length < CONCURRENT_REQUESTS) continue;
     await putBatch(batch);

@@ -3,13 +3,10 @@
  * and a footer with the key count and the SHA-256 of all preceding lines.
  */
 import { createHash } from 'node:crypto';
-import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { open } from 'node:fs/promises';
-import type { Interface } from 'node:readline';
 import * as v from 'valibot';
 import { tryParseJson } from '../../base/lib/json.ts';
-import { describeSystemError, explainFileError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import { openSnapshotTarget, type SnapshotSource, type SnapshotTarget } from './snapshot-streams.ts';
 
 /** One key and its value in a snapshot. */
 export interface SavedKey {
@@ -34,7 +31,7 @@ const FOOTER = v.strictObject({ end: v.literal(true), keys: v.number(), sha256: 
 
 /**
  * Writes a snapshot file, and returns its key count. The file appears at `path` only once it is complete and
- * synced to disk; a failure leaves nothing behind.
+ * synced to disk; a failure leaves nothing behind. The path `-` is the standard output.
  * @param pages the keys, in batches of any size
  * @param onProgress called after each batch with the number of keys so far
  * @throws UserError if the file exists or cannot be written
@@ -44,8 +41,9 @@ export async function writeSnapshot(
   pages: AsyncIterable<Iterable<SavedKey>> | Iterable<Iterable<SavedKey>>,
   onProgress: (keyCount: number) => void = () => {},
 ): Promise<number> {
-  const writer = new SnapshotWriter(path);
+  const target = openSnapshotTarget(path);
   try {
+    const writer = new SnapshotWriter(target);
     for await (const page of pages) {
       for (const savedKey of page) writer.add(savedKey);
       onProgress(writer.keyCount);
@@ -53,28 +51,20 @@ export async function writeSnapshot(
     writer.finish();
     return writer.keyCount;
   } finally {
-    writer.close();
+    target.close();
   }
 }
 
-/** Writes a snapshot to `<path>.partial`, and renames it to `path` at the end. */
+/** Formats the lines of a snapshot, and writes them in chunks. */
 class SnapshotWriter {
-  readonly #path: string;
-  readonly #fd: number;
+  readonly #target: SnapshotTarget;
   readonly #hash = createHash('sha256');
   #buffer = '';
   keyCount = 0;
 
-  /** @throws UserError if the file exists or cannot be created */
-  constructor(path: string) {
-    if (existsSync(path)) throw badInput(`${path} exists already: move it away, or choose another file`);
-    this.#path = path;
-    this.#fd = explainFileError(path, () => openSync(this.#partialPath, 'w'));
+  constructor(target: SnapshotTarget) {
+    this.#target = target;
     this.#write({ orrery: 'snapshot', format: FORMAT_VERSION });
-  }
-
-  get #partialPath(): string {
-    return `${this.#path}.partial`;
   }
 
   add(key: SavedKey): void {
@@ -88,16 +78,7 @@ class SnapshotWriter {
     this.#flush();
     this.#write({ end: true, keys: this.keyCount, sha256: this.#hash.copy().digest('hex') });
     this.#flush();
-    explainFileError(this.#path, () => {
-      fsyncSync(this.#fd);
-      renameSync(this.#partialPath, this.#path);
-    });
-  }
-
-  /** Closes the file, and deletes it unless `finish` has moved it into place. */
-  close(): void {
-    closeSync(this.#fd);
-    rmSync(this.#partialPath, { force: true });
+    this.#target.finish();
   }
 
   #write(line: object): void {
@@ -107,28 +88,28 @@ class SnapshotWriter {
 
   #flush(): void {
     this.#hash.update(this.#buffer);
-    // Unlike `writeSync`, `writeFileSync` retries short writes.
-    explainFileError(this.#path, () => writeFileSync(this.#fd, this.#buffer));
+    this.#target.write(this.#buffer);
     this.#buffer = '';
   }
 }
 
 /** Reads a whole snapshot and returns its key count. Throws a `UserError` if it is truncated or corrupt. */
-export async function verifySnapshot(path: string): Promise<number> {
+export async function verifySnapshot(source: SnapshotSource): Promise<number> {
   let keyCount = 0;
-  for await (const _ of readSnapshot(path)) keyCount += 1;
+  for await (const _ of readSnapshot(source)) keyCount += 1;
   return keyCount;
 }
 
 /** Yields the keys of a snapshot in file order. A wrong checksum only throws a `UserError` at the end. */
-export async function* readSnapshot(path: string): AsyncGenerator<SavedKey> {
+export async function* readSnapshot(source: SnapshotSource): AsyncGenerator<SavedKey> {
+  const { path } = source;
   const hash = createHash('sha256');
   let lineNumber = 0;
   let keyCount = 0;
   let hasFooter = false;
   // The error for a line that is not JSON. Thrown only if another line follows; else the file is truncated.
   let invalidLineError: Error | undefined;
-  for await (const line of await openLines(path)) {
+  for await (const line of source.readLines()) {
     if (invalidLineError !== undefined) throw invalidLineError;
     lineNumber += 1;
     const createCorruptionError = (why: string) => badInput(`${path}:${lineNumber}: ${why}`);
@@ -148,17 +129,6 @@ export async function* readSnapshot(path: string): AsyncGenerator<SavedKey> {
     if (!hasFooter) hash.update(`${line}\n`);
   }
   if (!hasFooter) throw badInput(`${path}: the end is missing: the file was cut off, use another copy of it`);
-}
-
-async function openLines(path: string): Promise<Interface> {
-  try {
-    const file = await open(path);
-    if (!(await file.stat()).isDirectory()) return file.readLines();
-    await file.close();
-    throw badInput(`${path}: it is a folder`);
-  } catch (error) {
-    throw isSystemError(error) ? badInput(`${path}: ${describeSystemError(error)}`) : error;
-  }
 }
 
 /** @throws UserError if the first line is not the header of a supported format */

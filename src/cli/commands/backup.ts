@@ -4,19 +4,24 @@
  */
 import type { Argv } from 'yargs';
 import { DEFAULT_STORAGE, STORAGES } from '../../store/server/storage/engine.ts';
+import { STANDARD_INPUT } from '../arguments.ts';
 import { defineCommand, type GlobalFlags, textFlag } from '../flags.ts';
 import { declareNodeAddressFlags } from './client.ts';
 
 const declareSnapshotFlags = (parser: Argv<GlobalFlags>) =>
   declareNodeAddressFlags(parser)
-    .positional('file', { type: 'string', demandOption: true, describe: 'snapshot file' })
+    .positional('file', { type: 'string', demandOption: true, describe: 'snapshot file, or - for a pipe' })
     .option('data', textFlag('data folder of stopped nodes, instead of a running cluster'));
+
+/** Before parsing, `-` was replaced with `STANDARD_INPUT`, since yargs would have dropped it. */
+const restoreDash = (operand: string): string => (operand === STANDARD_INPUT ? '-' : operand);
 
 export const snapshotCommand = defineCommand({
   command: 'snapshot <file>',
   describe: 'save all keys of a running cluster, or of stopped nodes',
   builder: declareSnapshotFlags,
-  run: async ({ file, data, at, token, tlsCa }) => {
+  run: async ({ file: operand, data, at, token, tlsCa }) => {
+    const file = restoreDash(operand);
     if (data !== undefined) {
       const { withLiveBundle } = await import('../live/live-bundle.ts');
       return withLiveBundle((live) => live.snapshotDataFolder(data, file));
@@ -40,7 +45,8 @@ export const restoreCommand = defineCommand({
         describe: 'storage engine of a new --data folder',
       })
       .option('cluster', textFlag('cluster name of a new --data folder')),
-  run: async ({ file, data, at, token, tlsCa, onlyAbsent = false, storage, cluster }) => {
+  run: async ({ file: operand, data, at, token, tlsCa, onlyAbsent = false, storage, cluster }) => {
+    const file = restoreDash(operand);
     if (data !== undefined) {
       const { withLiveBundle } = await import('../live/live-bundle.ts');
       return withLiveBundle((live) => live.restoreToDataFolder(data, file, { storage, cluster }));

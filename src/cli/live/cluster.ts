@@ -12,6 +12,7 @@ import { Controller } from '../../store/server/controller/controller.ts';
 import type { Worker } from '../../store/server/controller/worker.ts';
 import { ServeError } from '../../store/server/serve-error.ts';
 import { TlsFiles } from '../../store/server/tls.ts';
+import { Tokens } from '../../store/server/tokens.ts';
 import { err, out } from '../output.ts';
 import { type ClusterSettings, type Flags, readClusterSettings, readNodeSettings } from './configure.ts';
 import { formatFirstRequests } from './first-requests.ts';
@@ -57,8 +58,11 @@ function openController(
   { host, port, nodeCount, replicas, dataFolder }: ClusterPlan,
   configuration: Configuration,
 ): Promise<Controller> {
-  const { token, readToken, compat, maxValueBytes, flight: flightPath } = configuration;
+  const { compat, maxValueBytes, flight: flightPath } = configuration;
   checkAccessSettings(configuration, isLoopback(splitAddress(configuration.listen).host));
+  const warn = (fields: object, message: string) =>
+    err.line(`${message}: ${Object.values(fields).join(', ')}`);
+  const tokens = new Tokens(configuration, { info: () => {}, warn });
   const tls = TlsFiles.open(configuration);
   if (dataFolder !== undefined) makeDataFolder(dataFolder);
   return Controller.open({
@@ -67,8 +71,7 @@ function openController(
     initialNodeCount: nodeCount,
     replicas,
     dataFolder,
-    token,
-    readToken,
+    tokens,
     reportEvent: printWorkerEvent,
     reportError: (error) => err.line(`internal error while handling a request: ${inspect(error)}`),
     compat,
@@ -87,7 +90,9 @@ async function runUntilStopped(
   configuration: Configuration,
 ): Promise<void> {
   const { port, replicas, dataFolder } = plan;
-  const stopped = waitForStop();
+  const stopped = waitForStop(() =>
+    out.line('SIGHUP is ignored: changed token and TLS files are read within seconds'),
+  );
   const { workers } = controller.pool;
   const ports = [port, ...workers.map(({ number }) => port + number)];
   await waitForPorts(splitAddress(configuration.listen).host, ports).catch(async (error: unknown) => {

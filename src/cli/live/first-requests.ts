@@ -1,22 +1,24 @@
 import { quote } from '../../base/os/quote.ts';
 import type { Configuration } from '../../store/server/configuration.ts';
+import type { TokenSettings } from '../../store/server/tokens.ts';
 
 /**
  * Returns the example `curl` commands that `cluster` prints at startup: write a key on one node, and read it
  * from another. They refer to `$ORRERY_TOKEN`, so that the token itself is never printed.
  */
 export function formatFirstRequests(
-  { tlsCert, tlsCa, token }: Pick<Configuration, 'tlsCert' | 'tlsCa' | 'token'>,
+  { tlsCert, tlsCa, token, tokenFile }: Pick<Configuration, 'tlsCert' | 'tlsCa'> & TokenSettings,
   [writeAddress, readAddress]: readonly [writeAddress: string, readAddress: string],
 ): readonly string[] {
   const scheme = tlsCert === undefined ? 'http' : 'https';
+  const isOpen = (token ?? tokenFile) === undefined;
   const curl = [
     'curl',
     ...(tlsCa === undefined ? [] : [`--cacert ${quote(tlsCa)}`]),
-    ...(token === undefined ? [] : ['-H "authorization: Bearer $ORRERY_TOKEN"']),
+    ...(isOpen ? [] : ['-H "authorization: Bearer $ORRERY_TOKEN"']),
   ].join(' ');
   return [
-    ...(token === undefined ? [] : ['export ORRERY_TOKEN  # the token of the cluster']),
+    ...(isOpen ? [] : ['export ORRERY_TOKEN  # the token of the cluster']),
     `${curl} -X PUT ${quote(`${scheme}://${writeAddress}/kv/greeting`)} -d '{"value":"hello"}'`,
     `${curl} ${quote(`${scheme}://${readAddress}/kv/greeting`)}`,
   ];

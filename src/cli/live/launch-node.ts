@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
+import { PRIVATE_FILE_MODE } from '../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { type Configuration, toKebabCase } from '../../store/server/configuration.ts';
 import type { ControllerOptions } from '../../store/server/controller/worker-pool.ts';
@@ -52,7 +53,7 @@ function createFlightFlags({ flight }: Configuration, nodeNumber: number): reado
 /** Opens a log file for appending. A failure only causes a warning, so that the node still starts. */
 function openLog(path: string): number | undefined {
   try {
-    return openSync(path, 'a');
+    return openSync(path, 'a', PRIVATE_FILE_MODE);
   } catch (error) {
     if (!isSystemError(error)) throw error;
     err.line(`${path}: cannot be written, ${describeSystemError(error)}; the node goes on without it`);

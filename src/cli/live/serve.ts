@@ -9,6 +9,7 @@ import { createLogger, type Log } from '../../store/server/log.ts';
 import { ServeError } from '../../store/server/serve-error.ts';
 import { openServer, type RunningServer } from '../../store/server/server.ts';
 import { StorageError } from '../../store/server/storage/storage-error.ts';
+import { err } from '../output.ts';
 import { type Flags, readNodeSettings } from './configure.ts';
 
 /** How long a failed node keeps answering health probes with the reason, before it exits. */
@@ -30,18 +31,20 @@ const SIGTERM_STATUS = 128 + constants.signals.SIGTERM;
  */
 export async function serve(flags: Flags): Promise<ExitStatus> {
   const configuration = readNodeSettings(flags, process.env);
-  const stopped = waitForStop();
+  let server: RunningServer | undefined;
+  const stopped = waitForStop(() => {
+    log.info({ because: 'SIGHUP' }, 'reading the token and TLS files again');
+    server?.reload();
+  });
   const crashed = new Promise<Error>((resolve) => process.on('uncaughtException', resolve));
   // By default, exceeding the file size limit kills the process. Make the write fail instead.
   process.on('SIGXFSZ', () => {});
   // Node's deprecation warnings are of no use to operators, and would break the JSON log.
   process.noDeprecation = true;
   const log = createLogger(configuration.logLevel);
-  let isUp = false;
-  void stopped.then(() => (isUp ? undefined : exitWithin(ABORT_TIMEOUT_MS, SIGTERM_STATUS)));
+  void stopped.then(() => (server !== undefined ? undefined : exitWithin(ABORT_TIMEOUT_MS, SIGTERM_STATUS)));
   try {
-    const server = await Promise.race([openServerOrReportFailure(configuration, log), crashed.then(rethrow)]);
-    isUp = true;
+    server = await Promise.race([openServerOrReportFailure(configuration, log), crashed.then(rethrow)]);
     await serveUntilStopped(server, log, { stopped, crashed });
     return EXIT.ok;
   } catch (error) {
@@ -106,10 +109,12 @@ function isInUse(error: Error): boolean {
 /**
  * Resolves with a reason when this process should stop: on SIGINT or SIGTERM, or when the IPC channel to its
  * parent closes. The channel is unref'ed, so it does not keep the process alive.
+ * @param onHangUp called on SIGHUP. In a terminal, SIGHUP means that it was closed, and stops the process instead.
  */
-export function waitForStop(): Promise<string> {
+export function waitForStop(onHangUp: () => void): Promise<string> {
   return new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => resolve(signal));
+    process.on('SIGHUP', err.isTerminal ? () => resolve('SIGHUP') : onHangUp);
     process.once('disconnect', () => resolve('its parent process has exited'));
     process.channel?.unref();
   });

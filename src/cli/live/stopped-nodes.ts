@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
-import { makeFolder } from '../../base/os/make-folder.ts';
+import { makeDataFolder } from '../../base/os/make-folder.ts';
 import { quote } from '../../base/os/quote.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
@@ -9,6 +9,7 @@ import { readConfiguration } from '../../store/server/configuration.ts';
 import { ServeError } from '../../store/server/serve-error.ts';
 import { type InitialValue, readStoppedNodes, restoreFolder } from '../../store/server/storage/offline.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
+import { openSnapshotSource, printSnapshotLine, type SnapshotSource } from '../backup/snapshot-streams.ts';
 import { out } from '../output.ts';
 
 /** Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes. */
@@ -26,9 +27,13 @@ export async function snapshotDataFolder(dataFolder: string, file: string): Prom
     }
   }
   const keyCount = await writeSnapshot(file, [parseRecords()]);
-  out.line(`${file}: ${formatCount(keyCount, 'key')} of ${formatCount(nodeCount, 'stopped node')}`);
+  printSnapshotLine(
+    file,
+    `${file}: ${formatCount(keyCount, 'key')} of ${formatCount(nodeCount, 'stopped node')}`,
+  );
   if (corruptCount > 0)
-    out.line(
+    printSnapshotLine(
+      file,
       `${corruptCount} entries are damaged; those that no other node holds are missing in the snapshot`,
     );
   return EXIT.ok;
@@ -40,21 +45,22 @@ export async function restoreToDataFolder(
   file: string,
   settings: Readonly<Record<string, unknown>>,
 ): Promise<ExitStatus> {
-  const keyCount = await verifySnapshot(file);
+  const source = openSnapshotSource(file);
+  const keyCount = await verifySnapshot(source);
   // The settings come from flags, so an error names an invalid one as `--name`.
   const flagSource = { formatName: (name: string) => `--${name}`, values: settings };
   const { cluster, storage } = readConfiguration([flagSource]);
   // A restore must write to disk, so `memory` falls back to the default engine.
   const diskStorage = storage === 'memory' ? undefined : storage;
-  makeFolder(dataFolder);
-  await withUserErrors(dataFolder, () => restoreFolder(dataFolder, cluster, diskStorage, readValues(file)));
+  makeDataFolder(dataFolder);
+  await withUserErrors(dataFolder, () => restoreFolder(dataFolder, cluster, diskStorage, readValues(source)));
   out.line(`${dataFolder}: ${formatCount(keyCount, 'key')}; to begin a cluster with them:`);
   out.line(`  ${applicationCommand()} serve --data ${quote(dataFolder)}`);
   return EXIT.ok;
 }
 
-async function* readValues(file: string): AsyncGenerator<InitialValue> {
-  for await (const { key, value, expires } of readSnapshot(file))
+async function* readValues(source: SnapshotSource): AsyncGenerator<InitialValue> {
+  for await (const { key, value, expires } of readSnapshot(source))
     yield { key, value: JSON.stringify(value), expires };
 }
 

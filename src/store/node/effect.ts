@@ -30,7 +30,7 @@ export interface Effects {
    * Writes a snapshot that replaces the (already durable) entries before index `upTo`. Once the snapshot is
    * durable, the driver deletes those entries and delivers a `snapshotted` input.
    */
-  snapshot(upTo: number, entries: readonly LogEntry[]): void;
+  snapshot(upTo: number, entries: Iterable<LogEntry>): void;
   /** Replies to a client operation. */
   reply(request: RequestId, result: OperationResult): void;
   /**

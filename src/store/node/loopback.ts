@@ -71,7 +71,7 @@ export class Loopback implements Effects {
     this.#currentEffects().append(index, entry);
   }
 
-  snapshot(upTo: number, entries: readonly LogEntry[]): void {
+  snapshot(upTo: number, entries: Iterable<LogEntry>): void {
     this.#currentEffects().snapshot(upTo, entries);
   }
 

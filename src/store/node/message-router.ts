@@ -90,7 +90,7 @@ export class MessageRouter {
         for (const { version } of message.promises) parts.clock.observe(version);
         return parts.relearning.onRecalled(from, message, effects);
       case 'compare':
-        return parts.antiEntropy?.onCompare(from, message, effects);
+        return parts.antiEntropy?.onCompare(from, message, now, effects);
       case 'compared':
         return parts.antiEntropy?.onCompared(from, message, now, effects);
       default:

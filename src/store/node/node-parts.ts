@@ -190,7 +190,7 @@ function createReplicaParts(
       : undefined;
   const purgeGuard = antiEntropy?.purgeGuard ?? NO_PURGE_GUARD;
   const acceptor = new Acceptor(store, purgeGuard, settings.keepPromises);
-  const replica = new Replica(store, settings.offerRetryTicks, purgeGuard, acceptor.getPromisedBallot);
+  const replica = new Replica(store, settings, purgeGuard, acceptor.getPromisedBallot);
   const hintedHandoff = new HintedHandoff({ settings, view, log });
   const relearning = new Relearning({
     id,

@@ -1,4 +1,5 @@
 import { must, unreachable } from '../../base/lib/assert.ts';
+import type { BatchedRequest } from '../../base/model/client-input.ts';
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
@@ -179,15 +180,14 @@ export class Node {
       case 'elapsed':
         return this.#handleTimer(input.timer, input.now);
       case 'requested':
-        return this.#handleRequest(input.request, input.operation, input.now);
+        return this.#handleRequest(input, input.now);
       case 'requested-keys':
         // After disk damage, the node may not know who owns which keys.
         if (!parts.relearning.knowsRing) return effects.replyKeys(input.request, UNAVAILABLE);
         return parts.lister.start(input.request, input.listing, effects);
       case 'requested-many':
         this.#beginBatch();
-        for (const { request, operation } of input.requests)
-          this.#handleRequest(request, operation, input.now);
+        for (const request of input.requests) this.#handleRequest(request, input.now);
         return this.#sendBatch();
       case 'watched':
       case 'watch-wanted':
@@ -206,14 +206,14 @@ export class Node {
     }
   }
 
-  #handleRequest(request: RequestId, operation: Operation, now: Tick): void {
+  #handleRequest({ request, operation, timeouts }: BatchedRequest, now: Tick): void {
     const { relearning, caching, dispatcher } = this.#parts;
     const effects = this.#effects;
     if (!relearning.knowsRing || this.#lacksOwners(operation, now))
       return effects.reply(request, UNAVAILABLE);
     if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);
     else if (caching?.cache.read(request, operation, now, effects) === true) return;
-    dispatcher.start(request, operation, now, effects);
+    dispatcher.start(request, operation, now, effects, timeouts);
   }
 
   /** Whether to reject a write because the ring has too few owners. Reads and level `one` are exempt. */

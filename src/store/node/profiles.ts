@@ -67,6 +67,7 @@ export const CLASSIC: Settings = {
   // No snapshots: runs are short, and nodes never read their logs again.
   snapshotAfterEntries: 0,
   snapshotGrowth: 2,
+  snapshotAfterBytes: 16_777_216,
   hintBytes: 0,
   hintReplayTicks: ticks(60),
   ...PROTECTED,
@@ -105,8 +106,8 @@ export const LAN: Settings = {
   joinPatienceTicks: ticks(20_000),
   // One, so that a single node can serve.
   expectedOwners: 1,
-  // This many records make an offer of a few tens of KB. The next offer follows after stabilizeDelayTicks, so
-  // this also throttles rebalancing.
+  // This many records make an offer of a few tens of KB, and at most about 4 MB of values. A step that handles
+  // them takes milliseconds.
   offersAtOnce: 1_024,
   // An even number tolerates no more failures than the odd one below it.
   replicas: 3,
@@ -174,6 +175,8 @@ export const LAN: Settings = {
   snapshotAfterEntries: 10_000,
   // The log is at most twice as long as necessary, and write amplification is at most 2.
   snapshotGrowth: 2,
+  // 16 MiB, so that a few large values do not cause a snapshot at each write.
+  snapshotAfterBytes: 16_777_216,
   // 64 MiB, after which comparing hash trees is cheaper than replaying hints.
   hintBytes: 67_108_864,
   // Many round trips with a sync, so that a slow owner does not count as failed.

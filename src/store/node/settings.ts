@@ -141,7 +141,10 @@ export interface Settings extends CacheSettings, Protections {
 
   // Background repair, and the log.
 
-  /** The maximum number of records offered to one node at a time while rebalancing. */
+  /**
+   * The window of rebalancing: how many records may be offered to one node and not be confirmed yet. A value
+   * counts once more for each 4 KiB. It also bounds the keys that one step of a pass over all keys looks at.
+   */
   readonly offersAtOnce: number;
   /** The delay between a ring change and rebalancing ("stabilization"), which batches quick changes. */
   readonly stabilizeDelayTicks: Ticks;
@@ -163,8 +166,10 @@ export interface Settings extends CacheSettings, Protections {
   readonly hintBytes: number;
   /** The interval between batches of hints replayed to one owner, and the timeout of a batch. */
   readonly hintReplayTicks: Ticks;
-  /** The log is compacted into a snapshot only if it has more entries than this. 0 disables snapshots. */
+  /** `snapshotGrowth` applies only to a log with more entries than this. 0 disables all snapshots. */
   readonly snapshotAfterEntries: number;
   /** The log is compacted when it has this many times as many entries as its snapshot would have. */
   readonly snapshotGrowth: number;
+  /** The log is also compacted when it has this many bytes more than 1.5 times its snapshot would have. */
+  readonly snapshotAfterBytes: number;
 }

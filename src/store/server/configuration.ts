@@ -67,14 +67,10 @@ export function toKebabCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-/** Throws `ServeError` if the tokens are inconsistent, or other machines would have access without one. */
+/** Throws `ServeError` if other machines would have access without a token. */
 export function checkAccessSettings(configuration: Configuration, isLoopback: boolean): void {
-  const { listen, token, readToken, insecure } = configuration;
-  if (readToken !== undefined && token === undefined)
-    throw new ServeError('--read-token needs a --token for clients that may write: give both');
-  if (readToken !== undefined && readToken === token)
-    throw new ServeError('--read-token equals --token, so readers could write: choose another one');
-  if (isLoopback || token !== undefined || insecure) return;
+  const { listen, token, tokenFile, insecure } = configuration;
+  if (isLoopback || (token ?? tokenFile) !== undefined || insecure) return;
   throw new ServeError(
     `other machines can reach ${listen}: give a --token for clients and nodes, or --insecure to allow access without one`,
   );

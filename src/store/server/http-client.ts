@@ -3,12 +3,13 @@ import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { HttpReply } from './rest/reply.ts';
 import type { Tls, TlsFiles } from './tls.ts';
+import type { Tokens } from './tokens.ts';
 
 /** Default timeout of a request. */
 export const HTTP_TIMEOUT_MS = 2_000;
 
 export interface HttpClientOptions {
-  readonly token: string | undefined;
+  readonly tokens: Tokens;
   readonly tls: TlsFiles | undefined;
 }
 
@@ -49,7 +50,8 @@ export class HttpClient {
     path: string,
     { body, headers: extraHeaders, timeoutMs = HTTP_TIMEOUT_MS }: RequestExtras = {},
   ): Promise<HttpResponse | undefined> {
-    const { token, tls } = this.#options;
+    const { tokens, tls } = this.#options;
+    const token = tokens.own;
     const headers = { ...extraHeaders, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) };
     // Without an agent, each request gets a new connection, which uses the current certificates.
     const options = { method, headers, timeout: timeoutMs, agent: false as const };

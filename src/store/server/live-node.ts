@@ -25,6 +25,7 @@ import type { DataFolder } from './storage/folder.ts';
 import { GroupCommit } from './storage/group-commit.ts';
 import { StorageError } from './storage/storage-error.ts';
 import type { TlsFiles } from './tls.ts';
+import type { Tokens } from './tokens.ts';
 import type { Tracing } from './tracing/tracing.ts';
 
 /** How long `close` waits for requests in flight. */
@@ -35,6 +36,7 @@ export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOption
   readonly recovery: Recovery;
   /** Undefined if TLS is off. */
   readonly tls: TlsFiles | undefined;
+  readonly tokens: Tokens;
   readonly tracing: Tracing | undefined;
   /** Called once on a fatal error, after which the node's state is no longer valid. */
   readonly onFailure: (error: Error) => void;
@@ -248,7 +250,7 @@ export class LiveNode {
       nonce: this.#processNonce,
       isKnownProcess: (nodeId, nonce) => this.runtime?.gatedNode.knowsProcess(nodeId, nonce) === true,
       cluster: configuration.cluster,
-      token: configuration.token,
+      tokens: this.#options.tokens,
       talkMethod: loadTalkMethod(),
       tls: () => tls?.current,
       route: (to) => faultInjection?.route(to) ?? to,

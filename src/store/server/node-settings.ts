@@ -67,6 +67,14 @@ export const NODE_SETTINGS = {
     help: 'access token of read-only clients',
     isSecret: true,
   },
+  tokenFile: {
+    type: FILE_TYPE,
+    help: 'file with accepted tokens, one a line; read again when it changes',
+  },
+  readTokenFile: {
+    type: FILE_TYPE,
+    help: 'file with accepted tokens of read-only clients, one a line',
+  },
   tlsCert: {
     type: FILE_TYPE,
     help: 'PEM file with the certificate; encrypts all connections',

@@ -27,6 +27,7 @@ import { RouteTable } from './rest/route-table.ts';
 import { createRouter } from './rest/router.ts';
 import { DataFolder } from './storage/folder.ts';
 import { TlsFiles } from './tls.ts';
+import { Tokens } from './tokens.ts';
 import type { Tracing } from './tracing/tracing.ts';
 
 /** Allowance for the fields of a gRPC request other than its value. */
@@ -42,6 +43,8 @@ export interface RunningServer {
   readonly whenFailed: Promise<Error>;
   /** Resolves when the node has left the ring on request. */
   readonly whenLeft: Promise<void>;
+  /** Reads the files with tokens and certificates again. */
+  readonly reload: () => void;
   /** Shuts down gracefully: drains requests in flight and flushes the log. */
   readonly close: () => Promise<void>;
 }
@@ -54,17 +57,18 @@ export interface RunningServer {
 export async function openServer(configuration: Configuration, log: Log): Promise<RunningServer> {
   const { host, port: requestedPort } = splitAddress(configuration.listen);
   checkAccessSettings(configuration, isLoopback(host));
+  const tokens = new Tokens(configuration, log);
   const tls = TlsFiles.open(configuration, log);
   const maxMemoryBytes = getMemoryLimit(configuration.maxMemory);
-  const { drill: faultOptionsJson, token } = configuration;
+  const { drill: faultOptionsJson } = configuration;
   const faultInjection = faultOptionsJson === undefined ? undefined : FaultInjection.parse(faultOptionsJson);
-  const httpClient = new HttpClient({ token, tls });
+  const httpClient = new HttpClient({ tokens, tls });
   // Its packages may be missing, which must show before the folder is locked.
   const openTracing = await loadTracing(configuration);
 
   const folder = await DataFolder.open({ ...configuration, path: configuration.data });
   const tracing = openTracing?.(folder.nodeId);
-  const services: Services = { configuration, log, tls, httpClient, tracing };
+  const services: Services = { configuration, log, tls, tokens, httpClient, tracing };
   const servers = createServers(services);
   const { port } = servers;
   // Set as soon as the node exists, because from then on it owns the folder.
@@ -88,6 +92,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
       port.close();
       servers.httpServer.close();
       memoryLimit.close();
+      tokens.close();
       // The node drains its requests first, while the connections that carry the replies are still open.
       await node.close();
       servers.peerServer.forceShutdown();
@@ -95,7 +100,11 @@ export async function openServer(configuration: Configuration, log: Log): Promis
       await tracing?.close();
       port.destroyConnections();
     };
-    return { address, node, faultInjection, whenFailed: failure, whenLeft: departure, close };
+    const reload = (): void => {
+      tokens.reload();
+      tls?.reload();
+    };
+    return { address, node, faultInjection, whenFailed: failure, whenLeft: departure, reload, close };
   } catch (error) {
     // Close whatever is open. Otherwise the process would stay alive and keep accepting connections.
     port.close();
@@ -108,7 +117,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
 }
 
 /** What the node and its APIs both depend on. */
-type Services = Pick<LiveNodeOptions, 'configuration' | 'log' | 'tls' | 'httpClient' | 'tracing'>;
+type Services = Pick<LiveNodeOptions, 'configuration' | 'log' | 'tls' | 'tokens' | 'httpClient' | 'tracing'>;
 
 /** The node's one port, and the servers to which it hands connections. */
 interface Servers {
@@ -146,11 +155,11 @@ function routePeers({ peerServer, handlers }: Servers, { mesh }: LiveNode): void
 function routeClients(
   servers: Servers,
   context: NodeContext,
-  { configuration, log, tracing }: Services,
+  { configuration, log, tokens, tracing }: Services,
 ): void {
   const { handlers, httpServer, peerServer, clientServer } = servers;
   const { kv, watchers, metrics } = context;
-  const accessControl = new AccessControl(configuration);
+  const accessControl = new AccessControl(tokens);
   const reportError = (error: unknown) =>
     log.error({ err: error }, 'internal error while handling a request');
   const storeHandlers = createStoreHandlers({ kv, watchers, accessControl, tracing, reportError });

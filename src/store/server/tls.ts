@@ -33,8 +33,8 @@ export class TlsFiles {
   readonly #paths: TlsPaths;
   readonly #log: Pick<Log, 'info' | 'warn'> | undefined;
   readonly #listeners: ((tls: Tls) => void)[] = [];
-  /** One function object, because `unwatchFile` must be given the listener that `watchFile` got. */
-  readonly #reload = (): void => this.#update();
+  /** Reads the files again. One function object, because `unwatchFile` must be given the listener that `watchFile` got. */
+  readonly reload = (): void => this.#update();
   #current: Tls;
   #chain: Chain;
   /** The host that the certificate must name. Undefined until `checkHost` is called. */
@@ -49,7 +49,7 @@ export class TlsFiles {
     this.#current = readTls(paths);
     this.#chain = readChain(this.#current);
     for (const path of this.#watchedPaths)
-      watchFile(path, { interval: CHECK_INTERVAL_MS, persistent: false }, this.#reload);
+      watchFile(path, { interval: CHECK_INTERVAL_MS, persistent: false }, this.reload);
   }
 
   /** Loads the configured files. Undefined if TLS is off; throws `ServeError` if it is misconfigured. */
@@ -90,7 +90,7 @@ export class TlsFiles {
   }
 
   close(): void {
-    for (const path of this.#watchedPaths) unwatchFile(path, this.#reload);
+    for (const path of this.#watchedPaths) unwatchFile(path, this.reload);
   }
 
   get #watchedPaths(): readonly string[] {

@@ -134,7 +134,11 @@ const FIELDS = {
     10_000,
     'number of nodes, including joining ones, that a new ring needs before it accepts writes',
   ),
-  offersAtOnce: count(1, MAX_INT32, 'maximum number of records offered to one node at once'),
+  offersAtOnce: count(
+    1,
+    MAX_INT32,
+    'maximum number of unconfirmed offers of records to one node; a value counts once more for each 4 KiB',
+  ),
   fenceEpochs: onOff('refuse requests of an earlier epoch of the ring'),
   jointQuorums: onOff('while the ring changes, require quorums of both rings, not of the next one alone'),
   countOldOwners: onOff('a ring change waits until enough old owners have handed over their data'),
@@ -159,6 +163,11 @@ const FIELDS = {
   // Disks and restarts.
   snapshotAfterEntries: count(0, 1_000_000, 'minimum log length for a snapshot; 0: no snapshots'),
   snapshotGrowth: count(1, 1000, 'take a snapshot when the log is this many times larger than the state'),
+  snapshotAfterBytes: count(
+    0,
+    TEBIBYTE,
+    'also take a snapshot when the log has this many bytes more than 1.5 times the state',
+  ),
   rememberMembers: onOff('a restarted node resumes with the last ring that it knew'),
   excuseByOwnLag: onOff('a node that was paused does not suspect others for being silent during the pause'),
   fenceRestarts: onOff('a replica ignores writes that are addressed to its previous incarnation'),

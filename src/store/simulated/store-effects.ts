@@ -46,8 +46,8 @@ export class StoreEffects implements Effects {
     this.#effects.append(index, entry);
   }
 
-  snapshot(upTo: number, entries: readonly LogEntry[]): void {
-    this.#effects.snapshot(upTo, entries);
+  snapshot(upTo: number, entries: Iterable<LogEntry>): void {
+    this.#effects.snapshot(upTo, [...entries]);
   }
 
   note(note: Note): void {

@@ -1,6 +1,6 @@
 import { assert } from '../../../src/base/lib/assert.ts';
 import { openStream } from '../../../src/base/lib/random.ts';
-import type { WatchOptions } from '../../../src/base/model/client-input.ts';
+import type { ClientTimeouts, WatchOptions } from '../../../src/base/model/client-input.ts';
 import {
   type Key,
   key,
@@ -70,8 +70,14 @@ export class LoneNode {
     return this.#step({ kind: 'elapsed', now: tick(this.now), timer });
   }
 
-  request(request: number, operation: Operation): readonly Effect[] {
-    return this.#step({ kind: 'requested', now: tick(this.now), request: requestId(request), operation });
+  request(request: number, operation: Operation, timeouts?: ClientTimeouts): readonly Effect[] {
+    return this.#step({
+      kind: 'requested',
+      now: tick(this.now),
+      request: requestId(request),
+      operation,
+      timeouts,
+    });
   }
 
   /** Makes everything durable that the node has written so far. */

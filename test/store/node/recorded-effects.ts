@@ -53,8 +53,8 @@ export class RecordedEffects implements Effects {
     this.#effects.push({ kind: 'append', index, entry: freezeDeep(entry) });
   }
 
-  snapshot(upTo: number, entries: readonly LogEntry[]): void {
-    this.#effects.push({ kind: 'snapshot', upTo, entries: freezeDeep(entries) });
+  snapshot(upTo: number, entries: Iterable<LogEntry>): void {
+    this.#effects.push({ kind: 'snapshot', upTo, entries: freezeDeep([...entries]) });
   }
 
   reply(request: RequestId, outcome: OperationResult): void {

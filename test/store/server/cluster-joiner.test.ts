@@ -6,6 +6,7 @@ import { MESSAGE_FORMAT } from '../../../src/store/server/grpc/frame.ts';
 import { HttpClient } from '../../../src/store/server/http-client.ts';
 import { createLogger } from '../../../src/store/server/log.ts';
 import { toStorageError } from '../../../src/store/server/storage/storage-error.ts';
+import { Tokens } from '../../../src/store/server/tokens.ts';
 import { until } from './running.ts';
 
 const PEER = {
@@ -30,7 +31,7 @@ function openJoiner() {
       folder: { isFounder: false, nodeId: nodeId(1), replicationFactor: undefined, updateIdentity },
       address: '127.0.0.1:1',
       log: createLogger('silent'),
-      httpClient: new HttpClient({ token: undefined, tls: undefined }),
+      httpClient: new HttpClient({ tokens: new Tokens({}), tls: undefined }),
     },
     {
       mesh: { dial: () => {}, reconnect: () => {} },

@@ -6,13 +6,20 @@ import { send } from './clients.ts';
 import { freePorts, Running, until } from './running.ts';
 
 /** Up to four nodes without a controller, which a test starts one by one. Each has a port and a data folder, by its index. */
-export async function openManualCluster(t: ExecutionContext) {
+export async function openManualCluster(t: ExecutionContext, { operationTimeoutMs = 5_000 } = {}) {
   const folder = temporaryFolder(t);
   const port = await freePorts(4);
   const address = (index: number) => `127.0.0.1:${port + index}`;
   const data = (index: number) => join(folder, `n${index}`);
   const serve = async (index: number, ...moreFlags: string[]) => {
-    const flags = ['--listen', address(index), '--data', data(index), '--operation-timeout-ms', '5000'];
+    const flags = [
+      '--listen',
+      address(index),
+      '--data',
+      data(index),
+      '--operation-timeout-ms',
+      String(operationTimeoutMs),
+    ];
     const node = new Running(['serve', ...flags, ...moreFlags]);
     t.teardown(() => node.stop('SIGKILL'));
     await node.says('listening');

@@ -12,6 +12,7 @@ import { AddressBook } from '../../../src/store/server/grpc/address-book.ts';
 import { type Frame, loadTalkMethod, MESSAGE_FORMAT } from '../../../src/store/server/grpc/frame.ts';
 import { Mesh } from '../../../src/store/server/grpc/mesh.ts';
 import { createLogger } from '../../../src/store/server/log.ts';
+import { Tokens } from '../../../src/store/server/tokens.ts';
 import { until } from './running.ts';
 
 /** The stream of a peer, which records the frames that are sent to it. */
@@ -49,7 +50,7 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
     nonce: 1,
     isKnownProcess: () => false,
     cluster: 'ours',
-    token: undefined,
+    tokens: new Tokens({}),
     talkMethod: loadTalkMethod(),
     route: (to) => to,
     addressBook: new AddressBook([]),

@@ -1,4 +1,5 @@
-import { unreachable } from '../../../base/lib/assert.ts';
+import { must, unreachable } from '../../../base/lib/assert.ts';
+import { ShardedMap } from '../../../base/lib/sharded-map.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Version } from '../../../base/model/version.ts';
@@ -10,6 +11,7 @@ import type { Epoch } from '../ownership/epoch.ts';
 import type { EpochVote } from '../ownership/epoch-proposal.ts';
 import { type RingChangeRequest, requestKey } from '../ownership/ring-change-request.ts';
 import { HintStore } from '../repair/hint-store.ts';
+import { ENTRY_OVERHEAD_BYTES, sizeOfEntry, sizeOfRecord } from './entry-size.ts';
 
 /** Called after a durable record was added, replaced or removed. */
 export type RecordListener = (
@@ -26,7 +28,7 @@ export type RecordListener = (
  * log.
  */
 export class DurableState {
-  readonly records = new Map<Key, StoredRecord>();
+  readonly records = new ShardedMap<Key, StoredRecord>();
   /** The highest consensus ballot promised for each key. Promises outlive the key's record. */
   readonly promises = new Map<Key, Version>();
   /** The other members of the ring, with their zones and weights. */
@@ -55,8 +57,27 @@ export class DurableState {
   readonly processes = new Map<NodeId, ProcessIdentity>();
   /** The highest counter of any version or ballot ever logged, even if its record has since been deleted. */
   maxVersionCounter = 0;
-  /** Called after each change of a record. */
-  readonly listeners: RecordListener[] = [];
+  /** The estimated size on disk of all entries that were ever applied. */
+  appliedBytes = 0;
+  /** The estimated size on disk of the records and promises, without the overhead of their entries. */
+  #contentBytes = 0;
+  readonly #listeners: {
+    readonly onChanged: RecordListener;
+    readonly onCleared: (() => void) | undefined;
+  }[] = [];
+
+  /**
+   * @param onChanged called after each change of a record
+   * @param onCleared called when all records are discarded, instead of `onChanged` for each of them
+   */
+  addListener(onChanged: RecordListener, onCleared?: () => void): void {
+    this.#listeners.push({ onChanged, onCleared });
+  }
+
+  /** The estimated size on disk of the entries that `toEntries()` would return. */
+  get bytes(): number {
+    return this.#contentBytes + this.hints.bytes + this.entryCount * ENTRY_OVERHEAD_BYTES;
+  }
 
   /** The number of unreadable entries that have not been recovered yet. */
   get lostEntryCount(): number {
@@ -80,14 +101,18 @@ export class DurableState {
   }
 
   apply(entry: LogEntry): void {
+    const entryBytes = sizeOfEntry(entry);
+    this.appliedBytes += ENTRY_OVERHEAD_BYTES + entryBytes;
     switch (entry.kind) {
       case 'put':
+        this.#contentBytes += entryBytes;
         this.#observeCounter(entry.record.version.counter);
         return this.#setRecord(entry.record.key, entry.record);
       case 'drop':
         return this.#setRecord(entry.key, undefined);
       case 'promise':
         this.#observeCounter(entry.ballot.counter);
+        if (!this.promises.has(entry.key)) this.#contentBytes += entryBytes;
         this.promises.set(entry.key, entry.ballot);
         return;
       case 'member':
@@ -154,7 +179,13 @@ export class DurableState {
     this.#finishRecovery();
     this.promises.clear();
     this.hints = new HintStore();
-    for (const key of [...this.records.keys()]) this.#setRecord(key, undefined);
+    this.#contentBytes = 0;
+    const records = this.records.values();
+    this.records.clear();
+    for (const { onChanged, onCleared } of this.#listeners) {
+      if (onCleared !== undefined) onCleared();
+      else for (const record of records) onChanged(record.key, record, undefined);
+    }
   }
 
   /**
@@ -187,13 +218,22 @@ export class DurableState {
 
   #setRecord(key: Key, newRecord: StoredRecord | undefined): void {
     const previousRecord = this.records.get(key);
+    if (previousRecord !== undefined) this.#contentBytes -= sizeOfRecord(previousRecord);
     if (newRecord === undefined) this.records.delete(key);
     else this.records.set(key, newRecord);
-    for (const listener of this.listeners) listener(key, previousRecord, newRecord);
+    for (const { onChanged } of this.#listeners) onChanged(key, previousRecord, newRecord);
   }
 
   /** Returns the entries of a snapshot of this state. */
   toEntries(): readonly LogEntry[] {
+    return [...this.toSnapshot()];
+  }
+
+  /**
+   * Like `toEntries`, but creates the entries of promises and records only when they are read, which may be
+   * later and more than once. Creating a million at once would block the node.
+   */
+  toSnapshot(): Iterable<LogEntry> {
     const { epoch, epochVote: vote, abstainUpTo, maxVersionCounter: counter } = this;
     const entries: LogEntry[] = [
       // The order matters: `epoch` and `met` entries clear the purge floors, so `purge` entries follow them.
@@ -223,11 +263,17 @@ export class DurableState {
         this.hints,
         ({ owner, record, until }): LogEntry => ({ kind: 'hint', owner, record, until }),
       ),
-      ...Array.from(this.promises, ([key, ballot]): LogEntry => ({ kind: 'promise', key, ballot })),
     ];
-    // Records make up nearly all entries, so push them directly instead of copying them through a spread.
-    for (const record of this.records.values()) entries.push({ kind: 'put', record });
-    if (counter > 0) entries.push({ kind: 'counter', counter });
-    return entries;
+    const [promisedKeys, ballots] = [[...this.promises.keys()], [...this.promises.values()]];
+    const records = this.records.values();
+    return {
+      *[Symbol.iterator](): Iterator<LogEntry> {
+        yield* entries;
+        for (const [index, key] of promisedKeys.entries())
+          yield { kind: 'promise', key, ballot: must(ballots[index], 'ballot') };
+        for (const record of records) yield { kind: 'put', record };
+        if (counter > 0) yield { kind: 'counter', counter };
+      },
+    };
   }
 }

@@ -69,7 +69,11 @@ export class RelearningSource {
       key !== undefined &&
       (after === undefined || compareText(key, after) > 0) &&
       this.#view.getReplicas(key).includes(replica);
-    const sortedKeys = this.#store.keysWithRecordOrPromise().filter(isWanted);
+    const sortedKeys: Key[] = [];
+    for (const key of this.#store.keysWithRecordOrPromise(after ?? '')) {
+      if (isWanted(key)) sortedKeys.push(key);
+      if (sortedKeys.length > KEYS_PER_PAGE) break;
+    }
     const page = sortedKeys.slice(0, KEYS_PER_PAGE);
     // `upTo` is the cursor for the next page, and is undefined on the last one.
     const upTo = sortedKeys.length > KEYS_PER_PAGE ? page.at(-1) : undefined;

@@ -166,9 +166,9 @@ export class Relearning {
 
   /** The keys owned by this replica that must be reproposed before it serves them. */
   get #keysToRepropose(): readonly Key[] {
-    return this.#store
-      .keys()
-      .filter((key) => this.#mayHaveBrokenPromise(key) && this.#view.getReplicas(key).includes(this.#self));
+    return [...this.#store.keysWithPromise()].filter(
+      (key) => this.#mayHaveBrokenPromise(key) && this.#view.getReplicas(key).includes(this.#self),
+    );
   }
 
   /** Takes the next step with a peer: asks for a page, asks for the page's missing records, or finishes. */

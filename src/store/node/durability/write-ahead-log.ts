@@ -12,6 +12,12 @@ import { DurableState } from './durable-state.ts';
 /** The estimated bytes of an unsynced entry and its waiting acknowledgement, excluding key and value. */
 const ENTRY_BYTES = 500;
 
+/**
+ * The log is compacted at this multiple of the size of its snapshot, plus `snapshotAfterBytes`. While the
+ * snapshot is written, the disk holds both, and the new entries: so this leaves room below a multiple of three.
+ */
+const BYTES_GROWTH = 1.5;
+
 /** A message that must not be sent until everything that the node has appended so far is durable. */
 export interface Acknowledgement {
   readonly to: NodeId;
@@ -22,7 +28,10 @@ export interface Acknowledgement {
   readonly keys?: readonly Key[];
 }
 
-type LogSettings = Pick<Settings, 'snapshotAfterEntries' | 'snapshotGrowth' | 'acknowledgeDurable'>;
+type LogSettings = Pick<
+  Settings,
+  'snapshotAfterEntries' | 'snapshotAfterBytes' | 'snapshotGrowth' | 'acknowledgeDurable'
+>;
 
 /**
  * The node's side of its write-ahead log. The driver does the actual disk I/O.
@@ -62,6 +71,8 @@ export class WriteAheadLog {
   #unsyncedBytes = 0;
   /** The number of durable entries on disk, including those in the snapshot. */
   #entryCount: number;
+  /** The part of `state.appliedBytes` that snapshots have freed, including the one being written. */
+  #freedBytes = 0;
   /**
    * The snapshot being written, if any. Its `entryCount` entries replace the `replacedCount` entries that are
    * on disk before index `upTo`.
@@ -170,13 +181,16 @@ export class WriteAheadLog {
 
   /** Starts a snapshot when the log is long relative to the state, for a constant amortized cost. */
   #snapshotIfLong(effects: Effects): void {
-    const { snapshotAfterEntries, snapshotGrowth } = this.#settings;
+    const { snapshotAfterEntries, snapshotAfterBytes, snapshotGrowth } = this.#settings;
     if (snapshotAfterEntries === 0 || this.#snapshotInProgress !== undefined) return;
-    if (this.#entryCount <= Math.max(snapshotAfterEntries, snapshotGrowth * this.state.entryCount)) return;
-    const entries = this.state.toEntries();
+    const { entryCount, bytes, appliedBytes } = this.state;
+    const hasManyEntries = this.#entryCount > Math.max(snapshotAfterEntries, snapshotGrowth * entryCount);
+    const hasManyBytes = appliedBytes - this.#freedBytes > BYTES_GROWTH * bytes + snapshotAfterBytes;
+    if (!hasManyEntries && !hasManyBytes) return;
+    this.#freedBytes = appliedBytes - bytes;
     const upTo = this.durableLength;
-    this.#snapshotInProgress = { upTo, entryCount: entries.length, replacedCount: this.#entryCount };
-    effects.snapshot(upTo, entries);
+    this.#snapshotInProgress = { upTo, entryCount, replacedCount: this.#entryCount };
+    effects.snapshot(upTo, this.state.toSnapshot());
   }
 }
 

@@ -15,13 +15,16 @@ import { createTimerId } from '../timer.ts';
 import { ComparisonRound } from './comparison-round.ts';
 import { Expiry } from './expiry.ts';
 import { FullMembership } from './full-membership.ts';
-import { sliceOfLeaf } from './hash-tree.ts';
+import { leafOfSlice, sliceOfLeaf } from './hash-tree.ts';
+import { getKeysPerStep } from './key-sweep.ts';
 import { PurgeFloors } from './purge-floors.ts';
 import { SharedTrees } from './shared-trees.ts';
 import type { Stabilizer } from './stabilizer.ts';
 import { type ComparisonResult, TombstonePurge } from './tombstone-purge.ts';
 
 const PERIODIC_TIMER = createTimerId('anti-entropy');
+/** The instance of the timer that continues to build the hash trees. */
+const BUILD_INSTANCE = 2;
 /** A soft limit on the keys in a reply: slices are never split, and none is added beyond the limit. */
 const MAX_ENTRIES_PER_REPLY = 1024;
 /** The maximum number of records requested in one message. */
@@ -77,6 +80,7 @@ export class AntiEntropy {
   /** The highest version counter that this class has appended to the log. */
   #loggedCounter = 0;
   #requestCount = 0;
+  #isBuildScheduled = false;
   /** The member that was compared last, or 0 (below every ID) if there is none. */
   #lastPeerId = 0;
 
@@ -95,8 +99,8 @@ export class AntiEntropy {
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
     this.#expiry = new Expiry(self, settings, view, store, parts.stabilizer, parts.repropose);
-    for (const key of store.keys()) this.#onRecordChanged(key, undefined, store.getDurable(key));
-    store.addListener((key, before, after) => this.#onRecordChanged(key, before, after));
+    for (const key of store.keys()) this.#onRecordChanged(key, store.getDurable(key));
+    store.addListener((key, _, after) => this.#onRecordChanged(key, after));
   }
 
   start(effects: Effects): void {
@@ -105,8 +109,7 @@ export class AntiEntropy {
     this.#scheduleTimer(effects);
   }
 
-  #onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
-    this.#trees.onRecordChanged(key, before, after);
+  #onRecordChanged(key: Key, after: StoredRecord | undefined): void {
     this.#tombstonePurge.onRecordChanged(key, after);
     this.#expiry.onRecordChanged(key, after);
   }
@@ -141,8 +144,12 @@ export class AntiEntropy {
     this.onRingChanged();
   }
 
-  /** Does the periodic work. Timer `instance` 0 is `PERIODIC_TIMER`; the other one belongs to `Expiry`. */
+  /** Does the periodic work. Timer `instance` 0 is `PERIODIC_TIMER`, and 1 belongs to `Expiry`. */
   onTimer(instance: number, now: Tick, effects: Effects): void {
+    if (instance === BUILD_INSTANCE) {
+      this.#isBuildScheduled = false;
+      return void this.#prepareToCompare(now, effects);
+    }
     if (instance !== 0) return this.#expiry.expireBatch(now, effects);
     this.#retryComparisons(now, effects);
     this.#fullMembership.rememberRingIfComplete();
@@ -151,6 +158,19 @@ export class AntiEntropy {
     this.#tombstonePurge.onTimer(getResults, now, effects);
     this.#compareWithNextPeer(now, effects);
     this.#scheduleTimer(effects);
+  }
+
+  /**
+   * Returns whether this node can compare now. It cannot while it builds its trees, which takes several steps
+   * with many keys. Nor does it while it hands over records: it would only find what is about to be sent.
+   */
+  #prepareToCompare(now: Tick, effects: Effects): boolean {
+    if (this.#stabilizer.isSweeping(now - this.#settings.antiEntropyIntervalTicks) || this.#isBuildScheduled)
+      return false;
+    if (this.#trees.build(getKeysPerStep(this.#settings))) return true;
+    this.#isBuildScheduled = true;
+    effects.setTimer(createTimerId('anti-entropy', BUILD_INSTANCE), ticks(1));
+    return false;
   }
 
   #retryComparisons(now: Tick, effects: Effects): void {
@@ -174,9 +194,11 @@ export class AntiEntropy {
   }
 
   /** Handles a peer's `compare`, and replies with the differences. */
-  onCompare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, effects: Effects): void {
+  onCompare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, now: Tick, effects: Effects): void {
     const { round: requestNumber, ring: ringFingerprint, counter, nodes: treeHashes } = message;
     this.#clock.observeCounter(counter);
+    // The peer asks again, or gives up until its next turn.
+    if (!this.#prepareToCompare(now, effects)) return;
     // Nodes with different views of the ring disagree on which keys they share, so they compare nothing.
     const peerHashes = ringFingerprint === this.#view.fingerprint ? treeHashes : [];
     const differences = this.#describeDifferences(from, peerHashes);
@@ -234,15 +256,20 @@ export class AntiEntropy {
     this.#clock.observeCounter(message.counter);
     const comparison = this.#comparisons.get(from);
     if (comparison === undefined || comparison.requestNumber !== message.round) return;
-    if (message.ring !== this.#view.fingerprint) {
+    if (message.ring !== this.#view.fingerprint || !this.#prepareToCompare(now, effects)) {
       this.#comparisons.delete(from);
       return;
     }
     const { startedAt, differingSlices } = comparison;
     const tree = this.#trees.treeWith(from);
     const differingNodes = message.nodes.filter((hash) => !tree.isSame(hash)).map(({ treeNode }) => treeNode);
-    for (const sliceList of message.slices)
-      if (!this.#reconcile(from, sliceList, now, effects)) differingSlices.add(sliceList.slice);
+    let keysLeft = getKeysPerStep(this.#settings);
+    for (const sliceList of message.slices) {
+      // A peer with few keys lists more slices than this node can check in one step. It is asked for them again.
+      if (keysLeft <= 0) differingNodes.push(leafOfSlice(sliceList.slice));
+      else if (!this.#reconcile(from, sliceList, now, effects)) differingSlices.add(sliceList.slice);
+      keysLeft -= this.#trees.countKeys(sliceList.slice);
+    }
     comparison.addReply([...differingNodes, ...message.omittedSlices]);
     if (!comparison.isFinished) return this.#sendComparison(comparison, now, effects);
     this.#comparisons.delete(from);
@@ -272,7 +299,8 @@ export class AntiEntropy {
       if (record === undefined) return this.#purgeFloors.findBlockingFloor(entry) === undefined;
       return compareVersion(record.version, entry.version) < 0;
     });
-    this.#stabilizer.offer(peer, keysToOffer, now, effects);
+    // What does not fit into the window is found again by the next comparison, of either node.
+    if (this.#stabilizer.hasRoom(peer)) this.#stabilizer.offer(peer, keysToOffer, now, effects);
     this.#requestRecords(peer, this.#takeUnrequested(entriesToRequest, now), effects);
     return !hadDeletedValue && keysToOffer.length === 0 && entriesToRequest.length === 0;
   }
@@ -318,6 +346,7 @@ export class AntiEntropy {
   }
 
   #sendComparison(comparison: ComparisonRound, now: Tick, effects: Effects): void {
+    if (!this.#prepareToCompare(now, effects)) return void this.#comparisons.delete(comparison.peer);
     const tree = this.#trees.treeWith(comparison.peer);
     // A retry keeps the number of its request, so that a late reply to the first attempt still counts.
     if (comparison.isAnswered) this.#requestCount += 1;

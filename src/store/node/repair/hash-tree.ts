@@ -26,6 +26,11 @@ export function sliceOfLeaf(treeNode: number): number | undefined {
   return treeNode < FIRST_LEAF ? undefined : treeNode - FIRST_LEAF;
 }
 
+/** Returns the tree node of a slice. */
+export function leafOfSlice(slice: number): number {
+  return FIRST_LEAF + slice;
+}
+
 /** The value to XOR into a slice when one of its keys changes. The same for every tree that has the key. */
 interface TreeChange {
   readonly slice: number;

@@ -75,7 +75,11 @@ export function sizeOfHint({ key, value }: StoredRecord): number {
   return utf8Length(key) + utf8Length(value ?? '');
 }
 
+const NOT_ASCII = /[^\0-\x7f]/;
+
 function utf8Length(text: string): number {
+  // Several times faster than the loop.
+  if (!NOT_ASCII.test(text)) return text.length;
   // Start with one byte per code unit. Those from U+0080 take a second.
   let bytes = text.length;
   for (let index = 0; index < text.length; index += 1) {

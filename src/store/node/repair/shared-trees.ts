@@ -1,3 +1,4 @@
+import { assert } from '../../../base/lib/assert.ts';
 import { compareText } from '../../../base/lib/order.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
@@ -5,7 +6,7 @@ import { type KeyVersion, listVersions, type Version } from '../../../base/model
 import type { RecordStore } from '../replication/record-store.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
-import { computeChange, HashTree } from './hash-tree.ts';
+import { computeChange, HashTree, SLICES, sliceOfKey } from './hash-tree.ts';
 import { SliceIndex } from './slice-index.ts';
 
 /** Pending changes are flushed to the trees at this count, even if no comparison needs them yet. */
@@ -20,7 +21,7 @@ interface VersionChange {
 /**
  * Maintains the hash trees for `AntiEntropy`: one per peer, over the durable records that both nodes own.
  * Updates are applied lazily, so a frequently written key is hashed once per comparison. The trees are
- * rebuilt after a ring change.
+ * rebuilt after a ring change, a few slices in each call to `build`.
  */
 export class SharedTrees {
   readonly #self: NodeId;
@@ -32,20 +33,31 @@ export class SharedTrees {
   readonly #pendingChanges = new Map<Key, VersionChange>();
   /** The ring for which the trees were built. */
   #ring: ReplicaPlacement | undefined;
+  /** The slices below this number are in the trees. */
+  #builtSliceCount = 0;
 
   constructor(self: NodeId, view: RingView, store: RecordStore) {
     this.#self = self;
     this.#view = view;
     this.#store = store;
     this.#slices = new SliceIndex((key) => store.getDurable(key) !== undefined);
+    for (const { key } of store.durableRecords()) this.#slices.add(key);
+    store.addListener(
+      (key, before, after) => this.#onRecordChanged(key, before, after),
+      () => {
+        this.#slices.clear();
+        this.#ring = undefined;
+      },
+    );
   }
 
   /** Called when the durable record of a key is added, replaced or removed. */
-  onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
+  #onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
     if (after === undefined) this.#slices.remove(key);
     else if (before === undefined) this.#slices.add(key);
     // The trees are outdated and will be rebuilt from the store, so there is no need to track the change.
     if (this.#ring !== this.#view.ring) return;
+    if (this.#builtSliceCount < SLICES && sliceOfKey(key) >= this.#builtSliceCount) return;
     const pendingChange = this.#pendingChanges.get(key);
     if (pendingChange === undefined)
       this.#pendingChanges.set(key, { before: before?.version, after: after?.version });
@@ -53,25 +65,39 @@ export class SharedTrees {
     if (this.#pendingChanges.size >= MAX_PENDING_CHANGES) this.#applyPendingChanges();
   }
 
-  /** Returns the up-to-date tree over the keys shared with `peer`. */
+  /** Adds slices of about `maxKeys` keys to the trees of the current ring. Returns whether they are complete. */
+  build(maxKeys: number): boolean {
+    if (this.#ring !== this.#view.ring) {
+      this.#ring = this.#view.ring;
+      this.#builtSliceCount = 0;
+      this.#trees.clear();
+      this.#pendingChanges.clear();
+    }
+    for (let keyCount = 0; this.#builtSliceCount < SLICES && keyCount < maxKeys; this.#builtSliceCount += 1) {
+      const keys = this.#slices.getKeys(this.#builtSliceCount);
+      for (const key of keys)
+        this.#applyChange(key, { before: undefined, after: this.#store.getDurable(key)?.version });
+      keyCount += keys.length;
+    }
+    return this.#builtSliceCount === SLICES;
+  }
+
+  /** Returns the up-to-date tree over the keys shared with `peer`. `build` must have returned true. */
   treeWith(peer: NodeId): HashTree {
-    if (this.#ring !== this.#view.ring) this.#rebuild();
+    assert(this.#ring === this.#view.ring && this.#builtSliceCount === SLICES, 'the hash trees are built');
     this.#applyPendingChanges();
     return this.#getOrCreateTree(peer);
+  }
+
+  /** Returns how many keys this node has in a slice. */
+  countKeys(slice: number): number {
+    return this.#slices.getKeys(slice).length;
   }
 
   /** Returns the keys and versions in a slice that this node shares with `peer`, sorted by key. */
   entries(slice: number, peer: NodeId): readonly KeyVersion[] {
     const sharedKeys = this.#slices.getKeys(slice).filter((key) => this.#isShared(key, peer));
     return listVersions(sharedKeys.sort(compareText), (key) => this.#store.getDurable(key)?.version);
-  }
-
-  #rebuild(): void {
-    this.#ring = this.#view.ring;
-    this.#trees.clear();
-    this.#pendingChanges.clear();
-    for (const key of this.#slices.allKeys())
-      this.#applyChange(key, { before: undefined, after: this.#store.getDurable(key)?.version });
   }
 
   #applyPendingChanges(): void {

@@ -45,8 +45,8 @@ export class SliceIndex {
     return slice.keys;
   }
 
-  *allKeys(): Iterable<Key> {
-    for (const sliceNumber of this.#slices.keys()) yield* this.getKeys(sliceNumber);
+  clear(): void {
+    this.#slices.clear();
   }
 
   #removeStale(slice: Slice): void {

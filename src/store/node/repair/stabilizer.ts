@@ -1,6 +1,6 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Tick, Ticks } from '../../../base/model/time.ts';
+import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion, type KeyVersion, listVersions, type Version } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
@@ -9,18 +9,11 @@ import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
-import { PendingOffers } from './pending-offers.ts';
+import { getKeysPerStep, KeySweep } from './key-sweep.ts';
+import { PendingOffers, weighOffer } from './pending-offers.ts';
 import { type OfferPlan, planOffersAfterChange, planOffersBeforeChange } from './plan-offers.ts';
 
 const STABILIZE_TIMER = createTimerId('stabilize');
-/** Planning yields after this many keys, so that a node with many keys stays responsive. */
-export const KEYS_PER_PLANNING_STEP = 20_000;
-
-/** An incremental pass over all keys that plans the offers for `ring`. Each step gets the current time. */
-interface Planning {
-  readonly ring: ReplicaPlacement;
-  readonly steps: Iterator<void, void, Tick>;
-}
 
 /**
  * Rebalances records after a ring change ("stabilization"): restores N replicas of every key and drops
@@ -30,6 +23,9 @@ interface Planning {
  *    normally only the first node has to send the record.
  * 2. `offer` lists keys and versions. The receiver's `offered` says which it has and which it wants.
  * 3. The wanted records are sent in a `store`. Offers are retried until they are confirmed.
+ *
+ * The keys are visited range by range (`KeySweep`), and only as fast as the replicas confirm them, so neither
+ * the time of a step nor the memory for offers grows with their number.
  *
  * While a change is pending, offers also carry "promises": the Paxos ballots that new replicas must honor.
  *
@@ -41,10 +37,9 @@ export class Stabilizer {
   readonly #settings: Settings;
   readonly #view: RingView;
   readonly #store: RecordStore;
-  readonly #offers = new PendingOffers();
-  /** The ring for which offers were last planned. Undefined while the node has nothing to offer. */
-  #plannedRing: ReplicaPlacement | undefined;
-  #planning: Planning | undefined;
+  readonly #offers: PendingOffers;
+  /** The latest pass over the keys, which may be complete. Undefined while the node has nothing to offer. */
+  #sweep: KeySweep | undefined;
   #isScheduled = false;
   /** The ring and `RecordStore.removedCount` when `#pruneOffers` last ran. */
   #checkedRing: ReplicaPlacement | undefined;
@@ -55,21 +50,31 @@ export class Stabilizer {
     this.#settings = settings;
     this.#view = view;
     this.#store = store;
+    this.#offers = new PendingOffers(settings.offersAtOnce);
   }
 
   /** Replans the offers for all recovered records, because open offers are not persisted. */
   start(now: Tick, effects: Effects): void {
-    for (const key of this.#store.keys())
-      this.onRecordArrived(key, this.#view.getReplicas(key), now, effects);
-    for (const key of this.#listKeysToHandOver()) this.#offerToNextReplicas(key, now);
+    this.#advanceSweep(now);
     this.#scheduleIfPending(effects);
   }
 
   /** Whether there are no open offers and no ring change left to plan for. */
   get isIdle(): boolean {
+    const sweep = this.#sweep;
     return (
-      this.#offers.size === 0 && (this.#plannedRing === undefined || this.#plannedRing === this.#view.ring)
+      this.#offers.size === 0 && (sweep === undefined || (sweep.ring === this.#view.ring && sweep.isComplete))
     );
+  }
+
+  /** Whether a sweep is under way and has made progress since tick `since`. */
+  isSweeping(since: number): boolean {
+    return this.#sweep?.cursor !== undefined && this.#sweep.movedAt >= since;
+  }
+
+  /** Whether the replica has confirmed enough offers to be sent more. */
+  hasRoom(replica: NodeId): boolean {
+    return this.#offers.hasRoom(replica);
   }
 
   /**
@@ -78,13 +83,18 @@ export class Stabilizer {
    */
   get hasHandedOver(): boolean {
     // The offers for the current ring have not been planned yet.
-    if (this.#isScheduled && this.#plannedRing !== this.#view.ring) return false;
+    if (this.#isScheduled && this.#sweep?.ring !== this.#view.ring) return false;
+    if (this.#sweep?.cursor !== undefined) return false;
+    const skippedReplicas = this.#sweep?.skippedReplicas ?? [];
+    if (skippedReplicas.some((replica) => this.#view.isLiveMember(replica))) return false;
     const isAwaited = (key: Key, to: NodeId) =>
       this.#view.isLiveMember(to) && this.#view.getNextReplicas(key)?.includes(to) === true;
     if (this.#offers.some(isAwaited)) return false;
     for (const [key, unconfirmedReplicas] of this.#offers.replicasByKey()) {
       const nextReplicas = this.#view.getNextReplicas(key) ?? [];
-      const holders = nextReplicas.filter((replica) => !unconfirmedReplicas.includes(replica));
+      const holders = nextReplicas.filter(
+        (replica) => !unconfirmedReplicas.includes(replica) && !skippedReplicas.includes(replica),
+      );
       // The second set is that of the next ring. It is absent if no change is pending.
       const [, nextReplicaSet] = this.#view.getReplicaSets(key);
       if (holders.length < (nextReplicaSet?.quorum ?? 0)) return false;
@@ -95,19 +105,18 @@ export class Stabilizer {
   /** Forgets all offers. Called when the node discards its records. */
   reset(): void {
     this.#offers.keepOnly(/* isNeeded */ () => false);
-    this.#planning = undefined;
-    this.#plannedRing = undefined;
+    this.#sweep = undefined;
   }
 
   /** Keeps offering `keys` to a replica until it confirms them. */
   offer(to: NodeId, keys: readonly Key[], now: Tick, effects: Effects): void {
-    for (const key of keys) this.#offers.add(to, key, now);
+    for (const key of keys) this.#addOffer(to, key, now);
     this.#scheduleIfPending(effects);
   }
 
   /** Plans the offers for the new ring after a short delay. */
   onRingChanged(effects: Effects): void {
-    if (this.#store.isEmpty) this.#plannedRing = undefined;
+    if (this.#store.isEmpty) this.#sweep = undefined;
     else this.#schedule(effects);
   }
 
@@ -116,8 +125,14 @@ export class Stabilizer {
    * @param replicas the replicas of the key according to the sender
    */
   onRecordArrived(key: Key, replicas: readonly NodeId[], now: Tick, effects: Effects): void {
-    this.#plannedRing ??= this.#view.ring;
-    this.#addOffers(key, planOffersAfterChange(this.#self, replicas, this.#view.getReplicas(key)), now);
+    if (this.#sweep === undefined) {
+      // The node had no keys, so there are none to visit in this ring.
+      this.#sweep = new KeySweep(this.#view.ring, undefined, now);
+      this.#sweep.moveTo(undefined, now);
+    }
+    const { targets, rank } = planOffersAfterChange(this.#self, replicas, this.#view.getReplicas(key));
+    for (const target of targets)
+      this.#addOffer(target, key, now + rank * this.#settings.stabilizeStaggerTicks);
     this.#scheduleIfPending(effects);
   }
 
@@ -126,12 +141,9 @@ export class Stabilizer {
     this.#isScheduled = false;
     // No records move while an operator has paused the ring change.
     if (this.#view.epoch?.paused === true) return this.#schedule(effects);
-    const isPlanned = this.#planForNewRing(now);
+    this.#advanceSweep(now);
     this.#pruneOffers();
-    // Continue planning in the next tick, after other inputs have had their turn.
-    if (!isPlanned) return this.#schedule(effects, 1 as Ticks);
-    const { offerRetryTicks, offersAtOnce } = this.#settings;
-    for (const [to, keys] of this.#offers.takeDue(now, offerRetryTicks, offersAtOnce)) {
+    for (const [to, keys] of this.#offers.takeDue(now, this.#settings.offerRetryTicks)) {
       const entries = listVersions(keys, (key) => this.#store.getDurable(key)?.version);
       const promises = listVersions(keys, (key) => this.#promiseToHandOver(key));
       if (promises.length > 0) effects.send(to, { kind: 'offer', entries, promises });
@@ -140,13 +152,17 @@ export class Stabilizer {
     this.#scheduleIfPending(effects);
   }
 
-  /** Handles the reply to an offer: closes the confirmed offers, and sends the wanted records. */
+  /** Handles the reply to an offer: closes the confirmed offers, and sends a window of the wanted records. */
   onOffered(from: NodeId, message: Extract<Message, { kind: 'offered' }>, effects: Effects): void {
     this.#confirmAndDropSurplus(from, message.held, effects);
     const records: StoredRecord[] = [];
+    let weight = 0;
     for (const { key } of message.wanted) {
+      // The replica asks again for the rest.
+      if (weight >= this.#settings.offersAtOnce) break;
       const record = this.#store.getDurable(key);
       if (record !== undefined) records.push(record);
+      weight += weighOffer(record);
     }
     if (records.length === 0) return;
     effects.note({ kind: 'records-sent', target: from, records: records.length });
@@ -169,55 +185,69 @@ export class Stabilizer {
     this.#checkedRemovedCount = removedCount;
   }
 
-  /** Runs one step of planning, starting over if the ring has changed again. Returns true when done. */
-  #planForNewRing(now: Tick): boolean {
-    const ring = this.#view.ring;
-    if (ring !== this.#plannedRing && !this.#store.isEmpty) {
-      if (this.#planning?.ring !== ring)
-        this.#planning = { ring, steps: this.#planAllKeys(this.#plannedRing ?? ring, now) };
-      if (this.#planning.steps.next(now).done !== true) return false;
-      this.#plannedRing = ring;
+  /**
+   * Plans the offers of the next range of keys, starting over if the ring has changed. `onRecordArrived` covers
+   * keys that arrive behind the cursor.
+   */
+  #advanceSweep(now: Tick): void {
+    if (this.#store.isEmpty) this.#sweep?.moveTo(undefined, now);
+    else if (this.#sweep?.ring !== this.#view.ring)
+      this.#sweep = new KeySweep(this.#view.ring, this.#sweep, now);
+    const sweep = this.#sweep;
+    sweep?.rewindFor((replica) => this.#view.isLiveMember(replica));
+    if (sweep?.cursor === undefined) return;
+    let keysLeft = getKeysPerStep(this.#settings);
+    for (const key of this.#store.keysWithRecordOrPromise(sweep.cursor)) {
+      if (keysLeft === 0 || !this.#planKey(sweep, key)) return sweep.moveTo(key, now);
+      keysLeft -= 1;
     }
-    this.#planning = undefined;
+    sweep.moveTo(undefined, now);
+  }
+
+  /** Adds the offers of one key. Returns false, and adds none, if the sweep must wait for room in a window. */
+  #planKey(sweep: KeySweep, key: Key): boolean {
+    const record = this.#store.getNewest(key);
+    const plans = this.#listPlans(sweep, key, record);
+    const fullTargets: NodeId[] = [];
+    for (const { targets } of plans)
+      for (const target of targets) if (!this.#offers.hasRoom(target)) fullTargets.push(target);
+    if (fullTargets.length > 0 && !this.#maySkip(key, fullTargets)) return false;
+    for (const { targets, rank } of plans) {
+      // The head start of the earlier replicas counts once for the sweep, not for each window.
+      const dueAt = sweep.startedAt + rank * this.#settings.stabilizeStaggerTicks;
+      for (const target of targets)
+        if (fullTargets.includes(target)) sweep.skip(target, key);
+        else this.#offers.add(target, key, dueAt, record);
+    }
     return true;
   }
 
-  /** Plans offers for the keys stored when planning starts. `onRecordArrived` covers keys that arrive later. */
-  *#planAllKeys(previousRing: ReplicaPlacement, startedAt: Tick): Generator<void, void, Tick> {
-    let now = startedAt;
-    const keys = this.#store.keys();
-    for (const [index, key] of keys.entries()) {
-      if (index > 0 && index % KEYS_PER_PLANNING_STEP === 0) now = yield;
-      const previousReplicas = previousRing.preferenceList(key, this.#settings.replicas);
-      this.#addOffers(
-        key,
-        planOffersAfterChange(this.#self, previousReplicas, this.#view.getReplicas(key)),
-        now,
-      );
+  /** Returns the offers that a key needs because the ring has changed, and because a change is pending. */
+  #listPlans(sweep: KeySweep, key: Key, record: StoredRecord | undefined): readonly OfferPlan[] {
+    const plans: OfferPlan[] = [];
+    const hasRecord = record !== undefined;
+    if (hasRecord) {
+      const earlierReplicas = sweep.getEarlierReplicas(key, this.#settings.replicas);
+      plans.push(planOffersAfterChange(this.#self, earlierReplicas, this.#view.getReplicas(key)));
     }
-    for (const [index, key] of this.#listKeysToHandOver().entries()) {
-      if (index > 0 && index % KEYS_PER_PLANNING_STEP === 0) now = yield;
-      this.#offerToNextReplicas(key, now);
-    }
-  }
-
-  /** Returns the keys whose records or promises must reach their new replicas during a pending change. */
-  #listKeysToHandOver(): readonly Key[] {
-    return this.#view.epoch?.target === undefined ? [] : this.#store.keysWithRecordOrPromise();
-  }
-
-  /** Offers a key to its replicas in the target ring of the pending change. */
-  #offerToNextReplicas(key: Key, now: Tick): void {
     const [currentSet, nextSet] = this.#view.getReplicaSets(key);
-    if (currentSet === undefined || nextSet === undefined) return;
+    if (currentSet === undefined || nextSet === undefined) return plans;
     // Only current replicas hand over a promise without a record. Other nodes may have a stale one.
-    if (this.#store.getNewest(key) === undefined && !currentSet.replicas.includes(this.#self)) return;
-    this.#addOffers(key, planOffersBeforeChange(this.#self, currentSet.replicas, nextSet.replicas), now);
+    if (hasRecord || currentSet.replicas.includes(this.#self))
+      plans.push(planOffersBeforeChange(this.#self, currentSet.replicas, nextSet.replicas));
+    return plans;
   }
 
-  #addOffers(key: Key, { targets, rank }: OfferPlan, now: Tick): void {
-    for (const target of targets)
-      this.#offers.add(target, key, now + rank * this.#settings.stabilizeStaggerTicks);
+  /** Replicas may be left out if they are down, and a quorum of the key's next replicas remains. */
+  #maySkip(key: Key, replicas: readonly NodeId[]): boolean {
+    if (replicas.some((replica) => this.#view.isLiveMember(replica))) return false;
+    const [, nextSet] = this.#view.getReplicaSets(key);
+    if (nextSet === undefined) return true;
+    return nextSet.replicas.filter((replica) => !replicas.includes(replica)).length >= nextSet.quorum;
+  }
+
+  #addOffer(to: NodeId, key: Key, dueAt: number): void {
+    this.#offers.add(to, key, dueAt, this.#store.getNewest(key));
   }
 
   #hasDataToOffer(key: Key): boolean {
@@ -226,7 +256,7 @@ export class Stabilizer {
 
   /** Returns the key's promised ballot if a ring change is pending. */
   #promiseToHandOver(key: Key): Version | undefined {
-    return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise(key);
+    return this.#view.epoch?.target === undefined ? undefined : this.#store.getPromise(key);
   }
 
   /** Closes the offers that a replica has confirmed, and drops surplus copies that all replicas now have. */
@@ -234,12 +264,17 @@ export class Stabilizer {
     for (const { key, version } of entries) {
       const record = this.#store.getNewest(key);
       // The record has changed since the offer, and the peer has not confirmed the newer version.
-      if (record !== undefined && compareVersion(record.version, version) > 0) continue;
+      if (record !== undefined && compareVersion(record.version, version) > 0) {
+        // A replica need not wait for that: the coordinators of the later writes have sent them to the peer too.
+        const isReplica = this.#view.getReplicas(key).includes(this.#self);
+        if (!isReplica || !this.#offers.addOutdatedConfirmation(from, key, version)) continue;
+      }
       // Drop the local copy only when the last open offer of the key has been confirmed.
       if (!this.#offers.remove(from, key) || this.#offers.isPending(key)) continue;
       // The ring has changed since the offer, so there may be replicas that have not been asked.
-      if (this.#plannedRing !== this.#view.ring) continue;
+      if (this.#sweep?.ring !== this.#view.ring) continue;
       if (this.#view.getReplicas(key).includes(this.#self) || record === undefined) continue;
+      if (this.#sweep?.hasOffered(key, this.#view.getReplicas(key)) !== true) continue;
       effects.note({ kind: 'record-dropped', key });
       this.#store.drop(key, effects);
       // This key has no open offers left, so its removal need not trigger a full check in `#pruneOffers`.
@@ -248,12 +283,12 @@ export class Stabilizer {
   }
 
   #scheduleIfPending(effects: Effects): void {
-    if (this.#offers.size > 0) this.#schedule(effects);
+    if (this.#offers.size > 0 || this.#sweep?.isComplete === false) this.#schedule(effects);
   }
 
-  #schedule(effects: Effects, after = this.#settings.stabilizeDelayTicks): void {
+  #schedule(effects: Effects): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    effects.setTimer(STABILIZE_TIMER, after);
+    effects.setTimer(STABILIZE_TIMER, this.#settings.stabilizeDelayTicks);
   }
 }

@@ -15,7 +15,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { replyToClient, toReadResult } from './client-reply.ts';
-import type { ClientRequest } from './client-request.ts';
+import { type ClientRequest, useExtraTicks } from './client-request.ts';
 import { findNewestRecord } from './consensus-proposal.ts';
 import { buildQuorum, type KeyQuorum } from './key-quorum.ts';
 import type { ReadReply } from './quorum.ts';
@@ -24,6 +24,7 @@ import type { VersionClock } from './version-clock.ts';
 
 /** A read or put in progress. A read skips the `storing` round if a majority returns the same record. */
 interface PendingRequest extends ClientRequest {
+  extraTicks: Ticks;
   keyQuorum: KeyQuorum;
   /** The incarnation (boot) of each replica that both rounds address. Unknown ones are filled in later. */
   targets: TargetIncarnations;
@@ -78,7 +79,7 @@ export class AtomicRegister {
 
   /** Starts a client read or put. */
   start(clientRequest: ClientRequest, effects: Effects): void {
-    const { request, operation, receivedAt, deadline } = clientRequest;
+    const { request, operation, receivedAt, deadline, extraTicks } = clientRequest;
     const keyQuorum = this.#buildQuorum(operation);
     const targets = targetIncarnations(keyQuorum.replicas, this.#view, this.#settings);
     const pending: PendingRequest = {
@@ -86,6 +87,7 @@ export class AtomicRegister {
       operation,
       receivedAt,
       deadline,
+      extraTicks,
       keyQuorum,
       targets,
       mayBeStoredInOldEpoch: false,
@@ -183,6 +185,7 @@ export class AtomicRegister {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     const mayBeApplied = pending.stage === 'storing' && pending.operation.kind !== 'read';
+    if (mayBeApplied && useExtraTicks(pending, effects)) return;
     const result: OperationResult = mayBeApplied
       ? { kind: 'unknown', reason: pending.holders.length > 0 ? 'partial-write' : 'timeout' }
       : UNAVAILABLE;

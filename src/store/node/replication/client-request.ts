@@ -1,6 +1,8 @@
 import type { RequestId } from '../../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../../base/model/operation.ts';
 import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
+import type { Effects } from '../effect.ts';
+import { createTimerId } from '../timer.ts';
 
 /** A client operation together with its timing, as passed to the protocol that coordinates it. */
 export interface ClientRequest {
@@ -10,6 +12,19 @@ export interface ClientRequest {
   readonly receivedAt: Tick;
   /** The time by which the client gets a reply. Unchanged if the operation moves to another protocol. */
   readonly deadline: Tick;
+  /** How much longer than that the client waits. An attempt that cannot be repeated gets this time too. */
+  readonly extraTicks: Ticks;
+}
+
+/** Restarts the timer of a request with its `extraTicks`. Returns false if they have been used up. */
+export function useExtraTicks(
+  pending: { readonly request: RequestId; extraTicks: Ticks },
+  effects: Effects,
+): boolean {
+  if (pending.extraTicks === 0) return false;
+  effects.setTimer(createTimerId('operation', pending.request), pending.extraTicks);
+  pending.extraTicks = ticks(0);
+  return true;
 }
 
 /** The minimum throughput assumed for networks and disks. With 1 ms ticks, this is about 4 MB/s. */

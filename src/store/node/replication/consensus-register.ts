@@ -38,8 +38,10 @@ export type Repropose = (key: Key, now: Tick, effects: Effects, onDecided: () =>
 /** The result for the client, and the version that it read or wrote. */
 type ProposalOutcome = Pick<ProposalPlan, 'result' | 'version'>;
 
-/** Backoff delays and ballot timeouts double at most this many times. */
+/** Backoff delays double at most this many times. */
 const MAX_DOUBLINGS = 4;
+/** Ballot timeouts double until they are about as long as a client can wait. */
+const MAX_TIMEOUT_DOUBLINGS = 10;
 /** The write ID of a repair, which writes nothing new. */
 const NO_WRITE_ID = '';
 /** A read never extends a record's lineage (its list of recent writes). */
@@ -75,11 +77,12 @@ export class ConsensusRegister {
   }
 
   /** Starts a client operation. */
-  start({ request, operation, deadline }: ClientRequest, now: Tick, effects: Effects): void {
+  start({ request, operation, deadline, extraTicks }: ClientRequest, now: Tick, effects: Effects): void {
     const { id, incarnation } = this.#options;
     // Without an idempotency token, the ID only has to identify the write across this node's own ballots.
     const writeId = operation.token?.id ?? `n${id}.${incarnation}/${request}`;
-    const proposal = this.#createProposal(request, operation, writeId, deadline);
+    // A proposal repeats its ballots itself, so it gets all the time that the client has.
+    const proposal = this.#createProposal(request, operation, writeId, (deadline + extraTicks) as Tick);
     if (operation.kind === 'read') this.#query(proposal, now, effects);
     else this.#prepare(proposal, now, effects);
   }
@@ -217,7 +220,8 @@ export class ConsensusRegister {
     const targets = targetIncarnations(keyQuorum.replicas, view, settings);
     proposal.begin(stage, clock.next(now), keyQuorum, targets);
     // Double the timeout after each timed-out ballot, so that even a slow majority finally replies in time.
-    const timeout = settings.ballotPatienceTicks << Math.min(proposal.timedOutBallotCount, MAX_DOUBLINGS);
+    const timeout =
+      settings.ballotPatienceTicks << Math.min(proposal.timedOutBallotCount, MAX_TIMEOUT_DOUBLINGS);
     const transferTicks = getTransferTicks(proposal.operation, /* storedValue */ null);
     this.#setTimer(proposal, ticks(timeout + transferTicks), now, effects);
     return true;

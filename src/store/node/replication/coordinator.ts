@@ -14,7 +14,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { toReadResult } from './client-reply.ts';
-import type { ClientRequest } from './client-request.ts';
+import { type ClientRequest, useExtraTicks } from './client-request.ts';
 import { HintSender } from './hint-sender.ts';
 import { buildQuorum, type KeyQuorum } from './key-quorum.ts';
 import { chooseQuorumSize } from './level.ts';
@@ -195,6 +195,7 @@ export class Coordinator {
       effects.setTimer(createTimerId('operation', request), remainingTicks as Ticks);
       return;
     }
+    if (pending.stage === 'asking' && pending.record !== undefined && useExtraTicks(pending, effects)) return;
     // Only a write that some replica has applied gets hints, or a failed write could take effect later.
     if (pending.isApplied) this.#hintSender.sendHints(pending, pending.awaitedReplicas, effects);
     if (pending.stage === 'asking' || pending.stage === 'repairing') pending.noteDecision('failed', effects);
@@ -222,13 +223,23 @@ export class Coordinator {
   }
 
   #createPending(
-    { request, operation, receivedAt, deadline }: ClientRequest,
+    { request, operation, receivedAt, deadline, extraTicks }: ClientRequest,
     keyQuorum: KeyQuorum,
     record?: StoredRecord,
     isRetry = false,
   ): PendingOperation {
     const targets = targetIncarnations(keyQuorum.replicas, this.#view, this.#settings);
-    const fields = { request, operation, receivedAt, deadline, keyQuorum, targets, record, isRetry };
+    const fields = {
+      request,
+      operation,
+      receivedAt,
+      deadline,
+      extraTicks,
+      keyQuorum,
+      targets,
+      record,
+      isRetry,
+    };
     return new PendingOperation(fields);
   }
 

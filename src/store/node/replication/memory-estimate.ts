@@ -17,14 +17,22 @@ export class MemoryEstimate {
   #recordBytes = 0;
 
   constructor(
-    store: { durableRecords(): Iterable<StoredRecord>; addListener(listener: RecordListener): void },
+    store: {
+      durableRecords(): Iterable<StoredRecord>;
+      addListener(listener: RecordListener, onCleared: () => void): void;
+    },
     state: DurableState,
   ) {
     this.#state = state;
     for (const record of store.durableRecords()) this.#recordBytes += estimateBytes(record);
-    store.addListener((_, before, after) => {
-      this.#recordBytes += estimateBytes(after) - estimateBytes(before);
-    });
+    store.addListener(
+      (_, before, after) => {
+        this.#recordBytes += estimateBytes(after) - estimateBytes(before);
+      },
+      () => {
+        this.#recordBytes = 0;
+      },
+    );
   }
 
   /** The estimate in bytes. */

@@ -1,7 +1,7 @@
 import { NO_NODES, type NodeId, type RequestId } from '../../../base/model/ids.ts';
 import { type Operation, type OperationResult, writtenValue } from '../../../base/model/operation.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Tick } from '../../../base/model/time.ts';
+import type { Tick, Ticks } from '../../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
 import { recordDecision } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
@@ -30,6 +30,7 @@ export class PendingOperation implements ClientRequest {
   readonly operation: Operation;
   readonly receivedAt: Tick;
   readonly deadline: Tick;
+  extraTicks: Ticks;
   readonly keyQuorum: KeyQuorum;
   /**
    * The replica incarnations (boots) that all requests are addressed to. Only unknown incarnations are filled
@@ -61,6 +62,7 @@ export class PendingOperation implements ClientRequest {
     this.operation = fields.operation;
     this.receivedAt = fields.receivedAt;
     this.deadline = fields.deadline;
+    this.extraTicks = fields.extraTicks;
     this.keyQuorum = fields.keyQuorum;
     this.targets = fields.targets;
     this.record = fields.record;

@@ -1,6 +1,6 @@
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
 import { compareText } from '../../../base/lib/order.ts';
-import { SortedTexts } from '../../../base/lib/sorted-texts.ts';
+import { mergeSorted, SortedTexts } from '../../../base/lib/sorted-texts.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Version } from '../../../base/model/version.ts';
@@ -23,10 +23,10 @@ export interface StorageSize {
 }
 
 /**
- * Above this many keys, the sorted index is built eagerly. Building it at the first listing would block the
- * node for too long.
+ * Above this many keys, the sorted index is built eagerly. Building it at the first listing or ring change
+ * would block the node for too long.
  */
-const MAX_UNSORTED_KEYS = 200_000;
+const MAX_UNSORTED_KEYS = 10_000;
 
 /**
  * The key-value state of one replica, backed by its write-ahead log.
@@ -41,6 +41,7 @@ export class RecordStore implements StorageSize {
   readonly #unsyncedRecords = new ChurnMap<Key, StoredRecord>();
   /** The highest promised consensus ballot of each key, including promises that are not durable yet. */
   readonly #promises: Map<Key, Version>;
+  readonly #sortedPromiseKeys: SortedTexts<Key>;
   /** Keys whose removal is not durable yet. */
   readonly #droppingKeys = new Set<Key>();
   /** The number of records removed by `drop` and `purge`. Tells `Stabilizer` when to prune its offers. */
@@ -55,18 +56,22 @@ export class RecordStore implements StorageSize {
   constructor(log: WriteAheadLog) {
     this.log = log;
     this.#promises = new Map(log.state.promises);
-    this.addListener((key, _, durableRecord) => {
-      // Compare by identity: if a newer record of the key is still unsynced, it must stay in the map.
-      if (durableRecord !== undefined && this.#unsyncedRecords.get(key) === durableRecord)
-        this.#unsyncedRecords.delete(key);
-      this.#buildIndexIfLarge();
-    });
+    this.#sortedPromiseKeys = new SortedTexts(this.#promises.keys());
+    this.addListener(
+      (key, _, durableRecord) => {
+        // Compare by identity: if a newer record of the key is still unsynced, it must stay in the map.
+        if (durableRecord !== undefined && this.#unsyncedRecords.get(key) === durableRecord)
+          this.#unsyncedRecords.delete(key);
+        this.#buildIndexIfLarge();
+      },
+      /* onCleared */ () => {},
+    );
     this.#buildIndexIfLarge();
   }
 
-  /** Registers a listener that is called after each change to a durable record. */
-  addListener(listener: RecordListener): void {
-    this.log.state.listeners.push(listener);
+  /** Registers a listener that is called after each change to a durable record. See `DurableState.addListener`. */
+  addListener(listener: RecordListener, onCleared?: () => void): void {
+    this.log.state.addListener(listener, onCleared);
   }
 
   /** Returns the durable record of a key, which may be a tombstone. */
@@ -121,10 +126,22 @@ export class RecordStore implements StorageSize {
     return durableKeys.concat(unsyncedKeys).sort(compareText);
   }
 
-  /** Like `keys`, but also includes the keys that have a Paxos promise and no record. */
-  keysWithRecordOrPromise(): readonly Key[] {
-    const promiseOnlyKeys = [...this.#promises.keys()].filter((key) => this.getNewest(key) === undefined);
-    return this.keys().concat(promiseOnlyKeys).sort(compareText);
+  /**
+   * Yields the keys from `start` on that have a record, durable or not, or a Paxos promise, in code-unit order.
+   * The store must not be modified during the iteration.
+   */
+  *keysWithRecordOrPromise(start: string): Iterable<Key> {
+    this.#sortedKeys ??= this.#createSortedKeys();
+    const unsyncedKeys = [...this.#unsyncedRecords.keys()].filter((key) => key >= start).sort(compareText);
+    const otherKeys = mergeSorted(this.#sortedPromiseKeys.from(start), unsyncedKeys);
+    for (const key of mergeSorted(this.#sortedKeys.from(start), otherKeys))
+      if (!this.#droppingKeys.has(key) || this.#promises.has(key) || this.getNewest(key) !== undefined)
+        yield key;
+  }
+
+  /** Yields the keys that have a Paxos promise, in code-unit order. */
+  keysWithPromise(): Iterable<Key> {
+    return this.#sortedPromiseKeys.from('');
   }
 
   /** Yields all durable records, including tombstones, in no particular order. */
@@ -148,10 +165,13 @@ export class RecordStore implements StorageSize {
 
   #createSortedKeys(): SortedTexts<Key> {
     const sortedKeys = new SortedTexts(this.log.state.records.keys());
-    this.addListener((key, previousRecord, newRecord) => {
-      if (newRecord === undefined) sortedKeys.delete(key);
-      else if (previousRecord === undefined) sortedKeys.add(key);
-    });
+    this.addListener(
+      (key, previousRecord, newRecord) => {
+        if (newRecord === undefined) sortedKeys.delete(key);
+        else if (previousRecord === undefined) sortedKeys.add(key);
+      },
+      () => sortedKeys.clear(),
+    );
     return sortedKeys;
   }
 
@@ -167,6 +187,7 @@ export class RecordStore implements StorageSize {
   }
 
   promise(key: Key, ballot: Version, effects: Effects): void {
+    if (!this.#promises.has(key)) this.#sortedPromiseKeys.add(key);
     this.#promises.set(key, ballot);
     this.log.append({ kind: 'promise', key, ballot }, effects);
   }
@@ -197,6 +218,7 @@ export class RecordStore implements StorageSize {
   clear(): void {
     this.#unsyncedRecords.clear();
     this.#promises.clear();
+    this.#sortedPromiseKeys.clear();
     this.#droppingKeys.clear();
   }
 }

@@ -1,3 +1,4 @@
+import { ChurnMap } from '../../../base/lib/churn-map.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import { isNewer, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
@@ -5,11 +6,14 @@ import { compareVersion, formatVersion, type KeyVersion, type Version } from '..
 import type { Effects } from '../effect.ts';
 import type { Message, WriteJudgement } from '../message.ts';
 import { createReadNote, type Note } from '../note.ts';
+import { getRetryFactor } from '../repair/pending-offers.ts';
+import type { Settings } from '../settings.ts';
 import type { RecordStore } from './record-store.ts';
 import type { KnownVersions, PurgeGuard } from './version-check.ts';
 import { checkVersion, findKnownVersions, highestKnownVersion } from './version-check.ts';
 
 type Replicate = Extract<Message, { kind: 'replicate' }>;
+type ReplicaSettings = Pick<Settings, 'offerRetryTicks' | 'offersAtOnce'>;
 
 /**
  * The replica side of reads, writes and repairs. Consensus requests go to `Acceptor` instead.
@@ -24,26 +28,23 @@ type Replicate = Extract<Message, { kind: 'replicate' }>;
  */
 export class Replica {
   readonly #store: RecordStore;
-  readonly #requestTimeoutTicks: number;
+  readonly #settings: ReplicaSettings;
   readonly #getPromisedBallot: (key: Key) => Version | undefined;
   /** When each missing record was last requested, to avoid requesting it from several nodes at once. */
-  readonly #requestedAt = new Map<Key, Tick>();
+  readonly #requestedAt = new ChurnMap<Key, Tick>();
   readonly #refusals = new RecentRefusals();
   readonly #purgeGuard: PurgeGuard;
 
-  /**
-   * @param requestTimeoutTicks how long to wait for a requested record before requesting it again
-   * @param getPromisedBallot returns the ballot promised for a key. Lower versions must be refused.
-   */
+  /** @param getPromisedBallot returns the ballot promised for a key. Lower versions must be refused. */
   constructor(
     store: RecordStore,
-    requestTimeoutTicks: number,
+    settings: ReplicaSettings,
     purgeGuard: PurgeGuard,
     getPromisedBallot: (key: Key) => Version | undefined,
   ) {
     this.#store = store;
     this.#getPromisedBallot = getPromisedBallot;
-    this.#requestTimeoutTicks = requestTimeoutTicks;
+    this.#settings = settings;
     this.#purgeGuard = purgeGuard;
   }
 
@@ -162,6 +163,12 @@ export class Replica {
     const record = this.#store.getDurable(entry.key);
     if (record === undefined) return this.#purgeGuard.getFloor(entry) !== undefined;
     return compareVersion(record.version, entry.version) >= 0;
+  }
+
+  /** How long to wait for a requested record before requesting it again, perhaps from another node. */
+  get #requestTimeoutTicks(): number {
+    const { offerRetryTicks, offersAtOnce } = this.#settings;
+    return offerRetryTicks * getRetryFactor(this.#requestedAt.size, offersAtOnce);
   }
 
   /** Marks a key as requested. Returns false if an earlier request for it has not timed out yet. */

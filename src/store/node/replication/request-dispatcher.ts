@@ -1,4 +1,5 @@
 import { unreachable } from '../../../base/lib/assert.ts';
+import type { ClientTimeouts } from '../../../base/model/client-input.ts';
 import type { NodeId, RequestId } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
 import type { Tick, Ticks } from '../../../base/model/time.ts';
@@ -57,10 +58,19 @@ export class RequestDispatcher {
     return getTransferTicks(operation, this.#store.getDurable(operation.key)?.value);
   }
 
-  start(request: RequestId, operation: Operation, now: Tick, effects: Effects): void {
+  start(
+    request: RequestId,
+    operation: Operation,
+    now: Tick,
+    effects: Effects,
+    timeouts?: ClientTimeouts,
+  ): void {
     const { settings } = this.#options;
-    const deadline = (now + settings.operationTimeoutTicks + this.getTransferTicks(operation)) as Tick;
-    const clientRequest: ClientRequest = { request, operation, receivedAt: now, deadline };
+    const usualTicks = settings.operationTimeoutTicks + this.getTransferTicks(operation);
+    const attemptTicks = Math.max(usualTicks, timeouts?.attempt ?? 0);
+    const deadline = (now + attemptTicks) as Tick;
+    const extraTicks = Math.max(0, (timeouts?.total ?? 0) - attemptTicks) as Ticks;
+    const clientRequest: ClientRequest = { request, operation, receivedAt: now, deadline, extraTicks };
     const protocol = chooseProtocol(operation, settings);
     switch (protocol) {
       case 'single':

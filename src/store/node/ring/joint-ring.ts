@@ -32,5 +32,7 @@ export class JointRing implements ReplicaPlacement {
 }
 
 function concatDistinct(first: readonly NodeId[], second: readonly NodeId[]): readonly NodeId[] {
-  return [...first, ...second.filter((node) => !first.includes(node))];
+  const nodes = first.slice();
+  for (const node of second) if (!first.includes(node)) nodes.push(node);
+  return nodes;
 }

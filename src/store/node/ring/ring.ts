@@ -25,6 +25,9 @@ export class Ring {
   readonly #preferenceLists: (readonly NodeId[])[] = [];
   /** The replication factor for which `#preferenceLists` was computed. */
   #cachedReplicaCount = 0;
+  /** The last result of `findArc`: a key is usually looked up several times in a row. */
+  #lastKey: Key | undefined;
+  #lastArc = 0;
 
   /** @param previousRing a ring with the same `tokensPerNode`. Unchanged members keep its tokens. */
   constructor(members: RingMembers, tokensPerNode: number, previousRing?: Ring) {
@@ -64,11 +67,14 @@ export class Ring {
 
   /** Returns the arc of a key: the index of the first token at or after its position, wrapping to 0. */
   findArc(key: Key): number {
+    if (key === this.#lastKey) return this.#lastArc;
     const high = keyHigh(key);
     const arc = findTokenAtOrAfter(this.#tokens, { high, low: 0 });
     // The lower half matters only if a token has the same upper half.
     const token = this.#tokens.high[arc] === high ? findTokenAtOrAfter(this.#tokens, keyPosition(key)) : arc;
-    return token === this.arcCount ? 0 : token;
+    this.#lastKey = key;
+    this.#lastArc = token === this.arcCount ? 0 : token;
+    return this.#lastArc;
   }
 
   /** Returns the preference list of an arc. `index` may equal `arcCount`, which wraps around to 0. */

@@ -67,7 +67,7 @@ export class Controller {
     }
     // Socket.IO is loaded on demand, since no other command needs it.
     const { serveSocketEvents } = await import('./socket-events.ts');
-    const accessControl = new AccessControl(this.#options);
+    const accessControl = new AccessControl(this.#options.tokens);
     this.#disconnectClients = serveSocketEvents(this.#http, accessControl, this.#eventFeed);
     try {
       await this.pool.start();

@@ -174,7 +174,7 @@ export function createControllerHandler(
   const routing = {
     routes: new RouteTable(CONTROLLER_ROUTES),
     context: { pool, options, eventFeed },
-    accessControl: new AccessControl(options),
+    accessControl: new AccessControl(options.tokens),
     handleLegacy: options.compat
       ? (path: string, query: string) => handleLegacyControllerRoute(pool, path, query)
       : undefined,

@@ -8,6 +8,7 @@ import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
 import { ServeError } from '../serve-error.ts';
 import type { TlsFiles } from '../tls.ts';
+import type { Tokens } from '../tokens.ts';
 import { ClusterFile } from './cluster-file.ts';
 import { FaultLog } from './fault-log.ts';
 import type { Incident } from './incident.ts';
@@ -24,8 +25,7 @@ export interface ControllerOptions {
   readonly replicas: number;
   /** The data folder, or undefined to keep all data in memory. */
   readonly dataFolder: string | undefined;
-  readonly token: string | undefined;
-  readonly readToken: string | undefined;
+  readonly tokens: Tokens;
   readonly tls: TlsFiles | undefined;
   /** The folder with the built dashboard. */
   readonly siteFolder: string;

@@ -37,7 +37,7 @@ export class FaultyEngine implements Engine {
     return this.#engine.write(firstIndex, entries);
   }
 
-  async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
+  async writeSnapshot(upTo: number, entries: Iterable<LogEntry>): Promise<void> {
     await this.#applyFault();
     return this.#engine.writeSnapshot(upTo, entries);
   }

@@ -2,6 +2,7 @@ import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { list } from '../../../base/codec/compound.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
+import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
 import { node as nodeField, tick as tickField } from '../../../sim/trace/fields/ids.ts';
 import { logEntryField } from '../../format/log-entry.ts';
 import { messageField } from '../../format/message.ts';
@@ -81,7 +82,7 @@ export class FlightWriter {
 
   /** Creates or overwrites the file, and writes the header and the recovered log. */
   constructor(path: string, { nonce, bootTick, ...fields }: FlightHeader, recovered: readonly LogEntry[]) {
-    this.#fd = openSync(path, 'w');
+    this.#fd = openSync(path, 'w', PRIVATE_FILE_MODE);
     const storedHeader: StoredHeader = {
       format: FORMAT_VERSION,
       magic: MAGIC,

@@ -3,6 +3,7 @@ import { checkServerIdentity } from 'node:tls';
 import { Client, credentials, Metadata, type MethodDefinition } from '@grpc/grpc-js';
 import { splitAddress } from '../address.ts';
 import type { Tls } from '../tls.ts';
+import type { Tokens } from '../tokens.ts';
 import type { Frame, Hello } from './frame.ts';
 import { Pipe } from './pipe.ts';
 import { PeerStream, type StreamListener } from './stream.ts';
@@ -36,7 +37,7 @@ export interface DialerOptions {
   readonly talkMethod: MethodDefinition<Frame, Frame>;
   /** Returns the certificates for the next connection, or undefined if TLS is off. */
   readonly tls: () => Tls | undefined;
-  readonly token: string | undefined;
+  readonly tokens: Tokens;
   readonly listener: StreamListener;
   /** Called with each new stream, before anything has been sent on it. */
   readonly onOpened: (stream: PeerStream) => void;
@@ -72,11 +73,11 @@ export class Dialer {
   }
 
   #connect(): void {
-    const { talkMethod, tls, token, listener, onOpened } = this.#options;
+    const { talkMethod, tls, tokens, listener, onOpened } = this.#options;
     const client = createClient(this.address, tls());
     const { path, requestSerialize, responseDeserialize } = talkMethod;
     const metadata = new Metadata();
-    if (token !== undefined) metadata.set('authorization', `Bearer ${token}`);
+    if (tokens.own !== undefined) metadata.set('authorization', `Bearer ${tokens.own}`);
     const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata);
     const onHello: StreamListener['onHello'] = (stream, hello) => this.#handleHello(stream, hello);
     const onClosed: StreamListener['onClosed'] = (stream, reason) => {

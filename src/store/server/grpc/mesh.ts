@@ -6,7 +6,9 @@ import { messageField } from '../../format/message.ts';
 import type { Message } from '../../node/message.ts';
 import { Writer } from '../codec/writer.ts';
 import type { Log } from '../log.ts';
+import { AccessControl } from '../rest/access-control.ts';
 import type { Tls } from '../tls.ts';
+import type { Tokens } from '../tokens.ts';
 import type { Tracing } from '../tracing/tracing.ts';
 import type { Address, AddressBook } from './address-book.ts';
 import { Dialer } from './dialer.ts';
@@ -25,7 +27,7 @@ export interface MeshOptions {
   readonly nonce: number;
   readonly isKnownProcess: IsKnownProcess;
   readonly cluster: string;
-  readonly token: string | undefined;
+  readonly tokens: Tokens;
   /** The streaming RPC between nodes, from `loadTalkMethod`. */
   readonly talkMethod: MethodDefinition<Frame, Frame>;
   /** Returns the TLS certificates for new connections, or undefined if TLS is off. */
@@ -128,11 +130,11 @@ export class Mesh {
   /** Connects to an address, and reconnects whenever the stream is lost. */
   dial(address: string): void {
     if (this.#isStopped || this.#dialers.has(address) || this.#ownAddresses.has(address)) return;
-    const { talkMethod, tls, token, route, onRefused } = this.#options;
+    const { talkMethod, tls, tokens, route, onRefused } = this.#options;
     const dialer = new Dialer(route(address), {
       talkMethod,
       tls,
-      token,
+      tokens,
       onOpened: (stream) => stream.sendHello(this.#createHello()),
       onRefused: (reason) => onRefused(address, reason),
       listener: this.#createListener(address),
@@ -142,11 +144,11 @@ export class Mesh {
 
   /** Accepts a stream that a peer has opened. */
   accept(call: ServerDuplexStream<Frame, Frame>): void {
-    const { token } = this.#options;
+    const authorization = call.metadata.get('authorization')[0]?.toString();
     // grpc-js ends the call with the status of an emitted error.
     const refuse = (code: status, details: string) =>
       call.emit('error', Object.assign(new Error(details), { code, details }));
-    if (token !== undefined && call.metadata.get('authorization')[0] !== `Bearer ${token}`)
+    if (!new AccessControl(this.#options.tokens).mayWrite(authorization))
       return void refuse(status.UNAUTHENTICATED, 'the cluster has another token: give the same --token');
     const stream = new PeerStream(call, {
       isOutbound: false,

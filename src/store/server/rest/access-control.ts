@@ -1,5 +1,5 @@
 import { timingSafeEqual } from 'node:crypto';
-import type { Configuration } from '../configuration.ts';
+import type { Tokens } from '../tokens.ts';
 import { Problem } from './problem.ts';
 
 /** Authentication scheme names are case-insensitive (RFC 9110, §11.1). */
@@ -13,22 +13,19 @@ export function isSafeMethod(method: string): boolean {
 }
 
 /**
- * Checks the bearer token of client requests. `token` grants full access and `readToken` read-only access. If
- * no token is configured, every request is allowed.
+ * Checks the bearer token of client requests. If no token is configured, every request is allowed.
  */
 export class AccessControl {
-  readonly #token: Buffer | undefined;
-  readonly #readToken: Buffer | undefined;
+  readonly #tokens: Tokens;
 
-  constructor({ token, readToken }: Pick<Configuration, 'token' | 'readToken'>) {
-    this.#token = token === undefined ? undefined : Buffer.from(token);
-    this.#readToken = readToken === undefined ? undefined : Buffer.from(readToken);
+  constructor(tokens: Tokens) {
+    this.#tokens = tokens;
   }
 
   /** Throws a 401 or 403 `Problem` unless the `Authorization` header permits this method. */
   check(method: string, authorization: string | undefined): void {
-    if (this.#token === undefined || hasToken(authorization, this.#token)) return;
-    if (!hasToken(authorization, this.#readToken))
+    if (this.mayWrite(authorization)) return;
+    if (!this.mayRead(authorization))
       throw new Problem(401, 'Not allowed', 'the cluster requires its token: Authorization: Bearer <token>', [
         'www-authenticate',
         CHALLENGE,
@@ -44,14 +41,22 @@ export class AccessControl {
 
   /** Whether the `Authorization` header grants at least read access. */
   mayRead(authorization: string | undefined): boolean {
-    if (this.#token === undefined) return true;
-    return hasToken(authorization, this.#token) || hasToken(authorization, this.#readToken);
+    return this.mayWrite(authorization) || hasToken(authorization, this.#tokens.current.readOnly);
+  }
+
+  /** Whether the `Authorization` header grants full access, which other nodes need too. */
+  mayWrite(authorization: string | undefined): boolean {
+    const { full } = this.#tokens.current;
+    return full.length === 0 || hasToken(authorization, full);
   }
 }
 
-function hasToken(authorization: string | undefined, token: Buffer | undefined): boolean {
-  if (token === undefined || authorization === undefined || !BEARER_PREFIX.test(authorization)) return false;
+function hasToken(authorization: string | undefined, tokens: readonly string[]): boolean {
+  if (authorization === undefined || !BEARER_PREFIX.test(authorization)) return false;
   const receivedToken = Buffer.from(authorization.replace(BEARER_PREFIX, ''));
   // The constant-time comparison throws if the lengths differ.
-  return receivedToken.length === token.length && timingSafeEqual(receivedToken, token);
+  return tokens.some(
+    (token) =>
+      Buffer.byteLength(token) === receivedToken.length && timingSafeEqual(receivedToken, Buffer.from(token)),
+  );
 }

@@ -1,8 +1,10 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
+import type { ClientTimeouts } from '../../../base/model/client-input.ts';
 import type { Listing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
+import { ticks } from '../../../base/model/time.ts';
 import type { Tracing } from '../tracing/tracing.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
 import { PauseDetector } from './pause-detector.ts';
@@ -34,7 +36,8 @@ interface QueuedRequest {
   readonly operation: Operation;
   readonly reply: ReplyHandler;
   readonly connection: ClientConnection | undefined;
-  /** As a `performance.now()` time. */
+  /** As `performance.now()` times. */
+  readonly receivedAt: number;
   readonly deadline: number;
   /** Whether the client chose the timeout, rather than using the default. */
   readonly hasClientTimeout: boolean;
@@ -117,6 +120,7 @@ export class RequestQueue {
       operation,
       reply,
       connection,
+      receivedAt: now,
       deadline,
       hasClientTimeout: clientTimeoutMs !== undefined,
       isInFlight: false,
@@ -144,14 +148,17 @@ export class RequestQueue {
       pendingCount = 0;
       onReply(results);
     }, timeoutMs ?? this.defaultTimeoutMs);
-    runtime.requestMany(operations, (index, result) => {
+    // A batch is not retried, so its one attempt gets all the time.
+    const total = ticks(Math.floor(timeoutMs ?? 0));
+    const onResult = (index: number, result: OperationResult): void => {
       if (pendingCount === 0) return;
       results[index] = result;
       pendingCount -= 1;
       if (pendingCount > 0) return;
       clearTimeout(timer);
       onReply(results);
-    });
+    };
+    runtime.requestMany(operations, onResult, { attempt: total, total });
   }
 
   /** Lists one page of keys. */
@@ -193,7 +200,7 @@ export class RequestQueue {
     }
     const { operation } = queued;
     queued.isInFlight = true;
-    runtime.request(operation, (result, decision) => {
+    const onReply: ReplyHandler = (result, decision) => {
       const repliedAt = performance.now();
       queued.isInFlight = false;
       const isSafeToRetry = result.kind === 'failed' && result.reason === 'unavailable';
@@ -201,7 +208,8 @@ export class RequestQueue {
       else this.#reply(ticket, result, decision);
       // A large value is slow by nature, which must not look like overload.
       this.#concurrencyLimit.finish(repliedAt - queued.startedAt - this.#transferMs(operation));
-    });
+    };
+    runtime.request(operation, onReply, getClientTimeouts(queued, now));
     return true;
   }
 
@@ -240,6 +248,19 @@ export class RequestQueue {
     this.#timers.cancel(ticket);
     queued.reply(result, decision);
   }
+}
+
+/**
+ * Returns the timeouts of the next attempt if the client has chosen its own. The first attempt is as short as
+ * usual, so that a lost message is soon made up for. Later ones grow, so that a slow reply is waited for.
+ */
+function getClientTimeouts(
+  { receivedAt, deadline, hasClientTimeout }: QueuedRequest,
+  now: number,
+): ClientTimeouts | undefined {
+  if (!hasClientTimeout) return undefined;
+  const total = ticks(Math.max(0, Math.floor(deadline - now)));
+  return { attempt: ticks(Math.min(total, Math.floor(2 * (now - receivedAt)))), total };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { assert } from '../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
-import type { WatchOptions } from '../../../base/model/client-input.ts';
+import type { ClientTimeouts, WatchOptions } from '../../../base/model/client-input.ts';
 import { type Key, type NodeId, type RequestId, requestId } from '../../../base/model/ids.ts';
 import type { GetVersion, KeyPage, Listing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
@@ -41,7 +41,7 @@ export interface RuntimeEnvironment {
   /** Appends an entry to the write-ahead log. `Runtime.onAppendDurable` must be called in response. */
   readonly append: (index: number, entry: LogEntry) => void;
   /** Replaces the log up to index `upTo`. `Runtime.onSnapshotDurable` must be called in response. */
-  readonly snapshot: (upTo: number, entries: readonly LogEntry[]) => void;
+  readonly snapshot: (upTo: number, entries: Iterable<LogEntry>) => void;
   /** Receives a note, a diagnostic event from the core. */
   readonly note: (note: Note) => void;
   /** Called when a step throws, which leaves the node's state invalid. */
@@ -140,19 +140,21 @@ export class Runtime implements Effects {
     this.#step({ kind: 'snapshotted', now: this.#now, upTo });
   }
 
-  request(operation: Operation, onReply: ReplyHandler): void {
+  request(operation: Operation, onReply: ReplyHandler, timeouts?: ClientTimeouts): void {
     const request = this.#registerOperation(onReply);
-    this.#step({ kind: 'requested', now: this.#now, request, operation });
+    this.#step({ kind: 'requested', now: this.#now, request, operation, timeouts });
   }
 
   /** Starts several independent operations in one step. `onReply` is called once for each. */
   requestMany(
     operations: readonly Operation[],
     onReply: (index: number, result: OperationResult) => void,
+    timeouts?: ClientTimeouts,
   ): void {
     const requests = operations.map((operation, index) => ({
       request: this.#registerOperation((result) => onReply(index, result)),
       operation,
+      timeouts,
     }));
     this.#step({ kind: 'requested-many', now: this.#now, requests });
   }
@@ -209,7 +211,7 @@ export class Runtime implements Effects {
     this.#environment.append(index, entry);
   }
 
-  snapshot(upTo: number, entries: readonly LogEntry[]): void {
+  snapshot(upTo: number, entries: Iterable<LogEntry>): void {
     this.#environment.snapshot(upTo, entries);
   }
 

@@ -21,7 +21,7 @@ export interface Engine {
   /** Appends entries, starting at log index `firstIndex`. Resolves when they are durable. */
   write(firstIndex: number, entries: readonly LogEntry[]): Promise<void>;
   /** Replaces all entries before index `upTo` with a snapshot. Resolves when the snapshot is durable. */
-  writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void>;
+  writeSnapshot(upTo: number, entries: Iterable<LogEntry>): Promise<void>;
   close(): Promise<void>;
 }
 

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { type NodeId, nodeId } from '../../../base/model/ids.ts';
+import { PRIVATE_FOLDER_MODE } from '../../../base/os/make-folder.ts';
 import { getErrorCode } from '../error-details.ts';
 import type { Address } from '../grpc/address-book.ts';
 import { DEFAULT_STORAGE, type Engine, type StorageName } from './engine.ts';
@@ -64,7 +65,7 @@ export class DataFolder {
       return new DataFolder(undefined, identity, new MemoryEngine(), undefined);
     }
     try {
-      if (!existsSync(path)) mkdirSync(path);
+      if (!existsSync(path)) mkdirSync(path, PRIVATE_FOLDER_MODE);
     } catch (error) {
       throw toStorageError(error, path);
     }

@@ -90,7 +90,7 @@ export class GroupCommit {
     this.#writesDone = new Promise((resolve) => setImmediate(resolve)).then(() => this.#flushPending());
   }
 
-  snapshot(upTo: number, entries: readonly LogEntry[]): void {
+  snapshot(upTo: number, entries: Iterable<LogEntry>): void {
     const write = () => this.#engine.writeSnapshot(upTo, entries);
     this.#snapshotDone = this.#writeWithRetries(write, this.#snapshotNotifier, MAX_SNAPSHOT_RETRY_MS).then(
       (isWritten) => {

@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { type Database, open, type RootDatabase } from 'lmdb';
+import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
 import { logEntryField } from '../../format/log-entry.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';
@@ -66,7 +67,16 @@ export class LmdbEngine implements Engine {
       // With `overlappingSync` off, a write resolves only once it is on disk. With `eventTurnBatching` off,
       // lmdb-js starts no batches of its own, whose unhandled rejections would crash the process.
       const syncOptions = { overlappingSync: false, eventTurnBatching: false } as const;
-      this.#root = open({ path, noSubdir: true, maxDbs: 4, encoding: 'binary', ...syncOptions });
+      // lmdb-js passes this to `mdb_env_open`, although its types omit it.
+      const permissions = { permissionsMode: PRIVATE_FILE_MODE };
+      this.#root = open({
+        path,
+        noSubdir: true,
+        maxDbs: 4,
+        encoding: 'binary',
+        ...syncOptions,
+        ...permissions,
+      });
       this.#meta = this.#root.openDB({ name: 'meta', encoding: 'json' });
       this.#lowLog = this.#root.openDB({ name: 'log', encoding: 'binary', keyEncoding: 'uint32' });
       this.#highLog = this.#root.openDB({ name: 'high', encoding: 'binary' });
@@ -117,7 +127,8 @@ export class LmdbEngine implements Engine {
     });
   }
 
-  async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
+  async writeSnapshot(upTo: number, snapshot: Iterable<LogEntry>): Promise<void> {
+    const entries = [...snapshot];
     await this.#commitInChunks(entries, (entry, position) =>
       this.#snapshotEntries.put([upTo, position], encode(entry)),
     );

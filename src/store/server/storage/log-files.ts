@@ -2,6 +2,7 @@ import { constants, write } from 'node:fs';
 import { type FileHandle, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
 import { encodeBatch } from './batch.ts';
 import type { Engine, Recovery } from './engine.ts';
@@ -55,6 +56,8 @@ export class LogFileEngine implements Engine {
   #needsNewFile = false;
   /** The index of the last snapshot attempt, so that retrying it does not start yet another log file. */
   #lastSnapshotIndex = 0;
+  /** The index after the last entry that is in the log files, or is being written to them. */
+  #endIndex = Number.POSITIVE_INFINITY;
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -77,6 +80,7 @@ export class LogFileEngine implements Engine {
     const lastLogIndex = logIndexes.at(-1);
     if (lastLogIndex !== undefined) await rewriteFile(this.#path('log', lastLogIndex));
     await this.#removeObsolete(snapshotIndex);
+    this.#endIndex = nextIndex;
     // The node cannot tell from compacted entries how long the log is. Best effort: the disk may be full.
     if (recovered.isLogLong || logIndexes.length > MAX_FILES)
       await this.writeSnapshot(nextIndex, recovered.compacted()).catch(() => {});
@@ -89,6 +93,7 @@ export class LogFileEngine implements Engine {
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
+    this.#endIndex = firstIndex + entries.length;
     if (this.#needsNewFile) await this.close();
     this.#file ??= await this.#openFile(firstIndex);
     const batch = encodeBatch({ firstIndex, entries });
@@ -103,7 +108,7 @@ export class LogFileEngine implements Engine {
     if (this.#position > MAX_FILE_BYTES) this.#needsNewFile = true;
   }
 
-  async writeSnapshot(snapshotIndex: number, entries: readonly LogEntry[]): Promise<void> {
+  async writeSnapshot(snapshotIndex: number, entries: Iterable<LogEntry>): Promise<void> {
     if (snapshotIndex !== this.#lastSnapshotIndex) this.#needsNewFile = true;
     this.#lastSnapshotIndex = snapshotIndex;
     await replaceFile(this.#path('snapshot', snapshotIndex), encodeSnapshot(entries));
@@ -112,13 +117,14 @@ export class LogFileEngine implements Engine {
 
   /** Closes the current log file. A later write opens a new one. */
   async close(): Promise<void> {
-    await this.#file?.close();
+    const file = this.#file;
     this.#file = undefined;
     this.#needsNewFile = false;
+    await file?.close();
   }
 
   async #openFile(firstIndex: number): Promise<FileHandle> {
-    const file = await open(this.#path('log', firstIndex), DURABLE_WRITE_FLAGS);
+    const file = await open(this.#path('log', firstIndex), DURABLE_WRITE_FLAGS, PRIVATE_FILE_MODE);
     try {
       await syncFolder(this.#folder);
     } catch (error) {
@@ -159,10 +165,13 @@ export class LogFileEngine implements Engine {
   async #removeObsolete(snapshotIndex: number): Promise<void> {
     const oldSnapshots = (await this.#findIndexes('snapshot')).filter((index) => index < snapshotIndex);
     const logIndexes = await this.#findIndexes('log');
-    // A log file is fully covered if the next one starts at or before `snapshotIndex`.
+    // A log file is fully covered if the next one starts at or before `snapshotIndex`, or the log ends there.
     const replacedLogs = logIndexes.filter(
-      (_, fileIndex) => (logIndexes[fileIndex + 1] ?? Number.POSITIVE_INFINITY) <= snapshotIndex,
+      (firstIndex, fileIndex) =>
+        firstIndex < snapshotIndex && (logIndexes[fileIndex + 1] ?? this.#endIndex) <= snapshotIndex,
     );
+    // No write is in flight then, and a file frees its space only once it is closed.
+    if (this.#endIndex <= snapshotIndex) await this.close();
     for (const index of oldSnapshots) await rm(this.#path('snapshot', index), { force: true });
     for (const firstIndex of replacedLogs) await rm(this.#path('log', firstIndex), { force: true });
   }
@@ -189,20 +198,20 @@ async function rewriteFile(path: string): Promise<void> {
 }
 
 /** Encodes a snapshot as batches. A final empty one, whose index is the entry count, marks the end. */
-function* encodeSnapshot(entries: readonly LogEntry[]): Iterable<Buffer> {
-  // The start index and the size of the current batch.
+function* encodeSnapshot(entries: Iterable<LogEntry>): Iterable<Buffer> {
+  // The current batch, its start index and its size.
+  let batch: LogEntry[] = [];
   let firstIndex = 0;
   let characterCount = 0;
-  for (const [index, entry] of entries.entries()) {
-    const isFull =
-      index - firstIndex >= SNAPSHOT_BATCH_ENTRIES || characterCount >= SNAPSHOT_BATCH_CHARACTERS;
-    if (isFull) {
-      yield encodeBatch({ firstIndex, entries: entries.slice(firstIndex, index) });
-      firstIndex = index;
-      characterCount = 0;
-    }
+  for (const entry of entries) {
+    batch.push(entry);
     characterCount += 'record' in entry ? (entry.record.value?.length ?? 0) : 0;
+    if (batch.length < SNAPSHOT_BATCH_ENTRIES && characterCount < SNAPSHOT_BATCH_CHARACTERS) continue;
+    yield encodeBatch({ firstIndex, entries: batch });
+    firstIndex += batch.length;
+    batch = [];
+    characterCount = 0;
   }
-  if (firstIndex < entries.length) yield encodeBatch({ firstIndex, entries: entries.slice(firstIndex) });
-  yield encodeBatch({ firstIndex: entries.length, entries: [] });
+  if (batch.length > 0) yield encodeBatch({ firstIndex, entries: batch });
+  yield encodeBatch({ firstIndex: firstIndex + batch.length, entries: [] });
 }

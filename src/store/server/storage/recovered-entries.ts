@@ -6,6 +6,12 @@ const COMPACT_AFTER_CHARACTERS = 16 * 1024 * 1024;
 /** A log is long beyond `MIN_ENTRIES` plus this many entries per entry of its compacted state. */
 const COMPACTION_FACTOR = 3;
 const MIN_ENTRIES = 10_000;
+/**
+ * It is also long beyond `MIN_BYTES` plus this multiple of the size of that state. Both are lower than the
+ * limits of a running node, which does not know how much was folded away here and adds its own share to it.
+ */
+const BYTES_FACTOR = 1.2;
+const MIN_BYTES = 8 * 1024 * 1024;
 
 /**
  * Accumulates log entries during recovery. A frequently written key has many entries, so a whole log may not
@@ -47,9 +53,11 @@ export class RecoveredEntries {
 
   /** Whether a snapshot would be much shorter than the log. */
   get isLogLong(): boolean {
+    const state = this.#compactedState;
+    if (state === undefined) return false;
     return (
-      this.#compactedState !== undefined &&
-      this.#entryCount > MIN_ENTRIES + COMPACTION_FACTOR * this.#compactedState.entryCount
+      this.#entryCount > MIN_ENTRIES + COMPACTION_FACTOR * state.entryCount ||
+      state.appliedBytes > MIN_BYTES + BYTES_FACTOR * state.bytes
     );
   }
 

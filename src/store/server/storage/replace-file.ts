@@ -1,6 +1,7 @@
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
 
 /**
  * Replaces a file atomically and durably, by writing a temporary file, syncing it and renaming it. After a
@@ -8,7 +9,7 @@ import { dirname } from 'node:path';
  */
 export async function replaceFile(path: string, content: string | Iterable<Uint8Array>): Promise<void> {
   const temporaryPath = getTemporaryPath(path);
-  const file = await open(temporaryPath, 'w');
+  const file = await open(temporaryPath, 'w', PRIVATE_FILE_MODE);
   try {
     await writeFile(file, content);
     await file.sync();
@@ -49,7 +50,7 @@ export function replaceFileSync(path: string, text: string): void {
 }
 
 function withFile(path: string, flag: string, callback: (fd: number) => void): void {
-  const fd = openSync(path, flag);
+  const fd = openSync(path, flag, PRIVATE_FILE_MODE);
   try {
     callback(fd);
   } finally {

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PRIVATE_FOLDER_MODE } from '../../../base/os/make-folder.ts';
 import { syncFolder } from './replace-file.ts';
 import { StorageError } from './storage-error.ts';
 
@@ -19,7 +20,7 @@ export async function beginRestore(folder: string): Promise<void> {
       'other',
       `${folder} already belongs to a node: name an empty folder, or one that does not exist`,
     );
-  if (!existsSync(folder)) mkdirSync(folder);
+  if (!existsSync(folder)) mkdirSync(folder, PRIVATE_FOLDER_MODE);
   writeFileSync(join(folder, MARKER_FILE), '');
   await syncFolder(folder);
 }

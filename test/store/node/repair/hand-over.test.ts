@@ -2,7 +2,6 @@ import test from 'ava';
 import { type Key, key, nodeId } from '../../../../src/base/model/ids.ts';
 import type { KeyVersion } from '../../../../src/base/model/version.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
-import { KEYS_PER_PLANNING_STEP } from '../../../../src/store/node/repair/stabilizer.ts';
 import { createTimerId } from '../../../../src/store/node/timer.ts';
 import { AgreedNode } from '../ownership/agreed-node.ts';
 import { epochOf } from '../ownership/epochs.ts';
@@ -137,22 +136,103 @@ test('an owner without records has nothing to hand over', (t) => {
   t.true(isDone(one));
 });
 
-test('a node with many keys plans in several steps, and offers every key before it reports', (t) => {
-  const keys = Array.from({ length: KEYS_PER_PLANNING_STEP + 5 }, (_, nth) => key(`many${nth}`));
-  const one = createOwner(
-    keys.map((each) => ({ kind: 'put', record: { key: each, version: VERSION, value: 'v' } })),
-  );
-  t.deepEqual(offers(one.elapse(STABILIZE)), []);
-  t.false(isDone(one));
-  const offered = new Set<Key>();
-  for (let step = 0; step < keys.length && !isDone(one); step += 1) {
-    one.now += 1000;
-    const entries = offers(one.elapse(STABILIZE)).filter(({ to }) => to === 4);
-    for (const entry of entries) offered.add(entry.key);
-    const confirmed = entries.map((entry) => held(entry.key));
-    for (const from of [3, 4])
-      one.receive(from, { kind: 'offered', held: confirmed, wanted: [], inEpoch: 2 });
-  }
+test('a key that is overwritten before each confirmation does not keep the hand-over from ending', (t) => {
+  const one = createOwner();
+  findOffers(one);
+  const confirmAfterWrites = (first: number, getConfirmed: (counter: number) => number) => {
+    for (let counter = first; counter < first + 20; counter += 1) {
+      const record = { key: KEY, version: { ...VERSION, counter }, value: 'v' };
+      one.receive(2, { kind: 'store', request: undefined, records: [record] });
+      const confirmed = [{ key: KEY, version: { ...VERSION, counter: getConfirmed(counter) } }];
+      for (const from of [3, 4]) one.receive(from, { kind: 'offered', held: confirmed, wanted: [] });
+    }
+  };
+  confirmAfterWrites(2, () => 0);
+  t.false(isDone(one), 'they lack what n1 held when the change began');
+  confirmAfterWrites(22, (counter) => counter - 1);
   t.true(isDone(one));
-  t.is(offered.size, keys.length + 1);
+});
+
+const WINDOW = 8;
+const MANY = Array.from({ length: 100 }, (_, nth) => key(`many${nth}`));
+
+/** Like `createOwner`, with many keys and a small window. */
+function createOwnerOfMany(there: readonly number[], value = 'v', pending = PENDING): AgreedNode {
+  const puts = MANY.map(
+    (each): LogEntry => ({ kind: 'put', record: { key: each, version: VERSION, value } }),
+  );
+  const first: LogEntry = { kind: 'epoch', epoch: epochOf(1, [1, 2, 3]), anew: false };
+  const one = new AgreedNode([first, ...puts], [1, 2, 3], { offersAtOnce: WINDOW });
+  one.start();
+  one.admit(...there);
+  one.adopt(pending);
+  return one;
+}
+
+/** Lets the owner make offers for a long time, which the nodes in `confirming` confirm. Returns the keys by node. */
+function handOver(one: AgreedNode, confirming: readonly number[]): (to: number) => ReadonlySet<Key> {
+  const made: ReturnType<typeof offers> = [];
+  for (let round = 0; round < MANY.length; round += 1) {
+    one.now += 1000;
+    const entries = offers(one.elapse(STABILIZE));
+    made.push(...entries);
+    for (const from of confirming) {
+      const confirmed = entries.filter(({ to }) => to === from).map((entry) => held(entry.key));
+      one.receive(from, { kind: 'offered', held: confirmed, wanted: [] });
+    }
+  }
+  return (to) => new Set(made.filter((entry) => entry.to === to).map((entry) => entry.key));
+}
+
+test('a node with many keys offers every one before it reports', (t) => {
+  const one = createOwnerOfMany([2, 3, 4]);
+  const first = findOffers(one).map((entry) => held(entry.key));
+  for (const from of [3, 4]) one.receive(from, { kind: 'offered', held: first, wanted: [] });
+  t.false(isDone(one), 'no offer is open, but most keys have not been offered');
+  const offered = handOver(one, [3, 4])(4);
+  t.is(new Set([...first.map((entry) => entry.key), ...offered]).size, MANY.length);
+  t.true(isDone(one));
+});
+
+test('a replica that is up and confirms nothing is offered one window of keys, and is waited for', (t) => {
+  const one = createOwnerOfMany([2, 3, 4]);
+  t.is(handOver(one, [3])(4).size, WINDOW);
+  t.false(isDone(one));
+});
+
+test('large values fill a window sooner, and are sent a window at a time', (t) => {
+  const one = createOwnerOfMany([2, 3, 4], 'v'.repeat(3 * 4_096));
+  t.is(handOver(one, [])(4).size, WINDOW / 4);
+  const [sent] = sends(one.receive(4, { kind: 'offered', held: [], wanted: MANY.map((each) => held(each)) }));
+  t.is(sent?.message.kind === 'store' && sent.message.records.length, WINDOW / 4);
+});
+
+test('a replica that is down holds up nobody, and is offered what it missed when it is back', (t) => {
+  const one = createOwnerOfMany([2, 4]);
+  const meanwhile = handOver(one, [4]);
+  t.deepEqual([meanwhile(3).size, meanwhile(4).size], [WINDOW, MANY.length]);
+  t.true(isDone(one));
+  one.admit(3);
+  t.false(isDone(one));
+  t.is(handOver(one, [3, 4])(3).size, MANY.length);
+  t.true(isDone(one));
+});
+
+test('replicas that are down are not left out if no quorum would remain', (t) => {
+  const one = createOwnerOfMany([2]);
+  handOver(one, []);
+  t.false(isDone(one));
+});
+
+test('a former replica keeps the keys that a replica was not offered while it was down', (t) => {
+  // n1 stays an owner, and is no replica of some of its keys any more.
+  const grown = epochOf(2, [1, 2, 3, 4]);
+  const one = createOwnerOfMany([2, 3], 'v', grown);
+  handOver(one, [2, 3]);
+  t.is(one.heldKeys.length, MANY.length);
+  one.admit(4);
+  handOver(one, [2, 3, 4]);
+  const owned = MANY.filter((each) => one.node.getReplicas(each).includes(nodeId(1)));
+  t.true(owned.length < MANY.length - WINDOW);
+  t.deepEqual(one.heldKeys, owned.toSorted());
 });

@@ -7,11 +7,13 @@ import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { Node } from '../../../../src/store/node/node.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
+import { getKeysPerStep } from '../../../../src/store/node/repair/key-sweep.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
 import { createTimerId, type Timer } from '../../../../src/store/node/timer.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 const STABILIZE = createTimerId('stabilize');
+const BUILD_TREES = createTimerId('anti-entropy', 2);
 
 /** The log of a node that holds these keys, all in one version. */
 export function putAll(keys: readonly Key[], counter = 1): readonly LogEntry[] {
@@ -46,6 +48,9 @@ export class Pair {
         ),
     );
     this.#step(1, { kind: 'received', now: tick(this.#now), from: nodeId(2), message: JOIN });
+    // With many keys, a node looks through them in several steps, and compares nothing meanwhile.
+    const stepCount = Math.ceil(Math.max(logs[0].length, logs[1].length) / getKeysPerStep(DRILL));
+    if (stepCount > 1) for (let step = 0; step < stepCount; step += 1) this.stabilize();
   }
 
   node(number: number): Node {
@@ -72,6 +77,7 @@ export class Pair {
 
   /** One of the two begins a round of comparison, which runs to its end. */
   round(by = 1): readonly Message[] {
+    for (const number of [1, 2]) this.#elapse(number, BUILD_TREES);
     this.messages = [];
     this.#elapse(by, createTimerId('anti-entropy'));
     this.stabilize();
@@ -102,6 +108,7 @@ export class Pair {
     this.node(number).step(input, effects);
     for (const effect of effects.take()) {
       if (effect.kind === 'send') this.#deliver(nodeId(number), effect.to, effect.message);
+      if (effect.kind === 'set-timer' && effect.timer === BUILD_TREES) this.#elapse(number, BUILD_TREES);
       if (effect.kind === 'append')
         this.#step(number, { kind: 'appended', now: tick(this.#now), index: effect.index });
     }

@@ -22,7 +22,6 @@ test('each held key is listed once in its slice, whatever was added and removed'
       }
       const slice = (number: number) => [...held].filter((one) => sliceOfKey(one) === number).sort();
       for (const number of [0, 1, 2, 3]) t.deepEqual(index.getKeys(number).toSorted(), slice(number));
-      t.deepEqual([...index.allKeys()].sort(), [...held].sort());
     }),
     { seed: 1, numRuns: 100 },
   );

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { type NodeId, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { Operation, OperationResult } from '../../../../src/base/model/operation.ts';
-import { tick } from '../../../../src/base/model/time.ts';
+import { tick, ticks } from '../../../../src/base/model/time.ts';
 import { KeyQuorum } from '../../../../src/store/node/replication/key-quorum.ts';
 import { PendingOperation } from '../../../../src/store/node/replication/pending-operation.ts';
 import { recordAt, SOME_KEY } from './records.ts';
@@ -26,6 +26,7 @@ function pendingWith(kind: Counted, answers: readonly Answer[]): PendingOperatio
     operation: OPERATIONS[kind],
     receivedAt: tick(0),
     deadline: tick(30),
+    extraTicks: ticks(0),
     keyQuorum: new KeyQuorum([{ replicas, needed: 2 }]),
     targets: {},
     record: recordAt(1),

@@ -7,6 +7,7 @@ import { AccessControl } from '../../../../src/store/server/rest/access-control.
 import { createFastPath } from '../../../../src/store/server/rest/fast-path.ts';
 import type { KvRoutes } from '../../../../src/store/server/rest/kv.ts';
 import type { ResponseWriter } from '../../../../src/store/server/rest/reply.ts';
+import { Tokens } from '../../../../src/store/server/tokens.ts';
 
 const IDLE_MS = 2_000;
 /** Larger than the buffers of both ends of a connection. */
@@ -54,7 +55,7 @@ async function open(t: ExecutionContext): Promise<{ readonly client: Socket; rea
       response.end(BODY);
     },
   } as unknown as KvRoutes;
-  const accessControl = new AccessControl({ token: undefined, readToken: undefined });
+  const accessControl = new AccessControl(new Tokens({}));
   const ignore = (): void => {};
   const lane = createFastPath({
     kv,

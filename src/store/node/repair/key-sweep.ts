@@ -1,0 +1,89 @@
+import type { Key, NodeId } from '../../../base/model/ids.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import type { ReplicaPlacement } from '../ring/joint-ring.ts';
+import type { Settings } from '../settings.ts';
+
+/** Looking at a key costs less than offering it, so a step looks at this many keys for each offer it may make. */
+const KEYS_PER_OFFER = 4;
+
+/** Returns how many keys one step of a pass over all keys may look at, so that the node stays responsive. */
+export function getKeysPerStep({ offersAtOnce }: Pick<Settings, 'offersAtOnce'>): number {
+  return KEYS_PER_OFFER * offersAtOnce;
+}
+
+/**
+ * The progress of `Stabilizer` through a node's keys, in their order, for one ring.
+ *
+ * Invariant: each key before the cursor has been offered to all replicas that need it, except the skipped
+ * ones. A replica is skipped while it is down, and the cursor goes back for it when it returns.
+ */
+export class KeySweep {
+  readonly ring: ReplicaPlacement;
+  readonly startedAt: Tick;
+  /** When the cursor last moved forward. */
+  movedAt: Tick;
+  /** The last ring whose sweep was completed, and the rings since whose sweeps were not. */
+  readonly #earlierRings: readonly ReplicaPlacement[];
+  /** The next key is the first at or after this text. Undefined at the end. */
+  #cursor: string | undefined = '';
+  /** The first key that each skipped replica was not offered. */
+  readonly #firstSkippedKeys = new Map<NodeId, Key>();
+
+  /** @param previous the sweep of the ring before, if the node had keys then */
+  constructor(ring: ReplicaPlacement, previous: KeySweep | undefined, now: Tick) {
+    this.ring = ring;
+    this.startedAt = now;
+    this.movedAt = now;
+    if (previous === undefined) this.#earlierRings = [ring];
+    else this.#earlierRings = [...(previous.isComplete ? [] : previous.#earlierRings), previous.ring];
+  }
+
+  get cursor(): string | undefined {
+    return this.#cursor;
+  }
+
+  get isComplete(): boolean {
+    return this.#cursor === undefined && this.#firstSkippedKeys.size === 0;
+  }
+
+  get skippedReplicas(): readonly NodeId[] {
+    return [...this.#firstSkippedKeys.keys()];
+  }
+
+  /** Returns the nodes that were replicas of the key in all earlier rings, and so should have it. */
+  getEarlierReplicas(key: Key, replicaCount: number): readonly NodeId[] {
+    return this.#earlierRings
+      .map((ring) => ring.preferenceList(key, replicaCount))
+      .reduce((common, replicas) => common.filter((replica) => replicas.includes(replica)));
+  }
+
+  /** Whether the key has been offered to each of these replicas, if it needs it. */
+  hasOffered(key: Key, replicas: readonly NodeId[]): boolean {
+    if (this.#cursor !== undefined && key >= this.#cursor) return false;
+    return !replicas.some((replica) => this.#hasSkipped(replica, key));
+  }
+
+  /** @param cursor the first key that has not been looked at; undefined if there is none */
+  moveTo(cursor: Key | undefined, now: Tick): void {
+    if (cursor !== this.#cursor) this.movedAt = now;
+    this.#cursor = cursor;
+  }
+
+  skip(replica: NodeId, key: Key): void {
+    if (!this.#hasSkipped(replica, key)) this.#firstSkippedKeys.set(replica, key);
+  }
+
+  /** Moves the cursor back to the first key that a skipped replica has missed, if that replica is up again. */
+  rewindFor(isUp: (replica: NodeId) => boolean): void {
+    for (const [replica, key] of this.#firstSkippedKeys) {
+      if (!isUp(replica)) continue;
+      this.#firstSkippedKeys.delete(replica);
+      if (this.#cursor === undefined || key < this.#cursor) this.#cursor = key;
+    }
+  }
+
+  #hasSkipped(replica: NodeId, key: Key): boolean {
+    const firstKey = this.#firstSkippedKeys.get(replica);
+    return firstKey !== undefined && firstKey <= key;
+  }
+}
