@@ -73,8 +73,8 @@ function stopProcess(child: ChildProcess): Promise<void> {
   });
 }
 
-/** Linux counts in hundredths of a second. */
-function readCpuMs(pid: number): number {
+/** Processor time of a process; NaN if it has exited. Linux counts in hundredths of a second. */
+export function readCpuMs(pid: number): number {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
     const fields = stat.slice(stat.lastIndexOf(')')).split(' ');

@@ -9,6 +9,7 @@ import { type Kill, measureKills } from './kill.ts';
 import { LoadProcess } from './load-process.ts';
 import { measureOpenLoops, type OpenLoop } from './overload.ts';
 import { measureRates, type Rate } from './rates.ts';
+import { measureRingChanges, type RingChange } from './ring-change.ts';
 import { measureSingleTimes, measureWatchedPuts, type SingleTime } from './single-times.ts';
 import { type Soak, soak } from './soak.ts';
 import * as table from './table.ts';
@@ -18,10 +19,12 @@ import { playYear } from './year/year.ts';
 const HELP = `make bench-live BENCH='…': a cluster of three beside what else is there, in one run
 
 --only memory,log     contestants: ${Object.keys(CONTESTANTS).join(', ')}
---parts rates          parts: rates, times, kill, open, soak; year, by itself
+--parts rates          parts: rates, times, kill, open, soak, ring; year, by itself
 --connections 50,200   of the closed loops
 --rounds 3 --seconds 2 how often each is measured in turn with the bare server, and how long
 --soak 1h              s, m or h
+--keys 1000000        how many the cluster holds while its ring changes; 5000 or more
+--program FILE        the application.cjs of another build, for the part ring
 --for 2h               how long the year lasts: s, m or h
 --node-flags=…         of our nodes, such as --cpu-prof; they are then measured by rates only
 `;
@@ -31,7 +34,9 @@ const { values: options } = parseArgs({
     seconds: { type: 'string', default: '2' },
     rounds: { type: 'string', default: '3' },
     only: { type: 'string', default: Object.keys(CONTESTANTS).join() },
-    parts: { type: 'string', default: 'rates,times,kill,open,soak' },
+    parts: { type: 'string', default: 'rates,times,kill,open,soak,ring' },
+    keys: { type: 'string', default: '1000000' },
+    program: { type: 'string', default: join(repositoryRoot, 'dist/application.cjs') },
     soak: { type: 'string', default: '30s' },
     for: { type: 'string', default: '10m' },
     'node-flags': { type: 'string', default: '' },
@@ -48,6 +53,7 @@ const times: SingleTime[] = [];
 const kills: Kill[] = [];
 const loops: OpenLoop[] = [];
 const soaks: Soak[] = [];
+const ringChanges: RingChange[] = [];
 
 if (options.help) print(HELP);
 else if (parts.includes('year'))
@@ -71,7 +77,12 @@ async function measureAll(): Promise<void> {
     await printTable(table.HEADERS.soaks, orreryNames, async (contestant) =>
       addRow(soaks, await soak(contestant, load, parseSeconds(options.soak)), table.soakLine),
     );
-  report({ rates, times, kills, loops, soaks });
+  if (parts.includes('ring') && names.includes('log')) {
+    print(`\n${table.HEADERS.ringChanges}`);
+    for await (const change of measureRingChanges(options.program, Number(options.keys), load))
+      addRow(ringChanges, change, table.ringChangeLine);
+  }
+  report({ rates, times, kills, loops, soaks, ringChanges });
 }
 
 /** Prints a table: starts, measures and stops one contestant after the other. */

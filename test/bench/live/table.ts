@@ -1,6 +1,7 @@
 import type { Kill } from './kill.ts';
 import type { OpenLoop } from './overload.ts';
 import type { Rate } from './rates.ts';
+import type { RingChange } from './ring-change.ts';
 import type { SingleTime } from './single-times.ts';
 import type { Soak } from './soak.ts';
 import { isMet, type Target } from './targets.ts';
@@ -34,6 +35,7 @@ export const HEADERS = {
     'failed',
   ]),
   soaks: line('soak', ['seconds', 'answered', 'failed', 'MB first', 'MB last', 'growth']),
+  ringChanges: line('change of the ring', ['seconds', 'cpu s', 'turn ms', '× memory', 'failed', 'suspected']),
   targets: line('target', ['wanted', 'measured', 'by cpu', 'met']),
 };
 
@@ -90,6 +92,17 @@ export function soakLine({ name, seconds, answered, failures, resident, growth }
     megabytes(resident[0]),
     megabytes(resident.at(-1)),
     `${(100 * growth).toFixed(1)} %`,
+  ]);
+}
+
+export function ringChangeLine(row: RingChange): string {
+  return line(row.name, [
+    row.seconds.toFixed(1),
+    row.cpuSeconds.toFixed(1),
+    row.longestTurnMs.toFixed(0),
+    row.memoryOfRest.toFixed(2),
+    `${row.failures}`,
+    `${row.suspicions}`,
   ]);
 }
 

@@ -1,6 +1,7 @@
 import type { Kill } from './kill.ts';
 import type { OpenLoop } from './overload.ts';
 import type { Rate } from './rates.ts';
+import type { RingChange } from './ring-change.ts';
 import type { SingleTime } from './single-times.ts';
 import type { Soak } from './soak.ts';
 
@@ -11,6 +12,7 @@ export interface Results {
   readonly kills: readonly Kill[];
   readonly loops: readonly OpenLoop[];
   readonly soaks: readonly Soak[];
+  readonly ringChanges: readonly RingChange[];
 }
 
 /** A measured figure, and the bounds that it should keep. */
@@ -52,6 +54,17 @@ export function listTargets(results: Results): readonly Target[] {
       value: growth,
       max: 0.1,
     })),
+    ...results.ringChanges.flatMap(listRingChangeTargets),
+  ];
+}
+
+function listRingChangeTargets({ name, ...row }: RingChange): readonly Target[] {
+  return [
+    { what: `${name}: seconds`, value: row.seconds, max: 300 },
+    { what: `${name}: longest turn, ms of cpu`, value: row.longestTurnMs, max: 250 },
+    { what: `${name}: memory, of that at rest`, value: row.memoryOfRest, max: 1.3 },
+    { what: `${name}: failed requests`, value: row.failures, max: 0 },
+    { what: `${name}: suspicions`, value: row.suspicions, max: 0 },
   ];
 }
 
