@@ -3,6 +3,9 @@
  * traces, so this file derives their parameters from the scenario.
  */
 
+import { checkExpiry } from '../../store/checks/expiry.ts';
+import { checkIdempotency } from '../../store/checks/idempotency.ts';
+import { hasCapacity } from '../../store/node/cache/cache-settings.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { type Key, type RequestId, requestId } from '../../base/model/ids.ts';
@@ -74,7 +77,10 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
     checkRingAgreement(trace, { clusterOf: createClusterLookup(scenario) }),
   // Whether the rings that the nodes adopt by consensus are consistent.
   'agreed-ring': ({ trace, scenario }) =>
-    checkAgreedRing(trace, { clusterOf: createClusterLookup(scenario) }),
+    checkAgreedRing(trace, {
+      clusterOf: createClusterLookup(scenario),
+      haltCount: scenario.acts.filter((act) => act.kind === 'steer' && act.command === 'halt').length,
+    }),
   'detector-completeness': ({ trace, scenario }) =>
     checkDetectorCompleteness(trace, { withinTicks: getRemovalDeadlineTicks(scenario) }),
   'detector-accuracy': ({ trace, scenario }) =>
@@ -88,7 +94,19 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
     checkMinimalMovement(trace, { createPreferenceLists: createPreferenceListsFactory(scenario) }),
   'complete-listings': ({ trace, scenario }) =>
     checkCompleteListings(trace, { settleTicks: computeSettleTicks(scenario) }),
-  watches: ({ trace }) => checkWatches(trace),
+  watches: ({ trace, scenario }) => {
+    const settings = resolveSettings(scenario);
+    const keepsValues = settings.agreedRing && !hasCapacity(settings);
+    return checkWatches(trace, { tombstoneTicks: settings.hintLifeTicks, keepsValues });
+  },
+  expiry: ({ trace, scenario }) => {
+    const { expiryIntervalTicks, operationTimeoutTicks } = resolveSettings(scenario);
+    // A replica waits one interval for the primary, and may then need a round of consensus.
+    return checkExpiry(trace, { graceTicks: 3 * expiryIntervalTicks + 2 * operationTimeoutTicks });
+  },
+  idempotency: ({ trace, scenario }) =>
+    // With 0, tombstones are never purged.
+    checkIdempotency(trace, { memoryTicks: resolveSettings(scenario).hintLifeTicks || Infinity }),
   'bounded-stall': ({ trace }) => checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }),
   staleness: ({ trace, wanted }) => checkStaleness(trace, { maxAgeTicks: parseTickLimit(wanted) }),
   convergence: ({ trace }) => checkConvergence(trace),

@@ -141,6 +141,8 @@ export class ClientHistory {
     switch (event.kind) {
       case 'requested': {
         const { request, operation, client, tick } = event;
+        // The repetition of an acknowledged write is no operation of its own: it must have no effect.
+        if (operation.token?.repeated === true) return undefined;
         const process = client === undefined ? `r${request}` : this.#formatProcess(client);
         this.#pendingCalls.set(request, { process, client, operation });
         const call = this.#createEvent('invoke', process, operation, tick);

@@ -14,7 +14,6 @@ import { Watchers, type WatchersWorld } from './watchers.ts';
 
 /** What `Clients` needs from its environment. The simulator's implementation is `RequestQueue`. */
 export interface ClientsWorld extends WatchersWorld {
-  readonly now: number;
   /** Sends a batch of operations to a host. Each operation gets its own reply. */
   send(host: number, operations: readonly ClientOperation[]): void;
   sendListing(host: number, client: number, requestId: number, listing: Listing): void;
@@ -57,6 +56,8 @@ interface Client {
   attemptCount: number;
   readonly knownValues: KnownValues;
   readonly pendingOperations: ClientOperation[];
+  /** Its acknowledged writes that have an idempotency key, ready to be sent again. */
+  readonly repeatableWrites: Operation[];
   /** The request ID of the key listing that the client is waiting for. */
   pendingListingId: number | undefined;
   /** The key after which the next page of the listing starts. */
@@ -66,6 +67,7 @@ interface Client {
 /** The purposes of a turn's random draws. `draw-operation.ts` has the others, and shares the value 4. */
 const COORDINATOR_DRAW = 4;
 const LISTING_DRAW = 5;
+const REPEAT_DRAW = 6;
 
 /**
  * The clients of a workload. In each turn, a client generates a batch of operations, sends it to a
@@ -105,6 +107,7 @@ export class Clients {
       attemptCount: 0,
       knownValues: new KnownValues(),
       pendingOperations: [],
+      repeatableWrites: [],
       pendingListingId: undefined,
       cursor: undefined,
     }));
@@ -117,6 +120,7 @@ export class Clients {
       stream: random.openStream('watchers'),
       firstClientNumber: this.#plan.clients * this.#batchSize + 1,
       allocateWatchId: () => this.#allocateRequestId(),
+      lastTick: this.#lastTick,
     });
   }
 
@@ -146,7 +150,7 @@ export class Clients {
     client.turn += 1;
     client.attemptCount = 0;
     if (this.#isListingTurn(client)) this.#sendListing(client);
-    else this.#send(client, this.#drawBatch(client));
+    else this.#send(client, this.#drawRepeat(client) ?? this.#drawBatch(client));
   }
 
   /** Draws whether the client lists keys in this turn, instead of reading or writing. */
@@ -156,16 +160,33 @@ export class Clients {
     return draw(this.#stream, id, turn, LISTING_DRAW, /* attempt */ 0) < threshold(listingShare);
   }
 
+  /** Draws whether the client repeats one of its earlier writes in this turn, and which. */
+  #drawRepeat({ id, turn, repeatableWrites }: Client): readonly Omit<ClientOperation, 'request'>[] | undefined {
+    const { repeats } = this.#plan;
+    if (repeats === undefined || draw(this.#stream, id, turn, REPEAT_DRAW, 0) >= threshold(repeats))
+      return undefined;
+    const operation = repeatableWrites[scale(draw(this.#stream, id, turn, REPEAT_DRAW, 1), repeatableWrites.length)];
+    return operation === undefined ? undefined : [{ client: id, operation }];
+  }
+
   #drawBatch({ id, turn, knownValues }: Client): readonly Omit<ClientOperation, 'request'>[] {
     const operations = drawOperations(this.#plan, this.#stream, id, turn, knownValues);
-    return operations.map((operation, index) => ({ client: id + index * this.#plan.clients, operation }));
+    return operations.map((operation, index) => {
+      const client = id + index * this.#plan.clients;
+      if (this.#plan.repeats === undefined || operation.kind === 'read') return { client, operation };
+      return { client, operation: { ...operation, token: { id: `c${client}.${turn}`, repeated: false } } };
+    });
   }
 
   handleReply(clientNumber: number, requestId: number, result: OperationResult): void {
     const client = this.#getClient(clientNumber);
     const clientOperation = this.#takePendingOperation(client, requestId);
     if (clientOperation === undefined) return;
-    client.knownValues.update(clientOperation.operation, result);
+    const { operation } = clientOperation;
+    const { token } = operation;
+    if (token?.repeated !== true) client.knownValues.update(operation, result);
+    if (token?.repeated === false && result.kind === 'ok')
+      client.repeatableWrites.push({ ...operation, token: { ...token, repeated: true } });
     const isUnavailable = result.kind === 'failed' && result.reason === 'unavailable';
     if (isUnavailable && client.attemptCount <= this.#plan.retries) this.#send(client, [clientOperation]);
     else this.#scheduleNextTurn(client);

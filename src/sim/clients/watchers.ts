@@ -5,6 +5,7 @@ import type { WatchPlan } from '../scenario/workload.ts';
 
 /** What `Watchers` needs from its environment. The simulator's implementation is `RequestQueue`. */
 export interface WatchersWorld {
+  readonly now: number;
   /** Returns the hosts that have started and have not crashed. */
   listRunningHosts(): readonly number[];
   /** Whether the watch's host has neither crashed nor restarted since the watch was opened. */
@@ -37,14 +38,16 @@ interface Watcher {
   position: WatchPosition | undefined;
   /** How many watches it has opened so far. Each opening draws its host anew. */
   openCount: number;
+  /** When it last opened a watch, or disconnected. */
+  switchedAt: number;
 }
 
 /** Ticks between checks of whether the coordinator is still running. */
 const CHECK_INTERVAL_TICKS = 20;
 
 /**
- * Workload clients that watch keys for changes. Each watches through one node until that node crashes, and
- * then resumes at a random live node. A watcher takes time to handle each change, which exercises flow
+ * Workload clients that watch keys for changes. Each watches through one node until that node crashes or
+ * `reconnectTicks` have passed, and then resumes at a random live node. A watcher takes time to handle each change, which exercises flow
  * control.
  */
 export class Watchers {
@@ -53,6 +56,7 @@ export class Watchers {
   readonly #stream: RandomStream;
   readonly #allocateWatchId: () => number;
   readonly #watchers: readonly Watcher[];
+  readonly #lastTick: number;
 
   constructor(
     plan: WatchPlan,
@@ -61,17 +65,21 @@ export class Watchers {
       readonly stream: RandomStream;
       readonly firstClientNumber: number;
       readonly allocateWatchId: () => number;
+      /** After this tick every watcher stays connected, so that it can catch up. */
+      readonly lastTick: number;
     },
   ) {
     this.#plan = plan;
     this.#world = world;
     this.#stream = options.stream;
+    this.#lastTick = options.lastTick;
     this.#allocateWatchId = options.allocateWatchId;
     this.#watchers = Array.from({ length: plan.watcherCount }, (_, index) => ({
       clientNumber: options.firstClientNumber + index,
       watchId: undefined,
       position: undefined,
       openCount: 0,
+      switchedAt: Number.NEGATIVE_INFINITY,
     }));
   }
 
@@ -81,10 +89,17 @@ export class Watchers {
       this.#world.scheduleWatcher('check', index, delayTicks + index);
   }
 
-  /** Called periodically. Opens a new watch if there is none, or if its node has crashed. */
+  /** Called periodically. Disconnects if that is due, and opens a watch if there is none or its node has crashed. */
   checkCoordinator(watcherIndex: number): void {
     const watcher = this.#getWatcher(watcherIndex);
-    if (watcher.watchId === undefined || !this.#world.isWatchOpen(watcher.watchId)) this.#open(watcher);
+    const { now } = this.#world;
+    const { reconnectTicks } = this.#plan;
+    const takesBreaks = reconnectTicks !== undefined && now <= this.#lastTick;
+    const isSwitchDue = takesBreaks && now >= watcher.switchedAt + reconnectTicks;
+    if (watcher.watchId === undefined) {
+      if (isSwitchDue || !takesBreaks) this.#open(watcher);
+    } else if (isSwitchDue) this.#close(watcher);
+    else if (!this.#world.isWatchOpen(watcher.watchId)) this.#open(watcher);
     this.#world.scheduleWatcher('check', watcherIndex, CHECK_INTERVAL_TICKS);
   }
 
@@ -103,10 +118,15 @@ export class Watchers {
     else this.#world.scheduleWatcher('consumed', watcherIndex, Math.max(1, this.#plan.thinkTicks), watchId);
   }
 
-  #open(watcher: Watcher): void {
-    const { clientNumber, watchId: oldWatchId, position: after } = watcher;
-    if (oldWatchId !== undefined) this.#world.closeWatch(oldWatchId);
+  #close(watcher: Watcher): void {
+    if (watcher.watchId !== undefined) this.#world.closeWatch(watcher.watchId);
     watcher.watchId = undefined;
+    watcher.switchedAt = this.#world.now;
+  }
+
+  #open(watcher: Watcher): void {
+    const { clientNumber, position: after } = watcher;
+    this.#close(watcher);
     const runningHosts = this.#world.listRunningHosts();
     // The next `checkCoordinator` tries again.
     if (runningHosts.length === 0) return;

@@ -33,6 +33,8 @@ export interface WatchPlan {
   readonly bufferSize: number;
   /** How long a watcher takes to process an event. */
   readonly thinkTicks: number;
+  /** If set, a watcher alternates between watching and being disconnected, each for this long. */
+  readonly reconnectTicks?: number;
 }
 
 /**
@@ -53,6 +55,8 @@ export interface WorkloadPlan {
   readonly batch?: number;
   /** The fraction of requests that list keys. Defaults to none. */
   readonly lists?: Ratio;
+  /** The fraction of requests that repeat an acknowledged write under its idempotency key. Defaults to none. */
+  readonly repeats?: Ratio;
   readonly startTick: number;
   /**
    * `closed`: a client waits for each reply, then pauses for `thinkTicks`. `open`: a client's requests are

@@ -16,13 +16,14 @@ type AdoptedEpoch = IndexedNote<'epoch-adopted'>;
  * - An epoch number means the same configuration on every node.
  * - Each node's epoch only increases, unless its disk was corrupted.
  * - An epoch's owners are the owners or the target of the previous epoch.
+ * - Epochs that change neither the owners nor the target occur only if an operator halts a change.
  * - At the end of the run, all live owners are in the same epoch and no change is pending.
  *
  * Source: Lamport, Malkhi, Zhou, Reconfiguring a state machine, SIGACT News 2010.
  */
 export function checkAgreedRing(
   trace: StoreTrace,
-  { clusterOf = () => '' }: AgreementOptions = {},
+  { clusterOf = () => '', haltCount = Infinity }: AgreementOptions & { readonly haltCount?: number } = {},
 ): Judgement {
   const adoptionsByCluster = groupBy(trace.adoptedEpochs, ({ event }) => clusterOf(event.node));
   let verdict: Verdict<TraceWitness> =
@@ -37,6 +38,7 @@ export function checkAgreedRing(
       findConflict(adoptions, firstAdoptions) ??
       findRegression(adoptions, trace) ??
       findUnannouncedOwners(firstAdoptions) ??
+      findIdleEpoch(firstAdoptions, haltCount) ??
       findUnsettledEnd(adoptions, trace);
     if (witness !== undefined) verdict = broken(witness);
   }
@@ -92,6 +94,25 @@ function findUnannouncedOwners(firstAdoptions: ReadonlyMap<number, AdoptedEpoch>
     const allowedOwners = [owners.join(), target.join()];
     if (!allowedOwners.includes(adoption.note.owners.join()))
       return createWitness('owners that the epoch before did not name', previousAdoption, adoption);
+  }
+  return undefined;
+}
+
+/** A halt may take three epochs: one that closes an earlier `go-on`, one that pauses, and one that resumes. */
+const EPOCHS_PER_HALT = 3;
+
+/** Returns a witness if more epochs repeat the one before them than the operator's halts explain. */
+function findIdleEpoch(
+  firstAdoptions: ReadonlyMap<number, AdoptedEpoch>,
+  haltCount: number,
+): TraceWitness | undefined {
+  let idleCount = 0;
+  for (const [epochNumber, adoption] of firstAdoptions) {
+    const previousAdoption = firstAdoptions.get(epochNumber - 1);
+    if (previousAdoption === undefined || formatRing(previousAdoption) !== formatRing(adoption)) continue;
+    idleCount += 1;
+    if (idleCount > EPOCHS_PER_HALT * haltCount)
+      return createWitness('an epoch that changes nothing', previousAdoption, adoption);
   }
   return undefined;
 }

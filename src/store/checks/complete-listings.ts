@@ -78,7 +78,7 @@ function findMalformedPage(pages: readonly Page[], trace: StoreTrace): TraceWitn
 }
 
 /** Returns the acknowledged writes to keys that are never deleted and never given a TTL. */
-function findPermanentWrites(trace: StoreTrace): readonly AcknowledgedWrite[] {
+export function findPermanentWrites(trace: StoreTrace): readonly AcknowledgedWrite[] {
   const temporaryKeys = new Set<Key>();
   for (const { operation } of requestedEvents(trace)) {
     const deletes = operation.kind === 'delete' || (operation.kind === 'cas' && operation.value === null);

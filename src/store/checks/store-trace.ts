@@ -1,4 +1,5 @@
 /** The input to the store's checkers: the index of a trace, with the notes that only the store records. */
+import { type RareEvent } from '../../sim/trace/event.ts';
 import type { RequestId } from '../../base/model/ids.ts';
 import {
   type DataEvent,
@@ -23,6 +24,9 @@ export interface StoreRequest extends RequestEvents {
 
 export class StoreTrace extends TraceIndex {
   declare readonly requests: Map<RequestId, StoreRequest>;
+  /** Requests that repeat an acknowledged write under its idempotency key. They are not in `requests`. */
+  readonly repeats = new Map<RequestId, StoreRequest & { readonly original: StoreRequest }>();
+  readonly #requestsByToken = new Map<string, StoreRequest>();
   readonly finalStates: FinalState[] = [];
   /** The batches of records that nodes sent each other to rebalance. */
   readonly transfers: IndexedNote<'records-sent'>[] = [];
@@ -34,6 +38,23 @@ export class StoreTrace extends TraceIndex {
   readonly listings: IndexedEvent<EventOf<'keys-requested' | 'keys-replied'>>[] = [];
   /** Watches being opened and closed, and the changes they delivered. */
   readonly watches: IndexedEvent<EventOf<'watch-opened' | 'watch-told' | 'watch-closed'>>[] = [];
+
+  override add(event: RareEvent): void {
+    if (event.kind === 'requested' && event.operation.token !== undefined)
+      this.#addToken(event.request, event.operation.token.id);
+    super.add(event);
+  }
+
+  #addToken(id: RequestId, token: string): void {
+    const original = this.#requestsByToken.get(token);
+    if (original?.replied[0]?.event.outcome.kind === 'ok')
+      this.repeats.set(id, { ...this.createRequest(id), original });
+    else this.#requestsByToken.set(token, this.#getRequest(id));
+  }
+
+  protected override findOrAddRequest(id: RequestId): RequestEvents {
+    return this.repeats.get(id) ?? super.findOrAddRequest(id);
+  }
 
   protected override addDataEvent(position: number, event: DataEvent): void {
     if (event.kind === 'surveyed') this.finalStates.push(event);

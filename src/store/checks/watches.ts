@@ -1,3 +1,6 @@
+import { findPermanentWrites } from './complete-listings.ts';
+import { type AcknowledgedWrite } from './writes.ts';
+import { type IndexedEvent } from '../../check/trace/trace-index.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
@@ -19,6 +22,7 @@ type Change = Extract<Notification['told'], { readonly kind: 'changed' }>;
 interface ReceivedChange {
   readonly event: Notification;
   readonly change: Change;
+  readonly position: number;
 }
 
 /** A watching client. It may open several watches in turn, on different nodes. */
@@ -26,6 +30,20 @@ interface Watcher {
   readonly opened: WatchOpened;
   /** The changes that the client received, by key, in order. */
   readonly received: Map<Key, ReceivedChange[]>;
+  readonly watches: WatchStart[];
+}
+
+/** The start of one watch, which ends with its first `reached` event. */
+interface WatchStart {
+  readonly opened: IndexedEvent<WatchOpened>;
+  reached: IndexedEvent | undefined;
+}
+
+export interface WatchOptions {
+  /** How long nodes must keep a tombstone. */
+  readonly tombstoneTicks: number;
+  /** False if a quorum may lack an acknowledged value: in a cache, or without an agreed ring. */
+  readonly keepsValues: boolean;
 }
 
 /**
@@ -35,34 +53,48 @@ interface Watcher {
  * - A node that has no record of the key reports a delete without a version. That must follow a value.
  * - Versions never decrease, and come from writes that did not fail.
  * - No received change is lost: at the end of the run, some node has that version or a newer version.
- * - If the run healed all faults, the last change received is the newest version on any node.
+ * - If the run healed all faults, the last change received is the newest version on any node, also
+ *   if that is a deletion whose tombstone was purged too early.
+ *
+ * A watch sends its first `reached` after all values that were acknowledged before it began. If the run healed
+ * all faults, the last watch of each watcher has sent one.
  */
-export function checkWatches(trace: StoreTrace): Judgement {
+export function checkWatches(trace: StoreTrace, options: WatchOptions): Judgement {
   const watchers = collectWatchers(trace);
   const changes = [...watchers.values()].flatMap(({ received }) => [...received.values()].flat());
   const seen = `${formatCount(changes.length, 'change')} sent to ${formatCount(watchers.size, 'watcher')}`;
   if (changes.length === 0) return { verdict: undecided('no watcher received a change'), seen };
-  return { verdict: checkEachWatcher(trace, [...watchers.values()]), seen };
+  return { verdict: checkEachWatcher(trace, [...watchers.values()], options), seen };
 }
 
-function collectWatchers(trace: StoreTrace): ReadonlyMap<number, Watcher> {
+export function collectWatchers(trace: StoreTrace): ReadonlyMap<number, Watcher> {
   const watchers = new Map<number, Watcher>();
   const watcherByWatch = new Map<number, Watcher>();
-  for (const { event } of trace.watches) {
+  const starts = new Map<number, WatchStart>();
+  for (const { event, position } of trace.watches) {
     if (event.kind === 'watch-opened') {
-      const watcher = getOrAdd(watchers, event.client, () => ({ opened: event, received: new Map() }));
+      const watcher = getOrAdd(watchers, event.client, () => ({ opened: event, received: new Map(), watches: [] }));
+      const start = { opened: { event, position }, reached: undefined };
+      watcher.watches.push(start);
+      starts.set(event.watch, start);
       watcherByWatch.set(event.watch, watcher);
     }
-    if (event.kind !== 'watch-told' || event.told.kind !== 'changed') continue;
+    if (event.kind !== 'watch-told') continue;
+    if (event.told.kind === 'reached') {
+      const start = starts.get(event.watch);
+      if (start !== undefined) start.reached ??= { event, position };
+      continue;
+    }
     const received = watcherByWatch.get(event.watch)?.received;
-    if (received !== undefined) addToList(received, event.told.key, { event, change: event.told });
+    if (received !== undefined) addToList(received, event.told.key, { event, change: event.told, position });
   }
   return watchers;
 }
 
-function checkEachWatcher(trace: StoreTrace, watchers: readonly Watcher[]): Verdict<TraceWitness> {
+function checkEachWatcher(trace: StoreTrace, watchers: readonly Watcher[], options: WatchOptions): Verdict<TraceWitness> {
   const writtenValues = new WrittenValues(trace);
   const copies = findCopiesByKey(trace);
+  const permanentWrites = options.keepsValues ? findPermanentWrites(trace).filter(isOnMajority) : [];
   for (const watcher of watchers) {
     for (const [key, received] of watcher.received) {
       const violation =
@@ -73,12 +105,16 @@ function checkEachWatcher(trace: StoreTrace, watchers: readonly Watcher[]): Verd
         findUndurableChange(key, received, copies.get(key) ?? []);
       if (violation !== undefined) return broken(violation);
     }
+    const earlyStart = findEarlyReached(watcher, permanentWrites);
+    if (earlyStart !== undefined) return broken(earlyStart);
     // Without healing, a change may never reach the watched node.
     if (trace.healed === undefined) continue;
     for (const [key, keyCopies] of copies) {
       const missedChange = findUndeliveredChange(watcher, key, findNewestCopy(keyCopies));
       if (missedChange !== undefined) return broken(missedChange);
     }
+    const violation = findForgottenDeletion(trace, watcher, options) ?? findMissingReached(watcher);
+    if (violation !== undefined) return broken(violation);
   }
   return holds;
 }
@@ -180,6 +216,55 @@ function findUndeliveredChange(
     toFinalStateEvent(newestCopy),
   ];
   return { kind: 'a newest version that was not sent', why, events };
+}
+
+function isOnMajority({ decision: { note } }: AcknowledgedWrite): boolean {
+  return 2 * (note.copies ?? 0) > (note.replicas?.length ?? 0);
+}
+
+/** Finds a new watch that sent `reached` before a value that had been acknowledged when it began. */
+function findEarlyReached(
+  { watches, received }: Watcher,
+  writes: readonly AcknowledgedWrite[],
+): TraceWitness | undefined {
+  for (const { opened, reached } of watches) {
+    if (reached === undefined || opened.event.after !== undefined) continue;
+    for (const { key, version, replied } of writes) {
+      if (replied.position > opened.position || !isSelected(key, opened.event.selection)) continue;
+      const last = received.get(key)?.findLast(({ position }) => position < reached.position)?.change.version;
+      if (last !== undefined && compareVersions(last, version) >= 0) continue;
+      const why = `watcher ${opened.event.client} received its first position before ${key} as ${formatVersion(version)}`;
+      return { kind: 'a start that was incomplete', why, events: [replied.event, opened.event, reached.event] };
+    }
+  }
+  return undefined;
+}
+
+function findMissingReached({ watches }: Watcher): TraceWitness | undefined {
+  const last = watches.at(-1);
+  if (last === undefined || last.reached !== undefined) return undefined;
+  const { event } = last.opened;
+  const why = `watcher ${event.client} never received a position from node ${event.node}`;
+  return { kind: 'a start that did not end', why, events: [event] };
+}
+
+/** Finds a watcher that was left with a value, whose tombstone was purged before its time. */
+function findForgottenDeletion(
+  { purgedTombstones }: StoreTrace,
+  { opened, received }: Watcher,
+  { tombstoneTicks, keepsValues }: WatchOptions,
+): TraceWitness | undefined {
+  if (!keepsValues) return undefined;
+  for (const { event, note } of purgedTombstones) {
+    const last = received.get(note.key)?.at(-1);
+    if (last?.change.version === undefined || last.change.value === null) continue;
+    const isDeleted = compareVersions(note.version, last.change.version) > 0;
+    // Later in the run, the tombstone may have had its time.
+    if (!isDeleted || event.tick >= tombstoneTicks) continue;
+    const why = `watcher ${opened.client} never received the deletion of ${note.key}, which node ${event.node} purged too early`;
+    return { kind: 'a deletion that was not sent', why, events: [last.event, event] };
+  }
+  return undefined;
 }
 
 /** Returns true if the watch covers the key. Repeats the store's logic, to keep the checker independent. */

@@ -1,3 +1,4 @@
+import { hasCapacity } from './cache/cache-settings.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import { type Ticks, ticks } from '../../base/model/time.ts';
@@ -53,6 +54,7 @@ export const CLASSIC: Settings = {
   exchangeIntervalTicks: ticks(100),
   introductionTicks: ticks(0),
   forgetAfterTicks: ticks(100_000),
+  expiryIntervalTicks: ticks(10),
   antiEntropyIntervalTicks: ticks(0),
   watchIntervalTicks: ticks(10),
   watchMemoryKeys: 1_024,
@@ -155,6 +157,8 @@ export const LAN: Settings = {
   forgetAfterTicks: ticks(86_400_000),
   // 3 h: a tombstone outlives every hint.
   hintLifeTicks: ticks(10_800_000),
+  // A watch reports the end of a value within a second, or two if its primary is down.
+  expiryIntervalTicks: ticks(1_000),
   // At least ten rounds of gossip.
   antiEntropyIntervalTicks: ticks(6_000),
   // Bounds the delay caused by a lost message. Each watch sends one small message per member and interval.
@@ -199,6 +203,7 @@ export const DRILL: Settings = {
   evictAfterTicks: speedUp(LAN.evictAfterTicks),
   joinPatienceTicks: speedUp(LAN.joinPatienceTicks),
   stabilizeStaggerTicks: speedUp(LAN.stabilizeStaggerTicks),
+  expiryIntervalTicks: speedUp(LAN.expiryIntervalTicks),
   antiEntropyIntervalTicks: speedUp(LAN.antiEntropyIntervalTicks),
   watchIntervalTicks: speedUp(LAN.watchIntervalTicks),
   hintLifeTicks: speedUp(LAN.hintLifeTicks),
@@ -223,11 +228,13 @@ const PROFILES: Readonly<Record<Profile, Settings>> = { classic: CLASSIC, lan: L
 /**
  * Returns the settings of a profile with the given overrides applied. With an agreed ring the nodes use a
  * majority whatever `quorum` says, so the result has that, for the checkers and explanations that read it.
+ * A capacity turns anti-entropy off, which would copy evicted records back.
  */
 export function resolveSettings(options: {
   readonly profile: Profile;
   readonly settings: Partial<Settings>;
 }): Settings {
   const settings = { ...PROFILES[options.profile], ...options.settings };
+  if (hasCapacity(settings)) settings.antiEntropyIntervalTicks = ticks(0);
   return settings.agreedRing ? { ...settings, quorum: majorityOf(settings.replicas) } : settings;
 }

@@ -152,6 +152,8 @@ export interface Settings extends CacheSettings, Protections {
   readonly stabilizeStaggerTicks: Ticks;
   /** The retry interval for unanswered offers of records. */
   readonly offerRetryTicks: Ticks;
+  /** The interval at which a node deletes expired values. Replicas leave the primary a head start of one. */
+  readonly expiryIntervalTicks: Ticks;
   /** The time in which a node compares its records once with every other member. 0 disables anti-entropy. */
   readonly antiEntropyIntervalTicks: Ticks;
   /**

@@ -16,8 +16,6 @@ const MAX_LEASE_PERCENT_OF_TIMEOUT = 40;
 /**
  * Translates a node's configuration into settings for the core state machine. They are based on the `lan`
  * profile, where one tick is one millisecond, and use majority quorums (R + W > N).
- *
- * A capacity limit turns anti-entropy off, because it would copy evicted records back.
  */
 export function createCoreSettings(replicas: number, configuration: Configuration): Settings {
   const { operationTimeoutMs, cache, prefetch, cacheTtlMs, capacity, expectNodes } = configuration;
@@ -39,7 +37,7 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
       cachePrefetch: prefetch,
       cacheTtlTicks: ticks(cacheTtlMs),
       leaseTicks: ticks(Math.min(LAN.leaseTicks, maxLeaseMs)),
-      ...(capacity === undefined ? {} : { ...parseCapacity(capacity), antiEntropyIntervalTicks: ticks(0) }),
+      ...(capacity === undefined ? {} : parseCapacity(capacity)),
     },
   });
 }

@@ -105,6 +105,7 @@ const FIELDS = {
   // Watches and repair.
   watchIntervalTicks: ticks(1, 'interval at which a watch polls a silent member'),
   watchMemoryKeys: count(0, 1_000_000, 'number of keys whose last reported version a watch remembers'),
+  expiryIntervalTicks: ticks(1, 'interval at which a node deletes values whose time to live has passed'),
   antiEntropyIntervalTicks: ticks(
     0,
     'anti-entropy: time in which a node compares its data with every other member; 0: never',

@@ -21,6 +21,7 @@ const watchField = withCheck(
     key: optional(text(1, 1024), 'single key to watch'),
     room: optional(integer(1, 1_000_000), 'number of events that a watcher can buffer', 16),
     think: optional(durationOrZero, 'time that a watcher takes to process an event', 1),
+    reconnect: optional(duration, 'a watcher disconnects after this time, and resumes as much later'),
   }),
   ({ prefix, key }, reportError) => {
     if (prefix !== undefined && key !== undefined)
@@ -40,6 +41,7 @@ const uncheckedWorkload = objectOf({
   reads: optional(share, 'share of reads', '1/2'),
   batch: optional(integer(1, 1000), 'operations per request, each on a different key'),
   lists: optional(share, 'share of operations that list a page of keys'),
+  repeats: optional(share, 'share of operations that repeat an acknowledged write under its idempotency key'),
   start: optional(tick, 'time of the first operation; 300 by default, 50 in profile classic, 5000 in lan'),
   think: optional(durationOrZero, 'closed loop: pause between a reply and the next request; 10 by default'),
   every: optional(
@@ -79,6 +81,8 @@ function checkWorkload(workload: v.InferOutput<typeof uncheckedWorkload>, report
     rejectBatch('counters cannot be batched', 'a batch of 1, since each increment depends on the last read');
   if (batchSize > 1 && coordinator === 'owner')
     rejectBatch('a batch may span the keys of several owners', 'a batch with coordinator any or one');
+  if (workload.repeats !== undefined && workload.level !== 'cas')
+    reportError(['repeats'], 'only consensus recognizes a repeated write', 'repeats with level: cas');
   if (think !== undefined && every !== undefined)
     reportError(
       ['every'],

@@ -149,6 +149,7 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
     start: plan.startTick,
     batch,
     lists: lists === undefined ? undefined : formatRatio(lists),
+    repeats: plan.repeats === undefined ? undefined : formatRatio(plan.repeats),
     ...(loop.kind === 'closed' ? { think: loop.thinkTicks } : { every: loop.everyTicks }),
     timeout: plan.timeoutTicks,
     retries,
@@ -164,7 +165,7 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
 function toWatchSection(plan: WatchPlan): Fields {
   const { prefix, isSingleKey } = plan.selection;
   const keys = isSingleKey === true ? { key: prefix } : { prefix };
-  return { watchers: plan.watcherCount, ...keys, room: plan.bufferSize, think: plan.thinkTicks };
+  return omitUndefined({ watchers: plan.watcherCount, ...keys, room: plan.bufferSize, think: plan.thinkTicks, reconnect: plan.reconnectTicks });
 }
 
 /**

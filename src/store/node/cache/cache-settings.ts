@@ -96,3 +96,8 @@ export function canServe(coherence: Coherence, level: Level): boolean {
   if (coherence === 'off' || level === 'one') return false;
   return level === 'quorum' || coherence === 'validate' || coherence === 'lease';
 }
+
+/** Whether replicas are limited in size, and so evict values. */
+export function hasCapacity({ capacityEntries, capacityBytes }: CacheSettings): boolean {
+  return capacityEntries + capacityBytes > 0;
+}

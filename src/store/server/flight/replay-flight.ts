@@ -1,3 +1,4 @@
+import { LAN } from '../../node/profiles.ts';
 import { openStream } from '../../../base/lib/random.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { RecorderOptions } from '../../../sim/trace/recorder.ts';
@@ -41,6 +42,8 @@ export function createNodeOptions(header: FlightHeader, recovered: RecoveredLog)
   const { seed, id, incarnation } = header;
   return {
     ...header,
+    // The record of an earlier version lacks the settings that were added since.
+    settings: { ...LAN, ...header.settings },
     recovered,
     openStream: (name) => openStream(seed, `node/n${id}/${incarnation}/${name}`),
   };
