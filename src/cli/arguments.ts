@@ -10,8 +10,13 @@ const REPEATABLE_OPERANDS = ['_', 'testcases', 'names', 'history', 'args'];
 /** Placeholder for the operand `-`, which yargs would drop. */
 export const STANDARD_INPUT = '/dev/stdin';
 
+/** The commands whose operands are keys and values. `-` is one of those too. */
+const KEY_COMMANDS = ['get', 'put', 'delete', 'list', 'watch'];
+
 /** Removes `--` from the arguments, and prefixes each operand after it with `OPERAND_MARK`. */
-export function markOperands(args: readonly string[]): string[] {
+export function markOperands(typedArgs: readonly string[]): string[] {
+  const takesKeys = KEY_COMMANDS.includes(typedArgs[typedArgs[0] === 'store' ? 1 : 0] ?? '');
+  const args = typedArgs.map((arg) => (takesKeys && arg === '-' ? OPERAND_MARK + arg : arg));
   const separatorIndex = args.indexOf('--');
   if (separatorIndex === -1) return [...args];
   return [

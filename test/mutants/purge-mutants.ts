@@ -5,7 +5,7 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-by-age',
     file: 'src/store/node/repair/tombstone-purge.ts',
-    find: 'const comparedAt = purgeCompares ? findOldestComparisonTick(results) : now;',
+    find: 'const comparedAt = purgeCompares ? findOldestComparisonTick(results, now) : now;',
     replace: 'const comparedAt = now;',
     breaks: 'a tombstone is purged by its age alone, even while a replica is away',
   },

@@ -1,6 +1,5 @@
 title: Watchers learn that a value has expired in replicas with a capacity
 why: Such replicas run no anti-entropy, and expiry has a timer of its own
-source: "Redis issue 187, replicas answer keys that have expired, 2011"
 seed: 1
 cluster: { nodes: 3 }
 settings: { capacityEntries: 100 }

@@ -1,6 +1,5 @@
 title: A join ends although an operator sends go-on again and again
 why: A go-on makes a new epoch only if there is a halt to end
-source: Ongaro, Ousterhout, Raft, ATC 2014, §6
 seed: 1
 cluster: { nodes: 4 }
 network: { latency: { min: 1, max: 8 } }

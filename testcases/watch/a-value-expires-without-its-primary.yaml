@@ -1,6 +1,5 @@
 title: Watchers learn that a value has expired, although the primary of its key is down
 why: Every replica ends the value when the primary has not done so in time, and all write the same tombstone
-source: "Redis issue 187, replicas answer keys that have expired, 2011"
 seed: 1
 cluster: { nodes: 3 }
 network: { latency: { min: 1, max: 5 } }

@@ -1,6 +1,5 @@
 title: A watch that has nothing to report still sends a position
 why: A client that loads its state from a watch must know when it is complete
-source: Apache CouchDB, the by-sequence index behind _changes
 seed: 1
 cluster: { nodes: 3 }
 network: { latency: { min: 1, max: 5 } }

@@ -52,6 +52,17 @@ export class SortedTexts<Text extends string> {
     for (let next = blockIndex + 1; next < this.#blocks.length; next += 1) yield* this.#blocks[next] ?? [];
   }
 
+  /**
+   * Yields the strings for which `isBelow` holds, in descending order. It must hold up to some string, and
+   * for no later one. The set must not be modified during the iteration.
+   */
+  *descending(isBelow: (text: string) => boolean): Iterable<Text> {
+    const blocks = this.#blocks;
+    const blockCount = findPartitionPoint(blocks.length, (index) => isBelow(blocks[index]?.[0] ?? ''));
+    yield* blocks[blockCount - 1]?.filter(isBelow).reverse() ?? [];
+    for (let index = blockCount - 2; index >= 0; index -= 1) yield* blocks[index]?.toReversed() ?? [];
+  }
+
   /** Returns the index of the first block whose last string is at or after `text`, or the block count. */
   #findBlock(text: string): number {
     return findPartitionPoint(this.#blocks.length, (index) => (this.#blocks[index]?.at(-1) ?? '') < text);

@@ -1,5 +1,5 @@
 import type { RequestId } from './ids.ts';
-import type { Listing } from './listing.ts';
+import type { RangeListing } from './listing.ts';
 import type { Operation } from './operation.ts';
 import type { KeyVersion } from './version.ts';
 import type { Selection, WatchPosition } from './watch-event.ts';
@@ -18,7 +18,7 @@ export type ClientInput =
   | {
       readonly kind: 'requested-keys';
       readonly request: RequestId;
-      readonly listing: Listing;
+      readonly listing: RangeListing;
     }
   /** A client starts a watch, which lasts until `unwatched` or until this node stops. */
   | ({ readonly kind: 'watched' } & WatchOptions)

@@ -1,3 +1,4 @@
+import { compareText } from '../lib/order.ts';
 import type { Key } from './ids.ts';
 import type { Version } from './version.ts';
 
@@ -6,8 +7,25 @@ export interface Listing {
   readonly prefix: string;
   /** The `next` cursor of the previous page, or undefined for the first page. */
   readonly after: Key | undefined;
-  /** The number of keys to scan, at least 1. Deleted keys count too, so a short page need not be the last. */
+  /** The most keys on the page, at least 1. Only the lack of `next` shows that a short page is the last. */
   readonly limit: number;
+}
+
+/** Narrows a listing to the keys from `start` up to but not including `end`. */
+export interface KeyRange {
+  readonly start: Key | undefined;
+  readonly end: Key | undefined;
+  /** Lists in descending order, so that the keys after `Listing.after` are those below it. */
+  readonly isReversed: boolean;
+}
+
+export interface RangeListing extends Listing {
+  readonly range?: KeyRange;
+}
+
+/** Returns the order of the keys in a listing. */
+export function getKeyOrder({ range }: RangeListing): (a: Key, b: Key) => number {
+  return range?.isReversed === true ? (a, b) => compareText(b, a) : compareText;
 }
 
 /**

@@ -28,6 +28,9 @@ export interface Token {
   readonly repeated: boolean;
 }
 
+/** As the `ttl` of a write that goes through consensus: the value expires when the one that it replaces would. */
+export const KEEP_TTL = 0 as Ticks;
+
 /** The kinds of operations. A value with a `ttl` is deleted at some point after that many ticks. */
 type OperationVariant =
   | { readonly kind: 'create'; readonly key: Key; readonly value: string; readonly ttl?: Ticks }

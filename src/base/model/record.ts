@@ -1,5 +1,5 @@
 import type { Key } from './ids.ts';
-import { type Operation, writtenValue } from './operation.ts';
+import { KEEP_TTL, type Operation, writtenValue } from './operation.ts';
 import { addTicks, type Tick } from './time.ts';
 import { compareVersion, type Version } from './version.ts';
 
@@ -47,11 +47,21 @@ export function isNewer(a: StoredRecord, b: StoredRecord | undefined): boolean {
   return b === undefined || compareVersion(a.version, b.version) > 0;
 }
 
-/** Creates the record for a write. A time to live counts from `now`, the coordinator's clock. */
-export function createRecord(operation: Operation, version: Version, now: Tick): StoredRecord {
+/**
+ * Creates the record for a write. A time to live counts from `now`, the coordinator's clock.
+ * @param replaced the current record, which only consensus knows
+ */
+export function createRecord(
+  operation: Operation,
+  version: Version,
+  now: Tick,
+  replaced?: StoredRecord,
+): StoredRecord {
   const value = writtenValue(operation);
   const record = { key: operation.key, version, value };
   const ttl = value !== null && 'ttl' in operation ? operation.ttl : undefined;
+  if (ttl === undefined) return record;
+  const expires = ttl === KEEP_TTL ? replaced?.expires : addTicks(now, ttl);
   // The spread goes last, because V8 builds such objects much faster.
-  return ttl === undefined ? record : { expires: addTicks(now, ttl), ...record };
+  return expires === undefined ? record : { expires, ...record };
 }

@@ -36,7 +36,7 @@ export type WatchEvent =
       /** Undefined if the quorum has no record of the key, not even a tombstone. */
       readonly version: Version | undefined;
     }
-  /** All changes up to `position` have been reported. A later watch can resume from there. */
+  /** All changes up to `position` have been reported. A later watch can resume from there. Every watch sends one after its existing values. */
   | { readonly kind: 'reached'; readonly position: WatchPosition };
 
 export function isSelected(key: Key, { prefix, isSingleKey }: Selection): boolean {

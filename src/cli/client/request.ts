@@ -76,7 +76,7 @@ const FLAG_ADVICE: Partial<Record<Advice, string>> = {
 };
 
 /** A missing key (404) or an unmet condition (409, 412) is a failure. After a 5xx, the outcome is unknown. */
-function exitStatusFor(status: number): ExitStatus {
+export function exitStatusFor(status: number): ExitStatus {
   if (status < 300) return EXIT.ok;
   if (status === 404 || status === 409 || status === 412) return EXIT.failed;
   return status >= 500 ? EXIT.undecided : EXIT.badInput;
@@ -84,8 +84,8 @@ function exitStatusFor(status: number): ExitStatus {
 
 /**
  * Parses a value as JSON, falling back to a plain string, so that both `put k hello` and `put k '{"a":1}'`
- * work.
- * @throws UserError if it contains a number that would lose precision
+ * work. A number that would not read back as typed, such as `1.10` or `123456e7`, is a string too.
+ * @throws UserError if an object or array contains a number that would lose precision
  */
 export function parseValueArgument(text: string): unknown {
   let value: unknown;
@@ -94,10 +94,12 @@ export function parseValueArgument(text: string): unknown {
   } catch {
     return text;
   }
+  // The line break that `echo` adds does not count.
+  if (typeof value === 'number') return JSON.stringify(value) === text.replace(/\r?\n$/, '') ? value : text;
   const lossyNumber = findLossyNumber(text);
   if (lossyNumber === undefined) return value;
   throw badInput(
-    `${lossyNumber} does not fit into a 64-bit floating-point number: write it as a string, '"${lossyNumber}"'`,
+    `${lossyNumber} does not fit into a 64-bit floating-point number: write it as a string, "${lossyNumber}"`,
   );
 }
 

@@ -31,10 +31,11 @@ export async function shell(client: Client): Promise<ExitStatus> {
   const latencies = new RequestLatencies();
   prompt();
   for await (const line of lines) {
-    const [command = '', key = '', ...rest] = line.trim().split(/\s+/);
+    // The value is the rest of the line, with its own spaces.
+    const [, command = '', key = '', value = ''] = /^(\S*)\s*(\S*)\s*(.*)$/s.exec(line.trim()) ?? [];
     if (command === 'exit' || command === 'quit') break;
     if (command === 'times') out.line(latencies.format().join('\n'));
-    else if (command !== '') await runLine(client, command, key, rest.join(' '), latencies);
+    else if (command !== '') await runLine(client, command, key, value, latencies);
     prompt();
   }
   lines.close();

@@ -29,15 +29,20 @@ export const declareNodeAddressFlags = (parser: Argv<GlobalFlags>) =>
 const declareJsonCommandFlags = (parser: Argv<GlobalFlags>) =>
   declareNodeAddressFlags(parser).option('json', { type: 'boolean', describe: 'print the response as JSON' });
 
+const declareLevelFlags = (parser: Argv<GlobalFlags>) =>
+  declareNodeAddressFlags(parser).option('level', {
+    choices: ['one', 'quorum', 'linearizable', 'cas'] as const,
+    requiresArg: true,
+    defaultDescription: 'quorum',
+    describe: 'consistency level',
+  });
+
 const declareKeyCommandFlags = (parser: Argv<GlobalFlags>) =>
-  declareNodeAddressFlags(parser)
-    .positional('key', { type: 'string', demandOption: true, describe: 'name of the key' })
-    .option('level', {
-      choices: ['one', 'quorum', 'linearizable', 'cas'] as const,
-      requiresArg: true,
-      defaultDescription: 'quorum',
-      describe: 'consistency level',
-    });
+  declareLevelFlags(parser).positional('key', {
+    type: 'string',
+    demandOption: true,
+    describe: 'name of the key',
+  });
 
 export const getCommand = defineCommand({
   command: 'get <key>',
@@ -53,24 +58,55 @@ export const putCommand = defineCommand({
   command: 'put <key> <value>',
   describe: 'write a key of a running cluster',
   builder: (parser) =>
-    declareKeyCommandFlags(parser).positional('value', {
-      type: 'string',
-      demandOption: true,
-      describe: 'value, as JSON or plain text',
-    }),
-  run: async ({ key, value, level, ...flags }) => {
-    const { sendAndPrint, createClient, parseValueArgument } = await import('../client/request.ts');
-    return sendAndPrint(() => createClient(flags).put(key, parseValueArgument(value), { level }));
+    declareKeyCommandFlags(parser)
+      .positional('value', {
+        type: 'string',
+        demandOption: true,
+        describe: 'value, as JSON or plain text; - reads standard input',
+      })
+      .option('text', { type: 'boolean', describe: 'store the value as text, even if it is JSON' })
+      .option('ttl', textFlag('time to live, such as 500ms, 30s, 5m or 2h'))
+      .option('keep-ttl', { type: 'boolean', describe: 'keep the expiry time of the current value' })
+      .option('if-absent', { type: 'boolean', describe: 'write only if the key does not exist' })
+      .option('if-present', { type: 'boolean', describe: 'write only if the key exists' })
+      .option('if-value', textFlag('write only if the key holds this value'))
+      .conflicts({ ttl: 'keep-ttl', 'if-absent': ['if-present', 'if-value'], 'if-present': 'if-value' }),
+  run: async (flags) => {
+    const { put } = await import('../client/keys.ts');
+    return put(flags);
   },
 });
 
 export const deleteCommand = defineCommand({
-  command: 'delete <key>',
-  describe: 'delete a key of a running cluster',
-  builder: declareKeyCommandFlags,
-  run: async ({ key, level, ...flags }) => {
-    const { sendAndPrint, createClient } = await import('../client/request.ts');
-    return sendAndPrint(() => createClient(flags).delete(key, { level }));
+  command: 'delete [key]',
+  describe: 'delete a key of a running cluster, or all keys with a prefix',
+  builder: (parser) =>
+    declareLevelFlags(parser)
+      .positional('key', { type: 'string', describe: 'name of the key' })
+      .option('prefix', textFlag('prefix of the keys to delete'))
+      .option('if-value', textFlag('delete only if the key holds this value'))
+      .conflicts('prefix', ['key', 'if-value']),
+  run: async (flags) => {
+    const { deleteKeys } = await import('../client/keys.ts');
+    return deleteKeys(flags);
+  },
+});
+
+export const listCommand = defineCommand({
+  command: 'list',
+  describe: 'list the keys of a running cluster, in order',
+  builder: (parser) =>
+    declareLevelFlags(parser)
+      .option('prefix', textFlag('prefix of the keys to list'))
+      .option('start', textFlag('list no key below this one'))
+      .option('end', textFlag('list only keys below this one'))
+      .option('reverse', { type: 'boolean', describe: 'list in descending order' })
+      .option('limit', textFlag('maximum number of keys', 'all'))
+      .option('values', { type: 'boolean', describe: 'print the values too' })
+      .option('json', { type: 'boolean', describe: 'print each key as a line of JSON' }),
+  run: async (flags) => {
+    const { list } = await import('../client/keys.ts');
+    return list(flags);
   },
 });
 

@@ -159,6 +159,7 @@ function isMessageRelevant(message: SingleMessage, node: NodeId, focus: Focus): 
     case 'fetch':
     case 'fetched':
     case 'scan':
+    case 'scan-range':
     case 'scanned':
     case 'stored':
     case 'hinted':

@@ -3,9 +3,6 @@
  * traces, so this file derives their parameters from the scenario.
  */
 
-import { checkExpiry } from '../../store/checks/expiry.ts';
-import { checkIdempotency } from '../../store/checks/idempotency.ts';
-import { hasCapacity } from '../../store/node/cache/cache-settings.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { type Key, type RequestId, requestId } from '../../base/model/ids.ts';
@@ -30,6 +27,8 @@ import { checkCounters } from '../../store/checks/counters.ts';
 import { checkDetectorAccuracy } from '../../store/checks/detector-accuracy.ts';
 import { checkDetectorCompleteness } from '../../store/checks/detector-completeness.ts';
 import { checkExactReplicas } from '../../store/checks/exact-replicas.ts';
+import { checkExpiry } from '../../store/checks/expiry.ts';
+import { checkIdempotency } from '../../store/checks/idempotency.ts';
 import { checkMinimalMovement } from '../../store/checks/minimal-movement.ts';
 import { checkNoFabricatedRecord } from '../../store/checks/no-fabricated-record.ts';
 import { checkNoResurrection } from '../../store/checks/no-resurrection.ts';
@@ -39,6 +38,7 @@ import { checkRingAgreement } from '../../store/checks/ring-agreement.ts';
 import { checkStaleness } from '../../store/checks/staleness.ts';
 import { checkUniqueVersions } from '../../store/checks/unique-versions.ts';
 import { checkWatches } from '../../store/checks/watches.ts';
+import { hasCapacity } from '../../store/node/cache/cache-settings.ts';
 import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import { chooseProtocol } from '../../store/node/replication/level.ts';

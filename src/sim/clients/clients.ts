@@ -161,11 +161,16 @@ export class Clients {
   }
 
   /** Draws whether the client repeats one of its earlier writes in this turn, and which. */
-  #drawRepeat({ id, turn, repeatableWrites }: Client): readonly Omit<ClientOperation, 'request'>[] | undefined {
+  #drawRepeat({
+    id,
+    turn,
+    repeatableWrites,
+  }: Client): readonly Omit<ClientOperation, 'request'>[] | undefined {
     const { repeats } = this.#plan;
     if (repeats === undefined || draw(this.#stream, id, turn, REPEAT_DRAW, 0) >= threshold(repeats))
       return undefined;
-    const operation = repeatableWrites[scale(draw(this.#stream, id, turn, REPEAT_DRAW, 1), repeatableWrites.length)];
+    const operation =
+      repeatableWrites[scale(draw(this.#stream, id, turn, REPEAT_DRAW, 1), repeatableWrites.length)];
     return operation === undefined ? undefined : [{ client: id, operation }];
   }
 

@@ -1,14 +1,13 @@
 import { formatCount } from '../../base/lib/words.ts';
+import type { KeyVersion } from '../../base/model/version.ts';
 import { listRequestAndReply } from '../../check/trace/trace-index.ts';
-import { type Judgement } from '../../check/trace/witness.ts';
+import type { Judgement } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';
-import { type StoreRequest, type StoreTrace } from './store-trace.ts';
-import { type KeyVersion } from '../../base/model/version.ts';
-import { type RareEvent } from '../../sim/trace/event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
+import type { StoreRequest, StoreTrace } from './store-trace.ts';
 import { collectWatchers } from './watches.ts';
 import { findAcknowledgedWrites, formatVersion, RequestsByVersion } from './writes.ts';
-
 
 export interface ExpiryOptions {
   /** How long after its time to live a value may still be there. */
@@ -27,7 +26,9 @@ export function checkExpiry(trace: StoreTrace, { graceTicks }: ExpiryOptions): J
     if (!('ttl' in operation) || operation.ttl === undefined) return false;
     return (reply ?? request).event.tick + operation.ttl + graceTicks < trace.lastTick;
   };
-  const overdueCount = findAcknowledgedWrites(trace).writes.filter(({ request }) => isOverdue(request)).length;
+  const overdueCount = findAcknowledgedWrites(trace).writes.filter(({ request }) =>
+    isOverdue(request),
+  ).length;
   const seen = formatCount(overdueCount, 'expired value');
   const writers = new RequestsByVersion(trace);
   for (const { key, version, holder, event } of listFinalValues(trace)) {
@@ -56,5 +57,10 @@ function* listFinalValues(trace: StoreTrace): Iterable<FinalValue> {
   for (const [key, copies] of findCopiesByKey(trace))
     for (const copy of copies)
       if (copy.isReplica && copy.record.value !== null)
-        yield { key, version: copy.record.version, holder: `node ${copy.node}`, event: toFinalStateEvent(copy) };
+        yield {
+          key,
+          version: copy.record.version,
+          holder: `node ${copy.node}`,
+          event: toFinalStateEvent(copy),
+        };
 }

@@ -1,9 +1,8 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { listRequestAndReply } from '../../check/trace/trace-index.ts';
-import { type Judgement } from '../../check/trace/witness.ts';
+import type { Judgement } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';
-import { type StoreRequest, type StoreTrace } from './store-trace.ts';
-
+import type { StoreRequest, StoreTrace } from './store-trace.ts';
 
 export interface IdempotencyOptions {
   /** How long the store must remember a write, also of a key that was deleted since. */

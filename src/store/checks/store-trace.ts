@@ -1,5 +1,5 @@
 /** The input to the store's checkers: the index of a trace, with the notes that only the store records. */
-import { type RareEvent } from '../../sim/trace/event.ts';
+
 import type { RequestId } from '../../base/model/ids.ts';
 import {
   type DataEvent,
@@ -9,6 +9,7 @@ import {
   type RequestEvents,
   TraceIndex,
 } from '../../check/trace/trace-index.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 
 /** A coordinator's decision on the result of a request. */
 export type Decision = IndexedNote<'operation-decided'>;

@@ -1,17 +1,15 @@
-import { findPermanentWrites } from './complete-listings.ts';
-import { type AcknowledgedWrite } from './writes.ts';
-import { type IndexedEvent } from '../../check/trace/trace-index.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import { addToList, getOrAdd } from '../../check/collections.ts';
-import { listRequestAndReply } from '../../check/trace/trace-index.ts';
+import { type IndexedEvent, listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict } from '../../check/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { findPermanentWrites } from './complete-listings.ts';
 import { type FinalCopy, findCopiesByKey, findNewestCopy, toFinalStateEvent } from './final-copies.ts';
 import type { StoreTrace } from './store-trace.ts';
-import { compareVersions, formatVersion } from './writes.ts';
+import { type AcknowledgedWrite, compareVersions, formatVersion } from './writes.ts';
 import { WrittenValues } from './written-values.ts';
 
 type WatchOpened = Extract<RareEvent, { readonly kind: 'watch-opened' }>;
@@ -73,7 +71,11 @@ export function collectWatchers(trace: StoreTrace): ReadonlyMap<number, Watcher>
   const starts = new Map<number, WatchStart>();
   for (const { event, position } of trace.watches) {
     if (event.kind === 'watch-opened') {
-      const watcher = getOrAdd(watchers, event.client, () => ({ opened: event, received: new Map(), watches: [] }));
+      const watcher = getOrAdd(watchers, event.client, () => ({
+        opened: event,
+        received: new Map(),
+        watches: [],
+      }));
       const start = { opened: { event, position }, reached: undefined };
       watcher.watches.push(start);
       starts.set(event.watch, start);
@@ -91,7 +93,11 @@ export function collectWatchers(trace: StoreTrace): ReadonlyMap<number, Watcher>
   return watchers;
 }
 
-function checkEachWatcher(trace: StoreTrace, watchers: readonly Watcher[], options: WatchOptions): Verdict<TraceWitness> {
+function checkEachWatcher(
+  trace: StoreTrace,
+  watchers: readonly Watcher[],
+  options: WatchOptions,
+): Verdict<TraceWitness> {
   const writtenValues = new WrittenValues(trace);
   const copies = findCopiesByKey(trace);
   const permanentWrites = options.keepsValues ? findPermanentWrites(trace).filter(isOnMajority) : [];
@@ -234,7 +240,11 @@ function findEarlyReached(
       const last = received.get(key)?.findLast(({ position }) => position < reached.position)?.change.version;
       if (last !== undefined && compareVersions(last, version) >= 0) continue;
       const why = `watcher ${opened.event.client} received its first position before ${key} as ${formatVersion(version)}`;
-      return { kind: 'a start that was incomplete', why, events: [replied.event, opened.event, reached.event] };
+      return {
+        kind: 'a start that was incomplete',
+        why,
+        events: [replied.event, opened.event, reached.event],
+      };
     }
   }
   return undefined;

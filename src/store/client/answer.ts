@@ -5,7 +5,7 @@ export interface Answer {
   readonly body: unknown;
   /** Identifies the value. Pass it as the `etag` option to make a write conditional. */
   readonly etag: string | undefined;
-  /** Identifies the write that produced the value. Watch events report the same versions. */
+  /** Identifies this write, or the one that produced the value. Watch events report the same versions. */
   readonly version: string | undefined;
   /** When the value expires, in Unix milliseconds. Undefined if never, or if it was cached from a watch. */
   readonly expires: number | undefined;

@@ -125,6 +125,12 @@ export class Cache {
     }
   }
 
+  /** Forgets all entries, and keeps the reads in flight from caching their responses. */
+  clear(): void {
+    this.#inFlightReads.clear();
+    this.#entries.clear();
+  }
+
   /** Called when a watch opens. Every change now reaches `applyChange`, so new entries can be trusted. */
   trust(): void {
     this.#trustedSince ??= performance.now();

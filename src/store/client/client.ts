@@ -6,10 +6,19 @@ import { keepCacheCurrent } from './cache-updates.ts';
 import { type Attempt, type AttemptResult, Connections } from './connections.ts';
 import { createUnansweredError, createUnreachableError, mayBeTlsMismatch } from './errors.ts';
 import type { Change } from './events.ts';
+import type { ListEntry } from './key-page.ts';
+import {
+  type DeletePrefixAnswer,
+  deleteKeys,
+  formatQuery,
+  type ListOptions,
+  listKeys,
+  type Query,
+} from './list.ts';
 import { type ClientOptions, checkOptions } from './options.ts';
 import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind } from './retry.ts';
 import { RingMap } from './ring-map.ts';
-import { type Watched, watchKeys } from './watch.ts';
+import { type Watched, type WatchOptions, watchKeys } from './watch.ts';
 
 export type { Answer } from './answer.ts';
 export type { ClientOptions } from './options.ts';
@@ -34,6 +43,8 @@ export type Asking = ReadOptions;
 export interface WriteOptions extends ReadOptions {
   /** The value expires after this many milliseconds. By default it never does. */
   readonly ttlMs?: number | undefined;
+  /** Keeps the expiry time of the value that is replaced. Excludes `ttlMs`, and uses level `cas`. */
+  readonly keepTtl?: boolean | undefined;
   /** Makes the write succeed only if the current value has this ETag. `*` matches any existing value. */
   readonly etag?: string | undefined;
 }
@@ -43,7 +54,7 @@ export type Writing = WriteOptions;
 
 interface KeyRequest {
   readonly method: string;
-  readonly query: Readonly<Record<string, string | number | undefined>>;
+  readonly query: Query;
   readonly etag?: string | undefined;
   /** The ETag of the cached value, sent as If-None-Match. */
   readonly cachedEtag?: string | undefined;
@@ -118,11 +129,11 @@ export class Client {
   }
 
   /** Creates or overwrites a key. `value` can be anything that is serializable as JSON. */
-  put(key: string, value: unknown, { level, ttlMs, etag }: WriteOptions = {}): Promise<Answer> {
-    const effectiveLevel = this.#resolveLevel(level);
+  put(key: string, value: unknown, { level, ttlMs, keepTtl, etag }: WriteOptions = {}): Promise<Answer> {
+    const effectiveLevel = keepTtl === true ? 'cas' : this.#resolveLevel(level);
     return this.#write(key, {
       method: 'PUT',
-      query: { level: effectiveLevel, ttl_ms: ttlMs },
+      query: { level: effectiveLevel, ttl_ms: ttlMs, keep_ttl: keepTtl || undefined },
       etag,
       body: { value },
       kind: getWriteKind(effectiveLevel, etag),
@@ -140,13 +151,30 @@ export class Client {
   }
 
   /** Deletes a key. */
-  delete(key: string, { level, etag }: Omit<WriteOptions, 'ttlMs'> = {}): Promise<Answer> {
+  delete(key: string, { level, etag }: Omit<WriteOptions, 'ttlMs' | 'keepTtl'> = {}): Promise<Answer> {
     const effectiveLevel = this.#resolveLevel(level);
     return this.#write(key, {
       method: 'DELETE',
       query: { level: effectiveLevel },
       etag,
       kind: getWriteKind(effectiveLevel, etag),
+    });
+  }
+
+  /** Deletes the keys with a prefix, one by one. A key that is written meanwhile may stay. */
+  deletePrefix(prefix: string, { level }: ReadOptions = {}): Promise<DeletePrefixAnswer> {
+    const deletePage = (path: string) => this.ask('DELETE', path).finally(() => this.#cache?.clear());
+    return deleteKeys(deletePage, { prefix, level: this.#resolveLevel(level) });
+  }
+
+  /**
+   * Yields keys in order, and fetches pages as they are needed. The pages are not of one moment.
+   * @throws ListRefusedError if a node refuses a page
+   */
+  list<Value = unknown>(options: ListOptions = {}): AsyncGenerator<ListEntry<Value>> {
+    return listKeys((path) => this.ask('GET', path), {
+      ...options,
+      level: this.#resolveLevel(options.level),
     });
   }
 
@@ -161,19 +189,19 @@ export class Client {
 
   /**
    * Watches a key or prefix: yields the current values and then every change, until the client is closed. If
-   * a node goes away, the watch resumes on another. A slow consumer skips intermediate versions but always
+   * a node goes away or is cut off, the watch resumes on another. A slow consumer skips intermediate versions but always
    * gets the latest.
-   * @param after the `position` of an earlier change, to resume from there
    * @throws WatchRefusedError if a node rejects the watch
-   * @throws UnreachableError if no node can be reached within the timeout
+   * @throws UnreachableError if no node accepts the watch within the timeout
    */
   watch<Value = unknown>(
     target: Watched,
-    { after }: { readonly after?: string | undefined } = {},
+    { after, onReached }: WatchOptions = {},
   ): AsyncGenerator<Change<Value>> {
     return watchKeys<Value>({
       target,
       after,
+      onReached,
       timeoutMs: this.#timeoutMs,
       firstNodeIndex: this.#watchCount++,
       addresses: () => {
@@ -220,10 +248,7 @@ export class Client {
 
   async #sendKeyRequest(key: string, request: KeyRequest): Promise<Answer> {
     const { method, query, etag, cachedEtag, body, kind } = request;
-    const parameters = new URLSearchParams();
-    for (const [name, value] of Object.entries(query))
-      if (value !== undefined) parameters.set(name, String(value));
-    const path = `/kv/${encodeURIComponent(key)}${parameters.size === 0 ? '' : `?${parameters}`}`;
+    const path = `/kv/${encodeURIComponent(key)}${formatQuery(query)}`;
     const traceparent = this.#options.traceparent?.();
     const headers: Record<string, string> = {};
     if (traceparent !== undefined) headers['traceparent'] = traceparent;

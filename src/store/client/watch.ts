@@ -12,6 +12,16 @@ export type { Change } from './events.ts';
 /** What to watch: a single key, or all keys with a prefix. */
 export type Watched = { readonly key: string } | { readonly prefix: string };
 
+export interface WatchOptions {
+  /** The `position` of an earlier change, to resume from there, or `now` to skip the current values. */
+  readonly after?: string | undefined;
+  /**
+   * Called whenever the loop has handled all changes up to `position`. The first call follows the current
+   * values, also if there are none.
+   */
+  readonly onReached?: ((position: string) => void) | undefined;
+}
+
 /** Statuses that are worth retrying: the node is not ready (503), or a proxy cannot reach it (502, 504). */
 const TEMPORARY_STATUSES = [502, 503, 504];
 
@@ -31,6 +41,7 @@ export async function* watchKeys<Value>(options: {
   readonly target: Watched;
   /** The position to resume from, if any: the ID of the last server-sent event that was handled. */
   readonly after: string | undefined;
+  readonly onReached: WatchOptions['onReached'];
   /** The index of the address to start with. */
   readonly firstNodeIndex: number;
   /** The watch fails once all nodes have been unreachable for this long. */
@@ -58,6 +69,7 @@ export async function* watchKeys<Value>(options: {
       for await (const event of parseEvents(stream.body)) {
         position = event.get('id') ?? position;
         if (event.get('event') === 'changed') yield parseChange<Value>(event, position);
+        else if (event.get('event') === 'reached' && position !== undefined) options.onReached?.(position);
       }
     } else if (stream.kind === 'opened') {
       refusal = await readRefusal(stream.status, stream.body);

@@ -64,6 +64,7 @@ export class MessageRouter {
         return this.#handleStore(from, message, now, effects);
       // Key listings.
       case 'scan':
+      case 'scan-range':
         return this.#handleScan(from, message, now, effects);
       case 'scanned':
         return parts.lister.onScanned(from, message, effects);
@@ -79,6 +80,7 @@ export class MessageRouter {
       case 'offered':
         // Hints are delivered by `store`, so the same reply confirms both hints and offers.
         parts.hintedHandoff.confirmHints(from, message.held, effects);
+        parts.tombstoneLimit?.onOffered(from, message.held);
         return parts.stabilizer.onOffered(from, message, effects);
       case 'hint':
         return parts.hintedHandoff.storeHint(from, message, now, effects);
@@ -100,14 +102,15 @@ export class MessageRouter {
 
   #handleScan(
     from: NodeId,
-    { request, listing }: Extract<Message, { kind: 'scan' }>,
+    message: Extract<Message, { kind: 'scan' | 'scan-range' }>,
     now: Tick,
     effects: Effects,
   ): void {
     const { relearning, store } = this.#parts;
     // A listing covers all keys, so a replica that may have lost any of them must stay silent.
     if (!relearning.canAnswerForAll) return;
-    effects.send(from, { kind: 'scanned', request, ...scanKeys(store, listing, now) });
+    const listing = message.kind === 'scan' ? message.listing : { ...message.listing, range: message.range };
+    effects.send(from, { kind: 'scanned', request: message.request, ...scanKeys(store, listing, now) });
   }
 
   #handleCacheMessage(from: NodeId, message: CacheMessage, now: Tick, effects: Effects): void {

@@ -1,5 +1,5 @@
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
-import type { ListedKey, Listing } from '../../base/model/listing.ts';
+import type { KeyRange, ListedKey, Listing } from '../../base/model/listing.ts';
 import type { OperationKind } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { KeyVersion, Version } from '../../base/model/version.ts';
@@ -157,7 +157,14 @@ type RequestMessage =
   | { readonly kind: 'hinted'; readonly request: RequestId; readonly owner: NodeId }
   /** Asks a member for its first keys in the range of `listing`. Sent to all members. */
   | { readonly kind: 'scan'; readonly request: RequestId; readonly listing: Listing }
-  /** The reply to `scan`: sorted keys, with tombstones, up to the limit. `done`: no more follow. */
+  /** Like `scan`, within `range`. Nodes of version 0.2.0 cannot read it, so it is not sent to them. */
+  | {
+      readonly kind: 'scan-range';
+      readonly request: RequestId;
+      readonly listing: Listing;
+      readonly range: KeyRange;
+    }
+  /** The reply to either: keys in order, up to the limit, and the tombstones between them. `done`: no more follow. */
   | {
       readonly kind: 'scanned';
       readonly request: RequestId;
@@ -326,6 +333,7 @@ export const KINDS_WITH_EPOCH: ReadonlySet<Message['kind']> = new Set<Message['k
   'hint',
   'hinted',
   'scan',
+  'scan-range',
   'scanned',
   'offer',
   'offered',

@@ -1,6 +1,8 @@
 import type { Tick } from '../../base/model/time.ts';
 import { CacheRouter } from './cache/cache-router.ts';
+import { hasCapacity } from './cache/cache-settings.ts';
 import { CapacityLimit } from './cache/capacity-limit.ts';
+import { TombstoneLimit } from './cache/tombstone-limit.ts';
 import { Relearning } from './durability/relearning.ts';
 import { RelearningSource } from './durability/relearning-source.ts';
 import { WriteAheadLog } from './durability/write-ahead-log.ts';
@@ -13,6 +15,7 @@ import { DEFAULT_SEAT } from './membership/seat.ts';
 import type { NodeOptions } from './node-options.ts';
 import { Ownership } from './ownership/ownership.ts';
 import { AntiEntropy } from './repair/anti-entropy.ts';
+import { Expiry } from './repair/expiry.ts';
 import { HintedHandoff } from './repair/hinted-handoff.ts';
 import { Stabilizer } from './repair/stabilizer.ts';
 import { Acceptor } from './replication/acceptor.ts';
@@ -68,6 +71,9 @@ interface ReplicaParts {
   readonly relearningSource: RelearningSource;
   /** Undefined if anti-entropy is off. */
   readonly antiEntropy: AntiEntropy | undefined;
+  readonly expiry: Expiry;
+  /** Undefined if replicas have no size limit. */
+  readonly tombstoneLimit: TombstoneLimit | undefined;
 }
 
 /** Callbacks from the components into the `Node` that contains them. */
@@ -103,8 +109,7 @@ function createStorageParts(
 ): StorageParts {
   const log = identity?.log ?? new WriteAheadLog(recovered, settings);
   const store = new RecordStore(log);
-  const isLimited = settings.capacityEntries + settings.capacityBytes > 0;
-  return { log, store, capacity: isLimited ? new CapacityLimit(settings, store) : undefined };
+  return { log, store, capacity: hasCapacity(settings) ? new CapacityLimit(settings, store) : undefined };
 }
 
 function createClusterParts(
@@ -186,9 +191,11 @@ function createReplicaParts(
   const stabilizer = new Stabilizer(id, settings, view, store);
   const antiEntropy =
     settings.antiEntropyIntervalTicks > 0
-      ? new AntiEntropy(id, settings, { view, log, store, clock, stabilizer, takeUnrequested, repropose })
+      ? new AntiEntropy(id, settings, { view, log, store, clock, stabilizer, takeUnrequested })
       : undefined;
-  const purgeGuard = antiEntropy?.purgeGuard ?? NO_PURGE_GUARD;
+  const expiry = new Expiry(id, settings, view, store, stabilizer, repropose);
+  const tombstoneLimit = hasCapacity(settings) ? new TombstoneLimit(settings, view, store) : undefined;
+  const purgeGuard = tombstoneLimit ?? antiEntropy?.purgeGuard ?? NO_PURGE_GUARD;
   const acceptor = new Acceptor(store, purgeGuard, settings.keepPromises);
   const replica = new Replica(store, settings.offerRetryTicks, purgeGuard, acceptor.getPromisedBallot);
   const hintedHandoff = new HintedHandoff({ settings, view, log });
@@ -203,5 +210,15 @@ function createReplicaParts(
     hasFinishedAntiEntropy: (member) => antiEntropy?.hasCompared(member) ?? true,
   });
   const relearningSource = new RelearningSource({ id, view, store, log });
-  return { replica, acceptor, stabilizer, hintedHandoff, relearning, relearningSource, antiEntropy };
+  return {
+    replica,
+    acceptor,
+    stabilizer,
+    hintedHandoff,
+    relearning,
+    relearningSource,
+    antiEntropy,
+    expiry,
+    tombstoneLimit,
+  };
 }

@@ -3,6 +3,7 @@ import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick, Ticks } from '../../base/model/time.ts';
+import { TOMBSTONE_LIMIT_TIMER } from './cache/tombstone-limit.ts';
 import type { Effects } from './effect.ts';
 import type { Identity } from './identity/identity.ts';
 import type { Input } from './input.ts';
@@ -17,6 +18,7 @@ import type { Epoch } from './ownership/epoch.ts';
 import { stampEpoch } from './ownership/epoch-fence.ts';
 import type { Ownership } from './ownership/ownership.ts';
 import { isOwnershipMessage } from './ownership/ownership-message.ts';
+import { EXPIRY_TIMER } from './repair/expiry.ts';
 import type { StorageSize } from './replication/record-store.ts';
 import type { Settings } from './settings.ts';
 import { type Timer, timerInstance, timerPurpose } from './timer.ts';
@@ -174,6 +176,8 @@ export class Node {
         parts.relearning.start(effects);
         parts.hintedHandoff.start(effects);
         parts.antiEntropy?.start(effects);
+        parts.expiry.schedule(effects);
+        parts.tombstoneLimit?.schedule(effects);
         parts.ownership?.start(input.now, effects);
         return parts.membership.start(input.now, effects);
       case 'elapsed':
@@ -198,6 +202,8 @@ export class Node {
       case 'appended':
         parts.log.markDurable(input.index, effects);
         parts.capacity?.evict(effects);
+        parts.expiry.schedule(effects);
+        parts.tombstoneLimit?.schedule(effects);
         return parts.watches.onRecordsDurable(input.now, effects);
       case 'snapshotted':
         return parts.log.markSnapshotDurable(input.upTo, effects);
@@ -246,7 +252,9 @@ export class Node {
       case 'stabilize':
         return parts.stabilizer.onTimer(now, effects);
       case 'anti-entropy':
-        return parts.antiEntropy?.onTimer(instance, now, effects);
+        if (timer === EXPIRY_TIMER) return parts.expiry.onTimer(now, effects);
+        if (timer === TOMBSTONE_LIMIT_TIMER) return parts.tombstoneLimit?.onTimer(now, effects);
+        return parts.antiEntropy?.onTimer(now, effects);
       case 'hand-off':
         return parts.hintedHandoff.onTimer(now, effects);
       case 'relearn':
@@ -329,6 +337,7 @@ export class Node {
     parts.view.invalidate();
     parts.stabilizer.onRingChanged(effects);
     parts.antiEntropy?.onEpochChanged();
+    parts.tombstoneLimit?.onEpochChanged();
     parts.caching?.cache.onRingChanged(now, effects);
     parts.dispatcher.onRingChanged(now, effects);
     parts.lister.onRingChanged(effects);

@@ -1,8 +1,7 @@
-import { hasCapacity } from './cache/cache-settings.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import { type Ticks, ticks } from '../../base/model/time.ts';
-import { CLASSIC_CACHE, LAN_CACHE } from './cache/cache-settings.ts';
+import { CLASSIC_CACHE, hasCapacity, LAN_CACHE } from './cache/cache-settings.ts';
 import { PROTECTED } from './protections.ts';
 import type { Settings } from './settings.ts';
 

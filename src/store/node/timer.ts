@@ -8,7 +8,7 @@ const PURPOSES = [
   'gossip', // The failure detector, which numbers its own instances
   'stabilize', // Stabilizer
   'operation', // Whichever component handles the request; the instance is its ID
-  'anti-entropy', // AntiEntropy (instance 0) and Expiry (1)
+  'anti-entropy', // AntiEntropy (instance 0), Expiry (1) and TombstoneLimit (2)
   'relearn', // Relearning
   'register', // ConsensusRegister; the instance is a proposal's ID
   'hand-off', // HintedHandoff

@@ -50,7 +50,10 @@ export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOption
  */
 export class LiveNode {
   readonly requestQueue: RequestQueue;
-  readonly watchers = new WatchRegistry(() => this.#servingRuntime);
+  readonly watchers: WatchRegistry = new WatchRegistry(
+    () => this.#servingRuntime,
+    () => this.unreadyReason,
+  );
   readonly memberHealth: MemberHealth;
   readonly addressBook: AddressBook;
   readonly mesh: Mesh;

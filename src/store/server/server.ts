@@ -149,11 +149,18 @@ function routeClients(
   { configuration, log, tracing }: Services,
 ): void {
   const { handlers, httpServer, peerServer, clientServer } = servers;
-  const { kv, watchers, metrics } = context;
+  const { kv, requestQueue, watchers, metrics } = context;
   const accessControl = new AccessControl(configuration);
   const reportError = (error: unknown) =>
     log.error({ err: error }, 'internal error while handling a request');
-  const storeHandlers = createStoreHandlers({ kv, watchers, accessControl, tracing, reportError });
+  const storeHandlers = createStoreHandlers({
+    kv,
+    requestQueue,
+    watchers,
+    accessControl,
+    tracing,
+    reportError,
+  });
   // Both serve the client API, because without a CA, `Port` hands clients to `peerServer` too.
   for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
 

@@ -26,3 +26,10 @@ test('texts are iterated in code-unit order from any start, whatever was added a
     { seed: 7, numRuns: 60 },
   );
 });
+
+test('texts below a bound are yielded in descending order, across blocks', (t) => {
+  const all = Array.from({ length: 1_000 }, (_, index) => `${1_000 + index}`);
+  const texts = new SortedTexts(all);
+  for (const bound of ['', '1000', '1001', '1256', '1257', '1700', '2'])
+    t.deepEqual([...texts.descending((text) => text < bound)], all.filter((text) => text < bound).reverse());
+});

@@ -45,16 +45,40 @@ const written = [
 const HEALED: RareEvent = { ...TICK_0, kind: 'healed' };
 const end = [HEALED, ...surveyedCopies('b 7@n1')];
 
-testChecker('watches', checkWatches, [
+const reached = (watch = 90): RareEvent => ({
+  ...TICK_0,
+  kind: 'watch-told',
+  node,
+  watch: requestId(watch),
+  told: { kind: 'reached', position: [] },
+});
+const purged: RareEvent = {
+  ...TICK_0,
+  kind: 'noted',
+  node,
+  note: { kind: 'tombstone-purged', key: KEY, version: parseVersion('8@n1') },
+};
+
+testChecker('watches', (trace) => checkWatches(trace, { tombstoneTicks: 100, keepsValues: true }), [
+  {
+    title: 'a watch never sends a position',
+    events: [written, [opened(90), changed('b 7@n1')], end],
+    expected: { broken: 'a start that did not end' },
+  },
+  {
+    title: 'a deletion is purged too early to be sent',
+    events: [written, [opened(90), changed('b 7@n1'), reached(), purged, HEALED]],
+    expected: { broken: 'a deletion that was not sent' },
+  },
   { title: 'nothing was told', events: [written, [opened(90)]], expected: 'undecided' },
   {
     title: 'versions may be skipped',
-    events: [written, [opened(90), changed('b 7@n1')], end],
+    events: [written, [opened(90), changed('b 7@n1'), reached()], end],
     expected: 'holds',
   },
   {
     title: 'a version may be told again',
-    events: [written, [opened(90), changed('a 5@n1'), changed('a 5@n1'), changed('b 7@n1')], end],
+    events: [written, [opened(90), changed('a 5@n1'), changed('a 5@n1'), changed('b 7@n1'), reached()], end],
     expected: 'holds',
   },
   {

@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import test from 'ava';
+import { parseValueArgument } from '../../../src/cli/client/request.ts';
 import { application } from '../../cli/application.ts';
 import { send } from './clients.ts';
 import { Running, TestCluster, until } from './running.ts';
@@ -48,10 +49,77 @@ test.serial('a watch ends when its reader has exited', async (t) => {
   t.is((await watching).stdout, 'read/k = 1\n');
 });
 
-test.serial('a number that would change as a 64-bit float is not sent', async (t) => {
-  const [status, output] = await run(cluster.node(1), 'put', 'big', '12345678901234567890');
+test.serial('a number in JSON that would change as a 64-bit float is not sent', async (t) => {
+  const [status, output] = await run(cluster.node(1), 'put', 'big', '[12345678901234567890]');
   t.is(status, 3);
-  t.regex(output, /write it as a string, '"12345678901234567890"'/);
+  t.regex(output, /write it as a string, "12345678901234567890"/);
+});
+
+const readValue = async (key: string): Promise<unknown> =>
+  JSON.parse((await send('GET', `http://${cluster.node(1)}/kv/${key}`)).body).value;
+
+test('a number that would not read back as typed is text, and other JSON stays JSON', (t) => {
+  for (const text of [
+    '1.10',
+    '1e3',
+    '123456e7',
+    '12345678901234567890',
+    '-0',
+    '1e400',
+    ' 1',
+    '1.10\n',
+    '007',
+    '',
+  ])
+    t.is(parseValueArgument(text), text);
+  for (const text of ['1', '1\n', '-1.5', 'true', 'null', '"1"', '{"a":[1.10]}'])
+    t.deepEqual(parseValueArgument(text), JSON.parse(text));
+});
+
+test.serial('put stores what was typed, and reads standard input for -', async (t) => {
+  await run(cluster.node(1), 'put', '-', '1.10');
+  t.is(await readValue('-'), '1.10');
+  const piping = promisify(execFile)(application, [
+    'store',
+    'put',
+    'piped',
+    '-',
+    '--text',
+    '--at',
+    cluster.node(1),
+  ]);
+  piping.child.stdin?.end('{"ü":  1}\n');
+  await piping;
+  t.is(await readValue('piped'), '{"ü":  1}\n');
+});
+
+test.serial('put and delete take conditions, and put a time to live', async (t) => {
+  const statusOf = async (...args: string[]) => (await run(cluster.node(1), ...args))[0];
+  t.is(await statusOf('put', 'lock', 'me', '--if-present'), 1);
+  t.is(await statusOf('put', 'lock', '{"id": 1}', '--if-absent', '--ttl', '1h'), 0);
+  t.is(await statusOf('put', 'lock', 'you', '--if-absent'), 1);
+  t.is(await statusOf('put', 'lock', 'you', '--if-value', '{"id":1}', '--keep-ttl'), 0);
+  t.is(await statusOf('delete', 'lock', '--if-value', 'me'), 1);
+  t.like(await send('GET', `http://${cluster.node(1)}/kv/lock`), { status: 200 });
+  t.truthy((await send('GET', `http://${cluster.node(1)}/kv/lock`)).headers['record-expires']);
+});
+
+test.serial('list prints a range backwards, and delete takes a prefix at the controller', async (t) => {
+  for (const name of ['a', 'b', 'c'])
+    await send('PUT', `http://${cluster.node(1)}/kv/l-${name}`, '{"value":1}');
+  const listed = await run(
+    cluster.node(2),
+    'list',
+    '--prefix',
+    'l-',
+    '--start',
+    'l-b',
+    '--reverse',
+    '--values',
+  );
+  t.deepEqual(listed, [0, 'l-c = 1\nl-b = 1\n']);
+  const deleted = await run(cluster.controller.replace('http://', ''), 'delete', '--prefix', 'l-');
+  t.deepEqual(deleted, [0, '{"status":"success","deleted":3}\n']);
 });
 
 test.serial('a paused owner is listed as down by each command that lists nodes', async (t) => {

@@ -43,7 +43,7 @@ export class StoreClient {
   }
 
   /** @returns the reply, or the name of the status with its details */
-  call(method: 'Get' | 'Put' | 'Delete', request: object): Promise<object> {
+  call(method: 'Get' | 'Put' | 'Delete' | 'List' | 'DeletePrefix', request: object): Promise<object> {
     return new Promise((resolve) =>
       this.#stub[method]?.(request, this.#metadata, (error, reply) =>
         resolve(error === null ? reply : { status: status[error.code], why: error.details }),

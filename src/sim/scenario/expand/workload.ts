@@ -40,7 +40,14 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
 type WatchFields = NonNullable<NonNullable<ScenarioFile['workload']>['watch']>;
 
 /** `room` is the size of a watcher's buffer, and `think` the time that it takes to process an event. */
-function planWatch({ watchers, prefix = WORKLOAD_KEY_PREFIX, key, room, think, reconnect }: WatchFields): WatchPlan {
+function planWatch({
+  watchers,
+  prefix = WORKLOAD_KEY_PREFIX,
+  key,
+  room,
+  think,
+  reconnect,
+}: WatchFields): WatchPlan {
   const selection: Selection = key === undefined ? { prefix } : { prefix: key, isSingleKey: true };
   const plan = { watcherCount: watchers, selection, bufferSize: room, thinkTicks: think };
   return reconnect === undefined ? plan : { ...plan, reconnectTicks: reconnect };

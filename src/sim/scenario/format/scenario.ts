@@ -165,7 +165,13 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
 function toWatchSection(plan: WatchPlan): Fields {
   const { prefix, isSingleKey } = plan.selection;
   const keys = isSingleKey === true ? { key: prefix } : { prefix };
-  return omitUndefined({ watchers: plan.watcherCount, ...keys, room: plan.bufferSize, think: plan.thinkTicks, reconnect: plan.reconnectTicks });
+  return omitUndefined({
+    watchers: plan.watcherCount,
+    ...keys,
+    room: plan.bufferSize,
+    think: plan.thinkTicks,
+    reconnect: plan.reconnectTicks,
+  });
 }
 
 /**

@@ -1,6 +1,8 @@
 import { flag, oneOf, trueIfPresent, uint } from '../../../base/codec/basic.ts';
-import { list, optional, orNull } from '../../../base/codec/compound.ts';
+import { list, maybe, optional, orNull } from '../../../base/codec/compound.ts';
+import { object } from '../../../base/codec/object.ts';
 import type { VariantTable } from '../../../base/codec/table.ts';
+import type { KeyRange } from '../../../base/model/listing.ts';
 import { key, maybeRequest, node, request } from '../../../sim/trace/fields/ids.ts';
 import { listedKey, listing } from '../../../sim/trace/fields/listing.ts';
 import { verb } from '../../../sim/trace/fields/operation.ts';
@@ -110,6 +112,20 @@ export const REQUEST_MESSAGES = {
     code: 35,
     fields: { request, listing },
     format: (message) => `scan for ${formatListing(message.listing)} (listing ${message.request})`,
+  },
+  'scan-range': {
+    code: 70,
+    fields: {
+      request,
+      listing,
+      range: object<KeyRange>({ start: maybe(key), end: maybe(key), isReversed: flag }),
+    },
+    format: ({ request, listing, range: { start, end, isReversed } }) => {
+      const bounds = [start, end]
+        .map((bound) => (bound === undefined ? 'any' : formatKey(bound)))
+        .join(' to ');
+      return `scan ${isReversed ? 'backwards ' : ''}for ${formatListing(listing)}, from ${bounds} (listing ${request})`;
+    },
   },
   scanned: {
     code: 36,

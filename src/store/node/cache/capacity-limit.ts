@@ -9,7 +9,7 @@ import type { Settings } from '../settings.ts';
 /**
  * Caps the number or total size of a replica's values by evicting the least recently used ones. Eviction
  * writes no tombstone, so a later read restores the value if another replica still has it. Tombstones do not
- * count and are never evicted, because deleted values could come back without them.
+ * count, because deleted values could come back without them: `TombstoneLimit` purges them.
  */
 export class CapacityLimit {
   readonly #store: RecordStore;

@@ -1,6 +1,7 @@
-import type { NodeId, RequestId } from '../../../base/model/ids.ts';
-import type { Listing } from '../../../base/model/listing.ts';
+import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
+import type { RangeListing } from '../../../base/model/listing.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
+import type { Version } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -8,65 +9,117 @@ import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { PendingListing } from './pending-listing.ts';
 
+/** A page ends after this many rounds even if it is not full, which bounds the work for one request. */
+const MAX_ROUNDS = 16;
+
+/** A page that is being filled. */
+interface OpenPage {
+  /** The keys of earlier rounds, in order, with their newest versions. */
+  readonly versionByKey: Map<Key, Version | undefined>;
+  readonly finishedRounds: number;
+  readonly round: PendingListing;
+}
+
 /**
- * Coordinates client requests to list keys. It asks every member for its first matching keys, and replies
- * once a quorum of the replicas of every key range has answered. `PendingListing` merges the replies.
+ * Coordinates client requests to list keys. In a round, it asks every member for its first matching keys, and
+ * waits for a quorum of the replicas of every key range. `PendingListing` merges the replies. If deleted keys
+ * leave the page short, the next round continues after them.
  */
 export class KeyLister {
   readonly #settings: Settings;
   readonly #view: RingView;
-  readonly #pending = new Map<RequestId, PendingListing>();
+  readonly #pages = new Map<RequestId, OpenPage>();
 
   constructor(settings: Settings, view: RingView) {
     this.#settings = settings;
     this.#view = view;
   }
 
-  start(request: RequestId, listing: Listing, effects: Effects): void {
+  start(request: RequestId, listing: RangeListing, effects: Effects): void {
     effects.setTimer(createTimerId('operation', request), this.#settings.operationTimeoutTicks);
-    this.#scanMembers(request, listing, effects);
+    this.#beginRound(request, listing, { versionByKey: new Map(), finishedRounds: 0 }, effects);
   }
 
-  /** Restarts all pending listings with the members of the new ring. */
+  /** Restarts the current round of all listings with the members of the new ring. */
   onRingChanged(effects: Effects): void {
-    for (const [request, { listing }] of [...this.#pending]) this.#scanMembers(request, listing, effects);
+    for (const [request, page] of [...this.#pages])
+      this.#beginRound(request, page.round.listing, page, effects);
   }
 
-  #scanMembers(request: RequestId, listing: Listing, effects: Effects): void {
+  #beginRound(
+    request: RequestId,
+    listing: RangeListing,
+    progress: Omit<OpenPage, 'round'>,
+    effects: Effects,
+  ): void {
     const members = [...this.#view.members] as NodeId[];
     const { currentRing, quorum } = this.#view;
     const settings = { replicas: this.#settings.replicas, quorum };
-    this.#pending.set(request, new PendingListing(listing, currentRing, settings, members));
-    const message: Message = { kind: 'scan', request, listing };
+    this.#pages.set(request, {
+      ...progress,
+      round: new PendingListing(listing, currentRing, settings, members),
+    });
+    const { range, ...plainListing } = listing;
+    const message: Message =
+      range === undefined
+        ? { kind: 'scan', request, listing }
+        : { kind: 'scan-range', request, listing: plainListing, range };
     for (const member of members) effects.send(member, message);
   }
 
   /** Handles a member's reply. */
   onScanned(from: NodeId, message: Extract<Message, { kind: 'scanned' }>, effects: Effects): void {
-    const pending = this.#pending.get(message.request);
-    if (pending === undefined) return;
-    pending.addScan(from, message);
-    this.#replyIfComplete(message.request, pending, effects);
+    const page = this.#pages.get(message.request);
+    if (page === undefined) return;
+    page.round.addScan(from, message);
+    this.#advance(message.request, page, effects);
   }
 
   /** Stops waiting for a member that the failure detector has removed. */
   onMemberRemoved(member: NodeId, effects: Effects): void {
-    for (const [request, pending] of [...this.#pending]) {
-      pending.removeMember(member);
-      this.#replyIfComplete(request, pending, effects);
+    for (const [request, page] of [...this.#pages]) {
+      page.round.removeMember(member);
+      this.#advance(request, page, effects);
     }
   }
 
-  /** Fails a listing that has timed out. */
+  /** Ends a listing that has timed out. */
   onTimeout(request: RequestId, effects: Effects): void {
-    if (this.#pending.delete(request)) effects.replyKeys(request, UNAVAILABLE);
+    const page = this.#pages.get(request);
+    if (page !== undefined) this.#giveUp(request, page, effects);
   }
 
-  #replyIfComplete(request: RequestId, pending: PendingListing, effects: Effects): void {
-    const page = pending.page();
-    if (page === undefined) return;
-    this.#pending.delete(request);
+  /** Once the round is complete, replies or begins the next one. */
+  #advance(request: RequestId, page: OpenPage, effects: Effects): void {
+    const { round, versionByKey } = page;
+    const result = round.page();
+    if (result === undefined) return;
+    if (result.kind === 'failed') return this.#giveUp(request, page, effects);
+    const room = round.listing.limit - versionByKey.size;
+    for (const key of result.keys.slice(0, room)) versionByKey.set(key, round.getVersion(key));
+    const next = result.keys.length > room ? result.keys[room - 1] : result.next;
+    const finishedRounds = page.finishedRounds + 1;
+    if (next === undefined || result.keys.length >= room || finishedRounds === MAX_ROUNDS)
+      return this.#reply(request, page, next, effects);
+    this.#beginRound(request, { ...round.listing, after: next }, { versionByKey, finishedRounds }, effects);
+  }
+
+  /** Replies with the keys of the finished rounds, or fails if there was none. */
+  #giveUp(request: RequestId, page: OpenPage, effects: Effects): void {
+    if (page.finishedRounds > 0) return this.#reply(request, page, page.round.listing.after, effects);
+    this.#close(request, effects);
+    effects.replyKeys(request, UNAVAILABLE);
+  }
+
+  #close(request: RequestId, effects: Effects): void {
+    this.#pages.delete(request);
     effects.cancelTimer(createTimerId('operation', request));
-    effects.replyKeys(request, page, (key) => pending.getVersion(key));
+  }
+
+  #reply(request: RequestId, { versionByKey }: OpenPage, next: Key | undefined, effects: Effects): void {
+    this.#close(request, effects);
+    effects.replyKeys(request, { kind: 'ok', keys: [...versionByKey.keys()], next }, (key) =>
+      versionByKey.get(key),
+    );
   }
 }

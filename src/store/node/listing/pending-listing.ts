@@ -1,6 +1,6 @@
-import { compareText } from '../../../base/lib/order.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import type { KeyPage, ListedKey, Listing } from '../../../base/model/listing.ts';
+import type { KeyPage, ListedKey, RangeListing } from '../../../base/model/listing.ts';
+import { getKeyOrder } from '../../../base/model/listing.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Ring } from '../ring/ring.ts';
@@ -8,42 +8,49 @@ import type { Settings } from '../settings.ts';
 import type { ScannedKeys } from './scan-keys.ts';
 
 /**
- * The coordinator's state for one request to list keys. It is complete once a quorum of replicas has replied
+ * The coordinator's state for one round of a listing. It is complete once a quorum of replicas has replied
  * for every arc (key range) of the ring. A key is accepted only from its own replicas, and its newest version
  * decides whether it exists, so the result matches a quorum read of each key.
  */
 export class PendingListing {
-  readonly listing: Listing;
+  readonly listing: RangeListing;
+  readonly #compare: (a: Key, b: Key) => number;
   readonly #ring: Ring;
   readonly #settings: Pick<Settings, 'replicas' | 'quorum'>;
   readonly #repliedMembers = new Set<NodeId>();
   readonly #awaitedMembers: Set<NodeId>;
   readonly #newestByKey = new Map<Key, ListedKey>();
-  /** The smallest key at which a reply was truncated, if any. Results are complete only up to it. */
+  /** The earliest key at which a reply was truncated, if any. Results are complete only up to it. */
   #completeUpTo: Key | undefined;
   /** How many leading arcs of the ring already have a quorum of replies. */
   #coveredArcCount = 0;
 
   constructor(
-    listing: Listing,
+    listing: RangeListing,
     ring: Ring,
     settings: Pick<Settings, 'replicas' | 'quorum'>,
     members: Iterable<NodeId>,
   ) {
     this.listing = listing;
+    this.#compare = getKeyOrder(listing);
     this.#ring = ring;
     this.#settings = settings;
     this.#awaitedMembers = new Set(members);
   }
 
-  /** Merges in a member's reply. Duplicate replies are ignored. */
-  addScan(from: NodeId, { keys, done }: ScannedKeys): void {
-    if (!this.#awaitedMembers.delete(from)) return;
+  /**
+   * Merges in a member's reply. Duplicate replies are ignored. A late reply to an earlier round
+   * begins before the cursor, and counts only as far as it goes beyond.
+   */
+  addScan(from: NodeId, { keys: allKeys, done }: ScannedKeys): void {
+    const { after } = this.listing;
+    const keys = after === undefined ? allKeys : allKeys.filter(({ key }) => this.#compare(key, after) > 0);
+    if ((keys.length === 0 && !done) || !this.#awaitedMembers.delete(from)) return;
     this.#repliedMembers.add(from);
     for (const listedKey of keys) this.#addKey(from, listedKey);
     const lastKey = keys.at(-1)?.key;
     if (done || lastKey === undefined) return;
-    if (this.#completeUpTo === undefined || compareText(lastKey, this.#completeUpTo) < 0)
+    if (this.#completeUpTo === undefined || this.#compare(lastKey, this.#completeUpTo) < 0)
       this.#completeUpTo = lastKey;
   }
 
@@ -81,15 +88,20 @@ export class PendingListing {
     return true;
   }
 
-  /** Deleted keys count toward the limit, so that the page ends alike whichever replicas have replied. */
+  /** A page with fewer keys than its limit ends where the first reply was truncated. */
   #buildPage(): KeyPage {
     const completeUpTo = this.#completeUpTo;
     const completeKeys = [...this.#newestByKey.values()]
-      .filter(({ key }) => completeUpTo === undefined || compareText(key, completeUpTo) <= 0)
-      .sort((a, b) => compareText(a.key, b.key));
-    const page = completeKeys.slice(0, this.listing.limit);
-    const isLastPage = completeUpTo === undefined && page.length === completeKeys.length;
-    const keys = page.filter(({ live }) => live).map(({ key }) => key);
-    return { kind: 'ok', keys, next: isLastPage ? undefined : (page.at(-1)?.key ?? completeUpTo) };
+      .filter(({ key }) => completeUpTo === undefined || this.#compare(key, completeUpTo) <= 0)
+      .sort((a, b) => this.#compare(a.key, b.key));
+    const { limit } = this.listing;
+    const keys = completeKeys
+      .filter(({ live }) => live)
+      .slice(0, limit)
+      .map(({ key }) => key);
+    const lastKey = keys[limit - 1];
+    const isCut =
+      lastKey !== undefined && (completeUpTo !== undefined || lastKey !== completeKeys.at(-1)?.key);
+    return { kind: 'ok', keys, next: isCut ? lastKey : completeUpTo };
   }
 }

@@ -1,5 +1,4 @@
-import { compareText } from '../../../base/lib/order.ts';
-import type { ListedKey, Listing } from '../../../base/model/listing.ts';
+import type { ListedKey, RangeListing } from '../../../base/model/listing.ts';
 import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 
@@ -13,21 +12,39 @@ export interface ScannedKeys {
 export interface OrderedRecords {
   /** Yields the records whose keys are at or after `start`. */
   recordsFrom(start: string): Iterable<StoredRecord>;
+  /** Yields the records whose keys are below some bound, in descending order. */
+  recordsDescending(isBelow: (key: string) => boolean): Iterable<StoredRecord>;
 }
 
+/** A reply ends after this many deleted keys, which bounds its size and the time to build it. */
+export const MAX_DELETED_KEYS = 4_096;
+
 /**
- * The replica side of a key listing: returns the first `limit` keys with the prefix that sort after `after`.
+ * The replica side of a key listing: returns the first `limit` selected keys that have a value, and the
+ * deleted keys between them, which may outrank the values of other replicas.
  * @param now values that have expired by this time are listed as deleted
  */
-export function scanKeys(store: OrderedRecords, { prefix, after, limit }: Listing, now: Tick): ScannedKeys {
+export function scanKeys(store: OrderedRecords, listing: RangeListing, now: Tick): ScannedKeys {
+  const { prefix, after, limit, range: { start = '', end } = {} } = listing;
   const keys: ListedKey[] = [];
-  const start = after === undefined || compareText(after, prefix) < 0 ? prefix : after;
-  for (const record of store.recordsFrom(start)) {
-    if (record.key === after) continue;
-    if (!record.key.startsWith(prefix)) break;
-    if (keys.length === limit) return { keys, done: false };
+  let liveCount = 0;
+  for (const record of findRecords(store, listing)) {
     const { key, version, value } = recordAt(record, now);
+    if (key === after) continue;
+    if (!key.startsWith(prefix) || key < start || (end !== undefined && key >= end)) break;
+    if (liveCount === limit || keys.length - liveCount === MAX_DELETED_KEYS) return { keys, done: false };
     keys.push({ key, version, live: value !== null });
+    if (value !== null) liveCount += 1;
   }
   return { keys, done: true };
+}
+
+/** Yields records in the order of the listing, from its first key or its cursor on. */
+function findRecords(store: OrderedRecords, { prefix, after, range }: RangeListing): Iterable<StoredRecord> {
+  if (range?.isReversed !== true)
+    return store.recordsFrom([prefix, after ?? '', range?.start ?? ''].reduce((a, b) => (a < b ? b : a)));
+  const upperBounds = [after, range.end].filter((bound) => bound !== undefined);
+  return store.recordsDescending(
+    (key) => (key < prefix || key.startsWith(prefix)) && upperBounds.every((bound) => key < bound),
+  );
 }

@@ -53,8 +53,8 @@ export function cancelChange(epoch: Epoch): Epoch | undefined {
 }
 
 /**
- * Pauses or resumes the pending change. Resuming creates an epoch even if the change was not paused, so that
- * a delayed pause request refers to an old epoch and is ignored.
+ * Pauses or resumes the pending change. Resuming creates an epoch even if the change was not paused, which
+ * voids the pause requests of the old epoch.
  */
 export function pauseOrResumeChange(
   { cluster, number, owners, target, paused }: Epoch,

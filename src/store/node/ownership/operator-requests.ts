@@ -18,6 +18,8 @@ export class OperatorRequests {
   }
 
   add(request: RingChangeRequest, effects: Effects): void {
+    // A repeated request is in the log already.
+    if (JSON.stringify(this.#openRequests.get(requestKey(request))) === JSON.stringify(request)) return;
     this.#openRequests.set(requestKey(request), request);
     this.#log.append({ kind: 'ring-change-request', request, isOver: false }, effects);
   }

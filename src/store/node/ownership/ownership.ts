@@ -16,7 +16,7 @@ import { EarlyMessages, handleEpochGossip } from './epoch-fence.ts';
 import { OperatorRequests } from './operator-requests.ts';
 import { hasTooFewOwnersForQuorum, lacksExpectedOwners } from './owner-count.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
-import { isInPendingChange, type RingChangeRequest } from './ring-change-request.ts';
+import { isInPendingChange, orderAfter, type RingChangeRequest } from './ring-change-request.ts';
 import { RingLeader } from './ring-leader.ts';
 
 const RING_TIMER = createTimerId('ring');
@@ -170,7 +170,8 @@ export class Ownership {
   /** Accepts a ring change request from an operator. */
   requestChange(request: RingChangeRequest, now: Tick, effects: Effects): void {
     if (request.kind === 'leave' && request.node === this.#options.id) this.#wasAskedToLeave = true;
-    this.#operatorRequests.add(request, effects);
+    const earlier = this.epoch === undefined ? [] : this.#leader.listHaltRequests(this.epoch);
+    this.#operatorRequests.add(request.kind === 'halt' ? orderAfter(earlier, request) : request, effects);
     this.#sendChangeRequests(now, effects);
   }
 
@@ -331,8 +332,11 @@ export class Ownership {
     const leader = this.#leader.findLeader(epoch);
     for (const request of requests) {
       if (isInPendingChange(request, epoch) || leader === undefined) continue;
-      if (leader === id) this.#leader.addRequest(request, now);
-      else effects.send(leader, { kind: 'wish', wish: request });
+      // All owners learn of requests to pause or resume, so that they can order later ones after them.
+      const owners = request.kind === 'halt' ? presentAndFutureOwners(epoch) : [{ id: leader }];
+      for (const { id: to } of owners)
+        if (to === id) this.#leader.addRequest(request, now);
+        else effects.send(to, { kind: 'wish', wish: request });
     }
   }
 

@@ -25,9 +25,12 @@ export type RingChangeRequest =
   | { readonly kind: 'cancel'; readonly epoch: number }
   /**
    * Pauses the change that is pending in `epoch`, or resumes it if `halt` is false. Resuming also voids pause
-   * requests that are still in flight.
+   * requests of the same epoch that are still in flight, so a later pause names the next epoch.
    */
   | { readonly kind: 'halt'; readonly epoch: number; readonly halt: boolean };
+
+/** A request to pause or to resume. */
+export type HaltRequest = Extract<RingChangeRequest, { readonly kind: 'halt' }>;
 
 /** Whether the request needs no further action, because it is either fulfilled or obsolete. */
 export function isResolved(request: RingChangeRequest, currentEpoch: Epoch): boolean {
@@ -38,7 +41,9 @@ export function isResolved(request: RingChangeRequest, currentEpoch: Epoch): boo
       return !appliesToOwner(findOwner(currentEpoch, request.node), requestedIn);
     case 'halt':
       if (!request.halt) return isResumed(currentEpoch, requestedIn);
-      return currentEpoch.number !== requestedIn || currentEpoch.paused === true;
+      return currentEpoch.number === requestedIn
+        ? currentEpoch.paused === true
+        : currentEpoch.number > requestedIn;
     case 'cancel':
       return currentEpoch.number !== requestedIn;
   }
@@ -68,6 +73,17 @@ export function isInPendingChange(request: RingChangeRequest, { target }: Epoch)
     return false;
   const isInTarget = target.some(({ id }) => id === request.node);
   return request.kind === 'join' ? isInTarget : !isInTarget;
+}
+
+/**
+ * Gives an operator's request to pause or resume the epoch in which it prevails over the open requests of the
+ * opposite kind, which were made earlier. Within one epoch, resuming prevails.
+ */
+export function orderAfter(openRequests: readonly HaltRequest[], request: HaltRequest): HaltRequest {
+  const epochs = openRequests
+    .filter(({ halt }) => halt !== request.halt)
+    .map(({ epoch }) => Math.max(epoch, request.epoch) + (request.halt ? 1 : 0));
+  return { ...request, epoch: Math.max(request.epoch, ...epochs) };
 }
 
 /** Combines all open requests into one change. */

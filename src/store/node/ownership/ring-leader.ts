@@ -14,6 +14,7 @@ import { majorityOfReplicas } from './owner-count.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
 import {
   combineRequests,
+  type HaltRequest,
   isInPendingChange,
   isLossReport,
   isResolved,
@@ -60,7 +61,16 @@ export class RingLeader {
   }
 
   addRequest(request: RingChangeRequest, now: Tick): void {
-    this.#requests.set(requestKey(request), { request, receivedAt: now });
+    // Requests to pause and to resume may come from different nodes, so neither replaces the other.
+    const key = request.kind === 'halt' ? `${requestKey(request)} ${request.halt}` : requestKey(request);
+    this.#requests.set(key, { request, receivedAt: now });
+  }
+
+  /** Returns the open requests to pause or resume the pending change. */
+  listHaltRequests(epoch: Epoch): readonly HaltRequest[] {
+    return this.#openRequests.filter(
+      (request): request is HaltRequest => request.kind === 'halt' && !isResolved(request, epoch),
+    );
   }
 
   /** Returns whether there is an open join request from a node that is not an owner yet. */
@@ -152,10 +162,17 @@ export class RingLeader {
     // A change is pending. In order of precedence: cancel it, roll it back, pause or resume it, complete it.
     if (requests.some(({ kind }) => kind === 'cancel')) return cancelChange(epoch);
     if (this.#hasJoinFailed(epoch, leave, now)) return rollBackChange(epoch);
-    // A `halt` request pauses or resumes. One from a later epoch must wait until this node has caught up.
-    const pauseRequest = requests.find((request) => request.kind === 'halt' && request.epoch <= epoch.number);
-    if (pauseRequest?.kind === 'halt') return pauseOrResumeChange(epoch, pauseRequest.halt);
-    return epoch.paused !== true && this.#isHandoverComplete(epoch, ring) ? completeChange(epoch) : undefined;
+    const haltRequests = this.listHaltRequests(epoch);
+    const shouldResume = haltRequests.some(({ halt }) => !halt);
+    if (epoch.paused === true) return shouldResume ? pauseOrResumeChange(epoch, false) : undefined;
+    // A request to resume needs an epoch only to void a pause, or to make way for one that names a later epoch.
+    const pauses = haltRequests.filter(({ halt }) => halt);
+    if (pauses.length > 0)
+      return pauseOrResumeChange(
+        epoch,
+        !shouldResume && pauses.every((pause) => pause.epoch === epoch.number),
+      );
+    return this.#isHandoverComplete(epoch, ring) ? completeChange(epoch) : undefined;
   }
 
   /** Returns the owners that have been down for `evictAfterTicks`, or none if that setting is 0. */

@@ -5,7 +5,6 @@ import { compareVersion, type KeyVersion, type Version } from '../../../base/mod
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Message, SliceList, TreeHash } from '../message.ts';
-import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { PurgeGuard } from '../replication/version-check.ts';
 import type { VersionClock } from '../replication/version-clock.ts';
@@ -13,7 +12,6 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { ComparisonRound } from './comparison-round.ts';
-import { Expiry } from './expiry.ts';
 import { FullMembership } from './full-membership.ts';
 import { sliceOfLeaf } from './hash-tree.ts';
 import { PurgeFloors } from './purge-floors.ts';
@@ -36,7 +34,6 @@ interface AntiEntropyParts {
   readonly stabilizer: Stabilizer;
   /** Returns the entries that have not been requested from any node recently, and marks them as requested. */
   readonly takeUnrequested: (entries: readonly KeyVersion[], now: Tick) => readonly KeyVersion[];
-  readonly repropose: Repropose;
 }
 
 /**
@@ -49,7 +46,7 @@ interface AntiEntropyParts {
  * 3. This node descends into the children that differ. In each differing slice it requests the records that
  *    are newer on the peer, and offers the records that are newer here.
  *
- * The same timer drives the expiry of values and the purging of tombstones. Invariant: a tombstone is purged
+ * The same timer drives the purging of tombstones. Invariant: a tombstone is purged
  * only after a comparison with every member has found its slice identical. The highest purged version of a
  * slice is its "purge floor"; a record at or below it that a node lacks has been deleted (`PurgeFloors`).
  * Source: DeCandia et al., Dynamo, SOSP 2007, §4.7.
@@ -69,7 +66,6 @@ export class AntiEntropy {
   readonly #fullMembership: FullMembership;
   readonly #purgeFloors: PurgeFloors;
   readonly #tombstonePurge: TombstonePurge;
-  readonly #expiry: Expiry;
   /** The comparisons in progress, by peer. */
   readonly #comparisons = new Map<NodeId, ComparisonRound>();
   /** The result of the last completed comparison with each peer. Cleared when the ring changes. */
@@ -94,7 +90,6 @@ export class AntiEntropy {
     this.#fullMembership = new FullMembership(view, log, settings.agreedRing);
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
-    this.#expiry = new Expiry(self, settings, view, store, parts.stabilizer, parts.repropose);
     for (const key of store.keys()) this.#onRecordChanged(key, undefined, store.getDurable(key));
     store.addListener((key, before, after) => this.#onRecordChanged(key, before, after));
   }
@@ -108,7 +103,6 @@ export class AntiEntropy {
   #onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
     this.#trees.onRecordChanged(key, before, after);
     this.#tombstonePurge.onRecordChanged(key, after);
-    this.#expiry.onRecordChanged(key, after);
   }
 
   /** Lets the replica refuse records that would resurrect a purged key. */
@@ -141,12 +135,10 @@ export class AntiEntropy {
     this.onRingChanged();
   }
 
-  /** Does the periodic work. Timer `instance` 0 is `PERIODIC_TIMER`; the other one belongs to `Expiry`. */
-  onTimer(instance: number, now: Tick, effects: Effects): void {
-    if (instance !== 0) return this.#expiry.expireBatch(now, effects);
+  /** Does the periodic work. */
+  onTimer(now: Tick, effects: Effects): void {
     this.#retryComparisons(now, effects);
     this.#fullMembership.rememberRingIfComplete();
-    this.#expiry.sweep(now, effects);
     const getResults = () => (this.#isSettled ? this.#resultsOfAllMembers() : undefined);
     this.#tombstonePurge.onTimer(getResults, now, effects);
     this.#compareWithNextPeer(now, effects);

@@ -1,5 +1,5 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import { isExpired, recordAt, type StoredRecord } from '../../../base/model/record.ts';
+import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
@@ -10,12 +10,13 @@ import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import type { Stabilizer } from './stabilizer.ts';
 
-/** The timer for `expireBatch`. `AntiEntropy` receives it, and tells it from its own by the 1. */
-const EXPIRY_TIMER = createTimerId('anti-entropy', 1);
+/** It shares its purpose with `AntiEntropy`, because a new purpose would renumber all timers. */
+export const EXPIRY_TIMER = createTimerId('anti-entropy', 1);
 
 /**
- * Deletes values whose time to live has run out, even if nobody reads them. The primary replica of the key
- * writes a tombstone, which `Stabilizer` sends to the other replicas. `AntiEntropy` calls `sweep` periodically.
+ * Deletes values whose time to live has run out, even if nobody reads them. A replica writes a tombstone,
+ * which `Stabilizer` sends to the others. Normally that is the primary. The other replicas do so one interval
+ * later, since the primary may be down or lack the value. All write the same tombstone (`recordAt`).
  *
  * A read at level `quorum` or above that finds an expired value writes the same tombstone to a quorum before
  * it replies. Otherwise clock skew could make the value reappear for a later reader.
@@ -27,9 +28,11 @@ export class Expiry {
   readonly #stabilizer: Stabilizer;
   readonly #repropose: Repropose;
   readonly #settings: Settings;
-  readonly #expiresAtByKey = new Map<Key, Tick>();
-  /** Expired keys that are waiting to be processed. */
-  readonly #expiredKeys: Key[] = [];
+  /** The keys of durable values with a time to live, by the start of the interval in which they expire. */
+  readonly #keysByInterval = new Map<number, Set<Key>>();
+  /** Keys that may have expired, and are waiting to be processed. */
+  readonly #dueKeys: Key[] = [];
+  #isScheduled = false;
 
   constructor(
     self: NodeId,
@@ -45,34 +48,56 @@ export class Expiry {
     this.#store = store;
     this.#stabilizer = stabilizer;
     this.#repropose = repropose;
+    for (const key of store.keys()) this.#track(store.getDurable(key));
+    store.addListener((_key, before, after) => {
+      this.#untrack(before);
+      this.#track(after);
+    });
   }
 
-  /** Tracks the expiry time of a key's durable record. */
-  onRecordChanged(key: Key, record: StoredRecord | undefined): void {
-    if (record?.expires !== undefined) this.#expiresAtByKey.set(key, record.expires);
-    // The size check skips a hash lookup per write while no value has a time to live.
-    else if (this.#expiresAtByKey.size > 0) this.#expiresAtByKey.delete(key);
+  /** Called at startup and after records have become durable. The timer runs only while a value can expire. */
+  schedule(effects: Effects): void {
+    if (this.#isScheduled || this.#keysByInterval.size === 0) return;
+    this.#isScheduled = true;
+    // Batches have the same size and spacing as those of rebalancing.
+    const { stabilizeDelayTicks, expiryIntervalTicks } = this.#settings;
+    effects.setTimer(EXPIRY_TIMER, this.#dueKeys.length > 0 ? stabilizeDelayTicks : expiryIntervalTicks);
   }
 
-  /** Collects the expired keys, unless some are still queued, and processes the first batch. */
-  sweep(now: Tick, effects: Effects): void {
-    if (this.#expiredKeys.length === 0)
-      for (const [key, expiresAt] of this.#expiresAtByKey) if (expiresAt <= now) this.#expiredKeys.push(key);
-    this.expireBatch(now, effects);
+  /** Processes one batch of keys. Batching keeps a mass expiry from blocking client requests. */
+  onTimer(now: Tick, effects: Effects): void {
+    this.#isScheduled = false;
+    if (this.#dueKeys.length === 0)
+      for (const [start, keys] of this.#keysByInterval)
+        if (start <= now) for (const key of keys) this.#dueKeys.push(key);
+    for (const key of this.#dueKeys.splice(-this.#settings.offersAtOnce)) this.#expire(key, now, effects);
+    this.schedule(effects);
   }
 
-  /** Processes one batch of expired keys. Batching keeps a mass expiry from blocking client requests. */
-  expireBatch(now: Tick, effects: Effects): void {
-    // The batches have the same size and spacing as those of rebalancing.
-    const { offersAtOnce, stabilizeDelayTicks } = this.#settings;
-    for (const key of this.#expiredKeys.splice(0, offersAtOnce)) this.#expire(key, now, effects);
-    if (this.#expiredKeys.length > 0) effects.setTimer(EXPIRY_TIMER, stabilizeDelayTicks);
+  #track(record: StoredRecord | undefined): void {
+    if (record?.expires === undefined) return;
+    const start = this.#findIntervalStart(record.expires);
+    this.#keysByInterval.set(start, (this.#keysByInterval.get(start) ?? new Set<Key>()).add(record.key));
+  }
+
+  #untrack(record: StoredRecord | undefined): void {
+    if (record?.expires === undefined) return;
+    const start = this.#findIntervalStart(record.expires);
+    const keys = this.#keysByInterval.get(start);
+    keys?.delete(record.key);
+    if (keys?.size === 0) this.#keysByInterval.delete(start);
+  }
+
+  #findIntervalStart(time: Tick): number {
+    return time - (time % this.#settings.expiryIntervalTicks);
   }
 
   #expire(key: Key, now: Tick, effects: Effects): void {
-    const [primary, ...otherReplicas] = this.#view.getReplicas(key);
     const record = this.#store.getNewest(key);
-    if (primary !== this.#self || record === undefined || !isExpired(record, now)) return;
+    if (record?.expires === undefined || record.expires > now) return;
+    const replicas = this.#view.getReplicas(key);
+    const isOverdue = record.expires + this.#settings.expiryIntervalTicks <= now;
+    if (isOverdue ? !replicas.includes(this.#self) : replicas[0] !== this.#self) return;
     const tombstone = recordAt(record, now);
     const promised = this.#store.getPromise(key);
     // A higher ballot has been promised, so a consensus write may be about to replace the value. Supersede
@@ -81,6 +106,7 @@ export class Expiry {
       return this.#repropose(key, now, effects, () => this.#expire(key, now, effects));
     effects.note({ kind: 'record-expired', key, version: tombstone.version });
     this.#store.put(tombstone, effects);
-    for (const replica of otherReplicas) this.#stabilizer.offer(replica, [key], now, effects);
+    for (const replica of replicas)
+      if (replica !== this.#self) this.#stabilizer.offer(replica, [key], now, effects);
   }
 }

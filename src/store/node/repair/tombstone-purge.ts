@@ -61,7 +61,7 @@ export class TombstonePurge {
     if (hintLifeTicks === 0 || this.#seenAt.size === 0) return;
     const results = getResults();
     // `purgeCompares` is off only to reproduce the bug of purging by age alone.
-    const comparedAt = purgeCompares ? findOldestComparisonTick(results) : now;
+    const comparedAt = purgeCompares ? findOldestComparisonTick(results, now) : now;
     const tombstonesBySlice = new Map<number, StoredRecord[]>();
     for (const [key, seenAt] of this.#seenAt) {
       // The map is ordered by age, so all remaining tombstones are too young as well.
@@ -93,10 +93,13 @@ const NEVER_COMPARED = -1;
 /** Sorts below the version of every record. */
 const LOWEST_VERSION = { counter: -1, writer: 0 as NodeId, incarnation: 0 };
 
-/** Returns when the oldest comparison began, or `NEVER_COMPARED` unless all members were settled. */
-function findOldestComparisonTick(results: ReadonlyMap<NodeId, ComparisonResult> | undefined): number {
+/** Returns when the oldest comparison began, or `NEVER_COMPARED` unless all were settled. Alone: `now`. */
+function findOldestComparisonTick(
+  results: ReadonlyMap<NodeId, ComparisonResult> | undefined,
+  now: Tick,
+): number {
   if (results === undefined) return NEVER_COMPARED;
-  let oldest = Number.MAX_SAFE_INTEGER;
+  let oldest: number = now;
   for (const { startedAt, isSettled } of results.values())
     oldest = Math.min(oldest, isSettled ? startedAt : NEVER_COMPARED);
   return oldest;

@@ -171,7 +171,7 @@ export function planProposal(
   }
 
   const lineage = extendLineage(newest, writeId, ballot, maxLineageWrites, fingerprint);
-  const plainRecord = createRecord(operation, ballot, now);
+  const plainRecord = createRecord(operation, ballot, now, newest);
   const record = lineage === undefined ? plainRecord : { ...plainRecord, lineage };
   return { record, isClientChange: true, result: { kind: 'ok', value: record.value }, version: ballot };
 }

@@ -5,7 +5,7 @@ import type { DurableState, RecordListener } from '../durability/durable-state.t
  * The memory overhead of a record, excluding the characters of its key and value: two objects, two string
  * headers and its map entries. Measured with `make bench BENCH=memory`.
  */
-const RECORD_BYTES = 220;
+export const RECORD_BYTES = 220;
 /** Memory for one write in a record's lineage, in bytes. */
 const LINEAGE_ENTRY_BYTES = 180;
 /** Memory for a promise with its key, in bytes. */

@@ -141,6 +141,15 @@ export class RecordStore implements StorageSize {
     }
   }
 
+  /** Yields the durable records whose keys are below some bound, including tombstones, in descending order. */
+  *recordsDescending(isBelow: (key: string) => boolean): Iterable<StoredRecord> {
+    this.#sortedKeys ??= this.#createSortedKeys();
+    for (const key of this.#sortedKeys.descending(isBelow)) {
+      const record = this.getDurable(key);
+      if (record !== undefined) yield record;
+    }
+  }
+
   #buildIndexIfLarge(): void {
     if (this.#sortedKeys === undefined && this.log.state.records.size > MAX_UNSORTED_KEYS)
       this.#sortedKeys = this.#createSortedKeys();

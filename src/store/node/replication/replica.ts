@@ -7,7 +7,7 @@ import type { Message, WriteJudgement } from '../message.ts';
 import { createReadNote, type Note } from '../note.ts';
 import type { RecordStore } from './record-store.ts';
 import type { KnownVersions, PurgeGuard } from './version-check.ts';
-import { checkVersion, findKnownVersions, highestKnownVersion } from './version-check.ts';
+import { checkVersion, findKnownVersions, highestKnownVersion, NO_PURGE_GUARD } from './version-check.ts';
 
 type Replicate = Extract<Message, { kind: 'replicate' }>;
 
@@ -81,12 +81,13 @@ export class Replica {
    */
   onStore(from: NodeId, message: Extract<Message, { kind: 'store' }>, effects: Effects): readonly Key[] {
     const isReadRepair = message.request !== undefined;
+    const purgeGuard = isReadRepair && this.#purgeGuard.admitsReadRepairs ? NO_PURGE_GUARD : this.#purgeGuard;
     const blockedKeys: Key[] = [];
     const heldEntries: KeyVersion[] = [];
     for (const record of message.records) {
       const { key, version } = record;
       this.#requestedAt.delete(key);
-      const knownVersions = this.#findKnownVersions(record);
+      const knownVersions = this.#findKnownVersions(record, purgeGuard);
       // For a read repair, the acknowledgement confirms this version, so promises always apply. A
       // background repair only needs to check them if it would replace an older record.
       const { storedRecord, floor } = knownVersions;
@@ -119,8 +120,8 @@ export class Replica {
     return promised === undefined ? { kind: 'stored', request } : { kind: 'stored', request, promised };
   }
 
-  #findKnownVersions(entry: KeyVersion): KnownVersions {
-    return findKnownVersions(entry, this.#store, this.#purgeGuard, this.#getPromisedBallot(entry.key));
+  #findKnownVersions(entry: KeyVersion, purgeGuard = this.#purgeGuard): KnownVersions {
+    return findKnownVersions(entry, this.#store, purgeGuard, this.#getPromisedBallot(entry.key));
   }
 
   /**

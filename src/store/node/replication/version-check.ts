@@ -6,6 +6,8 @@ import type { RecordStore } from './record-store.ts';
 export interface PurgeGuard {
   /** Returns the purge floor (the highest purged version) if `entry` is at or below it. */
   readonly getFloor: (entry: KeyVersion) => Version | undefined;
+  /** Set if replicas evict values. A missing record below the floor then need not be a deleted one. */
+  readonly admitsReadRepairs?: true;
 }
 
 /** For nodes that never purge. */

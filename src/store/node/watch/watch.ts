@@ -30,7 +30,8 @@ const NO_CHANGES_YET: ChangeCursor = { incarnation: 0, upTo: 0 };
  * 2. When the client has credit for more events, poll the replicas of those keys for their records (`peek`).
  * 3. Deliver a version once a quorum agrees on it. Keys without agreement are polled again later.
  * 4. Save a position as a checkpoint, and deliver it as `reached` once all earlier changes have been
- *    delivered. The client can resume from there.
+ *    delivered. The client can resume from there. The first one waits until the members have named all their
+ *    changes, so it also tells the client that its state is complete.
  *
  * Only keys are queued, so a slow client skips intermediate versions but never misses a key. Invariant: every
  * delivered version is durable on a quorum, so no older version can follow it.
@@ -55,9 +56,10 @@ export class Watch {
   #pollNumber = 0;
   /** The number of events that the client is still ready to receive. */
   #credit: number;
-  /** True during the start of a `fromNow` watch, while members are only asked where their change logs end. */
-  #isFindingLogEnds: boolean;
+  /** The members whose change logs have been read to their end once. Undefined after the start of the watch. */
+  #caughtUpMembers: Set<NodeId> | undefined = new Set();
   #checkpoint: Checkpoint | undefined;
+  #lastPollBeforeCheckpoint = 0;
   /** Whether a new position is due, because a change has arrived or `CHECKPOINT_INTERVAL_TICKS` have passed. */
   #needsCheckpoint = false;
   #ticksSinceCheckpoint = 0;
@@ -67,7 +69,6 @@ export class Watch {
     this.#settings = parts.settings;
     this.#view = parts.view;
     this.#credit = options.credit;
-    this.#isFindingLogEnds = options.fromNow === true;
     this.#reportedVersions = new ReportedVersions(parts.settings.watchMemoryKeys, options.known ?? []);
     this.#cursors = new Map((options.after ?? []).map(({ member, ...cursor }) => [member, cursor]));
   }
@@ -107,6 +108,7 @@ export class Watch {
         : incarnation > cursor.incarnation && (after === 0 || this.#isFindingLogEnds);
     if (!continuesCursor) return;
     this.#cursors.set(from, { incarnation, upTo });
+    if (changed.length < MAX_CHANGED_KEYS) this.#caughtUpMembers?.add(from);
     for (const { key, version } of changed) {
       this.#needsCheckpoint = true;
       if (this.#reportedVersions.has(key, version)) continue;
@@ -139,8 +141,16 @@ export class Watch {
       const { incarnation, upTo } = this.#getCursor(member);
       // A limit of 0 asks only where the member's change log ends.
       const limit = this.#isFindingLogEnds && !this.#cursors.has(member) ? 0 : MAX_CHANGED_KEYS;
+      // A member without further changes holds the request, so it is also asked for the end of its log.
+      if (this.#cursors.has(member) && this.#caughtUpMembers?.has(member) === false)
+        effects.send(member, { kind: 'follow', watch, selection, incarnation: 0, after: 0, limit: 0 });
       effects.send(member, { kind: 'follow', watch, selection, incarnation, after: upTo, limit });
     }
+  }
+
+  /** True during the start of a `fromNow` watch, while members are only asked where their change logs end. */
+  get #isFindingLogEnds(): boolean {
+    return this.#options.fromNow === true && this.#caughtUpMembers !== undefined;
   }
 
   #getCursor(member: NodeId): ChangeCursor {
@@ -158,10 +168,10 @@ export class Watch {
     const shouldDeliver = this.#shouldDeliver(key, version);
     this.#unconfirmedKeys.delete(key);
     // If the key has changed again during the poll, it stays open for the next one.
-    if (!this.#changedKeys.has(key)) {
-      this.#oldestChangeByKey.delete(key);
-      this.#checkpoint?.markReported(key);
-    }
+    const isOpen = this.#changedKeys.has(key);
+    if (!isOpen) this.#oldestChangeByKey.delete(key);
+    // A poll that began after the checkpoint covers it, so a key that always changes does not hold it back.
+    if (!isOpen || this.#pollNumber > this.#lastPollBeforeCheckpoint) this.#checkpoint?.markReported(key);
     if (!shouldDeliver) return;
     if (version === undefined) this.#reportedVersions.delete(key);
     else this.#reportedVersions.add(key, version, record?.value === null);
@@ -189,19 +199,29 @@ export class Watch {
   #advance(effects: Effects): void {
     this.#beginPoll(effects);
     this.#sendFollowRequests(effects);
-    if (this.#isFindingLogEnds) this.#checkLogEndsFound();
-    if (!this.#isFindingLogEnds) this.#deliverPosition(effects);
+    if (this.#caughtUpMembers !== undefined) {
+      if (!this.#coversAllKeys(this.#caughtUpMembers)) return;
+      this.#caughtUpMembers = undefined;
+      this.#needsCheckpoint = true;
+    }
+    this.#deliverPosition(effects);
   }
 
   /**
-   * Ends the start of a `fromNow` watch once all members have reported where their logs end. Suspected
-   * members are not awaited; they are asked for all of their changes when they return.
+   * Returns whether these members include a quorum of the replicas of every key, and so know of every
+   * acknowledged write. Members that are up are awaited even then, so that the position covers them.
    */
-  #checkLogEndsFound(): void {
-    const isMissing = (member: NodeId) => !this.#cursors.has(member) && !this.#view.isSuspected(member);
-    this.#isFindingLogEnds = this.#view.members.some((member) => isMissing(member as NodeId));
-    // The first `reached` event tells the client that the watch has started.
-    this.#needsCheckpoint = true;
+  #coversAllKeys(members: ReadonlySet<NodeId>): boolean {
+    const view = this.#view;
+    const missingMembers = [...view.members].filter((member) => !members.has(member as NodeId));
+    if (missingMembers.length === 0) return members.size > 0;
+    if (missingMembers.some((member) => view.isUp(member as NodeId))) return false;
+    const { currentRing: ring, quorum } = view;
+    for (let arc = 0; arc < ring.arcCount; arc += 1) {
+      const replicas = ring.preferenceListOfArc(arc, this.#settings.replicas);
+      if (replicas.filter((replica) => members.has(replica)).length < quorum) return false;
+    }
+    return true;
   }
 
   /** Starts a poll unless one is running. It covers at most as many keys as the client has credit for. */
@@ -226,6 +246,7 @@ export class Watch {
     if (this.#checkpoint !== undefined || !this.#needsCheckpoint) return;
     this.#needsCheckpoint = false;
     this.#ticksSinceCheckpoint = 0;
+    this.#lastPollBeforeCheckpoint = this.#pollNumber;
     const unreportedKeys = [
       ...this.#changedKeys,
       ...this.#unconfirmedKeys,

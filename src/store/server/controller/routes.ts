@@ -160,6 +160,7 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   'POST /cluster/nodes/{id}/pause': createProcessRoute("Pause a node's process", 'pause', 'paused'),
   'POST /cluster/nodes/{id}/continue': createProcessRoute('Continue a paused process', 'resume', 'continued'),
   'GET /kv': mirrorNodeRoute('GET /kv', forwardKeyRead),
+  'DELETE /kv': mirrorNodeRoute('DELETE /kv', forwardKeyWrite),
   'GET /kv/{key}': mirrorNodeRoute('GET /kv/{key}', forwardKeyRead),
   'PUT /kv/{key}': mirrorNodeRoute('PUT /kv/{key}', forwardKeyWrite),
   'DELETE /kv/{key}': mirrorNodeRoute('DELETE /kv/{key}', forwardKeyWrite),

@@ -134,9 +134,10 @@ export class WorkerPool {
    */
   remove(nodeId: number): void {
     const worker = this.getWorker(nodeId);
+    if (worker.isLeaving) return;
     if (this.#workers.filter(({ isLeaving }) => !isLeaving).length < 2)
       throw new Problem(409, 'Last node', 'add another node first, or stop the cluster');
-    if (!worker.isLeaving) void this.#requestLeave(worker);
+    void this.#requestLeave(worker);
   }
 
   /**

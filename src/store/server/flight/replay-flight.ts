@@ -1,4 +1,3 @@
-import { LAN } from '../../node/profiles.ts';
 import { openStream } from '../../../base/lib/random.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { RecorderOptions } from '../../../sim/trace/recorder.ts';
@@ -8,6 +7,7 @@ import type { Input } from '../../node/input.ts';
 import type { RecoveredLog } from '../../node/log-entry.ts';
 import type { Node } from '../../node/node.ts';
 import type { NodeOptions } from '../../node/node-options.ts';
+import { LAN } from '../../node/profiles.ts';
 import { type FlightHeader, openFlight } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 

@@ -100,6 +100,7 @@ export class Mesh {
   send(to: NodeId, message: Message): void {
     const stream = this.#streams.get(to);
     if (stream === undefined) return;
+    if (message.kind === 'scan-range' && stream.receivedHello?.scansRanges !== true) return;
     const { tracing } = this.#options;
     if (tracing !== undefined)
       for (const context of tracing.onSend(to, message)) stream.sendTraceContext(context);
@@ -202,6 +203,7 @@ export class Mesh {
       replicas: replicasIfAdmitting() ?? NOT_ADMITTING,
       ...ringIdentity(),
       nonce,
+      scansRanges: true,
     };
   }
 

@@ -8,19 +8,30 @@ import type {
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
+import { formatVersion } from '../../../base/model/version.ts';
 import type { Selection, WatchEvent } from '../../../base/model/watch-event.ts';
+import { readPageEntries, UNREAD_VALUES } from '../../client/key-page.ts';
 import type { AccessControl } from '../rest/access-control.ts';
+import { handleDeletePrefix } from '../rest/delete-prefix.ts';
 import { computeEtag } from '../rest/etag.ts';
 import type { KvRoutes } from '../rest/kv.ts';
+import { handleMultiKeyRead } from '../rest/multi-key.ts';
 import { parseKey } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { ResponseWriter } from '../rest/reply.ts';
-import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
+import {
+  createUnreadyProblem,
+  encodePositionToken,
+  parseWatchStart,
+  requireRingForWatch,
+} from '../rest/watch-position.ts';
+import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
 import type { ServerSpan, SpanResult, Tracing } from '../tracing/tracing.ts';
 
 export interface StoreOptions {
   readonly kv: KvRoutes;
+  readonly requestQueue: RequestQueue;
   readonly accessControl: AccessControl;
   readonly watchers: WatchRegistry;
   /** Undefined if tracing is off. */
@@ -28,13 +39,21 @@ export interface StoreOptions {
   readonly reportError: (error: unknown) => void;
 }
 
-/** A single-key request, as defined in `store.proto`. Unset fields hold their proto3 defaults. */
+/** The fields of all unary requests in `store.proto`. Unset fields hold their proto3 defaults. */
 interface KeyRequest {
-  readonly key: string;
+  readonly key?: string;
   readonly level: string;
   readonly timeoutMs: number;
   readonly value?: string;
   readonly ttlMs?: number;
+  readonly keepTtl?: boolean;
+  readonly prefix?: string;
+  readonly start?: string;
+  readonly end?: string;
+  readonly reverse?: boolean;
+  readonly limit?: number;
+  readonly cursor?: string;
+  readonly values?: boolean;
   readonly ifEtag?: string;
   readonly ifAbsent?: boolean;
   readonly idempotencyKey?: string;
@@ -51,6 +70,7 @@ interface WatchRequest {
 interface HttpResult {
   readonly httpStatus: number;
   readonly etag: string;
+  readonly version: string;
   /** When the value expires, in Unix milliseconds; 0 if it never does. */
   readonly expires: number;
   readonly body: Readonly<Record<string, unknown>>;
@@ -76,6 +96,10 @@ export function createStoreHandlers(options: StoreOptions): UntypedServiceImplem
     Get: createUnaryHandler(options, 'GET', createReadReply),
     Put: createUnaryHandler(options, 'PUT', createWriteReply),
     Delete: createUnaryHandler(options, 'DELETE', createWriteReply),
+    List: createUnaryHandler(options, 'GET', createListReply),
+    DeletePrefix: createUnaryHandler(options, 'DELETE', ({ httpStatus, body }) =>
+      httpStatus === 200 ? body : undefined,
+    ),
     Watch: (call: WatchCall) => handleWatch(options, call),
   };
 }
@@ -84,7 +108,7 @@ export function createStoreHandlers(options: StoreOptions): UntypedServiceImplem
 function createUnaryHandler(
   options: StoreOptions,
   method: Method,
-  toMessage: (result: HttpResult) => object | undefined,
+  toMessage: (result: HttpResult, request: KeyRequest) => object | undefined,
 ) {
   const { tracing, reportError } = options;
   return (call: UnaryCall, callback: sendUnaryData<object>): void => {
@@ -93,7 +117,7 @@ function createUnaryHandler(
       callback(error, message);
     };
     const response = new ResponseCollector(call, (result) => {
-      const message = toMessage(result);
+      const message = toMessage(result, call.request);
       finish(message === undefined ? errorFromHttpResult(result) : null, message);
     });
     const onError = (error: unknown): void => finish(errorFromThrown(error, reportError));
@@ -113,13 +137,20 @@ function createUnaryHandler(
 
 /** Passes a call to the REST handler, which replies to `response`. Throws or rejects on a refusal. */
 function forwardToRest(
-  { kv, accessControl }: StoreOptions,
+  { kv, requestQueue, accessControl }: StoreOptions,
   method: Method,
   call: UnaryCall,
   response: ResponseWriter,
 ) {
   accessControl.check(method, getHeader(call, 'authorization'));
   const { request } = call;
+  // Only `List` and `DeletePrefix` have no field `key`.
+  if (request.key === undefined)
+    return (method === 'GET' ? handleMultiKeyRead : handleDeletePrefix)(
+      requestQueue,
+      response,
+      createQuery(request),
+    );
   // `value` is JSON text. The REST handler validates it along with the rest of the body.
   const kvRequest = { method, headers: createHeaders(request), readText: () => `{"value":${request.value}}` };
   return kv.handle(kvRequest, response, encodeURIComponent(request.key), createQuery(request));
@@ -141,16 +172,32 @@ function handleWatch({ accessControl, watchers, tracing, reportError }: StoreOpt
   }
 }
 
-function createReadReply({ httpStatus, etag, expires, body }: HttpResult): object | undefined {
+function createReadReply({ httpStatus, etag, version, expires, body }: HttpResult): object | undefined {
   if (httpStatus === 404) return { found: false };
   if (httpStatus !== 200) return undefined;
-  return { found: true, value: JSON.stringify(body['value']), etag, nodeId: body['node_id'], expires };
+  return {
+    found: true,
+    value: JSON.stringify(body['value']),
+    etag,
+    nodeId: body['node_id'],
+    expires,
+    version,
+  };
 }
 
-function createWriteReply({ httpStatus, etag, body }: HttpResult): object | undefined {
+function createWriteReply({ httpStatus, etag, version, body }: HttpResult): object | undefined {
   if (httpStatus !== 200 && httpStatus !== 201) return undefined;
   // `replicas` counts those that have stored the write, and `note` is present while some have not.
-  return { replicas: body['replicas'], inBackground: 'note' in body, etag };
+  return { replicas: body['replicas'], inBackground: 'note' in body, etag, version };
+}
+
+function createListReply({ httpStatus, body }: HttpResult, request: KeyRequest): object | undefined {
+  const entries = httpStatus === 200 ? readPageEntries(body, request) : undefined;
+  if (entries === undefined) return undefined;
+  return {
+    entries: entries.map((entry) => ({ ...entry, value: JSON.stringify(entry.value) })),
+    cursor: body['cursor'],
+  };
 }
 
 /** Streams the changes of a key or prefix to the client. Throws `Problem` if the request is refused. */
@@ -162,7 +209,10 @@ function streamChanges(watchers: WatchRegistry, call: WatchCall): void {
   const watcher = watchers.open(watchRequest, {
     // `map` writes all events, even after one of them has signaled backpressure.
     send: (events) => events.map((event) => call.write(toWatchMessage(event, ring.clusterId))).every(Boolean),
-    end: () => call.end(),
+    end: (reason) =>
+      reason === undefined
+        ? call.end()
+        : call.emit('error', createGrpcError(503, createUnreadyProblem(reason).message)),
   });
   call.on('drain', () => watcher.resume());
   call.on('cancelled', () => watcher.close());
@@ -174,7 +224,9 @@ function toWatchMessage(event: WatchEvent, clusterId: string): object {
   if (event.kind === 'reached')
     return { reached: encodePositionToken(event.position, clusterId, Date.now()) };
   const { key, value } = event;
-  return { changed: value === null ? { key, deleted: true } : { key, value, etag: computeEtag(value) } };
+  const version = event.version === undefined ? '' : formatVersion(event.version);
+  const content = value === null ? { deleted: true } : { value, etag: computeEtag(value) };
+  return { changed: { key, version, ...content } };
 }
 
 /** Source: OpenTelemetry semantic conventions for gRPC. */
@@ -216,13 +268,21 @@ function createHeaders(request: KeyRequest): Readonly<Record<string, string>> {
   };
 }
 
-function createQuery({ level, timeoutMs, ttlMs = 0 }: KeyRequest): string {
-  const parameters = {
-    ...(level === 'LEVEL_UNSPECIFIED' ? {} : { level: String(level).toLowerCase() }),
-    ...(timeoutMs === 0 ? {} : { timeout_ms: String(timeoutMs) }),
-    ...(ttlMs === 0 ? {} : { ttl_ms: String(ttlMs) }),
-  };
-  return new URLSearchParams(parameters).toString();
+function createQuery(request: KeyRequest): string {
+  const { timeoutMs, ttlMs, keepTtl, prefix, start, end, reverse, limit, cursor, values } = request;
+  const level = request.level === 'LEVEL_UNSPECIFIED' ? '' : String(request.level).toLowerCase();
+  const page = { prefix, start, end, reverse, limit, cursor, values, expires: values };
+  const parameters = Object.entries({
+    level,
+    timeout_ms: timeoutMs,
+    ttl_ms: ttlMs,
+    keep_ttl: keepTtl,
+    ...page,
+  });
+  // In proto3, an unset field is zero, false or empty.
+  return new URLSearchParams(
+    parameters.flatMap(([name, value]): [string, string][] => (value ? [[name, String(value)]] : [])),
+  ).toString();
 }
 
 const GRPC_STATUS_BY_HTTP_STATUS: Readonly<Record<number, grpcStatus>> = {
@@ -247,6 +307,8 @@ function createGrpcError(httpStatus: number, details: string, isOutcomeUnknown =
 }
 
 function errorFromHttpResult({ httpStatus, body }: HttpResult) {
+  // A page is the only success that can become an error.
+  if (httpStatus === 200) return createGrpcError(503, UNREAD_VALUES);
   // Only the body of a 404 has no `detail`.
   const details = String(body['detail'] ?? 'there is no such key');
   return createGrpcError(httpStatus, details, body['outcome'] === 'unknown');
@@ -285,7 +347,8 @@ class ResponseCollector implements ResponseWriter {
     this.writableEnded = true;
     const etag = this.#header('etag') ?? '';
     const expires = Number(this.#header('record-expires') ?? 0);
-    this.#onReply({ httpStatus: this.#httpStatus, etag, expires, body: JSON.parse(body) });
+    const version = this.#header('record-version') ?? '';
+    this.#onReply({ httpStatus: this.#httpStatus, etag, version, expires, body: JSON.parse(body) });
   }
 
   #header(name: string): string | undefined {

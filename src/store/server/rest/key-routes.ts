@@ -2,6 +2,7 @@ import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
 import { readValueBody } from './body.ts';
+import { handleDeletePrefix } from './delete-prefix.ts';
 import type { KvRoutes } from './kv.ts';
 import { handleMultiKeyRead } from './multi-key.ts';
 import {
@@ -44,9 +45,15 @@ const VALUE_BODY = jsonBody({ value: {} });
 const ETAG_HEADER = {
   ETag: { description: 'identifies the value in conditional requests', schema: { type: 'string' } },
 };
+const VERSION_HEADER = {
+  'Record-Version': {
+    description: 'identifies the write, as `version` does in watches',
+    schema: { type: 'string' },
+  },
+};
 const writtenResponse = (description: string) => ({
   ...jsonResponse(description, { $ref: '#/components/schemas/Written' }),
-  headers: ETAG_HEADER,
+  headers: { ...ETAG_HEADER, ...VERSION_HEADER },
 });
 const TIMED_OUT = {
   description: 'Timed out: too few replicas replied, or other clients wrote the same key',
@@ -82,7 +89,18 @@ const KEY_PAGE_SCHEMA = {
         },
       },
     },
-    cursor: { type: 'string', description: 'present if more keys follow' },
+    cursor: { type: 'string', description: 'present if more keys may follow' },
+  },
+};
+
+const DELETED_KEYS_SCHEMA = {
+  type: 'object',
+  properties: {
+    status: { enum: ['success', 'partial_failure'] },
+    deleted: { type: 'integer' },
+    cursor: { type: 'string', description: 'present if `limit` was reached, and more keys may follow' },
+    outcome: { enum: ['failed', 'unknown'], description: 'failed: no key was deleted' },
+    detail: { type: 'string' },
   },
 };
 
@@ -113,7 +131,7 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
           'Found. Record-Version is the `version` that watches report. Record-Expires is the expiry time, if any, in Unix milliseconds',
           { $ref: '#/components/schemas/Found' },
         ),
-        headers: ETAG_HEADER,
+        headers: { ...ETAG_HEADER, ...VERSION_HEADER },
       },
       304: { description: 'The value matches If-None-Match' },
       400: BAD_REQUEST,
@@ -128,6 +146,11 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       LEVEL_PARAMETER,
       TIMEOUT_PARAMETER,
       TTL_PARAMETER,
+      queryParameter(
+        'keep_ttl',
+        { type: 'boolean' },
+        'keep the expiry time of the value that is replaced; uses level cas',
+      ),
       SLOPPY_PARAMETER,
       IF_MATCH_HEADER,
       headerParameter('If-None-Match', '*: write only if there is no such key'),
@@ -176,11 +199,14 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
     handle: handleKey,
   },
   'GET /kv': {
-    summary: 'Read the keys given as `key`; without any, list keys by prefix, page by page',
+    summary: 'Read the keys given as `key`; without any, list keys by prefix or range, page by page',
     parameters: [
       queryParameter('key', { type: 'array', items: { type: 'string' } }, 'keys to read'),
       queryParameter('expires', { type: 'boolean' }, 'include the expiry time of each value that has one'),
       queryParameter('prefix', { type: 'string' }, 'prefix of the keys to list'),
+      queryParameter('start', { type: 'string' }, 'list no key below this one'),
+      queryParameter('end', { type: 'string' }, 'list only keys below this one'),
+      queryParameter('reverse', { type: 'boolean' }, 'list keys in descending order'),
       queryParameter(
         'limit',
         { type: 'integer', minimum: 1, maximum: LIMITS.keysPerPage },
@@ -197,6 +223,29 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       503: problemResponse('Keys may be missing'),
     },
     handle: ({ requestQueue }, { response, query }) => handleMultiKeyRead(requestQueue, response, query),
+  },
+  'DELETE /kv': {
+    summary: 'Delete the keys with a prefix, one by one',
+    parameters: [
+      {
+        ...queryParameter('prefix', { type: 'string', minLength: 1 }, 'prefix of the keys to delete'),
+        required: true,
+      },
+      queryParameter(
+        'limit',
+        { type: 'integer', minimum: 1, maximum: LIMITS.keysPerPage },
+        'maximum number of keys to delete; all by default',
+      ),
+      queryParameter('cursor', { type: 'string' }, '`cursor` of the previous page'),
+      LEVEL_PARAMETER,
+      { ...TIMEOUT_PARAMETER, description: 'deadline in milliseconds; one minute by default' },
+    ],
+    responses: {
+      200: jsonResponse('Deleted; `deleted` counts the keys', DELETED_KEYS_SCHEMA),
+      400: BAD_REQUEST,
+      503: jsonResponse('Keys may be left; send the request again', DELETED_KEYS_SCHEMA),
+    },
+    handle: ({ requestQueue }, { response, query }) => handleDeletePrefix(requestQueue, response, query),
   },
   'GET /watch': {
     summary: 'Watch keys: their values, and then each change, as server-sent events',
@@ -215,14 +264,14 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
     ],
     responses: {
       200: textResponse(
-        'Streams until the client disconnects. Intermediate versions may be skipped, and a version may be sent twice',
+        'Streams until the client disconnects or the node is no longer ready. Intermediate versions may be skipped, and a version may be sent twice',
         'text/event-stream',
       ),
       400: BAD_REQUEST,
       410: problemResponse(
         'The position belongs to another cluster, or is so old that later deletions may be forgotten',
       ),
-      503: problemResponse('The node has not joined a ring yet, or has reached its limit of watches'),
+      503: problemResponse('The node is not ready, or has reached its limit of watches'),
     },
     handle: ({ watchers }, { request, response, query }) =>
       handleWatch(watchers, response, query, request.headers),

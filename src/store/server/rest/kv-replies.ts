@@ -1,6 +1,8 @@
 /** The responses of `/kv/{key}` other than a value. Their statuses and bodies are part of the released API. */
+
 import type { Key } from '../../../base/model/ids.ts';
 import type { OperationResult } from '../../../base/model/operation.ts';
+import { formatVersion } from '../../../base/model/version.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
 import { Problem } from './problem.ts';
 import { type ResponseWriter, sendBody } from './reply.ts';
@@ -20,7 +22,9 @@ export function sendWritten(
   const isOnAllReplicas = storedCount >= (decision?.replicas?.length ?? 0);
   const note = isOnAllReplicas ? '' : ',"note":"background_write_active"';
   const body = `{"status":"success","replicas":${storedCount}${note}}`;
-  sendBody(response, status, body, etag === undefined ? [] : ['etag', etag]);
+  const headers = etag === undefined ? [] : ['etag', etag];
+  if (decision?.version !== undefined) headers.push('record-version', formatVersion(decision.version));
+  sendBody(response, status, body, headers);
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { Operation, OperationResult, Token } from '../../../base/model/operation.ts';
+import { KEEP_TTL } from '../../../base/model/operation.ts';
 import { formatVersion } from '../../../base/model/version.ts';
 import { LAN } from '../../node/profiles.ts';
 import { chooseProtocol } from '../../node/replication/level.ts';
@@ -27,7 +28,7 @@ export interface KvOptions {
 }
 
 const READ_PARAMETERS = ['level', 'timeout_ms'];
-const WRITE_PARAMETERS = [...READ_PARAMETERS, 'ttl_ms', 'sloppy'];
+const WRITE_PARAMETERS = [...READ_PARAMETERS, 'ttl_ms', 'keep_ttl', 'sloppy'];
 /** An expected value that never matches: stored values are JSON, and this text is not. */
 const UNMATCHABLE_VALUE = '';
 
@@ -123,7 +124,10 @@ export class KvRoutes {
     const { sloppy, ttl } = parameters;
     const put = { kind: 'put', key, value, sloppy } as const;
     const operation = ttl === undefined ? put : { ttl, ...put };
-    this.#submit(withLevel(operation, parameters), exchange, (result, decision) => {
+    // Only consensus knows the value that a write replaces, and so its expiry.
+    const leveled: Operation =
+      ttl === KEEP_TTL ? { level: 'cas', ...operation } : withLevel(operation, parameters);
+    this.#submit(leveled, exchange, (result, decision) => {
       if (result.kind === 'ok') sendWritten(response, 200, decision, computeEtag(value));
       else if (result.kind === 'failed' && result.reason === 'token-reused')
         sendProblem(response, createTokenReusedProblem(key));

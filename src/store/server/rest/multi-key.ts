@@ -1,7 +1,6 @@
-import type { ServerResponse } from 'node:http';
 import { must } from '../../../base/lib/assert.ts';
-import { compareText } from '../../../base/lib/order.ts';
 import type { Key } from '../../../base/model/ids.ts';
+import { getKeyOrder } from '../../../base/model/listing.ts';
 import type { OperationResult } from '../../../base/model/operation.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { toReadResult } from '../../node/replication/client-reply.ts';
@@ -9,9 +8,21 @@ import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import { QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
-import { sendBody, sendProblem } from './reply.ts';
+import { type ResponseWriter, sendBody, sendProblem } from './reply.ts';
 
-const ALLOWED_PARAMETERS = ['key', 'expires', 'prefix', 'limit', 'cursor', 'values', 'level', 'timeout_ms'];
+const ALLOWED_PARAMETERS = [
+  'key',
+  'expires',
+  'prefix',
+  'start',
+  'end',
+  'reverse',
+  'limit',
+  'cursor',
+  'values',
+  'level',
+  'timeout_ms',
+];
 /** Limit on the total JSON length of a page's values. A single larger value gets a page to itself. */
 const MAX_CHARACTERS_ON_PAGE = 4 * 1024 * 1024;
 /** Limit on the number of values per page that are read from other nodes, whose sizes are not known yet. */
@@ -20,7 +31,7 @@ const MAX_REMOTE_VALUES = 256;
 /** `GET /kv?key=a&key=b` reads several keys; `GET /kv?prefix=p` lists keys, page by page. */
 export function handleMultiKeyRead(
   requestQueue: RequestQueue,
-  response: ServerResponse,
+  response: ResponseWriter,
   query: string,
 ): void {
   const parameters = new QueryParameters(query, ALLOWED_PARAMETERS);
@@ -34,23 +45,26 @@ export function handleMultiKeyRead(
 }
 
 /** Replies with one page of keys, and with their values if requested. `timeout_ms` covers both steps. */
-function listKeys(requestQueue: RequestQueue, response: ServerResponse, parameters: QueryParameters): void {
-  const { prefix, cursorKey, limit, includesValues, level } = parameters;
+function listKeys(requestQueue: RequestQueue, response: ResponseWriter, parameters: QueryParameters): void {
+  const { prefix, cursorKey, limit, includesValues, level, range } = parameters;
+  const listing = { prefix, after: cursorKey, limit, ...(range === undefined ? {} : { range }) };
+  const compareKeys = getKeyOrder(listing);
+  const advice = range === undefined ? 'retry' : 'retry; start, end and reverse need nodes newer than 0.2.0';
   const { timeoutMs = requestQueue.defaultTimeoutMs } = parameters;
   const deadline = performance.now() + timeoutMs;
   const sendIncomplete = () =>
     sendProblem(
       response,
-      new Problem(503, 'Keys may be missing', 'too few replicas of a range replied: retry'),
+      new Problem(503, 'Keys may be missing', `too few replicas of a range replied: ${advice}`),
     );
   const sendPage = (fieldJson: string, nextCursorKey: Key | undefined) =>
     sendBody(response, 200, `{${fieldJson}${formatCursor(nextCursorKey)}}`);
   const timer = setTimeout(sendIncomplete, timeoutMs);
 
-  requestQueue.list({ prefix, after: cursorKey, limit }, (page, getLocalNewest) => {
+  requestQueue.list(listing, (page, getLocalNewest) => {
     clearTimeout(timer);
     // The timeout has already answered the request.
-    if (response.headersSent) return;
+    if (response.writableEnded) return;
     if (page.kind === 'failed') return sendIncomplete();
     if (!includesValues) return sendPage(`"keys":${JSON.stringify(page.keys)}`, page.next);
 
@@ -58,7 +72,7 @@ function listKeys(requestQueue: RequestQueue, response: ServerResponse, paramete
     const canUseLocalValues = level === undefined || level === 'quorum' || level === 'one';
     const contents = fillPage(page.keys, canUseLocalValues ? getLocalNewest : () => undefined);
     const sendValues = (remoteResults: readonly KeyResult[]): void => {
-      const results = [...contents.localResults, ...remoteResults].sort(([a], [b]) => compareText(a, b));
+      const results = [...contents.localResults, ...remoteResults].sort(([a], [b]) => compareKeys(a, b));
       sendPage(`"results":${formatResults(results, parameters)}`, contents.cursorKey ?? page.next);
     };
     if (contents.remoteKeys.length === 0) return sendValues([]);
@@ -130,6 +144,6 @@ function formatResult(result: OperationResult, includesExpiry: boolean): string 
 }
 
 /** Formats the `cursor` field of a reply; empty on the last page. */
-function formatCursor(cursorKey: Key | undefined): string {
+export function formatCursor(cursorKey: Key | undefined): string {
   return cursorKey === undefined ? '' : `,"cursor":"${Buffer.from(cursorKey).toString('base64url')}"`;
 }

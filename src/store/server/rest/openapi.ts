@@ -4,6 +4,7 @@ import { isSafeMethod } from './access-control.ts';
 interface ParameterDescription {
   readonly name: string;
   readonly in: 'query' | 'header';
+  readonly required?: true;
   readonly schema: object;
   readonly description: string;
 }

@@ -1,6 +1,8 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type Key, key } from '../../../base/model/ids.ts';
+import type { KeyRange } from '../../../base/model/listing.ts';
 import type { Level, Token } from '../../../base/model/operation.ts';
+import { KEEP_TTL } from '../../../base/model/operation.ts';
 import { type Ticks, ticks } from '../../../base/model/time.ts';
 import { LIMITS } from '../limits.ts';
 import { badRequest, Problem } from './problem.ts';
@@ -42,16 +44,37 @@ export class QueryParameters {
 
   get ttl(): Ticks | undefined {
     const milliseconds = this.#integer('ttl_ms', 1, LIMITS.ttlMs);
+    if (this.#boolean('keep_ttl')) {
+      if (milliseconds !== undefined)
+        throw badRequest('keep_ttl and ttl_ms exclude each other: send only one');
+      return KEEP_TTL;
+    }
     // A tick of a live node is one millisecond.
     return milliseconds === undefined ? undefined : ticks(milliseconds);
   }
 
   get limit(): number {
-    return this.#integer('limit', 1, LIMITS.keysPerPage) ?? DEFAULT_KEYS_PER_PAGE;
+    return this.givenLimit ?? DEFAULT_KEYS_PER_PAGE;
+  }
+
+  get givenLimit(): number | undefined {
+    return this.#integer('limit', 1, LIMITS.keysPerPage);
   }
 
   get prefix(): string {
     return this.#get('prefix') ?? '';
+  }
+
+  /** The bounds and direction of a listing. Undefined if it has the defaults. */
+  get range(): KeyRange | undefined {
+    const [start, end] = ['start', 'end'].map((name) => {
+      const text = this.#get(name);
+      return text === undefined ? undefined : parseKey(text);
+    });
+    if (start !== undefined && end !== undefined && start > end)
+      throw badRequest('start is after end: swap them; to list backwards, add reverse=true');
+    const isReversed = this.#boolean('reverse');
+    return start === undefined && end === undefined && !isReversed ? undefined : { start, end, isReversed };
   }
 
   /** Whether hints for unavailable replicas count toward the quorum of a write. */

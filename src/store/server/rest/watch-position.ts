@@ -40,10 +40,16 @@ export function encodePositionToken(position: WatchPosition, clusterId: string, 
 /** Returns an unsigned hash, as `positionSchema` requires. */
 const hashClusterId = (clusterId: string): number => hashText(clusterId, 0) >>> 0;
 
-/** Returns the ring for a new watch. Throws a 503 `Problem` if the node has none yet, or too many watches. */
-export function requireRingForWatch({ ring, count }: WatchRegistry): WatchedRing {
+export function createUnreadyProblem(reason: string): Problem {
+  return new Problem(503, 'Not ready', `this node cannot report changes, so try another node: ${reason}`);
+}
+
+/** Returns the ring for a new watch. Throws a 503 `Problem` if the node is not ready, or has too many watches. */
+export function requireRingForWatch({ ring, count, getUnreadyReason }: WatchRegistry): WatchedRing {
   if (ring === undefined)
     throw new Problem(503, 'Not ready', 'this node has not joined its ring yet: try another node');
+  const unreadyReason = getUnreadyReason();
+  if (unreadyReason !== undefined) throw createUnreadyProblem(unreadyReason);
   if (count >= LIMITS.watchers)
     throw new Problem(
       503,

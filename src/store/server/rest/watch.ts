@@ -12,8 +12,8 @@ import { encodePositionToken, parseWatchStart, requireRingForWatch } from './wat
  * Handles `GET /watch?key=k` and `GET /watch?prefix=p`: streams changes as server-sent events.
  *
  * A `changed` event carries the newest version of a key. A `reached` event is a checkpoint: its id is a
- * position from which the watch can be resumed at any node with `after=`. `after=now` skips the existing
- * values.
+ * position from which the watch can be resumed at any node with `after=`. The first one follows the existing
+ * values, which `after=now` skips.
  *
  * A browser reconnects with its original URL and sends its last position in `Last-Event-ID`, so that header
  * takes precedence over the URL. Source: WHATWG HTML, §9.2.3.

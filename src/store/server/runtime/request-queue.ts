@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
-import type { Listing } from '../../../base/model/listing.ts';
+import type { RangeListing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import type { Tracing } from '../tracing/tracing.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
@@ -155,7 +155,7 @@ export class RequestQueue {
   }
 
   /** Lists one page of keys. */
-  list(listing: Listing, onReply: ListingHandler): void {
+  list(listing: RangeListing, onReply: ListingHandler): void {
     const runtime = this.#getRuntime();
     if (runtime !== undefined && !this.#isClosed) return runtime.list(listing, onReply);
     onReply({ kind: 'failed', reason: 'unavailable' }, /* getLocalRecord */ () => undefined);

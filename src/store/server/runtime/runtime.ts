@@ -3,7 +3,7 @@ import { assert } from '../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
 import type { WatchOptions } from '../../../base/model/client-input.ts';
 import { type Key, type NodeId, type RequestId, requestId } from '../../../base/model/ids.ts';
-import type { GetVersion, KeyPage, Listing } from '../../../base/model/listing.ts';
+import type { GetVersion, KeyPage, RangeListing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Tick, Ticks } from '../../../base/model/time.ts';
@@ -157,7 +157,7 @@ export class Runtime implements Effects {
     this.#step({ kind: 'requested-many', now: this.#now, requests });
   }
 
-  list(listing: Listing, onReply: ListingHandler): void {
+  list(listing: RangeListing, onReply: ListingHandler): void {
     const request = this.#nextRequestId();
     this.#listings.set(request, onReply);
     this.#step({ kind: 'requested-keys', now: this.#now, request, listing });

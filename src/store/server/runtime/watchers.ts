@@ -5,13 +5,15 @@ import { type Subscriber, WatchFeed, type WatchRequest } from './watch-feed.ts';
 
 /** A client that stops reading is disconnected after this long. */
 const BLOCKED_TIMEOUT_MS = 30_000;
+/** How often a node with watches checks that it is still ready. */
+const READINESS_CHECK_MS = 250;
 
 /** The connection to a watching client, over server-sent events or gRPC. */
 export interface WatchClient {
   /** Returns false for backpressure. `Watcher.resume` must then be called once the connection drains. */
   readonly send: (events: readonly WatchEvent[]) => boolean;
-  /** Ends the response. */
-  readonly end: () => void;
+  /** Ends the response. `unreadyReason` is set if the node can no longer tell what changes. */
+  readonly end: (unreadyReason?: string) => void;
 }
 
 /** The ring that a watch belongs to, used to validate resume positions. */
@@ -21,16 +23,23 @@ export interface WatchedRing {
   readonly members: readonly number[];
 }
 
-/** All open watches on this node. A watch streams the changes of a key or prefix to a client. */
+/**
+ * All open watches on this node. A watch streams the changes of a key or prefix to a client. Watches end when
+ * the node is not ready, since their clients would take its silence to mean that nothing changes.
+ */
 export class WatchRegistry {
   readonly #getRuntime: () => Runtime | undefined;
+  readonly getUnreadyReason: () => string | undefined;
+  /** Runs only while there are watches. */
+  #readinessTimer: NodeJS.Timeout | undefined;
   readonly #watchers = new Set<Watcher>();
   /** Feeds that have caught up, which watches of the same keys can share. */
   readonly #settledFeeds = new Map<string, WatchFeed>();
 
   /** @param getRuntime returns undefined while the node is not serving */
-  constructor(getRuntime: () => Runtime | undefined) {
+  constructor(getRuntime: () => Runtime | undefined, getUnreadyReason: () => string | undefined) {
     this.#getRuntime = getRuntime;
+    this.getUnreadyReason = getUnreadyReason;
   }
 
   get count(): number {
@@ -51,13 +60,21 @@ export class WatchRegistry {
     const feed = new WatchFeed(runtime, request, this.#settledFeeds);
     const watcher = new Watcher(feed, {
       send: client.send,
-      end: () => {
+      end: (unreadyReason) => {
         // `close` may be called more than once, but the response must end only once.
-        if (this.#watchers.delete(watcher)) client.end();
+        if (this.#watchers.delete(watcher)) client.end(unreadyReason);
+        if (this.#watchers.size === 0) clearInterval(this.#readinessTimer);
       },
     });
+    if (this.#watchers.size === 0)
+      this.#readinessTimer = setInterval(() => this.#closeIfUnready(), READINESS_CHECK_MS).unref();
     this.#watchers.add(watcher);
     return watcher;
+  }
+
+  #closeIfUnready(): void {
+    const reason = this.getUnreadyReason();
+    if (reason !== undefined) for (const watcher of this.#watchers) watcher.close(reason);
   }
 
   /** Ends all watches. Their clients can resume on another node. */
@@ -92,10 +109,10 @@ export class Watcher implements Subscriber {
     this.feed.resume();
   }
 
-  close(): void {
+  close(unreadyReason?: string): void {
     clearTimeout(this.#blockedTimer);
     this.feed.remove(this);
-    this.#client.end();
+    this.#client.end(unreadyReason);
   }
 
   send(events: readonly WatchEvent[]): void {

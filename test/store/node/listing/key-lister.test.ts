@@ -72,3 +72,34 @@ test('a replica lists durable records, including tombstones, and nothing else', 
     },
   ]);
 });
+
+const scanned = (done: boolean, ...names: readonly string[]): Message => ({
+  kind: 'scanned',
+  request: REQUEST,
+  keys: names.map((name) => ({
+    key: key(name.replace('-', '')),
+    version: recordAt(5, 'v').version,
+    live: !name.startsWith('-'),
+  })),
+  done,
+});
+
+test('a page that deleted keys leave short is filled in further rounds, whatever late replies say', (t) => {
+  const node = createIntroducer(3);
+  node.askKeys(REQUEST, { ...LISTING, limit: 2 });
+  const firstReply = scanned(false, '-k1', 'k2');
+  t.like(sends(node.receive(2, firstReply))[0], { message: { kind: 'scan', listing: { after: 'k2' } } });
+  t.deepEqual(node.receive(3, firstReply), []);
+  t.deepEqual(pages(node.receive(3, scanned(true, '-k3', 'k4', 'k5'))), [
+    { kind: 'ok', keys: ['k2', 'k4'].map(key), next: key('k4') },
+  ]);
+});
+
+test('a page that times out in a later round has the keys found so far, and a cursor', (t) => {
+  const node = createIntroducer(3);
+  node.askKeys(REQUEST, LISTING);
+  node.receive(2, scanned(false, 'k1', '-k2'));
+  t.deepEqual(pages(node.elapse(createTimerId('operation', REQUEST))), [
+    { kind: 'ok', keys: [key('k1')], next: key('k2') },
+  ]);
+});

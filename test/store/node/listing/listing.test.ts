@@ -2,7 +2,7 @@ import test from 'ava';
 import fc from 'fast-check';
 import { compareText } from '../../../../src/base/lib/order.ts';
 import { type Key, key, type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
-import type { KeyPage, Listing } from '../../../../src/base/model/listing.ts';
+import type { KeyPage, RangeListing } from '../../../../src/base/model/listing.ts';
 import type { StoredRecord } from '../../../../src/base/model/record.ts';
 import { tick } from '../../../../src/base/model/time.ts';
 import { PendingListing } from '../../../../src/store/node/listing/pending-listing.ts';
@@ -52,10 +52,13 @@ function distribute(all: readonly StoredRecord[], third: readonly number[]): Cop
 
 function orderedRecords(records: readonly StoredRecord[]): OrderedRecords {
   const ascending = records.toSorted((a, b) => compareText(a.key, b.key));
-  return { recordsFrom: (start) => ascending.filter((record) => compareText(record.key, start) >= 0) };
+  return {
+    recordsFrom: (start) => ascending.filter((record) => compareText(record.key, start) >= 0),
+    recordsDescending: (isBelow) => ascending.filter((record) => isBelow(record.key)).reverse(),
+  };
 }
 
-function listPage(listing: Listing, copies: Copies, answers: readonly NodeId[]): KeyPage | undefined {
+function listPage(listing: RangeListing, copies: Copies, answers: readonly NodeId[]): KeyPage | undefined {
   const pending = new PendingListing(listing, RING, SETTINGS, MEMBERS);
   for (const member of answers) {
     pending.addScan(member, scanKeys(orderedRecords(copies.get(member) ?? []), listing, tick(0)));
@@ -65,7 +68,7 @@ function listPage(listing: Listing, copies: Copies, answers: readonly NodeId[]):
   return undefined;
 }
 
-function listAllPages(first: Listing, copies: Copies, answers: readonly NodeId[]): readonly Key[] {
+function listAllPages(first: RangeListing, copies: Copies, answers: readonly NodeId[]): readonly Key[] {
   const keys: Key[] = [];
   for (let after = first.after, pages = 0; pages < 1_000; pages += 1) {
     const page = listPage({ ...first, after }, copies, answers);
@@ -99,6 +102,40 @@ test('the pages list every live key of a prefix once, in code-unit order, whiche
       },
     ),
     { seed: 31, numRuns: 150 },
+  );
+});
+
+test('the pages of a range list its live keys once, in either direction', (t) => {
+  const bound = fc.constantFrom(undefined, ...['a', 'aa', 'ab', 'b', 'é', '😀'].map(key));
+  const ranges = fc.record({ start: bound, end: bound, isReversed: fc.boolean() });
+  const prefixes = fc.constantFrom('', 'a', 'b', '😀');
+  const third = fc.array(fc.nat(3), { maxLength: 40 });
+  fc.assert(
+    fc.property(
+      records,
+      third,
+      prefixes,
+      ranges,
+      fc.integer({ min: 1, max: 4 }),
+      order,
+      (all, behind, prefix, range, limit, answers) => {
+        const { start = '', end, isReversed } = range;
+        const expected = all
+          .filter(
+            ({ key, value }) =>
+              value !== null && key.startsWith(prefix) && key >= start && (end === undefined || key < end),
+          )
+          .map((record) => record.key)
+          .sort(compareText);
+        const listed = listAllPages(
+          { prefix, after: undefined, limit, range },
+          distribute(all, behind),
+          answers,
+        );
+        t.deepEqual(listed, isReversed ? expected.reverse() : expected);
+      },
+    ),
+    { seed: 35, numRuns: 200 },
   );
 });
 
@@ -144,7 +181,7 @@ test('a page is complete exactly when each range has a quorum, and fails when th
   );
 });
 
-test('a scan returns the first keys of the range and whether there are more', (t) => {
+test('a scan returns the first live keys, the deleted ones between them, and whether there are more', (t) => {
   fc.assert(
     fc.property(
       records,
@@ -157,11 +194,16 @@ test('a scan returns the first keys of the range and whether there are more', (t
           .filter((one) => after === '' || compareText(one, after) > 0)
           .sort(compareText);
         const { keys, done } = scanKeys(orderedRecords(all), listing, tick(0));
+        const live = behind.filter((one) =>
+          all.some((record) => record.key === one && record.value !== null),
+        );
+        const lastKey = live[limit - 1];
+        const expected = lastKey === undefined ? behind : behind.slice(0, behind.indexOf(lastKey) + 1);
         t.deepEqual(
           keys.map((told) => told.key),
-          behind.slice(0, limit),
+          expected,
         );
-        t.is(done, behind.length <= limit);
+        t.is(done, expected.length === behind.length);
       },
     ),
     { seed: 34, numRuns: 150 },

@@ -110,8 +110,18 @@ const CONTROLLED_CHANGES: Readonly<
   'an operator can pause a change': [PENDING, { requests: [controlChange('halt')] }, { paused: true }],
   'a request to continue voids a pause request that is still under way': [
     PENDING,
+    { requests: [controlChange('go-on'), controlChange('halt')] },
+    { number: 3, target: PENDING.target ?? [], paused: undefined } as object,
+  ],
+  'a request to continue makes no epoch if nothing is paused': [
+    PENDING,
     { requests: [controlChange('go-on')] },
-    { number: 3, target: PENDING.target ?? [] },
+    undefined,
+  ],
+  'a pause request of the next epoch first ends the current one': [
+    PENDING,
+    { requests: [controlChange('halt', 3)] },
+    { number: 3, target: PENDING.target ?? [], paused: undefined } as object,
   ],
   'a request to continue counts after an earlier pause request was granted': [
     { ...PENDING, number: 3, paused: true },

@@ -2,7 +2,7 @@ import test from 'ava';
 import { key } from '../../../../src/base/model/ids.ts';
 import { ticks } from '../../../../src/base/model/time.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
-import { createTimerId } from '../../../../src/store/node/timer.ts';
+import { EXPIRY_TIMER } from '../../../../src/store/node/repair/expiry.ts';
 import { LoneNode } from '../lone-node.ts';
 
 const LOCK = key('lock');
@@ -21,7 +21,7 @@ test('a value expires in time even after failed attempts to replace it', (t) => 
   create(1, 'mine');
   create(2, 'yours');
   const look = () => {
-    node.elapse(createTimerId('anti-entropy'));
+    node.elapse(EXPIRY_TIMER);
     sync();
     return node.node.getRecord(LOCK)?.value;
   };
@@ -40,15 +40,15 @@ test('values that expire together are deleted in several steps', (t) => {
     node.request(nth, { kind: 'put', key: name, value: 'v', ttl: ticks(100), level: 'quorum' });
   node.syncDisk();
   node.now = 100;
-  const deleted = [
-    createTimerId('anti-entropy'),
-    createTimerId('anti-entropy', 1),
-    createTimerId('anti-entropy', 1),
-  ].map((due) => {
-    const effects = node.elapse(due);
-    const goesOn = effects.some(
-      (one) => one.kind === 'set-timer' && one.timer === createTimerId('anti-entropy', 1),
-    );
+  const deleted = [1, 2, 3].map(() => {
+    const goesOn = node
+      .elapse(EXPIRY_TIMER)
+      .some(
+        (one) =>
+          one.kind === 'set-timer' &&
+          one.after === settings.stabilizeDelayTicks &&
+          one.timer === EXPIRY_TIMER,
+      );
     node.syncDisk();
     return [names.filter((name) => node.node.getRecord(name)?.value === null).length, goesOn];
   });

@@ -98,7 +98,9 @@ test('an update of an expired value fails when a quorum holds the tombstone', (t
 test('a listing omits values that have expired by the clock of the replica', (t) => {
   const listing = { prefix: '', after: undefined, limit: 10 };
   const isListed = (now: number) =>
-    scanKeys({ recordsFrom: () => [ENDING] }, listing, tick(now)).keys.map(({ live }) => live);
+    scanKeys({ recordsDescending: () => [], recordsFrom: () => [ENDING] }, listing, tick(now)).keys.map(
+      ({ live }) => live,
+    );
   t.deepEqual(isListed(499), [true]);
   t.deepEqual(isListed(500), [false]);
 });

@@ -37,6 +37,14 @@ const named = (of: ReturnType<typeof key>, counter: number, after = 0): Message 
   upTo: after + 1,
   changed: [{ key: of, version: recordAt(counter, 'v', of).version }],
 });
+const NO_CHANGES: Message = {
+  kind: 'followed',
+  watch: WATCH,
+  incarnation: 1,
+  after: 0,
+  upTo: 0,
+  changed: [],
+};
 const holding = (poll: number, of: ReturnType<typeof key>, counter: number): Message => ({
   kind: 'peeked',
   watch: WATCH,
@@ -124,6 +132,7 @@ test('a reply to an earlier request is ignored', (t) => {
 test('when all changes have been reported, the client gets a position from which it can continue', (t) => {
   const { node, of } = watching();
   node.receive(2, named(of, 5));
+  for (const member of [3, 4]) node.receive(member, NO_CHANGES);
   node.receive(2, holding(1, of, 5));
   const reached = node
     .receive(3, holding(1, of, 5))
@@ -136,6 +145,8 @@ test('when all changes have been reported, the client gets a position from which
       position: [
         { member: nodeId(1), incarnation: 1, upTo: 0 },
         { member: nodeId(2), incarnation: 1, upTo: 1 },
+        { member: nodeId(3), incarnation: 1, upTo: 0 },
+        { member: nodeId(4), incarnation: 1, upTo: 0 },
       ],
     },
   ]);
@@ -146,7 +157,9 @@ test('when all changes have been reported, the client gets a position from which
     after: reached[0]?.position ?? [],
   });
   t.deepEqual(
-    sends(again).flatMap(({ message }) => (message.kind === 'follow' ? [message.after] : [])),
+    sends(again).flatMap(({ message }) =>
+      message.kind === 'follow' && message.limit > 0 ? [message.after] : [],
+    ),
     [1, 0, 0],
   );
 });
@@ -239,11 +252,44 @@ test('a replica reports durable changes to every waiting watch, once', (t) => {
 test('a watch without changes reports its position every ten minutes, so that it does not expire', (t) => {
   const node = createIntroducer(4, { ...CLASSIC, watchIntervalTicks: ticks(60_000) });
   node.watch({ watch: WATCH, selection, credit: 1 });
+  for (const member of [2, 3, 4]) node.receive(member, NO_CHANGES);
   const minutes = Array.from({ length: 25 }, (_, nth) => nth + 1).filter(() =>
     node
       .elapse(createTimerId('operation', WATCH))
       .some((effect) => effect.kind === 'deliver' && effect.event.kind === 'reached'),
   );
-  // The first interval begins at once.
-  t.deepEqual(minutes, [9, 19]);
+  t.deepEqual(minutes, [10, 20]);
+});
+
+const countPositions = (effects: readonly Effect[]): number =>
+  effects.filter((effect) => effect.kind === 'deliver' && effect.event.kind === 'reached').length;
+
+test('a watch of no keys sends one position, when all members have replied', (t) => {
+  const { node } = watching();
+  t.deepEqual(
+    [2, 3, 4, 4].map((member) => countPositions(node.receive(member, NO_CHANGES))),
+    [0, 0, 1, 0],
+  );
+});
+
+test('a watch sends no position while it has heard from no quorum', (t) => {
+  const node = createIntroducer(3);
+  for (let tick = 0; tick <= CLASSIC.suspectAfterTicks; tick += 1) {
+    node.now += 1;
+    node.elapse(createTimerId('gossip'));
+  }
+  t.is(countPositions(node.watch({ watch: WATCH, selection, credit: 9 })), 0);
+  t.is(countPositions(node.receive(2, NO_CHANGES)), 1);
+});
+
+test('a key that changes during every poll does not hold back the position', (t) => {
+  const { node, of } = watching();
+  node.receive(2, named(of, 5));
+  for (const member of [3, 4]) node.receive(member, NO_CHANGES);
+  const positions = [1, 2].map((poll) => {
+    node.receive(2, named(of, 5 + poll, poll));
+    node.receive(2, holding(poll, of, 4 + poll));
+    return countPositions(node.receive(3, holding(poll, of, 4 + poll)));
+  });
+  t.deepEqual(positions, [0, 1]);
 });

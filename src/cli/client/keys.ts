@@ -1,0 +1,95 @@
+/** Implements `put`, `delete` and `list`. */
+
+import { isUtf8 } from 'node:buffer';
+import { buffer } from 'node:stream/consumers';
+import type { Level } from '../../base/model/operation.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
+import type { ListEntry } from '../../store/client/key-page.ts';
+import { type ListOptions, ListRefusedError } from '../../store/client/list.ts';
+import { computeEtag } from '../../store/server/rest/etag.ts';
+import { err, out } from '../output.ts';
+import {
+  type ClientFlags,
+  createClient,
+  exitStatusFor,
+  formatProblem,
+  parseValueArgument,
+  sendAndPrint,
+  withRequestErrors,
+} from './request.ts';
+
+interface KeyFlags extends ClientFlags {
+  readonly level: Level | undefined;
+  /** The condition: the key must hold this value. */
+  readonly ifValue: string | undefined;
+}
+
+interface PutFlags extends KeyFlags {
+  readonly key: string;
+  readonly value: string;
+  readonly text: boolean | undefined;
+  readonly ttl: string | undefined;
+  readonly keepTtl: boolean | undefined;
+  readonly ifAbsent: boolean | undefined;
+  readonly ifPresent: boolean | undefined;
+}
+
+export async function put(flags: PutFlags): Promise<ExitStatus> {
+  const { key, level, keepTtl, ifValue } = flags;
+  const parse = flags.text === true ? String : parseValueArgument;
+  const ttlMs = flags.ttl === undefined ? undefined : parseDuration(flags.ttl, '--ttl');
+  const client = createClient(flags);
+  const value = parse(flags.value === '-' ? await readStandardInput() : flags.value);
+  if (flags.ifAbsent === true) return sendAndPrint(() => client.create(key, value, { ttlMs }));
+  const etag = flags.ifPresent === true ? '*' : findEtag(ifValue, parse);
+  return sendAndPrint(() => client.put(key, value, { level, ttlMs, keepTtl, etag }));
+}
+
+export function deleteKeys(
+  flags: KeyFlags & { readonly key: string | undefined; readonly prefix: string | undefined },
+): Promise<ExitStatus> {
+  const { key, prefix, level, ifValue } = flags;
+  if (prefix !== undefined) return sendAndPrint(() => createClient(flags).deletePrefix(prefix, { level }));
+  if (key === undefined) throw badUsage('delete needs a key, or --prefix');
+  const etag = findEtag(ifValue, parseValueArgument);
+  return sendAndPrint(() => createClient(flags).delete(key, { level, etag }));
+}
+
+/** Prints one line per key, until there are no more or stdout is closed. */
+export async function list(
+  flags: ClientFlags &
+    Omit<ListOptions, 'limit'> & { readonly limit: string | undefined; readonly json: boolean | undefined },
+): Promise<ExitStatus> {
+  const limit =
+    flags.limit === undefined ? undefined : parseInteger(flags.limit, '--limit', 1, Number.MAX_SAFE_INTEGER);
+  try {
+    await withRequestErrors(async () => {
+      for await (const entry of createClient(flags).list({ ...flags, limit })) {
+        out.line(flags.json === true ? JSON.stringify(entry) : formatEntry(entry));
+        if (!out.isOpen) break;
+      }
+    });
+  } catch (error) {
+    if (!(error instanceof ListRefusedError)) throw error;
+    err.line(formatProblem(error.status, error.message));
+    return exitStatusFor(error.status);
+  }
+  return EXIT.ok;
+}
+
+function formatEntry({ key, value }: ListEntry): string {
+  return value === undefined ? key : `${key} = ${JSON.stringify(value)}`;
+}
+
+/** Returns the ETag that a node gives to this value. */
+function findEtag(text: string | undefined, parse: (text: string) => unknown): string | undefined {
+  return text === undefined ? undefined : computeEtag(JSON.stringify(parse(text)));
+}
+
+async function readStandardInput(): Promise<string> {
+  const bytes = await buffer(process.stdin);
+  if (isUtf8(bytes)) return bytes.toString();
+  throw badInput('standard input is not text in UTF-8: encode it first, for example with base64');
+}

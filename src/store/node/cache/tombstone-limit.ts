@@ -1,0 +1,154 @@
+import { type Key, NO_NODES, type NodeId } from '../../../base/model/ids.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import { compareVersion, type KeyVersion, type Version } from '../../../base/model/version.ts';
+import type { Effects } from '../effect.ts';
+import { sliceOfKey } from '../repair/hash-tree.ts';
+import { RECORD_BYTES } from '../replication/memory-estimate.ts';
+import type { RecordStore } from '../replication/record-store.ts';
+import type { PurgeGuard } from '../replication/version-check.ts';
+import type { RingView } from '../ring/ring-view.ts';
+import type { Settings } from '../settings.ts';
+import { createTimerId } from '../timer.ts';
+
+/** It shares its purpose with `AntiEntropy`, because a new purpose would renumber all timers. */
+export const TOMBSTONE_LIMIT_TIMER = createTimerId('anti-entropy', 2);
+
+/** A tombstone stays for this many operation timeouts, so that it outlives the read repairs of its value. */
+const MIN_LIFE_IN_TIMEOUTS = 5;
+
+interface Tombstone {
+  readonly version: Version;
+  /** When the timer first saw it. */
+  seenAt: Tick | undefined;
+  /** The other replicas that have confirmed this version or a newer one. */
+  holders: readonly NodeId[];
+}
+
+/**
+ * Purges the tombstones of a replica with a capacity. Such replicas differ on purpose, so they cannot use the
+ * comparisons on which `TombstonePurge` relies.
+ *
+ * Tombstones get the same capacity as values. Those beyond it, and those older than `hintLifeTicks`, are
+ * offered to the other replicas of their key, oldest first, and purged once all have confirmed them. The
+ * purge floor then refuses hints and handovers of the deleted value. It does not refuse read repairs, which
+ * restore evicted values of other keys.
+ */
+export class TombstoneLimit implements PurgeGuard {
+  readonly admitsReadRepairs = true;
+  readonly #settings: Settings;
+  readonly #view: RingView;
+  readonly #store: RecordStore;
+  /** The durable tombstones, oldest first. */
+  readonly #tombstones = new Map<Key, Tombstone>();
+  /** Those without `seenAt`. */
+  readonly #newTombstones: Tombstone[] = [];
+  /** The floors raised in this epoch, by slice. They apply before they are durable. */
+  readonly #raisedFloors = new Map<number, Version>();
+  #bytes = 0;
+  #isScheduled = false;
+
+  constructor(settings: Settings, view: RingView, store: RecordStore) {
+    this.#settings = settings;
+    this.#view = view;
+    this.#store = store;
+    for (const key of store.keys()) this.#onRecordChanged(key, store.getDurable(key));
+    store.addListener((key, _before, after) => this.#onRecordChanged(key, after));
+  }
+
+  getFloor({ key, version }: KeyVersion): Version | undefined {
+    const floor = this.#getSliceFloor(sliceOfKey(key));
+    return floor !== undefined && compareVersion(version, floor) <= 0 ? floor : undefined;
+  }
+
+  /** A new epoch voids the floors, which would refuse the values that are handed over to this node. */
+  onEpochChanged(): void {
+    this.#raisedFloors.clear();
+  }
+
+  /** Called at startup and after records have become durable. The timer runs only while there are tombstones. */
+  schedule(effects: Effects, delay = this.#settings.expiryIntervalTicks): void {
+    if (this.#isScheduled || this.#tombstones.size === 0) return;
+    this.#isScheduled = true;
+    effects.setTimer(TOMBSTONE_LIMIT_TIMER, delay);
+  }
+
+  /** Handles one batch of surplus tombstones: purges the confirmed ones, and offers the others. */
+  onTimer(now: Tick, effects: Effects): void {
+    this.#isScheduled = false;
+    for (const tombstone of this.#newTombstones.splice(0)) tombstone.seenAt = now;
+    const { offersAtOnce, offerRetryTicks } = this.#settings;
+    const offers = new Map<NodeId, KeyVersion[]>();
+    let handledCount = 0;
+    for (const [key, { version, holders }] of this.#listSurplus(now)) {
+      const awaited = this.#view
+        .getReplicas(key)
+        .filter((node) => node !== this.#view.self && !holders.includes(node));
+      // A replica that is down may hold the deleted value, so the tombstone waits for it.
+      if (awaited.some((node) => !this.#view.isUp(node))) continue;
+      if (awaited.length === 0) this.#purge({ key, version }, effects);
+      for (const node of awaited) {
+        if (!offers.has(node)) offers.set(node, []);
+        offers.get(node)?.push({ key, version });
+      }
+      handledCount += 1;
+      if (handledCount === offersAtOnce) break;
+    }
+    for (const [to, entries] of offers) effects.send(to, { kind: 'offer', entries });
+    this.schedule(effects, handledCount > 0 ? offerRetryTicks : undefined);
+  }
+
+  /** Handles a replica's reply to an offer. `Stabilizer` sends the tombstones that the replica lacks. */
+  onOffered(from: NodeId, held: readonly KeyVersion[]): void {
+    for (const { key, version } of held) {
+      const tombstone = this.#tombstones.get(key);
+      if (tombstone === undefined || tombstone.holders.includes(from)) continue;
+      if (compareVersion(version, tombstone.version) >= 0) tombstone.holders = [...tombstone.holders, from];
+    }
+  }
+
+  /** Yields the tombstones that should go, oldest first. */
+  *#listSurplus(now: Tick): Iterable<readonly [Key, Tombstone]> {
+    const { capacityEntries, capacityBytes, hintLifeTicks, operationTimeoutTicks } = this.#settings;
+    // A `hintLifeTicks` of 0 turns purging off, as in `TombstonePurge`.
+    if (hintLifeTicks === 0) return;
+    let count = this.#tombstones.size;
+    let bytes = this.#bytes;
+    for (const [key, tombstone] of this.#tombstones) {
+      const isOverLimit = count > (capacityEntries || Infinity) || bytes > (capacityBytes || Infinity);
+      const lifeTicks = isOverLimit ? MIN_LIFE_IN_TIMEOUTS * operationTimeoutTicks : hintLifeTicks;
+      if ((tombstone.seenAt ?? now) + lifeTicks > now) return;
+      count -= 1;
+      bytes -= estimateBytes(key);
+      // Skip it if it is being purged, or if a newer record is waiting to become durable.
+      const record = this.#store.getDurable(key);
+      if (record !== undefined && record === this.#store.getNewest(key)) yield [key, tombstone];
+    }
+  }
+
+  #purge({ key, version }: KeyVersion, effects: Effects): void {
+    const slice = sliceOfKey(key);
+    const floor = this.getFloor({ key, version }) ?? version;
+    this.#raisedFloors.set(slice, floor);
+    effects.note({ kind: 'tombstone-purged', key, version });
+    this.#store.purge({ kind: 'purge', slice, floor, keys: [key] }, effects);
+  }
+
+  #getSliceFloor(slice: number): Version | undefined {
+    return this.#raisedFloors.get(slice) ?? this.#store.log.state.getPurgeFloor(slice);
+  }
+
+  #onRecordChanged(key: Key, record: StoredRecord | undefined): void {
+    if (this.#tombstones.delete(key)) this.#bytes -= estimateBytes(key);
+    if (record?.value !== null) return;
+    const tombstone = { version: record.version, seenAt: undefined, holders: NO_NODES };
+    this.#tombstones.set(key, tombstone);
+    this.#newTombstones.push(tombstone);
+    this.#bytes += estimateBytes(key);
+  }
+}
+
+/** Most of a tombstone is overhead, so that counts too. */
+function estimateBytes(key: Key): number {
+  return RECORD_BYTES + key.length;
+}

@@ -1,0 +1,71 @@
+import test from 'ava';
+import { key, requestId } from '../../../../src/base/model/ids.ts';
+import { ticks } from '../../../../src/base/model/time.ts';
+import { TOMBSTONE_LIMIT_TIMER } from '../../../../src/store/node/cache/tombstone-limit.ts';
+import { DRILL } from '../../../../src/store/node/profiles.ts';
+import { createIntroducer, type LoneNode } from '../lone-node.ts';
+import { sends } from '../recorded-effects.ts';
+import { recordAt } from '../replication/records.ts';
+
+const SETTINGS = { ...DRILL, rememberMembers: false, antiEntropyIntervalTicks: ticks(0), capacityEntries: 2 };
+const [OLDEST, ...NEWER] = [
+  recordAt(5, null, key('a')),
+  recordAt(6, null, key('b')),
+  recordAt(7, null, key('c')),
+];
+
+/** One of three replicas, whose three tombstones are old enough to go. */
+function createFullReplica(): LoneNode {
+  const node = createIntroducer(3, SETTINGS);
+  node.receive(2, { kind: 'store', request: undefined, records: [OLDEST, ...NEWER] });
+  node.syncDisk();
+  node.elapse(TOMBSTONE_LIMIT_TIMER);
+  node.now += 5 * SETTINGS.operationTimeoutTicks;
+  return node;
+}
+
+function confirm(node: LoneNode, replica: number): void {
+  node.receive(replica, { kind: 'offered', held: [OLDEST], wanted: [] });
+  node.elapse(TOMBSTONE_LIMIT_TIMER);
+  node.syncDisk();
+}
+
+test('a tombstone beyond the capacity is purged once all other replicas have confirmed it', (t) => {
+  const node = createFullReplica();
+  const entries = [{ key: OLDEST.key, version: OLDEST.version }];
+  t.deepEqual(
+    sends(node.elapse(TOMBSTONE_LIMIT_TIMER)),
+    [...node.node.getReplicas(OLDEST.key)]
+      .filter((to) => to !== 1)
+      .map((to) => ({ to, message: { kind: 'offer', entries } })),
+  );
+  confirm(node, 2);
+  t.is(node.node.allKeys().join(), 'a,b,c');
+  confirm(node, 3);
+  t.is(node.node.allKeys().join(), 'b,c');
+});
+
+test('after the purge a hint of the deleted value is refused, and a read repair is not', (t) => {
+  const node = createFullReplica();
+  confirm(node, 2);
+  confirm(node, 3);
+  const records = [recordAt(4, 'old', OLDEST.key)];
+  const values = [undefined, requestId(1)].map((request) => {
+    node.receive(2, { kind: 'store', request, records });
+    node.syncDisk();
+    return node.node.getRecord(OLDEST.key)?.value;
+  });
+  t.deepEqual(values, [undefined, 'old']);
+});
+
+test('tombstones within the capacity are purged after hintLifeTicks', (t) => {
+  const node = createIntroducer(1, SETTINGS);
+  node.receive(2, { kind: 'store', request: undefined, records: [OLDEST] });
+  node.syncDisk();
+  const counts = [0, SETTINGS.hintLifeTicks - 1, 1].map((delay) => {
+    node.now += delay;
+    node.elapse(TOMBSTONE_LIMIT_TIMER);
+    return node.node.allKeys().length;
+  });
+  t.deepEqual(counts, [1, 1, 0]);
+});
