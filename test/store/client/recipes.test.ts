@@ -96,6 +96,13 @@ test('recipes: each job is claimed by one worker, and a finished job by none', a
   t.is(await recipes.claim(client, 'job/', LONG_MS), undefined);
 });
 
+test('recipes: a job is claimed behind more than a page of finished ones', async (t) => {
+  const { recipes, client } = await openRecipes(t);
+  await Promise.all(Array.from({ length: 101 }, (_, index) => client.put(`job/${100 + index}`, 'work')));
+  await client.deletePrefix('job/1');
+  t.is((await recipes.claim(client, 'job/', LONG_MS))?.key, 'job/200');
+});
+
 test('recipes: renewing a session extends it, and an expired session cannot be renewed', async (t) => {
   const { recipes, client } = await openRecipes(t);
   await client.put('session', { user: 'ann' }, { ttlMs: LONG_MS });

@@ -114,7 +114,7 @@ export const REQUEST_MESSAGES = {
     format: (message) => `scan for ${formatListing(message.listing)} (listing ${message.request})`,
   },
   'scan-range': {
-    code: 70,
+    code: 55,
     fields: {
       request,
       listing,

@@ -165,9 +165,10 @@ export class WatchFeed {
   }
 
   #returnCredit(): void {
-    if (this.#usedCredit === 0) return;
-    this.#runtime.requestMoreEvents(this.#watchId, this.#usedCredit);
+    const credit = this.#usedCredit;
+    // Reset first: a node that is the only replica delivers more events within the call.
     this.#usedCredit = 0;
+    if (credit > 0) this.#runtime.requestMoreEvents(this.#watchId, credit);
   }
 
   #dropSentEvents(): void {
