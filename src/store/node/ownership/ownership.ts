@@ -16,7 +16,7 @@ import { EarlyMessages, handleEpochGossip } from './epoch-fence.ts';
 import { OperatorRequests } from './operator-requests.ts';
 import { hasTooFewOwnersForQuorum, lacksExpectedOwners } from './owner-count.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
-import { isInPendingChange, orderAfter, type RingChangeRequest } from './ring-change-request.ts';
+import { isInPendingChange, type RingChangeRequest } from './ring-change-request.ts';
 import { RingLeader } from './ring-leader.ts';
 
 const RING_TIMER = createTimerId('ring');
@@ -100,7 +100,7 @@ export class Ownership {
       random,
       intervalTicks: settings.ringIntervalTicks,
     });
-    this.#operatorRequests = new OperatorRequests(log);
+    this.#operatorRequests = new OperatorRequests(log, settings.ringIntervalTicks);
     this.#updateWasAskedToLeave();
   }
 
@@ -171,7 +171,7 @@ export class Ownership {
   requestChange(request: RingChangeRequest, now: Tick, effects: Effects): void {
     if (request.kind === 'leave' && request.node === this.#options.id) this.#wasAskedToLeave = true;
     const earlier = this.epoch === undefined ? [] : this.#leader.listHaltRequests(this.epoch);
-    this.#operatorRequests.add(request.kind === 'halt' ? orderAfter(earlier, request) : request, effects);
+    this.#operatorRequests.add(request, earlier, now, effects);
     this.#sendChangeRequests(now, effects);
   }
 
@@ -227,6 +227,7 @@ export class Ownership {
       case 'ring': // A whole epoch.
         return this.#adopt(message.epoch, now, effects);
       case 'wish': // A ring change request.
+        this.#operatorRequests.onPeerRequest(message.wish, now, effects);
         return this.#leader.addRequest(message.wish, now);
       case 'report': {
         // The leader asks whether this node has handed over its records. `reported` says yes.

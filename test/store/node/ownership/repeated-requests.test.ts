@@ -53,8 +53,8 @@ test('a halted change is resumed once, however often go-on is sent', (t) => {
 
 test('of halt and go-on the later one counts, whichever nodes get them', (t) => {
   for (let seed = 1; seed <= 4; seed += 1) {
-    const alternating = ['at: 900, change: go-on', 'at: 915, change: halt'];
+    const alternating = ['at: 900, change: go-on', 'at: 1000, change: halt'];
     t.is(listEpochs([JOIN, ...alternating], seed).at(-1), JOINING);
-    t.is(listEpochs([JOIN, ...alternating, 'at: 930, change: go-on'], seed).at(-1), FOUR);
+    t.is(listEpochs([JOIN, ...alternating, 'at: 1000, change: go-on'], seed).at(-1), FOUR);
   }
 });
