@@ -16,7 +16,7 @@ const ODD_START =
 const EXEMPT = ['check', 'grade'];
 
 const STORE_COMMANDS =
-  'cluster serve get put delete watch shell status nodes ring health add-node remove-node snapshot restore torture'.split(
+  'cluster serve get put delete list watch shell status nodes ring health add-node remove-node snapshot restore torture'.split(
     ' ',
   );
 

@@ -62,7 +62,7 @@ export const putCommand = defineCommand({
       .positional('value', {
         type: 'string',
         demandOption: true,
-        describe: 'value, as JSON or plain text; - reads standard input',
+        describe: 'JSON or plain text; - reads standard input',
       })
       .option('text', { type: 'boolean', describe: 'store the value as text, even if it is JSON' })
       .option('ttl', textFlag('time to live, such as 500ms, 30s, 5m or 2h'))
