@@ -1,10 +1,15 @@
-import { type Tick, type Ticks } from '../../../base/model/time.ts';
-import { type HaltRequest, orderAfter } from './ring-change-request.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
+import type { Tick, Ticks } from '../../../base/model/time.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Epoch } from './epoch.ts';
-import { isResolved, type RingChangeRequest, requestKey } from './ring-change-request.ts';
+import {
+  type HaltRequest,
+  isResolved,
+  orderAfter,
+  type RingChangeRequest,
+  requestKey,
+} from './ring-change-request.ts';
 
 /** A request to resume prevails over the pauses that its node hears of within this many ring intervals. */
 const RESUME_PREVAILS_INTERVALS = 3;
