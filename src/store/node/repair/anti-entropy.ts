@@ -5,7 +5,6 @@ import { compareVersion, type KeyVersion, type Version } from '../../../base/mod
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Message, SliceList, TreeHash } from '../message.ts';
-import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { PurgeGuard } from '../replication/version-check.ts';
 import type { VersionClock } from '../replication/version-clock.ts';
@@ -13,7 +12,6 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { ComparisonRound } from './comparison-round.ts';
-import { Expiry } from './expiry.ts';
 import { FullMembership } from './full-membership.ts';
 import { leafOfSlice, sliceOfLeaf } from './hash-tree.ts';
 import { getKeysPerStep } from './key-sweep.ts';
@@ -23,8 +21,8 @@ import type { Stabilizer } from './stabilizer.ts';
 import { type ComparisonResult, TombstonePurge } from './tombstone-purge.ts';
 
 const PERIODIC_TIMER = createTimerId('anti-entropy');
-/** The instance of the timer that continues to build the hash trees. */
-const BUILD_INSTANCE = 2;
+/** Continues to build the hash trees. */
+export const BUILD_TREES_TIMER = createTimerId('anti-entropy', 3);
 /** A soft limit on the keys in a reply: slices are never split, and none is added beyond the limit. */
 const MAX_ENTRIES_PER_REPLY = 1024;
 /** The maximum number of records requested in one message. */
@@ -39,7 +37,6 @@ interface AntiEntropyParts {
   readonly stabilizer: Stabilizer;
   /** Returns the entries that have not been requested from any node recently, and marks them as requested. */
   readonly takeUnrequested: (entries: readonly KeyVersion[], now: Tick) => readonly KeyVersion[];
-  readonly repropose: Repropose;
 }
 
 /**
@@ -52,7 +49,7 @@ interface AntiEntropyParts {
  * 3. This node descends into the children that differ. In each differing slice it requests the records that
  *    are newer on the peer, and offers the records that are newer here.
  *
- * The same timer drives the expiry of values and the purging of tombstones. Invariant: a tombstone is purged
+ * The same timer drives the purging of tombstones. Invariant: a tombstone is purged
  * only after a comparison with every member has found its slice identical. The highest purged version of a
  * slice is its "purge floor"; a record at or below it that a node lacks has been deleted (`PurgeFloors`).
  * Source: DeCandia et al., Dynamo, SOSP 2007, §4.7.
@@ -72,7 +69,6 @@ export class AntiEntropy {
   readonly #fullMembership: FullMembership;
   readonly #purgeFloors: PurgeFloors;
   readonly #tombstonePurge: TombstonePurge;
-  readonly #expiry: Expiry;
   /** The comparisons in progress, by peer. */
   readonly #comparisons = new Map<NodeId, ComparisonRound>();
   /** The result of the last completed comparison with each peer. Cleared when the ring changes. */
@@ -98,7 +94,6 @@ export class AntiEntropy {
     this.#fullMembership = new FullMembership(view, log, settings.agreedRing);
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
-    this.#expiry = new Expiry(self, settings, view, store, parts.stabilizer, parts.repropose);
     for (const key of store.keys()) this.#onRecordChanged(key, store.getDurable(key));
     store.addListener((key, _, after) => this.#onRecordChanged(key, after));
   }
@@ -111,7 +106,6 @@ export class AntiEntropy {
 
   #onRecordChanged(key: Key, after: StoredRecord | undefined): void {
     this.#tombstonePurge.onRecordChanged(key, after);
-    this.#expiry.onRecordChanged(key, after);
   }
 
   /** Lets the replica refuse records that would resurrect a purged key. */
@@ -144,16 +138,16 @@ export class AntiEntropy {
     this.onRingChanged();
   }
 
-  /** Does the periodic work. Timer `instance` 0 is `PERIODIC_TIMER`, and 1 belongs to `Expiry`. */
-  onTimer(instance: number, now: Tick, effects: Effects): void {
-    if (instance === BUILD_INSTANCE) {
-      this.#isBuildScheduled = false;
-      return void this.#prepareToCompare(now, effects);
-    }
-    if (instance !== 0) return this.#expiry.expireBatch(now, effects);
+  /** Called when `BUILD_TREES_TIMER` fires. */
+  continueBuilding(now: Tick, effects: Effects): void {
+    this.#isBuildScheduled = false;
+    this.#prepareToCompare(now, effects);
+  }
+
+  /** Does the periodic work. */
+  onTimer(now: Tick, effects: Effects): void {
     this.#retryComparisons(now, effects);
     this.#fullMembership.rememberRingIfComplete();
-    this.#expiry.sweep(now, effects);
     const getResults = () => (this.#isSettled ? this.#resultsOfAllMembers() : undefined);
     this.#tombstonePurge.onTimer(getResults, now, effects);
     this.#compareWithNextPeer(now, effects);
@@ -169,7 +163,7 @@ export class AntiEntropy {
       return false;
     if (this.#trees.build(getKeysPerStep(this.#settings))) return true;
     this.#isBuildScheduled = true;
-    effects.setTimer(createTimerId('anti-entropy', BUILD_INSTANCE), ticks(1));
+    effects.setTimer(BUILD_TREES_TIMER, ticks(1));
     return false;
   }
 

@@ -102,6 +102,7 @@ export class Mesh {
   send(to: NodeId, message: Message): void {
     const stream = this.#streams.get(to);
     if (stream === undefined) return;
+    if (message.kind === 'scan-range' && stream.receivedHello?.scansRanges !== true) return;
     const { tracing } = this.#options;
     if (tracing !== undefined)
       for (const context of tracing.onSend(to, message)) stream.sendTraceContext(context);
@@ -204,6 +205,7 @@ export class Mesh {
       replicas: replicasIfAdmitting() ?? NOT_ADMITTING,
       ...ringIdentity(),
       nonce,
+      scansRanges: true,
     };
   }
 

@@ -13,7 +13,7 @@ import { createTimerId, type Timer } from '../../../../src/store/node/timer.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 const STABILIZE = createTimerId('stabilize');
-const BUILD_TREES = createTimerId('anti-entropy', 2);
+const BUILD_TREES = createTimerId('anti-entropy', 3);
 
 /** The log of a node that holds these keys, all in one version. */
 export function putAll(keys: readonly Key[], counter = 1): readonly LogEntry[] {
