@@ -1,12 +1,10 @@
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { type CheckerName, PROTOCOL_CHECKERS } from '../expectation.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
+import { findRefusal } from './fault-refusals.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
-
-/** Entries of `faults` that only make sense for the built-in store's ring. */
-const RING_FAULTS = ['leave', 'dismiss', 'change'];
 
 const NO_PROGRAM_PROBLEM = 'Maelstrom requests need a program that replies to them';
 const NO_PROGRAM_REMEDY = 'protocol: { command, speaks: maelstrom } in the same file';
@@ -19,16 +17,18 @@ const NO_PROGRAM_REMEDY = 'protocol: { command, speaks: maelstrom } in the same 
 export function checkProtocol(file: ScenarioFile, reportError: ReportError): void {
   const { protocol, services, onError, faults, maelstrom } = file;
   if (services !== undefined) checkServices(file, reportError);
+  for (const field of ['addresses', 'reads'] as const)
+    if (services === undefined && file.network[field] !== undefined)
+      reportError(['network', field], `${field} applies only to services`, 'a scenario with services');
   if (maelstrom !== undefined && !isMaelstromProgram(protocol))
     reportError(['maelstrom'], NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
-  for (const [index, { entryKind }] of faults.entries()) {
+  for (const [index, entry] of faults.entries()) {
+    const { entryKind } = entry;
     const path = ['faults', index, entryKind];
     if (entryKind === 'call' && !isMaelstromProgram(protocol))
       reportError(path, NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
-    if (entryKind === 'signal' && services === undefined)
-      reportError(path, 'only services can receive signals', 'crash or restart');
-    if (entryKind === 'join' && services !== undefined)
-      reportError(path, 'a service has no cluster to join', 'a service of its own with start: TICK');
+    const refusal = findRefusal(file, entry);
+    if (refusal !== undefined) reportError(path, refusal.problem, refusal.allowed);
   }
   if (protocol !== undefined || services !== undefined) rejectStoreFields(file, reportError);
   else if (onError !== undefined)
@@ -39,9 +39,9 @@ function isMaelstromProgram(protocol: ScenarioFile['protocol']) {
   return typeof protocol === 'object';
 }
 
-/** Reports the fields, checkers and faults that apply only to the built-in store, in a file that runs something else. */
+/** Reports the fields and checkers that apply only to the built-in store, in a file that runs something else. */
 function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
-  const { protocol, expect, faults, fieldsInFile, cluster, workload } = file;
+  const { protocol, expect, fieldsInFile, cluster, workload } = file;
   const software = isMaelstromProgram(protocol) ? protocol.command : (protocol ?? SERVICES_PLACEHOLDER);
   const reject = (
     path: Path,
@@ -63,8 +63,6 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
     : PROTOCOL_CHECKERS;
   for (const { checker } of expect)
     if (!applicableCheckers.includes(checker)) reject(['expect', checker], joinWithOr(applicableCheckers));
-  for (const [index, { entryKind }] of faults.entries())
-    if (RING_FAULTS.includes(entryKind)) reject(['faults', index, entryKind]);
 }
 
 /** `services` replaces both `protocol` and `cluster`: each service declares its own program and hosts. */

@@ -6,10 +6,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   'crypto.subtle': 'use the functions of node:crypto, such as createHmac',
   child_process: 'run the other program as a service of its own',
   cluster: 'give the service more hosts',
-  dgram: 'use connections of net',
   fs: 'use readFile, writeFile, open and the like',
-  'fs.fsyncSync': 'await fsync, or sync() of a file handle, since only that can take time',
-  'fs.fdatasyncSync': 'await fdatasync, or datasync() of a file handle, since only that can take time',
   'fs.watch': 'read the file again, by a timer',
   'fs.watchFile': 'read the file again, by a timer',
   'fs.promises.watch': 'read the file again, by a timer',
@@ -27,9 +24,7 @@ export function createUnsupportedModule(name: string, process: ServiceProcess): 
   const defaultAdvice = ALTERNATIVES[moduleName] ?? 'leave it out where NODE_ENV is test';
   const createStub = (path: string): object => {
     const throwUnsupported = (): never => {
-      const error = new Error(`${path} is not simulated: ${ALTERNATIVES[path] ?? defaultAdvice}`);
-      process.note(error.message);
-      throw error;
+      throw process.refuse(`${path} is not simulated: ${ALTERNATIVES[path] ?? defaultAdvice}`);
     };
     const members = new Map<string, object>();
     const get = (target: object, key: string | symbol): unknown => {

@@ -1,16 +1,29 @@
 import { EventEmitter } from 'node:events';
-import { type Connection, type ConnectionHandler, IGNORE_EVENTS } from '../../../sim/kernel/connection.ts';
+import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
+import type { Listener } from '../../../sim/kernel/tcp-stack.ts';
+import { isLocalAddress, resolveLocalName } from './addresses.ts';
+import { HAS_REUSE_PORT, refuseOptions } from './options.ts';
 import { currentNetwork, SimulatedSocket, type SocketOptions } from './socket.ts';
-import { createSystemError } from './system-error.ts';
+import { createNodeError, createSystemError, parsePort } from './system-error.ts';
 
 type Callback = (...args: unknown[]) => void;
 type OnConnection = (socket: SimulatedSocket) => void;
 
+interface ServerOptions extends SocketOptions {
+  readonly pauseOnConnect?: boolean;
+}
+
 interface ListenOptions {
   readonly port?: number | string;
+  readonly host?: string | undefined;
+  readonly backlog?: number | undefined;
+  readonly reusePort?: boolean;
   readonly path?: string;
   readonly signal?: AbortSignal;
 }
+
+/** Source: Node's `server.listen`. */
+const DEFAULT_BACKLOG = 511;
 
 /**
  * `net.Server` on the simulated network. It cannot have private fields, because its methods are copied onto
@@ -18,82 +31,114 @@ interface ListenOptions {
  */
 export class SimulatedServer extends EventEmitter {
   readonly sockets = new Set<SimulatedSocket>();
-  port: number | undefined = undefined;
-  allowHalfOpen = false;
+  /** Undefined unless the server listens. */
+  bound: { readonly listener: Listener; readonly address: string } | undefined = undefined;
+  // These fields have the names and units of Node's, whose constructor sets them for an HTTP server.
+  allowHalfOpen: boolean;
+  pauseOnConnect: boolean;
+  keepAlive: boolean;
+  /** In seconds. */
+  keepAliveInitialDelay: number;
+  highWaterMark: number | undefined;
+  declare maxConnections: number | undefined;
 
-  constructor(options?: SocketOptions | OnConnection, callback?: OnConnection) {
+  constructor(first?: ServerOptions | OnConnection, callback?: OnConnection) {
     super();
-    const onConnection = typeof options === 'function' ? options : callback;
-    if (typeof options === 'object') this.allowHalfOpen = options.allowHalfOpen === true;
+    const onConnection = typeof first === 'function' ? first : callback;
+    const options = (typeof first === 'object' && first) || {};
+    refuseOptions('net.Server', options, ['blockList']);
+    this.allowHalfOpen = Boolean(options.allowHalfOpen);
+    this.pauseOnConnect = Boolean(options.pauseOnConnect);
+    this.keepAlive = Boolean(options.keepAlive);
+    this.keepAliveInitialDelay = Math.floor((options.keepAliveInitialDelay ?? 0) / 1_000);
+    this.highWaterMark = options.highWaterMark;
     if (onConnection !== undefined) this.on('connection', onConnection);
   }
 
   get listening(): boolean {
-    return this.port !== undefined;
+    return this.bound !== undefined;
   }
 
   listen(...args: unknown[]): this {
-    const { process, stack } = currentNetwork();
+    const { process } = currentNetwork();
     const callback = args.findLast((argument) => typeof argument === 'function') as Callback | undefined;
     if (callback !== undefined) this.once('listening', callback);
-    const { port, path, signal } = parseListenOptions(args[0]);
-    if (path !== undefined) throw new Error('sockets of files are not simulated; listen at a port');
-    if (this.port !== undefined) throw createAlreadyListeningError();
-    const requestedPort = Number(port ?? 0);
-    this.port = stack.listen(requestedPort, (connection) => this.accept(connection));
-    const isPortInUse = this.port === undefined;
+    const options = parseListenOptions(args);
+    if (options.path !== undefined)
+      throw process.refuse('sockets of files are not simulated; listen at a port');
+    refuseOptions('server.listen', options, ['fd', 'handle', '_handle', 'ipv6Only']);
+    if (this.bound !== undefined)
+      throw createNodeError(
+        'ERR_SERVER_ALREADY_LISTEN',
+        'Listen method has been called more than once without closing.',
+      );
+    const bound = bind(options, (socket) => this.accept(socket));
+    if (!(bound instanceof Error)) this.bound = bound;
     process.addImmediate(() => {
-      if (isPortInUse)
-        this.emit('error', createSystemError('EADDRINUSE', 'listen', { address: '::', port: requestedPort }));
-      else this.emit('listening');
+      if (bound instanceof Error) this.emit('error', bound);
+      else if (this.bound === bound) this.emit('listening');
     });
-    signal?.addEventListener('abort', () => this.close());
+    if (options.signal?.aborted) this.close();
+    else options.signal?.addEventListener('abort', () => this.close());
     return this;
   }
 
-  /** Handles an incoming connection. Once the handshake completes, emits `connection` with a new socket. */
-  accept(connection: Connection): ConnectionHandler {
-    const onOpen = (): void => {
-      const socket = SimulatedSocket.accept(connection, { allowHalfOpen: this.allowHalfOpen });
-      Object.assign(socket, { server: this });
-      this.sockets.add(socket);
-      socket.once('close', () => {
-        this.sockets.delete(socket);
-        this.closeIfDone();
-      });
-      this.emit('connection', socket);
-    };
-    // Once the connection opens, its socket replaces this handler.
-    return { ...IGNORE_EVENTS, onOpen };
+  /** Handles an established connection. */
+  accept(connection: TcpSocket): void {
+    const { allowHalfOpen, highWaterMark, keepAlive, maxConnections } = this;
+    if (maxConnections && this.countConnections() >= maxConnections) {
+      const { localAddress, localPort, remoteAddress, remotePort } = connection;
+      connection.close();
+      const families = { localFamily: 'IPv4', remoteFamily: 'IPv4' };
+      return void this.emit('drop', { localAddress, localPort, remoteAddress, remotePort, ...families });
+    }
+    const keepAliveInitialDelay = 1_000 * this.keepAliveInitialDelay;
+    const options = { allowHalfOpen, highWaterMark, keepAlive, keepAliveInitialDelay };
+    const socket = SimulatedSocket.accept(connection, options);
+    if (this.pauseOnConnect) socket.pause();
+    Object.assign(socket, { server: this });
+    this.sockets.add(socket);
+    socket.once('close', () => {
+      this.sockets.delete(socket);
+      this.closeIfDone();
+    });
+    this.emit('connection', socket);
   }
 
   close(callback?: Callback): this {
-    const { process, stack } = currentNetwork();
-    if (this.port === undefined) {
-      const error = Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' });
+    const { process } = currentNetwork();
+    if (this.bound === undefined) {
+      const error = createNodeError('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
       if (callback !== undefined) process.addImmediate(() => callback(error));
       return this;
     }
     if (callback !== undefined) this.once('close', () => callback());
-    stack.closeServer(this.port);
-    this.port = undefined;
+    this.bound.listener.close();
+    this.bound = undefined;
     this.closeIfDone();
     return this;
   }
 
   /** Emits `close` if the server has stopped listening and has no sockets left. */
   closeIfDone(): void {
-    if (this.port === undefined && this.sockets.size === 0)
+    if (this.bound === undefined && this.sockets.size === 0)
       currentNetwork().process.addImmediate(() => this.emit('close'));
   }
 
   address(): object | null {
-    return this.port === undefined ? null : { address: '::', family: 'IPv6', port: this.port };
+    if (this.bound === undefined) return null;
+    const { address, listener } = this.bound;
+    return { address, family: address.includes(':') ? 'IPv6' : 'IPv4', port: listener.port };
   }
 
   getConnections(callback: (error: null, count: number) => void): this {
-    currentNetwork().process.addImmediate(() => callback(null, this.sockets.size));
+    currentNetwork().process.addImmediate(() => callback(null, this.countConnections()));
     return this;
+  }
+
+  /** A socket stops counting when it is destroyed, which is before it emits `close`. */
+  countConnections(): number {
+    return [...this.sockets].filter(({ destroyed }) => !destroyed).length;
   }
 
   // Without effect: open handles do not decide when a simulated process ends.
@@ -106,13 +151,36 @@ export class SimulatedServer extends EventEmitter {
   }
 }
 
-function parseListenOptions(first: unknown): ListenOptions {
+/** Parses the arguments of `listen`: options, a path, or a port with an optional host and backlog. */
+function parseListenOptions([first, ...rest]: readonly unknown[]): ListenOptions {
   if (typeof first === 'object' && first !== null) return first;
   if (typeof first === 'string' && Number.isNaN(Number(first))) return { path: first };
-  return typeof first === 'number' || typeof first === 'string' ? { port: first } : {};
+  const host = typeof rest[0] === 'string' ? rest[0] : undefined;
+  const backlog = rest.find((argument) => typeof argument === 'number');
+  return typeof first === 'number' || typeof first === 'string'
+    ? { port: first, host, backlog }
+    : { host, backlog };
 }
 
-function createAlreadyListeningError(): Error {
-  const message = 'Listen method has been called more than once without closing.';
-  return Object.assign(new Error(message), { code: 'ERR_SERVER_ALREADY_LISTEN' });
+/** Opens a listening socket, or returns the error to emit. */
+function bind(
+  { port: portArgument, host, backlog, reusePort }: ListenOptions,
+  onAccept: (socket: TcpSocket) => void,
+): NonNullable<SimulatedServer['bound']> | Error {
+  const { process } = currentNetwork();
+  const port = parsePort(portArgument ?? 0);
+  const address = host ? resolveLocalName(process, host) : '::';
+  if (address === undefined) return createSystemError('ENOTFOUND', 'getaddrinfo', { hostname: host ?? '' });
+  if (!isLocalAddress(process, address))
+    return createSystemError('EADDRNOTAVAIL', 'listen', { address, port });
+  const options = {
+    port,
+    address,
+    backlog: backlog || DEFAULT_BACKLOG,
+    reusePort: HAS_REUSE_PORT && reusePort,
+  };
+  const listener = process.kernel.tcp.listen(process.kernelProcess, options, onAccept);
+  return listener === undefined
+    ? createSystemError('EADDRINUSE', 'listen', { address, port })
+    : { listener, address };
 }

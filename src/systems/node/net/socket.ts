@@ -1,22 +1,29 @@
+import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
 import { must } from '../../../base/lib/assert.ts';
-import type { Connection, ConnectionHandler } from '../../../sim/kernel/connection.ts';
-import type { TcpStack } from '../../../sim/kernel/tcp-stack.ts';
+import type { KeepAlive } from '../../../sim/kernel/connection.ts';
+import type { SocketHandler, TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
 import type { ProcessClass } from '../modules/process-class.ts';
 import { ServiceProcess } from '../process/service-process.ts';
-import { getAddress, resolveName } from './addresses.ts';
-import { ATTEMPT_TIMEOUT_MS, type ConnectTarget, connectToAny } from './connect-attempts.ts';
+import { isLocalAddress, type Lookup, lookUp } from './addresses.ts';
+import { type ConnectTarget, connectToAny } from './connect-attempts.ts';
 import { HttpTrace } from './http-trace.ts';
-import { createSystemError, type ErrorCode } from './system-error.ts';
+import { refuseOptions } from './options.ts';
+import { createNodeError, createSystemError, type ErrorCode, parsePort } from './system-error.ts';
 
 /** Source: tcp(7), tcp_keepalive_time. */
 const DEFAULT_KEEP_ALIVE_MS = 7_200_000;
-const MAX_PORT = 65_535;
+/** Source: Node's `socket.setKeepAlive`. */
+const KEEP_ALIVE_PROBES = { probes: 10, intervalMs: 1_000 };
 
 export interface SocketOptions {
   readonly allowHalfOpen?: boolean;
   readonly signal?: AbortSignal;
-  readonly highWaterMark?: number;
+  readonly highWaterMark?: number | undefined;
+  readonly readableHighWaterMark?: number | undefined;
+  readonly writableHighWaterMark?: number | undefined;
+  readonly keepAlive?: boolean;
+  readonly keepAliveInitialDelay?: number;
 }
 
 export interface ConnectOptions extends SocketOptions {
@@ -26,8 +33,10 @@ export interface ConnectOptions extends SocketOptions {
   readonly timeout?: number;
   readonly autoSelectFamily?: boolean;
   readonly autoSelectFamilyAttemptTimeout?: number;
-  readonly keepAlive?: boolean;
-  readonly keepAliveInitialDelay?: number;
+  readonly lookup?: Lookup;
+  readonly family?: number | string;
+  readonly hints?: number;
+  readonly localAddress?: string;
   /** Not a Node option. False keeps the HTTP requests on this socket out of the trace. */
   readonly isTraced?: boolean;
 }
@@ -39,7 +48,8 @@ export interface Network {
   /** All open sockets. */
   readonly sockets: Set<SimulatedSocket>;
   readonly process: ServiceProcess;
-  readonly stack: TcpStack;
+  /** The defaults for the options `autoSelectFamily` and `autoSelectFamilyAttemptTimeout`. */
+  readonly autoSelect: { isEnabled: boolean; attemptTimeoutMs: number };
   /** The process's `net.Socket`. `Socket.current` is the class to instantiate; see `ProcessClass`. */
   readonly Socket: ProcessClass<typeof SimulatedSocket>;
 }
@@ -56,10 +66,10 @@ export function currentNetwork(): Network {
 }
 
 /**
- * `net.Socket` on the simulated network: a duplex stream over a simulated TCP `Connection`. Node's real
+ * `net.Socket` on the simulated network: a duplex stream over a simulated `TcpSocket`. Node's real
  * `http` module and third-party clients run on top of it.
  */
-export class SimulatedSocket extends Duplex implements ConnectionHandler {
+export class SimulatedSocket extends Duplex implements SocketHandler {
   // The public fields are Node's API.
   connecting = false;
   pending = true;
@@ -71,8 +81,9 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   remoteFamily: string | undefined;
   localAddress: string | undefined;
   localPort: number | undefined;
+  localFamily: string | undefined;
   readonly #network = currentNetwork();
-  #connection: Connection | undefined;
+  #connection: TcpSocket | undefined;
   #stopConnecting: (() => void) | undefined;
   #stopIdleTimer: (() => void) | undefined;
   /** The idle time before keep-alive probes start; undefined if keep-alive is off. */
@@ -84,22 +95,27 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   #httpTrace: HttpTrace | undefined;
 
   constructor(options: SocketOptions = {}) {
-    const { allowHalfOpen = false, highWaterMark, signal } = options;
+    const {
+      allowHalfOpen = false,
+      highWaterMark,
+      readableHighWaterMark,
+      writableHighWaterMark,
+      signal,
+    } = options;
+    refuseOptions('net.Socket', options, ['fd', 'onread', 'blockList']);
     super({
       allowHalfOpen,
       // `_destroy` emits `close` itself, at the simulated time.
       emitClose: false,
       autoDestroy: true,
-      ...(signal === undefined ? {} : { signal }),
-      ...(highWaterMark === undefined ? {} : { highWaterMark }),
+      ...({ signal, highWaterMark, readableHighWaterMark, writableHighWaterMark } as object),
     });
     this.#network.sockets.add(this);
-    // Without half-open connections, the end of the peer's data also ends this side.
-    if (!allowHalfOpen) this.on('end', () => !this.writableEnded && this.end());
+    if (options.keepAlive) this.setKeepAlive(true, options.keepAliveInitialDelay);
   }
 
   /** Creates the socket of an accepted connection. */
-  static accept(connection: Connection, options: SocketOptions): SimulatedSocket {
+  static accept(connection: TcpSocket, options: SocketOptions): SimulatedSocket {
     const socket = new (currentNetwork().Socket.current)(options);
     socket.#attach(connection);
     return socket;
@@ -110,35 +126,51 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
     if (callback !== undefined) this.once('connect', callback as Callback);
     // A path names a Unix domain socket.
     if (typeof options.path === 'string')
-      throw new Error('sockets of files are not simulated; connect to a port of a service');
-    const port = Number(options.port);
-    if (!Number.isInteger(port) || port < 0 || port > MAX_PORT) throw createBadPortError(options.port);
+      throw ServiceProcess.running.refuse(
+        'sockets of files are not simulated; connect to a port of a service',
+      );
+    refuseOptions('net.connect', options, ['localPort']);
+    const port = parsePort(options.port);
+    if (this.destroyed) this.#reopen();
     this.connecting = true;
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
-    const hostname = options.host ?? 'localhost';
-    const allAddresses = resolveName(this.#network.process, hostname);
-    const addresses = options.autoSelectFamily === false ? allAddresses.slice(0, 1) : allAddresses;
-    const { autoSelectFamilyAttemptTimeout: attemptTimeoutMs = ATTEMPT_TIMEOUT_MS } = options;
-    // Node resolves names in its thread pool, so connecting is always asynchronous.
-    this.#network.process.addImmediate(() =>
-      this.#dial(hostname, { addresses, port, attemptTimeoutMs }, options),
-    );
+    const { process, autoSelect } = this.#network;
+    const { lookup, family, hints, localAddress } = options;
+    const hostname = options.host || 'localhost';
+    const all = (options.autoSelectFamily ?? autoSelect.isEnabled) && !family && !localAddress;
+    const attemptTimeoutMs = options.autoSelectFamilyAttemptTimeout ?? autoSelect.attemptTimeoutMs;
+    lookUp(process, hostname, { lookup, family, hints, all }, (result) => {
+      if (this.destroyed) return;
+      // As in Node, there is no lookup for a host that is given as an IP address.
+      if (result instanceof Error) this.emit('lookup', result, undefined, undefined, hostname);
+      else if (result[0] !== hostname) this.emit('lookup', null, result[0], isIP(result[0] ?? ''), hostname);
+      if (result instanceof Error) this.destroy(result);
+      else if (!this.destroyed) this.#dial({ addresses: result, port, attemptTimeoutMs }, options);
+    });
     return this;
   }
 
-  #dial(hostname: string, target: ConnectTarget, options: ConnectOptions): void {
-    if (this.destroyed) return;
-    const { process, stack } = this.#network;
-    const [firstAddress] = target.addresses;
-    if (firstAddress === undefined)
-      return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname }));
-    // As in Node, there is no lookup for a host that is given as an IP address.
-    if (firstAddress !== hostname) this.emit('lookup', null, firstAddress, /* family */ 4, hostname);
-    this.#stopConnecting = connectToAny(process, stack, target, (result) => {
+  /** Prepares a closed socket for another `connect`, as programs do that reconnect with one object. */
+  #reopen(): void {
+    (this as this & { _undestroy(): void })._undestroy();
+    this.#network.sockets.add(this);
+    this.#connection = undefined;
+    this.#deferredWrite = undefined;
+    this.bytesRead = 0;
+    this.bytesWritten = 0;
+  }
+
+  #dial(target: ConnectTarget, options: ConnectOptions): void {
+    const { process } = this.#network;
+    const { localAddress: address } = options;
+    if (address && !isLocalAddress(process, address))
+      return void this.destroy(createSystemError('EADDRNOTAVAIL', 'bind', { address }));
+    this.#stopConnecting = connectToAny(process, target, (result) => {
       if (result instanceof Error) return void this.destroy(result);
       if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remoteHost);
       this.#attach(result);
+      this.#restartIdleTimer();
       this.emit('connect');
       this.emit('ready');
       this.#continueWriting();
@@ -169,7 +201,7 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
     const bytes = Buffer.from(text, 'latin1');
     this.#restartIdleTimer();
     this.bytesRead += bytes.length;
-    this.#httpTrace?.recordReceived(bytes);
+    this.#httpTrace?.received.add(text);
     // A destroyed socket drops the data instead of pausing the connection.
     return this.destroyed || this.push(bytes);
   }
@@ -181,27 +213,42 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   }
 
   onError(code: ErrorCode): void {
-    this.destroy(createSystemError(code, 'read'));
+    // Node has stopped reading at the end of the peer's data, so only its next write can fail.
+    if (code !== 'EPIPE') this.destroy(createSystemError(code, 'read'));
+  }
+
+  /** Source: `writeAfterFIN` in Node's lib/net.js. */
+  override write(chunk: unknown, encoding?: unknown, callback?: unknown): boolean {
+    if (this.allowHalfOpen || !this.writableEnded || !this.readableEnded)
+      return super.write(chunk, encoding as BufferEncoding, callback as Callback);
+    const error = createNodeError('EPIPE', 'This socket has been ended by the other party');
+    const done = typeof encoding === 'function' ? encoding : callback;
+    if (typeof done === 'function') this.#network.process.addImmediate(() => done(error));
+    this.destroy(error);
+    return false;
   }
 
   override _read(): void {
     this.#connection?.resume();
   }
 
-  override _write(chunk: Buffer | string, encoding: BufferEncoding, done: () => void): void {
+  override _write(chunk: Buffer | string, encoding: BufferEncoding, done: (error?: Error) => void): void {
     if (this.connecting) {
       this.#deferredWrite = () => this._write(chunk, encoding, done);
       return;
     }
-    // A buffer is copied, since the caller may reuse it.
-    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
+    if (this.#connection === undefined) return done(createNodeError('ERR_SOCKET_CLOSED', 'Socket is closed'));
+    const bytes = (typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk).toString('latin1');
     this.#restartIdleTimer();
     this.bytesWritten += bytes.length;
-    this.#httpTrace?.recordSent(bytes);
-    must(this.#connection, 'an open connection').write(bytes.toString('latin1'), done);
+    this.#httpTrace?.sent.add(bytes);
+    this.#connection.write(bytes, (code) => done(code && createSystemError(code, 'write')));
   }
 
-  override _writev(chunks: { chunk: Buffer; encoding: BufferEncoding }[], done: () => void): void {
+  override _writev(
+    chunks: { chunk: Buffer; encoding: BufferEncoding }[],
+    done: (error?: Error) => void,
+  ): void {
     const buffers = chunks.map(({ chunk, encoding }) =>
       typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk,
     );
@@ -213,12 +260,14 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
       this.#deferredWrite = () => this._final(done);
       return;
     }
-    if (this.#connection === undefined) done();
-    else this.#connection.end(done);
+    this.#connection?.end();
+    // Node hears of a finished shutdown in a later turn of its event loop.
+    this.#network.process.addImmediate(done);
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     this.connecting = false;
+    this.pending = true;
     this.#network.sockets.delete(this);
     this.#stopConnecting?.();
     this.#stopIdleTimer?.();
@@ -229,6 +278,7 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   }
 
   resetAndDestroy(): this {
+    if (this.connecting) return this.once('connect', () => this.resetAndDestroy());
     this.#connection?.reset();
     return this.destroy();
   }
@@ -255,14 +305,18 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
     const wholeSecondsMs = 1_000 * Math.floor(delayMs / 1_000);
     const idleMs = wholeSecondsMs || (this.#keepAliveMs ?? DEFAULT_KEEP_ALIVE_MS);
     this.#keepAliveMs = isEnabled ? idleMs : undefined;
-    this.#connection?.setKeepAlive(this.#keepAliveMs);
+    this.#connection?.setKeepAlive(this.#keepAlive);
     return this;
+  }
+
+  get #keepAlive(): KeepAlive | undefined {
+    return this.#keepAliveMs === undefined ? undefined : { idleMs: this.#keepAliveMs, ...KEEP_ALIVE_PROBES };
   }
 
   #restartIdleTimer(): void {
     // Activity also resets the underlying socket's timeout. Source: `_unrefTimer` in Node's lib/net.js.
     if (this.#plainSocket !== undefined) this.#plainSocket.#restartIdleTimer();
-    if (this.timeout <= 0) return;
+    if (this.timeout <= 0 || this.destroyed) return;
     this.#stopIdleTimer?.();
     this.#stopIdleTimer = this.#network.process.startTimer(Math.max(1, Math.trunc(this.timeout)), () => {
       this.#stopIdleTimer = undefined;
@@ -270,18 +324,19 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
     });
   }
 
-  #attach(connection: Connection): void {
-    const { remoteHost, remotePort, localPort } = connection;
+  #attach(connection: TcpSocket): void {
+    const { remoteAddress, remotePort, localAddress, localPort } = connection;
     this.#connection = connection;
     connection.handler = this;
-    connection.setKeepAlive(this.#keepAliveMs);
+    connection.setKeepAlive(this.#keepAlive);
     this.connecting = false;
     this.pending = false;
-    this.remoteAddress = getAddress(remoteHost);
+    this.remoteAddress = remoteAddress;
     this.remotePort = remotePort;
     this.remoteFamily = 'IPv4';
-    this.localAddress = getAddress(this.#network.process.node.id);
+    this.localAddress = localAddress;
     this.localPort = localPort;
+    this.localFamily = 'IPv4';
   }
 
   get readyState(): string {
@@ -300,7 +355,7 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
       : { address: this.localAddress, family: 'IPv4', port: this.localPort };
   }
 
-  // Without effect: writes are never coalesced, and open handles do not keep a simulated process alive.
+  // Without effect: Nagle's algorithm is not simulated, and open handles do not keep a simulated process alive.
 
   setNoDelay(): this {
     return this;
@@ -313,11 +368,6 @@ export class SimulatedSocket extends Duplex implements ConnectionHandler {
   unref(): this {
     return this;
   }
-}
-
-function createBadPortError(port: unknown): Error {
-  const message = `Port should be >= 0 and < 65536. Received ${String(port)}.`;
-  return Object.assign(new RangeError(message), { code: 'ERR_SOCKET_BAD_PORT' });
 }
 
 /** Parses the arguments of `connect`: options, or a port and an optional host, then an optional callback. */
