@@ -43,6 +43,10 @@ export class SortedTexts<Text extends string> {
     if (block.length === 0) this.#blocks.splice(blockIndex, 1);
   }
 
+  clear(): void {
+    this.#blocks.length = 0;
+  }
+
   /** Yields the strings at or after `start`. The set must not be modified during the iteration. */
   *from(start: string): Iterable<Text> {
     const blockIndex = this.#findBlock(start);
@@ -52,10 +56,36 @@ export class SortedTexts<Text extends string> {
     for (let next = blockIndex + 1; next < this.#blocks.length; next += 1) yield* this.#blocks[next] ?? [];
   }
 
+  /**
+   * Yields the strings for which `isBelow` holds, in descending order. It must hold up to some string, and
+   * for no later one. The set must not be modified during the iteration.
+   */
+  *descending(isBelow: (text: string) => boolean): Iterable<Text> {
+    const blocks = this.#blocks;
+    const blockCount = findPartitionPoint(blocks.length, (index) => isBelow(blocks[index]?.[0] ?? ''));
+    yield* blocks[blockCount - 1]?.filter(isBelow).reverse() ?? [];
+    for (let index = blockCount - 2; index >= 0; index -= 1) yield* blocks[index]?.toReversed() ?? [];
+  }
+
   /** Returns the index of the first block whose last string is at or after `text`, or the block count. */
   #findBlock(text: string): number {
     return findPartitionPoint(this.#blocks.length, (index) => (this.#blocks[index]?.at(-1) ?? '') < text);
   }
+}
+
+/** Yields the union of two ascending sequences of distinct strings, in ascending order. */
+export function* mergeSorted<Text extends string>(
+  first: Iterable<Text>,
+  second: Iterable<Text>,
+): Iterable<Text> {
+  const others = second[Symbol.iterator]();
+  let other = others.next();
+  for (const text of first) {
+    for (; other.done !== true && other.value <= text; other = others.next())
+      if (other.value !== text) yield other.value;
+    yield text;
+  }
+  for (; other.done !== true; other = others.next()) yield other.value;
 }
 
 /** Returns the index of the first string in `block` that is at or after `text`, or the block's length. */

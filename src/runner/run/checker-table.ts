@@ -28,6 +28,8 @@ import { checkCounters } from '../../store/checks/counters.ts';
 import { checkDetectorAccuracy } from '../../store/checks/detector-accuracy.ts';
 import { checkDetectorCompleteness } from '../../store/checks/detector-completeness.ts';
 import { checkExactReplicas } from '../../store/checks/exact-replicas.ts';
+import { checkExpiry } from '../../store/checks/expiry.ts';
+import { checkIdempotency } from '../../store/checks/idempotency.ts';
 import { checkMinimalMovement } from '../../store/checks/minimal-movement.ts';
 import { checkNoFabricatedRecord } from '../../store/checks/no-fabricated-record.ts';
 import { checkNoResurrection } from '../../store/checks/no-resurrection.ts';
@@ -37,6 +39,7 @@ import { checkRingAgreement } from '../../store/checks/ring-agreement.ts';
 import { checkStaleness } from '../../store/checks/staleness.ts';
 import { checkUniqueVersions } from '../../store/checks/unique-versions.ts';
 import { checkWatches } from '../../store/checks/watches.ts';
+import { hasCapacity } from '../../store/node/cache/cache-settings.ts';
 import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import { chooseProtocol } from '../../store/node/replication/level.ts';
@@ -76,7 +79,10 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
     checkRingAgreement(trace, { clusterOf: createClusterLookup(scenario) }),
   // Whether the rings that the nodes adopt by consensus are consistent.
   'agreed-ring': ({ trace, scenario }) =>
-    checkAgreedRing(trace, { clusterOf: createClusterLookup(scenario) }),
+    checkAgreedRing(trace, {
+      clusterOf: createClusterLookup(scenario),
+      haltCount: scenario.acts.filter((act) => act.kind === 'steer' && act.command === 'halt').length,
+    }),
   'detector-completeness': ({ trace, scenario }) =>
     checkDetectorCompleteness(trace, { withinTicks: getRemovalDeadlineTicks(scenario) }),
   'detector-accuracy': ({ trace, scenario }) =>
@@ -90,7 +96,19 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
     checkMinimalMovement(trace, { createPreferenceLists: createPreferenceListsFactory(scenario) }),
   'complete-listings': ({ trace, scenario }) =>
     checkCompleteListings(trace, { settleTicks: computeSettleTicks(scenario) }),
-  watches: ({ trace }) => checkWatches(trace),
+  watches: ({ trace, scenario }) => {
+    const settings = resolveSettings(scenario);
+    const keepsValues = settings.agreedRing && !hasCapacity(settings);
+    return checkWatches(trace, { tombstoneTicks: settings.hintLifeTicks, keepsValues });
+  },
+  expiry: ({ trace, scenario }) => {
+    const { expiryIntervalTicks, operationTimeoutTicks } = resolveSettings(scenario);
+    // A replica waits one interval for the primary, and may then need a round of consensus.
+    return checkExpiry(trace, { graceTicks: 3 * expiryIntervalTicks + 2 * operationTimeoutTicks });
+  },
+  idempotency: ({ trace, scenario }) =>
+    // With 0, tombstones are never purged.
+    checkIdempotency(trace, { memoryTicks: resolveSettings(scenario).hintLifeTicks || Infinity }),
   'bounded-stall': ({ trace }) => checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }),
   staleness: ({ trace, wanted }) => checkStaleness(trace, { maxAgeTicks: parseTickLimit(wanted) }),
   convergence: ({ trace }) => checkConvergence(trace),

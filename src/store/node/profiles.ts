@@ -1,7 +1,7 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import { type Ticks, ticks } from '../../base/model/time.ts';
-import { CLASSIC_CACHE, LAN_CACHE } from './cache/cache-settings.ts';
+import { CLASSIC_CACHE, hasCapacity, LAN_CACHE } from './cache/cache-settings.ts';
 import { PROTECTED } from './protections.ts';
 import type { Settings } from './settings.ts';
 
@@ -53,6 +53,7 @@ export const CLASSIC: Settings = {
   exchangeIntervalTicks: ticks(100),
   introductionTicks: ticks(0),
   forgetAfterTicks: ticks(100_000),
+  expiryIntervalTicks: ticks(10),
   antiEntropyIntervalTicks: ticks(0),
   watchIntervalTicks: ticks(10),
   watchMemoryKeys: 1_024,
@@ -67,6 +68,7 @@ export const CLASSIC: Settings = {
   // No snapshots: runs are short, and nodes never read their logs again.
   snapshotAfterEntries: 0,
   snapshotGrowth: 2,
+  snapshotAfterBytes: 16_777_216,
   hintBytes: 0,
   hintReplayTicks: ticks(60),
   ...PROTECTED,
@@ -105,8 +107,8 @@ export const LAN: Settings = {
   joinPatienceTicks: ticks(20_000),
   // One, so that a single node can serve.
   expectedOwners: 1,
-  // This many records make an offer of a few tens of KB. The next offer follows after stabilizeDelayTicks, so
-  // this also throttles rebalancing.
+  // This many records make an offer of a few tens of KB, and at most about 4 MB of values. A step that handles
+  // them takes milliseconds.
   offersAtOnce: 1_024,
   // An even number tolerates no more failures than the odd one below it.
   replicas: 3,
@@ -155,6 +157,8 @@ export const LAN: Settings = {
   forgetAfterTicks: ticks(86_400_000),
   // 3 h: a tombstone outlives every hint.
   hintLifeTicks: ticks(10_800_000),
+  // A watch reports the end of a value within a second, or two if its primary is down.
+  expiryIntervalTicks: ticks(1_000),
   // At least ten rounds of gossip.
   antiEntropyIntervalTicks: ticks(6_000),
   // Bounds the delay caused by a lost message. Each watch sends one small message per member and interval.
@@ -174,6 +178,8 @@ export const LAN: Settings = {
   snapshotAfterEntries: 10_000,
   // The log is at most twice as long as necessary, and write amplification is at most 2.
   snapshotGrowth: 2,
+  // 16 MiB, so that a few large values do not cause a snapshot at each write.
+  snapshotAfterBytes: 16_777_216,
   // 64 MiB, after which comparing hash trees is cheaper than replaying hints.
   hintBytes: 67_108_864,
   // Many round trips with a sync, so that a slow owner does not count as failed.
@@ -199,6 +205,7 @@ export const DRILL: Settings = {
   evictAfterTicks: speedUp(LAN.evictAfterTicks),
   joinPatienceTicks: speedUp(LAN.joinPatienceTicks),
   stabilizeStaggerTicks: speedUp(LAN.stabilizeStaggerTicks),
+  expiryIntervalTicks: speedUp(LAN.expiryIntervalTicks),
   antiEntropyIntervalTicks: speedUp(LAN.antiEntropyIntervalTicks),
   watchIntervalTicks: speedUp(LAN.watchIntervalTicks),
   hintLifeTicks: speedUp(LAN.hintLifeTicks),
@@ -223,11 +230,13 @@ const PROFILES: Readonly<Record<Profile, Settings>> = { classic: CLASSIC, lan: L
 /**
  * Returns the settings of a profile with the given overrides applied. With an agreed ring the nodes use a
  * majority whatever `quorum` says, so the result has that, for the checkers and explanations that read it.
+ * A capacity turns anti-entropy off, which would copy evicted records back.
  */
 export function resolveSettings(options: {
   readonly profile: Profile;
   readonly settings: Partial<Settings>;
 }): Settings {
   const settings = { ...PROFILES[options.profile], ...options.settings };
+  if (hasCapacity(settings)) settings.antiEntropyIntervalTicks = ticks(0);
   return settings.agreedRing ? { ...settings, quorum: majorityOf(settings.replicas) } : settings;
 }

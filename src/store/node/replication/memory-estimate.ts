@@ -5,7 +5,7 @@ import type { DurableState, RecordListener } from '../durability/durable-state.t
  * The memory overhead of a record, excluding the characters of its key and value: two objects, two string
  * headers and its map entries. Measured with `make bench BENCH=memory`.
  */
-const RECORD_BYTES = 220;
+export const RECORD_BYTES = 220;
 /** Memory for one write in a record's lineage, in bytes. */
 const LINEAGE_ENTRY_BYTES = 180;
 /** Memory for a promise with its key, in bytes. */
@@ -17,14 +17,22 @@ export class MemoryEstimate {
   #recordBytes = 0;
 
   constructor(
-    store: { durableRecords(): Iterable<StoredRecord>; addListener(listener: RecordListener): void },
+    store: {
+      durableRecords(): Iterable<StoredRecord>;
+      addListener(listener: RecordListener, onCleared: () => void): void;
+    },
     state: DurableState,
   ) {
     this.#state = state;
     for (const record of store.durableRecords()) this.#recordBytes += estimateBytes(record);
-    store.addListener((_, before, after) => {
-      this.#recordBytes += estimateBytes(after) - estimateBytes(before);
-    });
+    store.addListener(
+      (_, before, after) => {
+        this.#recordBytes += estimateBytes(after) - estimateBytes(before);
+      },
+      () => {
+        this.#recordBytes = 0;
+      },
+    );
   }
 
   /** The estimate in bytes. */
