@@ -16,3 +16,9 @@ export function isPair(value: Json | undefined): value is readonly [Json, Json] 
 export function isPresent(value: Json | undefined): boolean {
   return value !== undefined && value !== null;
 }
+
+/** Returns true for the values, other than null, that variables commonly start with: 0, false and empty ones. */
+export function isCommonDefault(value: Json): boolean {
+  if (value === null) return false;
+  return typeof value === 'object' ? Object.keys(value).length === 0 : !value;
+}

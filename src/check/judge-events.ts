@@ -1,17 +1,20 @@
 import { countKeys } from './count-keys.ts';
-import { dropVersions, ignoreEarlyReads, markRefusedAsFailed } from './history/adjust-results.ts';
-import { clientOperationAt } from './history/client-operations.ts';
+import { dropVersions, markRefusedAsFailed } from './history/adjust-results.ts';
+import { iterateOperations } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
 import { HistoryError } from './history/history-error.ts';
 import { splitTuples } from './history/independent-keys.ts';
+import { addLatestCalls, clearResultsInCalls, hasOnlyCompletions, moveCallsEarly } from './history/missing-calls.ts';
 import { findOutOfOrderRow, orderByTime } from './history/order-by-time.ts';
-import { forEachSuccess, type PairedEvents, pairEvents } from './history/pair-events.ts';
-import { isReadVerb } from './history/verb.ts';
+import { type PairedEvents, pairEvents } from './history/pair-events.ts';
+import { applyReadings, withReadings } from './history/readings.ts';
 import { commonFamily, normalizeVerbs } from './history/verb-names.ts';
+import { judgeFromInitialValues } from './initial-values.ts';
 import { isPresent } from './json-shapes.ts';
 import { createNoModelError, guessModel, judgeModel, type ModelName } from './judge-model.ts';
 import { canJudgeAsRegisters, judgeRegisters } from './judge-registers.ts';
-import type { CheckOptions, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
+import type { CheckOptions, Finding, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
+import { addLenientReading } from './lenient-readings.ts';
 import type { ModelVerdict } from './models/object-model.ts';
 import type { ClientOperation } from './operation.ts';
 
@@ -22,42 +25,108 @@ import type { ClientOperation } from './operation.ts';
  * @throws HistoryError if the events are not a valid history of the model
  */
 export function judgeEvents(table: EventTable, options: CheckOptions = {}): HistoryCheckResult {
-  // Normalize the events.
   const notes = [...table.notes];
+  const lacksCalls = hasOnlyCompletions(table);
   normalizeVerbs(table, options.model?.endsWith('queue'));
   const sortsByTime = options.sortByTime === true || table.isOrderedByTime;
   if (sortsByTime) orderByTime(table);
+  else if (table.unreadableTime !== undefined)
+    notes.push(`times such as that of line ${table.unreadableTime.line} are not understood; the order of the lines is used`);
   const outOfOrderRow = sortsByTime ? undefined : findOutOfOrderRow(table);
   if (outOfOrderRow !== undefined)
     notes.push(
       `line ${table.line[outOfOrderRow]} is earlier than a line above it; the order of the lines is used (--sort-by-time sorts by timestamp)`,
     );
+  if (lacksCalls) addLatestCalls(table);
   table.summarizeTimes();
   splitTuples(table, options.independent);
   notes.push(...dropVersions(table));
+  if (lacksCalls) clearResultsInCalls(table);
   if (table.isTruncated) notes.push('the file ends within its last record, which is left out');
 
-  // Pair calls with completions.
   const pairs = outOfOrderRow === undefined ? pairEvents(table) : pairOrSuggestSorting(table);
   if (pairs.size === 0)
     throw new HistoryError(1, 'no operation in it; expected invoke events and their completions');
   markRefusedAsFailed(table, pairs);
+  applyReadings(table, pairs, options);
+  const result = (lacksCalls ? judgeWithoutCalls : judgePairs)(table, pairs, options);
+  return { ...result, verdict: downgradeIfTruncated(table, result.verdict), notes: [...notes, ...result.notes] };
+}
 
-  // Pick the model. With an explicit `--model counter`, all reads count.
-  const verbs = findCalledVerbs(table, pairs);
-  const model =
-    options.model ?? guessColumnModel(table, verbs) ?? guessObjectModel(listOperations(table, pairs));
-  if (model === 'counter' && options.model === undefined) notes.push(...ignoreEarlyReads(table, pairs));
+/** A pass must hold for the latest possible calls, and a violation for the earliest. */
+function judgeWithoutCalls(table: EventTable, pairs: PairedEvents, options: CheckOptions): HistoryCheckResult {
+  const latest = judgePairs(table, pairs, options);
+  const note = 'the history has no invoke events, so only the order in which operations ended is known';
+  if (latest.verdict.kind !== 'broken') return { ...latest, notes: [note, ...latest.notes] };
+  moveCallsEarly(table, pairs);
+  const earliest = judgePairs(table, pairEvents(table), { ...options, model: latest.model });
+  if (earliest.verdict.kind === 'broken') return { ...earliest, notes: [note, ...earliest.notes] };
+  const advice = latest.model === 'list-append' || latest.model === 'rw-register' ? ', or name a level without real time (--isolation serializable)' : '';
+  const why = `unless operations overlapped: ${latest.verdict.why}; record their invoke events${advice}`;
+  return { ...earliest, verdict: { kind: 'undecided', why }, notes: [note] };
+}
 
-  // Registers and stores are checked on the table's columns, all other models on one object per operation.
-  const result = canJudgeAsRegisters(model, verbs)
-    ? judgeRegisters(table, pairs, options, notes)
-    : judgeObjects(model, listOperations(table, pairs), options, notes);
-  const verdict =
-    result.verdict.kind === 'holds'
-      ? downgradeIfVacuous(table, pairs, verbs, notes)
-      : downgradeIfTruncated(table, result.verdict);
-  return { model, ...result, verdict, notes };
+function judgePairs(table: EventTable, pairs: PairedEvents, options: CheckOptions): HistoryCheckResult {
+  const history = new PairedHistory(table, pairs);
+  const model = options.model ?? guessColumnModel(table, history.verbs) ?? guessObjectModel(history.getOperations());
+  const finding = addLenientReading(history.judge(model, options), {
+    model,
+    options,
+    listOperations: () => iterateOperations(table, pairs),
+    passesWith: (reading) =>
+      withReadings(table, pairs, reading, () => {
+        try {
+          return new PairedHistory(table, pairs).judge(reading.model ?? model, options).verdict.kind === 'holds';
+        } catch (error) {
+          // The reading does not fit this history, as when texts that are appended become numbers.
+          if (error instanceof HistoryError) return false;
+          throw error;
+        }
+      }),
+  });
+  const isFinalOnly = model === 'pn-counter' && options.model === undefined;
+  const notes = isFinalOnly ? [FINAL_READS_NOTE, ...finding.notes] : finding.notes;
+  const keys = canJudgeAsRegisters(model, history.verbs)
+    ? Math.max(1, table.keyNames.length - 1)
+    : countKeys(model, history.getOperations());
+  return { model, operations: pairs.size, keys, ...finding, notes };
+}
+
+const FINAL_READS_NOTE = 'only final reads are checked, as in Maelstrom; use --model counter to check all reads';
+
+/** Registers and stores are checked on the table's columns, all other models on one object per operation. */
+class PairedHistory {
+  readonly verbs: readonly string[];
+  readonly #table: EventTable;
+  readonly #pairs: PairedEvents;
+  #operations: readonly ClientOperation[] | undefined;
+
+  constructor(table: EventTable, pairs: PairedEvents) {
+    this.#table = table;
+    this.#pairs = pairs;
+    this.verbs = findCalledVerbs(table, pairs);
+  }
+
+  getOperations(): readonly ClientOperation[] {
+    this.#operations ??= [...iterateOperations(this.#table, this.#pairs)];
+    return this.#operations;
+  }
+
+  judge(model: ModelName, options: CheckOptions): Finding {
+    const { verbs } = this;
+    return judgeFromInitialValues(
+      {
+        model,
+        verbs,
+        listOperations: () => this.#operations ?? iterateOperations(this.#table, this.#pairs),
+        judge: (getInitial) =>
+          canJudgeAsRegisters(model, verbs)
+            ? judgeRegisters(this.#table, this.#pairs, { ...options, getInitial })
+            : toFinding(judgeModel(model, this.getOperations(), { ...options, getInitial })),
+      },
+      options,
+    );
+  }
 }
 
 /**
@@ -75,30 +144,6 @@ function downgradeIfTruncated(
   return { kind: 'undecided', why: `${verdict.why}, unless the record that is cut off explains it` };
 }
 
-/** These are legal in any state, so they cannot violate a model on their own. */
-const WRITE_VERBS = ['write', 'put', 'append'];
-
-/** Returns `holds`, or `undecided` if too few operations succeeded to expose a violation. */
-function downgradeIfVacuous(
-  table: EventTable,
-  pairs: PairedEvents,
-  calledVerbs: readonly string[],
-  notes: string[],
-): HistoryCheckVerdict {
-  const hasSucceeded = new Uint8Array(table.verbNames.length);
-  forEachSuccess(table, pairs, (callRow) => {
-    hasSucceeded[table.verb[callRow] ?? 0] = 1;
-  });
-  const succeededVerbs = table.verbNames.filter((_, verbIndex) => hasSucceeded[verbIndex] === 1);
-  if (succeededVerbs.length === 0)
-    return { kind: 'undecided', why: 'no operation ended ok, so there is nothing to check' };
-  if (succeededVerbs.some((verb) => !WRITE_VERBS.includes(verb))) return { kind: 'holds' };
-  if (calledVerbs.some(isReadVerb))
-    return { kind: 'undecided', why: 'no read ended ok, so the writes cannot be checked' };
-  notes.push('nothing was read, so the writes cannot be checked');
-  return { kind: 'holds' };
-}
-
 /** Returns the verbs (operation names) of calls. The table also has the free-form text of `info` events. */
 function findCalledVerbs(table: EventTable, { callRows }: PairedEvents): readonly string[] {
   const isCalled = new Uint8Array(table.verbNames.length);
@@ -107,10 +152,6 @@ function findCalledVerbs(table: EventTable, { callRows }: PairedEvents): readonl
     isCalled[verbIndex] = 1;
   }
   return table.verbNames.filter((_, verbIndex) => isCalled[verbIndex] === 1);
-}
-
-function listOperations(table: EventTable, pairs: PairedEvents): readonly ClientOperation[] {
-  return Array.from({ length: pairs.size }, (_, id) => clientOperationAt(table, pairs, id));
 }
 
 /** Infers the model from the operations. Throws a `HistoryError` if the model is unknown or ambiguous. */
@@ -123,25 +164,9 @@ function guessObjectModel(operations: readonly ClientOperation[]): ModelName {
   throw new HistoryError(pushOrPop.line, problem);
 }
 
-/** Runs a checker from `models/`, and adds its caveat, if any, to `notes`. */
-function judgeObjects(
-  model: ModelName,
-  operations: readonly ClientOperation[],
-  options: CheckOptions,
-  notes: string[],
-): Pick<HistoryCheckResult, 'operations' | 'keys' | 'verdict'> {
-  const modelVerdict = judgeModel(model, operations, options);
-  if (modelVerdict.kind === 'holds' && modelVerdict.note !== undefined) notes.push(modelVerdict.note);
-  return {
-    operations: operations.length,
-    keys: countKeys(model, operations),
-    verdict: toJudgedVerdict(modelVerdict),
-  };
-}
-
-function toJudgedVerdict(verdict: ModelVerdict): HistoryCheckVerdict {
-  if (verdict.kind === 'holds') return { kind: verdict.kind };
-  return verdict.kind === 'undecided' ? { kind: verdict.kind, why: verdict.reason } : verdict;
+function toFinding(verdict: ModelVerdict): Finding {
+  if (verdict.kind === 'holds') return { verdict: { kind: 'holds' }, notes: verdict.note === undefined ? [] : [verdict.note] };
+  return { verdict: verdict.kind === 'undecided' ? { kind: 'undecided', why: verdict.reason } : verdict, notes: [] };
 }
 
 /** Like `pairEvents`, for timestamps that contradict the order of the lines, which may be why it fails. */

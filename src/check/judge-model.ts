@@ -2,6 +2,13 @@
  * The registry of models, the object types (register, lock, queue, ...) that `--model` can name. Guesses the
  * model of a history and dispatches to its checker.
  */
+import { broadcast, gSet } from './models/maelstrom/broadcast.ts';
+import { kafka } from './models/maelstrom/kafka.ts';
+import { gCounter, pnCounter } from './models/maelstrom/pn-counter.ts';
+import { echo, uniqueIds } from './models/maelstrom/replies.ts';
+import { sequential } from './models/weak/sequential.ts';
+import { monotonicReads, monotonicWrites, readYourWrites } from './models/weak/sessions.ts';
+import { findMissingObservation, requireResults } from './observations.ts';
 import { must } from '../base/lib/assert.ts';
 import { groupBy } from './collections.ts';
 import { HistoryError } from './history/history-error.ts';
@@ -17,7 +24,7 @@ import { mutex } from './models/mutex.ts';
 import type { ModelOptions, ModelVerdict, ObjectModel } from './models/object-model.ts';
 import { ownerMutex, reentrantMutex } from './models/owner-mutex.ts';
 import { casRegister, register } from './models/register.ts';
-import { gSet, set, setFull } from './models/set.ts';
+import { set, setFull } from './models/set.ts';
 import { totalQueue } from './models/total-queue.ts';
 import { unorderedQueue } from './models/unordered-queue.ts';
 import type { ClientOperation } from './operation.ts';
@@ -34,8 +41,11 @@ const models = [
   mutex,
   ownerMutex,
   reentrantMutex,
+  pnCounter,
+  gCounter,
   counter,
   linearizableCounter,
+  broadcast,
   set,
   setFull,
   gSet,
@@ -47,6 +57,13 @@ const models = [
   overdraftBank,
   listAppend,
   rwRegister,
+  sequential,
+  readYourWrites,
+  monotonicReads,
+  monotonicWrites,
+  echo,
+  uniqueIds,
+  kafka,
 ] as const satisfies readonly ObjectModel[];
 
 export type ModelName = (typeof models)[number]['name'];
@@ -89,7 +106,8 @@ export function createNoModelError(operations: readonly ClientOperation[]): Hist
 
 /**
  * Checks each key of a history against the model. A history without keys covers a single object. The verdict
- * is `undecided` if the options do not apply to the model or a search runs out of budget.
+ * is `undecided` if the options do not apply to the model, if nothing was observed, or if a search runs
+ * out of budget. Initial values are never guessed here.
  * @throws HistoryError if a verb is not part of the model, or a value has the wrong type
  */
 export function judgeModel(
@@ -101,9 +119,11 @@ export function judgeModel(
   const optionProblem = findOptionProblem(model, options);
   if (optionProblem !== undefined) return undecided(`${modelName} ${optionProblem}`);
   requireKnownVerbs(model, operations);
+  requireResults(operations);
   // One history per object, each in call order.
   const sorted = operations.toSorted((a, b) => a.call - b.call);
-  return model.judge([...groupBy(sorted, ({ key }) => key).values()], options);
+  const verdict = model.judge([...groupBy(sorted, ({ key }) => key).values()], options);
+  return findMissingObservation(operations) ?? verdict;
 }
 
 function findModel(name: ModelName): ObjectModel {

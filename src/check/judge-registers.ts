@@ -1,18 +1,20 @@
 /** Checks register and key-value histories for linearizability and names the anomaly, for `judgeEvents`. */
 import { canonicalJson, type Json } from '../base/lib/json.ts';
 import { guessAbsentValues, markAbsentValues } from './history/absent-values.ts';
-import { clientOperationAt } from './history/client-operations.ts';
+import { clientOperationAt, iterateOperations } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
 import { type History, type Operation, operationAt, outcomeCode } from './history/history.ts';
 import { HistoryError } from './history/history-error.ts';
-import { alignInitialValues, guessInitialValues } from './history/initial-values.ts';
+import { VERBS_WITHOUT_INITIAL } from './initial-values.ts';
+import { findMissingObservation } from './observations.ts';
+import type { ModelOptions } from './models/object-model.ts';
 import type { PairedEvents } from './history/pair-events.ts';
 import { toHistory } from './history/to-history.ts';
 import { ABSENT } from './history/value-table.ts';
-import { isReadVerb, MISMATCH, verbCode } from './history/verb.ts';
+import { dependsOnUnnamedValue, isBlindWrite, isReadOnly, isReadVerb, MISMATCH, verbCode } from './history/verb.ts';
 import { isPresent } from './json-shapes.ts';
 import type { ModelName } from './judge-model.ts';
-import type { CheckOptions, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
+import type { CheckOptions, Finding, HistoryCheckVerdict } from './judged-events.ts';
 import { addLongestOrder, checkLinearizable } from './linearizable/check.ts';
 import type { ClientOperation } from './operation.ts';
 import type { HistoryWitness } from './verdict.ts';
@@ -35,36 +37,36 @@ export function canJudgeAsRegisters(model: ModelName, verbs: readonly string[]):
  * Checks a register or key-value history in up to two passes. The first pass ignores failed compare-and-sets.
  * If it succeeds and strict mode is on, the second pass also treats each failed compare-and-set as proof that
  * the key did not hold the expected value.
- * @param notes receives one sentence for each assumption made about the history
  */
-export function judgeRegisters(
-  table: EventTable,
-  pairs: PairedEvents,
-  options: CheckOptions,
-  notes: string[],
-): Pick<HistoryCheckResult, 'operations' | 'keys' | 'verdict'> {
+export function judgeRegisters(table: EventTable, pairs: PairedEvents, options: CheckOptions & ModelOptions): Finding {
+  const notes: string[] = [];
+  if (options.isolation !== undefined)
+    return { verdict: { kind: 'undecided', why: 'registers have no isolation levels; for weaker guarantees name a model, such as sequential' }, notes };
   const recorded = resolveAbsentValues(toHistory(table, pairs), options, notes);
-  const { history, initial } = resolveInitialValues(recorded, options, notes);
-  const counts = { operations: recorded.size, keys: recorded.keys.length };
+  const { history, initial } = resolveInitialValues(withIdempotentDeletes(recorded), options);
   const toVerdict = (checked: History, witness: HistoryWitness) =>
     toBrokenVerdict(addLongestOrder(checked, witness, initial), recorded, table, pairs);
 
-  const lenientHistory = withIdempotentDeletes(history);
-  const lenientVerdict = checkLinearizable(lenientHistory, { initial });
-  if (lenientVerdict.kind === 'undecided')
-    return { ...counts, verdict: { kind: 'undecided', why: lenientVerdict.reason } };
-  if (lenientVerdict.kind === 'broken')
-    return { ...counts, verdict: relabelIfStaleRead(toVerdict(lenientHistory, lenientVerdict.witness)) };
+  const lenientVerdict = checkLinearizable(history, { initial });
+  if (lenientVerdict.kind === 'undecided') return { verdict: { kind: 'undecided', why: lenientVerdict.reason }, notes };
+  if (lenientVerdict.kind === 'broken') return { verdict: relabelIfStaleRead(toVerdict(history, lenientVerdict.witness)), notes };
 
   // Strict mode is the default for formats that tell a refused `cas` from one that hit an error.
   const isStrict = options.strictCas ?? table.hasValuesInFailures;
-  const strictHistory = isStrict ? withMismatches(lenientHistory, table, pairs) : undefined;
-  if (strictHistory === undefined) return { ...counts, verdict: { kind: 'holds' } };
-  const strictVerdict = checkLinearizable(strictHistory, { initial });
-  // If the strict pass runs out of budget, the verdict of the first pass stands.
-  if (strictVerdict.kind !== 'broken') return { ...counts, verdict: { kind: 'holds' } };
-  notes.push('a failed cas is assumed to have found another value (--no-strict-cas ignores failed ones)');
-  return { ...counts, verdict: { ...toVerdict(strictHistory, strictVerdict.witness), ...FAILED_CAS } };
+  const strictHistory = isStrict ? withMismatches(history, table, pairs) : undefined;
+  const strictVerdict = strictHistory && checkLinearizable(strictHistory, { initial });
+  if (strictHistory !== undefined && strictVerdict?.kind === 'broken') {
+    notes.push('a failed cas is assumed to have found another value (--no-strict-cas ignores failed ones)');
+    const verdict = { ...toVerdict(strictHistory, strictVerdict.witness), ...FAILED_CAS };
+    return { verdict, notes, passesWith: '--no-strict-cas' };
+  }
+  if (strictVerdict?.kind === 'undecided') {
+    const why = `with failed cas as reads, ${strictVerdict.reason}`;
+    if (options.strictCas === true) return { verdict: { kind: 'undecided', why }, notes };
+    notes.push(`${why}; they are left out`);
+  }
+  const missing = findMissingObservation(iterateOperations(table, pairs));
+  return { verdict: missing === undefined ? { kind: 'holds' } : { kind: 'undecided', why: missing.reason }, notes };
 }
 
 type BrokenVerdict = Extract<HistoryCheckVerdict, { kind: 'broken' }>;
@@ -119,47 +121,38 @@ interface HistoryWithInitial {
   readonly initial: Json;
 }
 
-/**
- * Takes the initial values from the options, or else guesses them. A store with only gets and puts whose keys
- * have initial values is treated as a set of registers.
- */
-function resolveInitialValues(
-  history: History,
-  { initial, absent }: CheckOptions,
-  notes: string[],
-): HistoryWithInitial {
+/** Stands for the initial value where keys start with different values. */
+const INITIAL_MARK = { '\0': 'initial' };
+
+/** A store whose keys have initial values is treated as a set of registers. */
+function resolveInitialValues(history: History, { initial, absent, getInitial }: ModelOptions): HistoryWithInitial {
   const isStore = history.family === 'store';
+  if (getInitial !== undefined) return { history: markInitialValues(history, getInitial), initial: INITIAL_MARK };
   // In a store, an initial value of null means that keys start out missing.
-  if (isStore && initial === null) return { history, initial };
-  if (isStore && history.verb.some((code) => code !== verbCode.get && code !== verbCode.put)) {
-    if (initial === undefined) return { history, initial: null };
+  if (isStore && !isPresent(initial)) return { history, initial: null };
+  if (isStore && history.verb.some(dependsOnUnnamedValue))
     // The problem concerns the whole history, so report it at line 1.
-    throw new HistoryError(
-      1,
-      'an initial value needs registers, or a store with only gets and puts; omit it',
-    );
-  }
+    throw new HistoryError(1, `an initial value needs registers, or a store without ${VERBS_WITHOUT_INITIAL.join(', ')}; omit it`);
   // A register is never missing, so its "not found" value is just its initial value.
-  const givenValue = initial === undefined && !isStore ? absent : initial;
-  if (givenValue === undefined) return applyGuessedInitialValues(history, notes);
-  return { history: { ...history, family: 'register' }, initial: givenValue };
+  return { history: { ...history, family: 'register' }, initial: initial === undefined ? (absent ?? null) : initial };
 }
 
-function applyGuessedInitialValues(history: History, notes: string[]): HistoryWithInitial {
-  const guess = guessInitialValues(history);
-  if (guess === undefined) return { history, initial: null };
-  const example = canonicalJson(guess.example);
-  if (!guess.isPlausible) {
-    notes.push(`a first read found ${example}; if it was there before, say so (--initial ${example})`);
-    return { history, initial: null };
-  }
-  const aligned = alignInitialValues(history, guess.byKey, history.values.find(guess.example));
-  const assumption =
-    aligned === history
-      ? `every key is assumed to start as ${example}, which the first reads found`
-      : 'each key is assumed to start with the value that its first read found';
-  notes.push(`${assumption} (--initial null starts them empty)`);
-  return { history: { ...aligned, family: 'register' }, initial: guess.example };
+/** Replaces the initial value of each key by `INITIAL_MARK`, wherever it is read or written. */
+function markInitialValues(history: History, getInitial: (key: string | undefined) => Json): History {
+  const { family, keys, key, verb, values } = history;
+  const mark = values.intern(INITIAL_MARK);
+  const initialNumbers = keys.map((name) => {
+    const value = getInitial(name);
+    return family === 'store' && value === null ? ABSENT : values.intern(value);
+  });
+  const replace = (column: Int32Array, isUsed: (code: number) => boolean): Int32Array =>
+    column.map((value, id) => (isUsed(verb[id] ?? 0) && value === initialNumbers[key[id] ?? 0] ? mark : value));
+  return {
+    ...history,
+    family: 'register',
+    observed: replace(history.observed, (code) => !isBlindWrite(code)),
+    written: replace(history.written, (code) => !isReadOnly(code)),
+  };
 }
 
 /** Rewrites each delete as a put of `ABSENT`, so that deleting a missing key is legal, as in most stores. */

@@ -18,6 +18,8 @@ export interface ClientOperation {
   readonly return?: number;
   /** `failed`: definitely had no effect. `unknown`: may take effect at any time after the call, or never. */
   readonly outcome: 'ok' | 'failed' | 'unknown';
+  /** Set on a read that was sent after all faults had ended, as Maelstrom marks it. */
+  readonly final?: true;
   /** The 1-based line number of the call in the history file. */
   readonly line: number;
 }

@@ -1,5 +1,5 @@
-/** Checks the Maelstrom workloads that need only replies: their format, echoes, and unique IDs. */
-import { canonicalJson, type Json } from '../../base/lib/json.ts';
+/** Checks that the replies of a Maelstrom program have the form that the protocol demands. */
+import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import { isObject } from '../json-shapes.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import { type CallRecord, createCallWitness, formatCallTick } from './call-history.ts';
@@ -55,31 +55,14 @@ export function findMalformedReply(
   return undefined;
 }
 
-/** Checks the `echo` workload: each reply must repeat the payload of its request. */
-export function findWrongEcho(calls: readonly CallRecord[]): TraceWitness | undefined {
-  const wrongCall = calls.find(
-    ({ request, reply }) =>
-      reply !== undefined && canonicalJson(request['echo'] ?? null) !== canonicalJson(reply['echo'] ?? null),
+/** Returns a witness for the first reply to a transaction that does not repeat the steps of its request. */
+export function findChangedTransaction(calls: readonly CallRecord[]): TraceWitness | undefined {
+  const withoutResults = (steps: Json = null): string =>
+    canonicalJson(isList(steps) ? steps.map((step) => (isList(step) && step[0] === 'r' ? step.slice(0, 2) : step)) : steps);
+  const call = calls.find(
+    ({ request, reply }) => reply !== undefined && withoutResults(request['txn']) !== withoutResults(reply['txn']),
   );
-  if (wrongCall === undefined) return undefined;
-  const sentText = JSON.stringify(wrongCall.request['echo']);
-  const replyText = JSON.stringify(wrongCall.reply?.['echo']);
-  const why = `${wrongCall.nodeName} was sent ${sentText} at ${formatCallTick(wrongCall)}, and replied ${replyText}`;
-  return createCallWitness('wrong echo', why, [wrongCall]);
-}
-
-/** Checks the `unique-ids` workload: no two requests may get the same ID. */
-export function findRepeatedId(calls: readonly CallRecord[]): TraceWitness | undefined {
-  const callsById = new Map<string, CallRecord>();
-  for (const call of calls) {
-    if (call.reply === undefined) continue;
-    const id = canonicalJson(call.reply['id'] ?? null);
-    const previousCall = callsById.get(id);
-    if (previousCall === undefined) callsById.set(id, call);
-    else {
-      const why = `${id} was given twice: by ${previousCall.nodeName} at ${formatCallTick(previousCall)}, and by ${call.nodeName} at ${formatCallTick(call)}`;
-      return createCallWitness('repeated id', why, [previousCall, call]);
-    }
-  }
-  return undefined;
+  if (call === undefined) return undefined;
+  const why = `${call.nodeName} replied to ${JSON.stringify(call.request)} with ${JSON.stringify(call.reply)} (${formatCallTick(call)}); expected the same steps, with the values that were read`;
+  return createCallWitness('malformed reply', why, [call]);
 }

@@ -1,3 +1,5 @@
+import { must } from '../../base/lib/assert.ts';
+import type { ClientOperation } from '../operation.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { HistoryError } from '../history/history-error.ts';
@@ -5,38 +7,33 @@ import { judgeModel, type ModelName } from '../judge-model.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { IsolationLevel } from '../models/isolation.ts';
 import type { Judgement, TraceWitness } from '../trace/witness.ts';
-import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
-import { type CallRecord, createCallWitness, type OperationFields, toOperations } from './call-history.ts';
-import { findMalformedReply, findRepeatedId, findWrongEcho, type ReadReplyShape } from './check-replies.ts';
-import { findSetAnomaly } from './final-set.ts';
-import { findWrongSum } from './final-sum.ts';
-import { findKafkaAnomaly } from './kafka.ts';
+import { broken, type Verdict, vacuous } from '../verdict.ts';
+import { type CallRecord, createCallWitness, formatCallTick, type OperationFields, toOperations } from './call-history.ts';
+import { findChangedTransaction, findMalformedReply, type ReadReplyShape } from './check-replies.ts';
 
 /** About a second of search and 64 MiB. Kept small because a sweep checks thousands of runs. */
 const BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
 
-/** Checks the calls of one Maelstrom workload. */
-type WorkloadChecker = (calls: readonly CallRecord[], isolation: IsolationLevel) => Verdict<TraceWitness>;
+/** How the calls of a workload become a history of one of the models that `check` has, too. */
+interface Workload {
+  readonly model: ModelName;
+  /** Returns undefined for a call that the model does not judge. */
+  readonly toFields: (call: CallRecord) => OperationFields | undefined;
+  readonly readReplyShape?: ReadReplyShape;
+}
 
-/** By workload name. A last argument such as `'list'` is the `ReadReplyShape`: what a read must return. */
-const WORKLOAD_CHECKERS = {
-  echo: createChecker(findWrongEcho),
-  'unique-ids': createChecker(findRepeatedId),
-  broadcast: createFinalReadChecker(
-    (calls) => findSetAnomaly(calls, { requestField: 'message', replyField: 'messages' }),
-    'messages',
-  ),
-  'g-set': createFinalReadChecker(
-    (calls) => findSetAnomaly(calls, { requestField: 'element', replyField: 'value' }),
-    'list',
-  ),
-  'g-counter': createFinalReadChecker(findWrongSum, 'number'),
-  'pn-counter': createFinalReadChecker(findWrongSum, 'number'),
-  kafka: createChecker(findKafkaAnomaly),
-  'lin-kv': (calls) => checkByModel(calls, 'cas-register', toRegisterOperation),
-  'txn-list-append': (calls, isolation) => checkByModel(calls, 'list-append', toTransaction, isolation),
-  'txn-rw-register': (calls, isolation) => checkByModel(calls, 'rw-register', toTransaction, isolation),
-} as const satisfies Readonly<Record<string, WorkloadChecker>>;
+const WORKLOADS = {
+  echo: { model: 'echo', toFields: toEcho },
+  'unique-ids': { model: 'unique-ids', toFields: toGenerate },
+  broadcast: { model: 'broadcast', toFields: toAddOrRead('message', 'messages'), readReplyShape: 'messages' },
+  'g-set': { model: 'broadcast', toFields: toAddOrRead('element', 'value'), readReplyShape: 'list' },
+  'g-counter': { model: 'g-counter', toFields: toAddOrRead('delta', 'value'), readReplyShape: 'number' },
+  'pn-counter': { model: 'pn-counter', toFields: toAddOrRead('delta', 'value'), readReplyShape: 'number' },
+  kafka: { model: 'kafka', toFields: toLogOperation },
+  'lin-kv': { model: 'cas-register', toFields: toRegisterOperation },
+  'txn-list-append': { model: 'list-append', toFields: toTransaction },
+  'txn-rw-register': { model: 'rw-register', toFields: toTransaction },
+} as const satisfies Readonly<Record<string, Workload>>;
 
 /**
  * Entry point for checking a program that speaks the Maelstrom protocol: runs the named workload's checker on
@@ -44,7 +41,7 @@ const WORKLOAD_CHECKERS = {
  * @param isolation the level to check transactional workloads against
  */
 export function judgeWorkload(
-  workload: keyof typeof WORKLOAD_CHECKERS,
+  workload: keyof typeof WORKLOADS,
   calls: readonly CallRecord[],
   isolation: IsolationLevel,
 ): Judgement {
@@ -53,42 +50,24 @@ export function judgeWorkload(
   if (calls.length === 0) return { verdict: vacuous('no client sent a request'), seen };
   if (successCount === 0)
     return { verdict: vacuous(`none of ${formatCount(calls.length, 'request')} succeeded`), seen };
-  return { verdict: WORKLOAD_CHECKERS[workload](calls, isolation), seen };
+  return { verdict: checkByModel(calls, WORKLOADS[workload], workload.startsWith('txn-') ? isolation : undefined), seen };
 }
 
-type FindAnomaly = (calls: readonly CallRecord[]) => TraceWitness | undefined;
-
-/** Creates a checker that first validates the format of replies and then calls `findAnomaly`. */
-function createChecker(findAnomaly: FindAnomaly, readReplyShape?: ReadReplyShape): WorkloadChecker {
-  return (calls) => {
-    const witness = findMalformedReply(calls, readReplyShape) ?? findAnomaly(calls);
-    return witness === undefined ? holds : broken(witness);
-  };
-}
-
-/** Like `createChecker`, for eventually consistent workloads: a pass needs a successful final read. */
-function createFinalReadChecker(findAnomaly: FindAnomaly, readReplyShape: ReadReplyShape): WorkloadChecker {
-  const checkCalls = createChecker(findAnomaly, readReplyShape);
-  return (calls, isolation) => {
-    const verdict = checkCalls(calls, isolation);
-    const hasFinalRead = calls.some(({ isFinal, reply }) => isFinal && reply !== undefined);
-    return verdict.kind === 'holds' && !hasFinalRead ? undecided('no final read succeeded') : verdict;
-  };
-}
-
-/** Checks the calls with one of the history models in `models/`. */
 function checkByModel(
   calls: readonly CallRecord[],
-  model: ModelName,
-  toFields: (call: CallRecord) => OperationFields | undefined,
-  isolation?: IsolationLevel,
+  { model, toFields, readReplyShape }: Workload,
+  isolation: IsolationLevel | undefined,
 ): Verdict<TraceWitness> {
-  const malformed = findMalformedReply(calls);
+  const malformed = findMalformedReply(calls, readReplyShape) ?? (isolation === undefined ? undefined : findChangedTransaction(calls));
   if (malformed !== undefined) return broken(malformed);
+  // `toOperations` sets `line` to the call's 1-based index.
+  const locate = ({ line }: ClientOperation) => {
+    const call = must(calls[line - 1], 'call');
+    return { who: call.nodeName, when: formatCallTick(call) };
+  };
   try {
-    const verdict = judgeModel(model, toOperations(calls, toFields), { isolation, budget: BUDGET });
+    const verdict = judgeModel(model, toOperations(calls, toFields), { isolation, budget: BUDGET, locate });
     if (verdict.kind !== 'broken') return verdict;
-    // `toOperations` sets `line` to the call's 1-based index.
     const witnessCalls = verdict.operations.map(({ line }) => calls[line - 1]);
     return broken(createCallWitness(verdict.anomaly, verdict.why, witnessCalls));
   } catch (error) {
@@ -96,6 +75,31 @@ function checkByModel(
     if (!(error instanceof HistoryError)) throw error;
     return broken(createCallWitness('malformed reply', error.problem, [calls[error.line - 1]]));
   }
+}
+
+function toEcho({ request, reply }: CallRecord): OperationFields | undefined {
+  return request['type'] === 'echo' ? { f: 'echo', input: request['echo'] ?? null, ...toOutput(reply) } : undefined;
+}
+
+function toGenerate({ request, reply }: CallRecord): OperationFields | undefined {
+  return request['type'] === 'generate' ? { f: 'generate', ...toOutput(reply?.['id']) } : undefined;
+}
+
+/** Converts calls to a set or a counter, given the fields that hold the argument of an add and a read's result. */
+function toAddOrRead(argumentField: string, resultField: string): Workload['toFields'] {
+  return ({ request, reply }) => {
+    if (request['type'] === 'read') return { f: 'read', ...toOutput(reply?.[resultField]) };
+    const input = request[argumentField];
+    return input === undefined ? undefined : { f: 'add', input };
+  };
+}
+
+function toLogOperation({ request, reply }: CallRecord): OperationFields | undefined {
+  const { type, key = null, msg = null, offsets = {} } = request;
+  if (type === 'send')
+    return { f: 'send', input: [['send', key, msg]], ...toOutput(reply && [['send', key, [reply['offset'] ?? null, msg]]]) };
+  if (type !== 'poll') return undefined;
+  return { f: 'poll', input: [['poll', offsets]], ...toOutput(reply && [['poll', reply['msgs'] ?? null]]) };
 }
 
 /** Converts a `lin-kv` call to an operation of `cas-register`. Skips other request types. */

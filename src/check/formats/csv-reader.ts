@@ -6,6 +6,7 @@ import { type FormatReader, isTruncatedRecord, LineSplitter } from './format-rea
 import { addRecord } from './record.ts';
 
 const DURATION_FIELDS = ['duration', 'nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const;
+const TIME_FIELDS: readonly (string | undefined)[] = ['time', 'callTime', 'returnTime', ...DURATION_FIELDS];
 const DELIMITERS = [',', ';', '\t', '|'] as const;
 
 /**
@@ -28,6 +29,9 @@ export class CsvReader implements FormatReader {
   readonly #lines: LineSplitter;
   #delimiter = '';
   #columnNames: readonly string[] = [];
+  #isTimeColumn: readonly boolean[] = [];
+  /** True once the delimiter or a time has shown that a comma in a number is a decimal comma. */
+  #hasDecimalComma = false;
   /** The lines buffered so far of a record whose quoted cell spans several lines. */
   #pendingRecord = '';
   /** The line number where the current record starts. */
@@ -80,14 +84,25 @@ export class CsvReader implements FormatReader {
       this.#columnNames = splitCells(record, delimiter).map((name) =>
         findCanonicalName(name) === 'type' ? 'type' : name,
       );
+      this.#isTimeColumn = this.#columnNames.map((name) => TIME_FIELDS.includes(findCanonicalName(name)));
+      this.#hasDecimalComma = delimiter === ';';
       return;
     }
     const fields: { [name: string]: Json } = {};
     for (const [column, cell] of splitCells(record, this.#delimiter).entries()) {
-      const value = parseCell(cell);
+      const value = this.#isTimeColumn[column] ? this.#parseTimeCell(cell) : parseCell(cell);
       if (value !== undefined) fields[this.#columnNames[column] ?? ''] = value;
     }
     if (Object.keys(fields).length > 0) addRecord(this.#table, fields, lineNumber);
+  }
+
+  /** Also reads numbers as spreadsheets write them. `1,234` stays a text while its comma may mean either. */
+  #parseTimeCell(cell: string): Json | undefined {
+    if (/^[1-9]\d{0,2}((,\d{3}){2,}(\.\d+)?|,\d{3}\.\d+)$/.test(cell)) return parseCell(cell.replaceAll(',', ''));
+    if (!/^-?\d+([.,]\d+)?(e[+-]?\d+)?$/i.test(cell)) return parseCell(cell);
+    this.#hasDecimalComma ||= cell.includes(',') && !/^-?[1-9]\d{0,2},\d{3}$/.test(cell);
+    const text = this.#hasDecimalComma ? cell.replace(',', '.') : cell;
+    return /e/i.test(text) ? Number(text) : parseCell(text);
   }
 }
 

@@ -39,6 +39,7 @@ export class EdnEventParser {
     let value: Json | undefined;
     let time: Json | undefined;
     let isFinal = false;
+    let hasOtherFields = false;
     for (cursor.skipBlanks(); cursor.code() !== CLOSE_BRACE; cursor.skipBlanks()) {
       if (cursor.code() !== COLON) return this.#rewind(cursor, start);
       if (cursor.skipText(':type ')) type = parseType(cursor.read());
@@ -50,12 +51,14 @@ export class EdnEventParser {
       else if (cursor.skipText(':final? ')) isFinal = cursor.read() === true;
       else {
         // Skip an unknown field and its value.
-        cursor.read();
+        hasOtherFields = cursor.read() !== 'index' || hasOtherFields;
         cursor.read();
       }
     }
     if (type === undefined || typeof process !== 'number' || typeof verb !== 'string')
       return this.#rewind(cursor, start);
+    // The value may stand under another name.
+    if (value === undefined && hasOtherFields) return this.#rewind(cursor, start);
     if (key !== undefined && typeof key !== 'string') return this.#rewind(cursor, start);
     if (time !== undefined && typeof time !== 'number') return this.#rewind(cursor, start);
     // Skip the closing brace.

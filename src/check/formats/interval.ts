@@ -1,4 +1,5 @@
 /** Parses the start and end of an operation, from either two timestamps or a timestamp and a duration. */
+import type { EventTable } from '../history/event-table.ts';
 import type { Json } from '../../base/lib/json.ts';
 import type { CanonicalFields } from '../history/field-names.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
@@ -40,15 +41,15 @@ export function hasDuration(fields: CanonicalFields): boolean {
  * @throws HistoryError if the operation ends before it starts, or if its duration cannot be converted to the
  * timestamp's unit
  */
-export function parseInterval(fields: CanonicalFields, line: number): Interval {
+export function parseInterval(table: EventTable, fields: CanonicalFields, line: number): Interval {
   const rawStart = fields.callTime ?? fields.time;
-  const start = parseInstant(rawStart, line);
+  const start = parseInstant(table, rawStart, line);
   const duration = parseDuration(fields);
   // An end time of `null` counts as missing.
   const rawEnd = fields.returnTime ?? undefined;
   if (rawEnd === undefined)
     return duration === undefined ? { start } : { start, end: addDuration(rawStart, start, duration, line) };
-  const end = parseInstant(rawEnd, line);
+  const end = parseInstant(table, rawEnd, line);
   // Go programs write 0 for an end time that was never set.
   if (end.time === 0 && start.time > 0) return { start };
   if (end.time < start.time || (end.time === start.time && end.remainder < start.remainder))
@@ -59,8 +60,8 @@ export function parseInterval(fields: CanonicalFields, line: number): Interval {
   return { start, end };
 }
 
-function parseInstant(time: Json | undefined, line: number): Instant {
-  return { time: readTime(time, line), remainder: readTimeRemainder(time) };
+function parseInstant(table: EventTable, time: Json | undefined, line: number): Instant {
+  return { time: readTime(table, time, line), remainder: readTimeRemainder(time) };
 }
 
 interface Duration {
@@ -102,7 +103,7 @@ function addDuration(rawStart: Json | undefined, start: Instant, duration: Durat
 /** Converts a duration to the unit of `start`. Returns undefined if a unit that this needs is unknown. */
 function toTimestampUnit(duration: Duration, rawStart: Json | undefined, start: Instant): number | undefined {
   const { amount, unitNanos } = duration;
-  const isDate = typeof rawStart === 'string' && rawStart.includes('-');
+  const isDate = typeof rawStart === 'string' && Number.isNaN(Number(rawStart));
   if (unitNanos === undefined) return isDate ? undefined : amount;
   // `readTime` converts dates to microseconds.
   if (isDate) return (amount * unitNanos) / NANOS_PER_UNIT.microseconds;

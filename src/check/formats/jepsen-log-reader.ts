@@ -98,7 +98,9 @@ export class JepsenLogReader implements FormatReader {
     }
     if (this.#eventStyle === 'record') return;
     this.#eventStyle = 'text';
-    const [, process = '', type = '', verb = '', value = ''] = fields;
+    const [, process = '', type = '', name = '', value = ''] = fields;
+    // Elle's own histories give transactions no verb.
+    const verb = name === 'nil' ? 'txn' : name;
     const table = this.#table;
     // Jepsen echoes the arguments of a refused `cas`, which tells it from one that ended in an error.
     table.hasValuesInFailures = true;

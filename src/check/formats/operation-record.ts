@@ -4,7 +4,7 @@ import type { EventTable } from '../history/event-table.ts';
 import { type CanonicalFields, canonicalizeFields } from '../history/field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from '../history/field-values.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
-import { isReadVerb } from '../history/verb.ts';
+import { isReadVerb, returnsOnlyResult } from '../history/verb.ts';
 import { isObject, isPresent } from '../json-shapes.ts';
 import { type Instant, parseInterval } from './interval.ts';
 import { isError, parseStatus, type Status } from './status.ts';
@@ -18,7 +18,7 @@ const PORCUPINE_VERBS = ['get', 'put', 'append'];
  * and response, `{"input": {"op": "get", "key": "x"}, "output": {"value": 1}, "call": 5, "return": 9}`.
  */
 export function addOperation(table: EventTable, record: CanonicalFields, line: number): void {
-  const { start, end } = parseInterval(record, line);
+  const { start, end } = parseInterval(table, record, line);
   const request = toFields(record.input);
   const key = parseKey(request.key ?? record.key, line);
   const verb = parseVerb(request.operation ?? record.operation, line);
@@ -29,12 +29,20 @@ export function addOperation(table: EventTable, record: CanonicalFields, line: n
     table.add(type, processIndex, verb, key, value, time, line, remainder);
 
   const casPair = isCas(verb) ? (toCasPair(request) ?? toCasPair(record)) : undefined;
-  addEvent('invoke', isReadVerb(verb) ? undefined : (casPair ?? request.value ?? record.value), start);
+  addEvent('invoke', returnsOnlyResult(verb) ? undefined : (casPair ?? request.value ?? record.value), start);
   if (end !== undefined) addEvent(...parseCompletion(verb, record, line), end);
   table.isOrderedByTime = true;
   // Without a start field, `parseInterval` has used the record's only timestamp as the start.
   if (!isPresent(record.callTime))
     table.notes.add('the timestamp of an operation with a duration is assumed to be its start');
+}
+
+/** An object without any of the fields of a response, such as the balances of a bank, is itself the result. */
+function findResult(output: Json | undefined, response: CanonicalFields): Json | undefined {
+  const { value, output: nested, found, outcome, error, unknown } = response;
+  if (value !== undefined) return value;
+  const isResponse = [nested, found, outcome, error, unknown].some((field) => field !== undefined);
+  return isResponse || (isObject(output) && Object.keys(output).length === 0) ? nested : output;
 }
 
 function parseCompletion(
@@ -44,13 +52,14 @@ function parseCompletion(
 ): readonly [type: EventType, value: Json | undefined] {
   const response = toFields(record.output);
   const status = parseOutcome(verb, record, response, line);
-  // Flat records put a read's result into `value`.
-  const result = isReadVerb(verb) && record.output === undefined ? record.value : response.value;
+  // Flat records put the result into `value`.
+  const isFlat = record.output === undefined && (returnsOnlyResult(verb) || verb === 'txn');
+  const result = isFlat ? record.value : findResult(record.output, response);
   const value = response.found === false || status === 'not-found' ? undefined : result;
   // Reading a missing key succeeds with no value. Any other operation on a missing key fails.
   const typeIfNotFound = isReadVerb(verb) ? 'ok' : 'fail';
   // A register always has a value, so a `read` of nothing returns `null`. A `get` returns no value.
-  return [status === 'not-found' ? typeIfNotFound : status, verb === 'read' ? (value ?? null) : value];
+  return [status === 'not-found' ? typeIfNotFound : status, verb === 'read' || verb === 'r' ? (value ?? null) : value];
 }
 
 /** Reads the status and error fields. An error leaves the outcome unknown, which Jepsen calls `info`. */

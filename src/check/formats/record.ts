@@ -1,5 +1,5 @@
 import { isList, type Json } from '../../base/lib/json.ts';
-import type { EventType, ProcessName } from '../history/event.ts';
+import { type EventType, UNNAMED_PROCESS } from '../history/event.ts';
 import { type EventTable, eventTypes } from '../history/event-table.ts';
 import { canonicalizeFields, type RawRecord } from '../history/field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from '../history/field-values.ts';
@@ -9,7 +9,7 @@ import { isPresent } from '../json-shapes.ts';
 import { hasDuration } from './interval.ts';
 import { addOperation } from './operation-record.ts';
 import { isError, parseStatus } from './status.ts';
-import { readTime, readTimeRemainder } from './time.ts';
+import { readEventTime, readTimeRemainder } from './time.ts';
 
 const EVENT_TYPES_BY_NAME = new Map<Json | undefined, EventType>([
   ...eventTypes.map((type) => [type, type] as const),
@@ -18,6 +18,8 @@ const EVENT_TYPES_BY_NAME = new Map<Json | undefined, EventType>([
   ['return', 'ok'],
   ['response', 'ok'],
 ]);
+
+const STANDARD_NAMES = new Set(['type', 'process', 'operation', 'f', 'key', 'value', 'time', 'index']);
 
 /**
  * Adds one parsed record to the table. Called by the JSON, EDN and CSV readers. A record is either a single
@@ -35,26 +37,29 @@ export function addRecord(table: EventTable, record: RawRecord, line: number): v
 }
 
 function addEvent(table: EventTable, record: RawRecord, type: EventType, line: number): void {
-  // Most files use the standard field names, so resolve aliases (which is slow) only if one is missing.
   let { process, key, value, time } = record;
   let verbField = record.operation ?? record.f;
-  if (process === undefined || (verbField === undefined && type === 'invoke')) {
+  // Most files use the standard field names, so resolve aliases (which is slow) only if there are others.
+  if (Object.keys(record).some((name) => !STANDARD_NAMES.has(name))) {
     const fields = canonicalizeFields(record);
     process ??= fields.process;
     verbField ??= fields.operation;
     key ??= fields.key;
-    value ??= fields.value;
+    if (value === undefined) value = fields.value;
+    if (type === 'ok' && fields.output !== undefined && !isPresent(value)) value = fields.output;
     time ??= fields.time;
   }
+  if (process === undefined) process = UNNAMED_PROCESS;
   // Jepsen's nemesis injects faults and is not a client.
   if (process === 'nemesis') return;
   // A compare-and-set may give `from` and `to` as fields of their own, instead of a pair.
   if (!Array.isArray(value) && typeof verbField === 'string' && isCas(verbField))
     value = toCasPair(canonicalizeFields(record)) ?? value;
-  requireProcess(process, value, line);
+  if (!isProcess(process))
+    throw new HistoryError(line, `process ${formatShortValue(process)}; expected a whole number from 0 or a text`);
   const verb = parseVerb(verbField, type, value, line);
   const eventType = type === 'ok' ? parseEndType(record, verb, line) : type;
-  const parsedTime = readTime(time, line);
+  const parsedTime = readEventTime(table, time, line);
   const processIndex = table.findOrAddProcess(process);
   table.add(
     eventType,
@@ -68,20 +73,6 @@ function addEvent(table: EventTable, record: RawRecord, type: EventType, line: n
   );
   // Maelstrom marks the reads that it sends after all faults have healed.
   if (record['final?'] === true) table.markFinal();
-}
-
-/** Throws unless `process` is a valid process name. `value` serves only the error message. */
-function requireProcess(
-  process: Json | undefined,
-  value: Json | undefined,
-  line: number,
-): asserts process is ProcessName {
-  if (isProcess(process)) return;
-  const problem =
-    process === undefined && isTransaction(value)
-      ? `the transaction ${formatShortValue(value)} has no process; expected one, such as "process": 0`
-      : `process ${formatShortValue(process)}; expected a whole number from 0 or a text`;
-  throw new HistoryError(line, problem);
 }
 
 /** Returns the real type of an `ok`, `return` or `response`. An error makes it `info`: outcome unknown. */
@@ -114,9 +105,9 @@ function parseVerb(
   line: number,
 ): string | undefined {
   if (typeof verbField === 'string') return verbField;
+  if (!isPresent(verbField) && isTransaction(value, type)) return 'txn';
   // A completion may omit the verb, since its call has it.
-  if (verbField === undefined && type !== 'invoke') return undefined;
-  if (verbField === undefined && isTransaction(value)) return 'txn';
+  if (!isPresent(verbField) && type !== 'invoke') return undefined;
   throw new HistoryError(
     line,
     `unknown operation ${formatShortValue(verbField)}; expected a word such as read or write`,
@@ -127,6 +118,9 @@ function parseVerb(
  * Returns true for a list of lists such as `[["append", 3, 1], ["r", 4, null]]`. Elle's test data gives such
  * transactions no verb.
  */
-function isTransaction(value: Json | undefined): boolean {
-  return value !== undefined && isList(value) && value.every(isList);
+function isTransaction(value: Json | undefined, type: EventType): boolean {
+  if (value === undefined || !isList(value)) return false;
+  if (type === 'invoke') return value.every(isList);
+  // The result of another operation may be a list of lists, too.
+  return value.length > 0 && value.every((step) => isList(step) && step.length === 3 && /^(r|w|append)$/.test(String(step[0])));
 }

@@ -1,12 +1,13 @@
-/** Parses timestamps in history files: numbers and ISO 8601 dates. Deterministic code may not use `Date`. */
+/** Parses timestamps in history files: numbers and dates. Deterministic code may not use `Date`. */
+import type { EventTable } from '../history/event-table.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
-/** Captures year, month, day, hour, minute, second, fraction of a second, and time zone. */
+/** A date, and optionally a time of day and a zone. Go adds the name of the zone and a monotonic clock. */
 const DATE =
-  /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?)?\s*(Z|[+-]\d\d(?::?\d\d)?)?$/;
-const FRACTION_GROUP = 7;
+  /^(?<date>(?<first>\d{1,4})(?<separator>[-/.])(?<second>\d\d?)\k<separator>(?<third>\d{1,4}))(?:(?:T|,? +)(?<hour>\d\d?):(?<minute>\d\d)(?::(?<seconds>\d\d)(?:[.,](?<fraction>\d+))?)?(?:\s*(?<half>[AP]M))?)?\s*(?:Z|UTC|GMT|(?<zone>[+-]\d\d(?::?\d\d)?)(?: [A-Z]+)?)?(?: m=[+-][\d.]+)?$/i;
 const NUMBER = /^-?\d+(\.\d+)?$/;
+const NUMBER_WITH_EXPONENT = /^-?\d+(\.\d+)?e[+-]?\d+$/i;
 const MICROSECOND_DIGITS = 6;
 const MICROSECONDS_PER_SECOND = 1e6;
 const MICROSECONDS_PER_MINUTE = 60e6;
@@ -16,15 +17,28 @@ const MICROSECONDS_PER_MINUTE = 60e6;
  * Returns NaN if there is no timestamp.
  * @throws HistoryError if the value is neither a number nor a date
  */
-export function readTime(value: Json | undefined, line: number): number {
-  if (value === undefined || value === null) return Number.NaN;
-  if (typeof value === 'number') return value;
-  const time = typeof value === 'string' ? parseTime(value) : undefined;
-  if (time !== undefined) return time;
-  throw new HistoryError(
-    line,
-    `time ${formatShortValue(value)}; expected a number, or a date such as 2026-01-31T12:00:00.5Z`,
-  );
+export function readTime(table: EventTable, value: Json | undefined, line: number): number {
+  const time = parseTime(table, value);
+  if (typeof time === 'number') return time;
+  throw createTimeError(value, time, line);
+}
+
+/** Like `readTime`, for a time that may never be needed. Returns NaN and leaves any error in the table. */
+export function readEventTime(table: EventTable, value: Json | undefined, line: number): number {
+  const time = parseTime(table, value);
+  if (typeof time === 'number') return time;
+  table.unreadableTime ??= createTimeError(value, time, line);
+  return Number.NaN;
+}
+
+type TimeProblem = 'unknown form' | 'ambiguous date';
+
+function createTimeError(value: Json | undefined, problem: TimeProblem, line: number): HistoryError {
+  const expected =
+    problem === 'unknown form'
+      ? '; expected a number, or a date such as'
+      : ' and another date of the file leave open which number is the month; expected the year first, as in';
+  return new HistoryError(line, `time ${formatShortValue(value)}${expected} 2026-01-31T12:00:00.5Z`);
 }
 
 /** Decimal places used for rounding errors. A double with 10 integer digits has at most 23 decimals. */
@@ -39,7 +53,7 @@ export function readTimeRemainder(value: Json | undefined): number {
   if (typeof value === 'number') return Number.isSafeInteger(value) ? 0 : findRoundingError(String(value));
   if (typeof value !== 'string') return 0;
   if (NUMBER.test(value)) return findRoundingError(value);
-  const fraction = DATE.exec(value)?.[FRACTION_GROUP] ?? '';
+  const fraction = DATE.exec(value)?.groups?.['fraction'] ?? '';
   return fraction.length > MICROSECOND_DIGITS ? Number(`0.${fraction.slice(MICROSECOND_DIGITS)}`) : 0;
 }
 
@@ -57,20 +71,39 @@ function toScaledInteger(text: string): bigint {
   return BigInt(whole + fraction.padEnd(DECIMAL_PLACES, '0').slice(0, DECIMAL_PLACES));
 }
 
-function parseTime(text: string): number | undefined {
-  if (NUMBER.test(text)) return Number(text);
-  const parts = DATE.exec(text);
-  if (parts === null) return undefined;
-  const [year = '', month = '', day = '', hour = '0', minute = '0', second = '0'] = parts.slice(1);
-  const [fraction = '', zone = 'Z'] = parts.slice(FRACTION_GROUP);
-  const minutes =
-    (countDaysSinceEpoch(Number(year), Number(month), Number(day)) * 24 + Number(hour)) * 60 + Number(minute);
+function parseTime(table: EventTable, value: Json | undefined): number | TimeProblem {
+  if (value === undefined || value === null) return Number.NaN;
+  if (typeof value === 'number') return value;
+  if (typeof value !== 'string') return 'unknown form';
+  if (NUMBER.test(value) || NUMBER_WITH_EXPONENT.test(value)) return Number(value);
+  const parts = DATE.exec(value)?.groups;
+  const days = parts === undefined ? 'unknown form' : parseDays(table, parts);
+  if (typeof days !== 'number') return days;
+  const { hour = '0', minute = '0', seconds = '0', fraction = '', half, zone = 'Z' } = parts ?? {};
+  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half.toUpperCase() === 'PM' ? 12 : 0);
+  const minutes = (days * 24 + hours) * 60 + Number(minute);
   const microseconds = Number(fraction.padEnd(MICROSECOND_DIGITS, '0').slice(0, MICROSECOND_DIGITS));
   return (
     (minutes - parseZoneMinutes(zone)) * MICROSECONDS_PER_MINUTE +
-    Number(second) * MICROSECONDS_PER_SECOND +
+    Number(seconds) * MICROSECONDS_PER_SECOND +
     microseconds
   );
+}
+
+/**
+ * Returns the days since 1970. 03/04/2025 is in March or in April, which does not matter to the order of the
+ * events as long as all of them have this date.
+ */
+function parseDays({ yearLastDates }: EventTable, parts: Readonly<Record<string, string | undefined>>): number | TimeProblem {
+  const { date = '', first = '', second = '', third = '', separator } = parts;
+  const [a, b, c] = [Number(first), Number(second), Number(third)];
+  if (first.length === 4) return countDaysSinceEpoch(a, b, c);
+  if (third.length !== 4 && third.length !== 2) return 'unknown form';
+  // With a year of two digits, even the place of the year is open.
+  yearLastDates.set(date, third.length === 2 || (separator !== '.' && a <= 12 && b <= 12 && a !== b));
+  if (yearLastDates.size > 1 && [...yearLastDates.values()].includes(true)) return 'ambiguous date';
+  const year = third.length === 2 ? 2000 + c : c;
+  return separator === '.' || a > 12 ? countDaysSinceEpoch(year, b, a) : countDaysSinceEpoch(year, a, b);
 }
 
 /** Returns the offset from UTC of a zone such as `Z`, `+02`, `+0200` or `-05:30`. */

@@ -19,20 +19,6 @@ export function markRefusedAsFailed(table: EventTable, pairs: PairedEvents): voi
 }
 
 /**
- * If the history marks some reads as final, as Maelstrom does, clears the results of all other reads.
- * @returns a note for the user if it did
- */
-export function ignoreEarlyReads(table: EventTable, pairs: PairedEvents): readonly string[] {
-  const { finalReads } = table;
-  if (finalReads.size === 0) return [];
-  forEachSuccess(table, pairs, (callRow, endRow) => {
-    const isFinal = finalReads.has(callRow) || finalReads.has(endRow);
-    if (!isFinal && table.verbAt(callRow) === 'read') table.setValue(endRow, undefined);
-  });
-  return ['only final reads are checked, as in Maelstrom; use --model counter to check all reads'];
-}
-
-/**
  * Strips the version from `[version, value]` values, if the history uses them. In Jepsen's etcd tests, reads
  * are called with `[null, null]`, writes with `[null, value]`, and the completion fills in the version.
  * @returns a note for the user if it did

@@ -22,6 +22,7 @@ export function clientOperationAt(table: EventTable, pairs: PairedEvents, id: nu
     call: callRow,
     ...(outcome === 'unknown' ? {} : { return: endRow }),
     outcome,
+    ...(table.finalReads.size > 0 && (table.finalReads.has(callRow) || table.finalReads.has(endRow)) ? { final: true } : {}),
     line: table.line[callRow] ?? 0,
   };
 }
@@ -49,4 +50,9 @@ export function operationsNear(
   );
   const distantWitness = witness.filter(({ call }) => !contextRows.includes(call));
   return [...context, ...distantWitness].sort((a, b) => a.call - b.call);
+}
+
+/** Yields all operations in call order, without keeping them. */
+export function* iterateOperations(table: EventTable, pairs: PairedEvents): Generator<ClientOperation> {
+  for (let id = 0; id < pairs.size; id++) yield clientOperationAt(table, pairs, id);
 }

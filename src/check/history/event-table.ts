@@ -1,3 +1,4 @@
+import type { HistoryError } from './history-error.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { growBytes, growFloats, growInts } from '../collections.ts';
 import { isPair } from '../json-shapes.ts';
@@ -40,6 +41,10 @@ export class EventTable {
   hasValuesInFailures = false;
   /** True if the file ends mid-record. The partial record is dropped. */
   isTruncated = false;
+  /** The error for the first time of an event that could not be read. It matters only if events are sorted. */
+  unreadableTime: HistoryError | undefined;
+  /** The dates so far that have their year last, and whether each leaves open which number is the month. */
+  readonly yearLastDates = new Map<string, boolean>();
   /** Assumptions made while parsing, one sentence each. */
   readonly notes = new Set<string>();
   /** Rows of reads that Maelstrom marks as final. These must reflect all earlier updates. */
@@ -185,10 +190,11 @@ export class EventTable {
     this.finalReads.add(this.size - 1);
   }
 
-  /** Permutes the table: new row i is old row `rows[i]`. */
+  /** Rearranges the table: new row i is old row `rows[i]`. Rows may repeat. */
   reorder(rows: Int32Array): void {
     if (this.finalReads.size > 0)
       this.finalReads = new Set([...rows.keys()].filter((row) => this.finalReads.has(rows[row] ?? 0)));
+    this.size = rows.length;
     this.type = Uint8Array.from(rows, (row) => this.type[row] ?? 0);
     this.process = pickInts(this.process, rows);
     this.verb = pickInts(this.verb, rows);

@@ -7,6 +7,9 @@ export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 /** Identifies a client. A process has at most one operation in flight, and stops after an `info`. */
 export type ProcessName = number | string;
 
+/** The process of events that name none. */
+export const UNNAMED_PROCESS = '?';
+
 /** One line of a Jepsen-style history. Checkers go by the order of the lines, not by their timestamps. */
 export interface HistoryEvent {
   readonly type: EventType;

@@ -19,12 +19,16 @@ export function splitTuples(table: EventTable, areTuples: boolean | undefined): 
     const process = table.process[row] ?? 0;
     const isCall = table.type[row] === eventCode.invoke;
     const key = getTupleKey(table, row);
-    // Without a tuple, the event has either no value or an error such as "timed-out".
-    table.setValue(row, key === undefined ? undefined : getTupleValue(table, row));
     if (key === undefined) {
+      // The value of an `ok` is a result for the key of its call. Others are errors such as "timed-out".
+      if (table.type[row] !== eventCode.ok) table.setValue(row, undefined);
+      else if (callsWithoutKey.has(process))
+        throw createErrorAt(table, row, 'neither this result nor its call has a key; expected [key, value]');
       if (isCall) callsWithoutKey.set(process, row);
+      else callsWithoutKey.delete(process);
       continue;
     }
+    table.setValue(row, getTupleValue(table, row));
     const keyIndex = table.findOrAddKey(String(key));
     table.key[row] = keyIndex;
     const callRow = callsWithoutKey.get(process);

@@ -23,6 +23,7 @@ export function findOutOfOrderRow(table: EventTable): number | undefined {
  */
 export function orderByTime(table: EventTable): void {
   const { size, time } = table;
+  if (table.unreadableTime !== undefined) throw table.unreadableTime;
   for (let row = 0; row < size; row++)
     if (Number.isNaN(time[row]))
       throw createErrorAt(table, row, 'no time; sorting by time needs one on every line');

@@ -1,3 +1,4 @@
+import { UNNAMED_PROCESS } from './event.ts';
 import { type EventTable, eventCode, eventTypes, UNNAMED } from './event-table.ts';
 import { HistoryError } from './history-error.ts';
 
@@ -29,7 +30,10 @@ export function pairEvents(table: EventTable): PairedEvents {
     const openId = openIdByProcess[processIndex] ?? NO_OPERATION;
     if (type[row] === eventCode.invoke) {
       if (openId !== NO_OPERATION) {
-        const problem = `${formatProcess(table, row)} has an open operation; expected its ok, fail or info first`;
+        const problem =
+          table.processAt(row) === UNNAMED_PROCESS
+            ? 'operations overlap and have no process; expected one on each event, such as "process": 0'
+            : `${formatProcess(table, row)} has an open operation; expected its ok, fail or info first`;
         throw createErrorAt(table, row, problem);
       }
       openIdByProcess[processIndex] = operationCount;

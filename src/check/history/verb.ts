@@ -45,6 +45,11 @@ export function isReadVerb(verb: string | undefined): boolean {
   return verb === 'read' || verb === 'get';
 }
 
+/** Returns true if the operation takes no argument, so that a value recorded with it is its result. */
+export function returnsOnlyResult(verb: string): boolean {
+  return /^(read|r|get|dequeue|pop|drain|generate)$/.test(verb);
+}
+
 /** True for append, delete, create, update and `MISMATCH`: they depend on a value that they do not name. */
 export function dependsOnUnnamedValue(code: number): boolean {
   return code > verbCode.put;

@@ -4,7 +4,7 @@ import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import { createValueError, expectObject } from './expect-value.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import { createBrokenVerdict, createVacuousPass, judgeEach } from './verdicts.ts';
+import { createBrokenVerdict, createVacuousVerdict, judgeEach } from './verdicts.ts';
 
 /**
  * The `bank` model, after Jepsen's checker: transfers must neither create nor destroy money. Each read is
@@ -43,9 +43,9 @@ function judgeReads(
   allowedBalances: 'non-negative' | 'any',
 ): ModelVerdict {
   const reads = operations.flatMap(toBankRead);
-  const [firstRead] = reads;
+  const firstRead = reads.find(({ balances }) => Object.keys(balances).length > 0);
   if (firstRead === undefined)
-    return createVacuousPass('no account was ever read, so nothing shows where the money went');
+    return createVacuousVerdict(operations, 'no account was ever read, so nothing shows where the money went');
   const givenTotal = isObject(initial) ? sumBalances(initial) : initial;
   const expectedTotal = typeof givenTotal === 'number' ? givenTotal : findMostFrequentTotal(reads);
   const accounts = Object.keys(isObject(initial) ? initial : firstRead.balances);
@@ -63,9 +63,9 @@ function judgeReads(
 /** Parses a successful read. Returns an empty array for any other operation, for use with `flatMap`. */
 function toBankRead(operation: ClientOperation): readonly BankRead[] {
   const { f, outcome, output } = operation;
-  if (f !== 'read' || outcome !== 'ok' || output === undefined || output === null) return [];
+  if (f !== 'read' || outcome !== 'ok') return [];
   // Older Jepsen tests return an array, indexed by account number.
-  const balances = isList(output) ? Object.fromEntries(output.entries()) : expectObject(operation, output);
+  const balances = output !== undefined && isList(output) ? Object.fromEntries(output.entries()) : expectObject(operation, output ?? {});
   const invalid = Object.values(balances).find((balance) => balance !== null && typeof balance !== 'number');
   if (invalid !== undefined) throw createValueError(operation, output, 'a number for each account');
   return [{ operation, balances, total: sumBalances(balances) }];

@@ -33,7 +33,7 @@ export function getAmount(operation: ClientOperation): number {
 /** Returns the value of a successful read, or undefined for any other operation. */
 export function getReadValue(operation: ClientOperation): number | undefined {
   const { f, outcome, output } = operation;
-  return f === 'read' && outcome === 'ok' && output !== undefined
+  return f === 'read' && outcome === 'ok'
     ? expectNumber(operation, output)
     : undefined;
 }

@@ -4,8 +4,7 @@ import { isObject } from '../json-shapes.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import type { Access, GetAccesses, Registers } from './registers/accesses.ts';
-import { isAccessList, parseAccesses, toAccessKey } from './registers/accesses.ts';
-import { guessInitialRegisters } from './registers/initial-registers.ts';
+import { getInitialRegister, isAccessList, parseAccesses, toAccessKey } from './registers/accesses.ts';
 import { judgeEachRegister } from './registers/single-registers.ts';
 import { type SearchModel, searchObjects } from './search/search-objects.ts';
 import { judgeEach } from './verdicts.ts';
@@ -14,13 +13,13 @@ import { judgeEach } from './verdicts.ts';
  * The `multi-register` model, as in Knossos: each operation atomically reads or writes several registers. Its
  * value is an object (`{"x": 1, "y": 2}`) or a list of accesses (`[["read", "x", 1], ["write", "y", 2]]`).
  *
- * A register's initial value is given by the `initial` option, guessed from the first reads, or `null`.
+ * A read that returns `null` in place of an object found all registers empty.
  */
 export const multiRegister = {
   name: 'multi-register',
   claim: 'operations on several registers at once are linearizable',
   verbs: ['read', 'write', 'txn'],
-  initialType: 'an object',
+  initialType: 'any value',
   autoDetect: (operations) => operations.every(usesSeveralRegisters) && needsMultiRegister(operations),
   judge: judgeRegisters,
 } as const satisfies ObjectModel;
@@ -35,11 +34,16 @@ interface SearchGroup {
 function judgeRegisters(histories: readonly ObjectHistory[], options: ModelOptions): ModelVerdict {
   const accesses = new Map(histories.flat().map((operation) => [operation, parseAccesses(operation)]));
   const getAccesses: GetAccesses = (operation) => accesses.get(operation) ?? [];
-  const givenRegisters = isObject(options.initial) ? Object.entries(options.initial) : [];
   const groups = new Map<string, SearchGroup>();
   for (const operations of histories) {
-    // Given values come last, so that they override guessed ones.
-    const initialRegisters = new Map([...guessInitialRegisters(operations, getAccesses), ...givenRegisters]);
+    const names = [...new Set(operations.flatMap(getAccesses).map(({ register }) => register))];
+    for (const read of operations.filter(({ f, output }) => f === 'read' && output === null))
+      accesses.set(read, names.map((register) => ({ kind: 'read', register, value: null })));
+    const initialRegisters = new Map(
+      names
+        .map((name) => [name, getInitialRegister(options, operations[0]?.key, name)] as const)
+        .filter(([, value]) => value !== null),
+    );
     const perRegisterVerdict = judgeEachRegister(operations, getAccesses, initialRegisters, options);
     if (perRegisterVerdict.kind === 'broken') return perRegisterVerdict;
     const group = getOrAdd(groups, formatRegisters(initialRegisters), () => ({
@@ -48,18 +52,10 @@ function judgeRegisters(histories: readonly ObjectHistory[], options: ModelOptio
     }));
     group.histories.push(removeUnreadWrites(operations, getAccesses));
   }
-  const verdict = judgeEach(groups.values(), ({ initialRegisters, histories }) =>
+  return judgeEach(groups.values(), ({ initialRegisters, histories }) =>
     searchObjects(histories, createSearchModel(getAccesses, initialRegisters), options.budget),
   );
-  const isGuessed = [...groups.values()].some(
-    ({ initialRegisters }) => initialRegisters.size > givenRegisters.length,
-  );
-  return isGuessed && verdict.kind === 'holds' ? { ...verdict, note: GUESSED_NOTE } : verdict;
 }
-
-/** The note for a verdict that depends on guessed initial values. */
-export const GUESSED_NOTE =
-  'registers are assumed to start with what the first reads found; set others with --initial \'{"x": 0}\'';
 
 function formatRegisters(registers: Registers): string {
   return canonicalJson(Object.fromEntries(registers));

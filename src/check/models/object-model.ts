@@ -20,15 +20,27 @@ export interface ObjectOptions {
 export interface ModelOptions extends ObjectOptions {
   /** Search budget, shared by all objects. */
   readonly budget?: Budget | undefined;
+  /**
+   * Replaces `initial` in models of registers, whose keys may then start with different values.
+   * @param register the name within the object, for models that have several
+   */
+  readonly getInitial?: ((key: string | undefined, register?: string) => Json) | undefined;
+  /** Says for a message who answered an operation, and when. By default its process and its line. */
+  readonly locate?: ((operation: ClientOperation) => { readonly who: string; readonly when: string }) | undefined;
 }
 
 export type ModelVerdict =
   | {
       readonly kind: 'holds';
-      /** A one-sentence caveat, such as an assumption made or that no read could have exposed a violation. */
+      /** A one-sentence caveat, such as an assumption made. */
       readonly note?: string;
     }
-  | { readonly kind: 'undecided'; readonly reason: string }
+  | {
+      readonly kind: 'undecided';
+      readonly reason: string;
+      /** True if the history has nothing that could have violated the model. */
+      readonly vacuous?: true;
+    }
   | Violation;
 
 /** The verdict for a history that violates its model, with the evidence. */
@@ -59,7 +71,7 @@ export interface ObjectModel {
   /** The operation names that the model accepts. A history with any other name is rejected. */
   readonly verbs: readonly string[];
   /** The type of the `initial` option, worded for error messages. Omitted if the model has no such option. */
-  readonly initialType?: 'any value' | 'a number' | 'an object' | 'a number or an object';
+  readonly initialType?: 'any value' | 'a number' | 'a number or an object';
   readonly supportsAbsentOption?: true;
   readonly supportsIsolationOption?: true;
   /**

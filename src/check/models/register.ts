@@ -31,14 +31,11 @@ export const casRegister = {
 
 /** Translates an operation to a row of the columnar history that the linearizability checker takes. */
 function toRegisterRow(operation: ClientOperation): OperationRow {
-  const { f: verb, outcome, output } = operation;
+  const { f: verb, output } = operation;
   if (verb === 'write') return { verb, written: expectInput(operation) };
   if (verb === 'cas') {
     const [observed, written] = expectCasPair(operation);
     return { verb, observed, written };
   }
-  // A successful read without a value proves nothing, so its outcome becomes unknown.
-  return output === undefined && outcome === 'ok'
-    ? { verb: 'read', outcome: 'unknown' }
-    : { verb: 'read', observed: output };
+  return { verb: 'read', observed: output };
 }

@@ -39,17 +39,15 @@ export class SetHistory {
       else elementAdds.push(operation);
     }
     this.adds = adds;
-    this.reads = operations.filter(
-      ({ f, outcome, output }) => f === 'read' && outcome === 'ok' && output !== undefined && output !== null,
-    );
+    this.reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
   }
 
-  /** Parses the result of a read. */
+  /** Parses the result of a read. `null` is an empty set, as Go and Clojure write it. */
   parseRead(operation: ClientOperation): SetRead {
     const elements = new ElementSet(this.adds.length);
     let unexpected: Json | undefined;
     let duplicate: Json | undefined;
-    for (const value of expectList(operation, operation.output)) {
+    for (const value of expectList(operation, operation.output ?? [])) {
       const valueNumber = this.#values.find(value);
       if (valueNumber === ABSENT) unexpected ??= value;
       else if (!elements.add(valueNumber - 1)) duplicate ??= value;

@@ -1,11 +1,11 @@
-/** The grow-only set models that allow stale reads but no lost elements: `set`, `set-full` and `g-set`. */
+/** The grow-only set models that allow stale reads but no lost elements: `set` and `set-full`. */
 
 import { findMax } from '../collections.ts';
 import { holds } from '../verdict.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { findFirstProofs, SetHistory } from './set-history.ts';
 import { compareReturns, returnPosition } from './timeline.ts';
-import { createBrokenVerdict, createVacuousPass, judgeEach } from './verdicts.ts';
+import { createBrokenVerdict, createVacuousVerdict, judgeEach } from './verdicts.ts';
 
 /**
  * After Jepsen's `set` checker: the last read must contain every successfully added element, and no element
@@ -30,7 +30,7 @@ function judgeLastRead(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations);
   const lastRead = findMax(history.reads, compareReturns);
   if (lastRead === undefined)
-    return createVacuousPass('the set was never read, so nothing shows what it kept');
+    return createVacuousVerdict(operations, 'the set was never read, so nothing shows what it kept');
   const { elements, unexpected } = history.parseRead(lastRead);
   for (const [element, adds] of history.adds.entries()) {
     const successfulAdd = adds.find(({ outcome }) => outcome === 'ok');
@@ -56,9 +56,6 @@ export const setFull = {
   judge: (histories) => judgeEach(histories, judgeElements),
 } as const satisfies ObjectModel;
 
-/** The same checker under the name of Maelstrom's `g-set` workload. */
-export const gSet = { ...setFull, name: 'g-set', autoDetect: () => false } as const satisfies ObjectModel;
-
 function judgeElements(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations);
   const reads = history.reads.map((operation) => history.parseRead(operation));
@@ -80,5 +77,5 @@ function judgeElements(operations: ObjectHistory): ModelVerdict {
   }
   return survivingCount > 0
     ? holds
-    : createVacuousPass('no read began after a successful add, so a lost element could not show');
+    : createVacuousVerdict(operations, 'no read began after a successful add, so a lost element could not show');
 }

@@ -1,7 +1,7 @@
 /** Constructors and combinators for `ModelVerdict`. */
 import type { ClientOperation } from '../operation.ts';
-import { holds } from '../verdict.ts';
-import type { DependencyStep, ModelVerdict, Violation } from './object-model.ts';
+import { holds, vacuous } from '../verdict.ts';
+import type { DependencyStep, ModelOptions, ModelVerdict, ObjectHistory, Violation } from './object-model.ts';
 
 /**
  * Creates the verdict for a violation.
@@ -19,9 +19,14 @@ export function createBrokenVerdict(
   return { kind: 'broken', anomaly, why, operations: sorted, ...(cycle === undefined ? {} : { cycle }) };
 }
 
-/** Creates a pass for a history in which no read could have exposed a violation. `note` tells the user so. */
-export function createVacuousPass(note: string): ModelVerdict {
-  return { kind: 'holds', note };
+/** Creates the verdict for an object of which nothing was observed. It names the key, if there is one. */
+export function createVacuousVerdict([first]: ObjectHistory, reason: string): ModelVerdict {
+  return vacuous(first?.key === undefined ? reason : `key ${first.key}: ${reason}`);
+}
+
+/** Says who answered an operation and when, for a message. */
+export function locateOperation(operation: ClientOperation, { locate }: ModelOptions): { readonly who: string; readonly when: string } {
+  return locate?.(operation) ?? { who: `process ${operation.process}`, when: `line ${operation.line}` };
 }
 
 /**

@@ -1,7 +1,9 @@
-import type { IsolationLevel } from '../models/isolation.ts';
+import type { LEVEL_CHAIN } from '../models/isolation.ts';
 import type { DependencyStep } from '../models/object-model.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { Transaction } from './transaction.ts';
+
+type IsolationLevel = (typeof LEVEL_CHAIN)[number];
 
 /** A violation of some isolation level, with the transactions that prove it. */
 export interface Anomaly {
@@ -20,12 +22,15 @@ export interface Anomaly {
 /** By an anomaly's conventional name (G1a and G1b are Adya's): the weakest level that forbids it. */
 const FORBIDDEN_BY = {
   internal: 'read-uncommitted',
+  'future read': 'read-uncommitted',
+  'reordered appends': 'read-uncommitted',
   'duplicate element': 'read-uncommitted',
   'fabricated element': 'read-uncommitted',
   'fabricated value': 'read-uncommitted',
   'incompatible order': 'read-committed',
   'G1a aborted read': 'read-committed',
   'G1b intermediate read': 'read-committed',
+  'fractured read': 'monotonic-atomic-view',
   'non-repeatable read': 'snapshot-isolation',
   'lost update': 'snapshot-isolation',
 } as const satisfies Readonly<Record<string, IsolationLevel>>;
@@ -51,7 +56,7 @@ export class AnomalyList {
   ): void {
     if (this.#anomaliesByName.has(name)) return;
     const [firstId = 0, secondId = firstId] = transactionIds;
-    const why = firstId <= secondId ? explain('T1', 'T2') : explain('T2', 'T1');
+    const why = explain(firstId > secondId ? 'T2' : 'T1', secondId > firstId ? 'T2' : 'T1');
     const sortedIds = [...new Set(transactionIds)].sort((a, b) => a - b);
     const operations = sortedIds.flatMap((id) => this.#transactions[id]?.operation ?? []);
     this.#anomaliesByName.set(name, { name, forbiddenBy: FORBIDDEN_BY[name], why, operations });

@@ -10,6 +10,8 @@ export interface Append {
   readonly transactionId: number;
   readonly key: Json;
   readonly element: Json;
+  /** The same transaction's previous append to this list. */
+  previous: Append | undefined;
   /** False if the same transaction appended to this list again. */
   isFinal: boolean;
   /** True if the element appears in the longest read of the list. */
@@ -22,7 +24,7 @@ export interface Append {
  */
 export class AppendedList {
   readonly key: Json;
-  /** By list length: the transactions that read the list at that length before appending to it themselves. */
+  /** By list length: the transactions that read the list at that length, unless it ended with their own append. */
   readonly readersByLength = new Map<number, number[]>();
   longestRead: readonly Json[] = [];
   /** The index of the transaction that made `longestRead`. */
@@ -45,7 +47,7 @@ export class AppendedList {
   addAppend(transactionId: number, element: Json): Append | undefined {
     const elementId = toMapKey(element);
     if (this.#appends.has(elementId)) return undefined;
-    const append = { transactionId, key: this.key, element, isFinal: true, isObserved: false };
+    const append = { transactionId, key: this.key, element, previous: undefined, isFinal: true, isObserved: false };
     this.#appends.set(elementId, append);
     return append;
   }
@@ -87,8 +89,8 @@ export function collectLists(transactions: readonly Transaction[]): Lists {
         const problem = `${JSON.stringify(value)} is appended to ${JSON.stringify(key)} a second time; expected each element once`;
         throw new HistoryError(transaction.operation.line, problem);
       }
-      const previousAppend = latestAppends.get(list);
-      if (previousAppend !== undefined) previousAppend.isFinal = false;
+      append.previous = latestAppends.get(list);
+      if (append.previous !== undefined) append.previous.isFinal = false;
       latestAppends.set(list, append);
     }
   }

@@ -1,5 +1,4 @@
 import { must } from '../../base/lib/assert.ts';
-import type { IsolationLevel } from '../models/isolation.ts';
 import type { Anomaly } from './anomaly.ts';
 import { findCycle, findSingleReadWriteCycle, type Path } from './cycles.ts';
 import { DEPENDENCY, type DependencyGraph } from './dependency-graph.ts';
@@ -35,7 +34,7 @@ export function findCycleAnomalies(
   // Most histories have no cycle at all, which one search shows.
   const anyCycle = findCycle(new FilteredGraph(graph, ANY_DEPENDENCY | realTime));
   if (anyCycle === undefined) return [];
-  const searchesByLevel: readonly (readonly [IsolationLevel, () => Path | undefined])[] = [
+  const searchesByLevel: readonly (readonly [Anomaly['forbiddenBy'], () => Path | undefined])[] = [
     ['read-uncommitted', () => findCycle(new FilteredGraph(graph, writeWrite))],
     ['read-committed', () => findCycle(new FilteredGraph(graph, writeWrite | writeRead))],
     [
@@ -64,7 +63,7 @@ function createAnomaly(
   graph: DependencyGraph,
   transactions: readonly Transaction[],
   cycle: Path,
-  forbiddenBy: IsolationLevel,
+  forbiddenBy: Anomaly['forbiddenBy'],
   explainer: DependencyExplainer,
 ): Anomaly {
   const links = skipIntermediateWrites(toLinks(graph, cycle, transactions.length), explainer);

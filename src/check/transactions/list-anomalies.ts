@@ -1,6 +1,7 @@
+import { must } from '../../base/lib/assert.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { type Anomaly, AnomalyList } from './anomaly.ts';
-import type { AppendedList, Lists } from './appended-list.ts';
+import type { Append, AppendedList, Lists } from './appended-list.ts';
 import { findInternalContradiction, getReadList, isSameJson } from './list-reads.ts';
 import { hasKnownReads, isRead, type Transaction, toMapKey } from './transaction.ts';
 
@@ -19,16 +20,18 @@ export function findListAnomalies(lists: Lists, transactions: readonly Transacti
         [transactionId],
         (reader) => `${reader} does not read what it appended itself`,
       );
+    if (contradiction === 'future read')
+      anomalies.add(contradiction, [transactionId], (reader) => `${reader} reads an element that it appends only later`);
     if (contradiction === 'non-repeatable read')
       anomalies.add(
         contradiction,
         [transactionId],
         (reader) => `${reader} reads a list that others changed meanwhile`,
       );
-    checkOrderAndAddReaders(lists, transaction, transactionId, anomalies);
+    checkOrderAndAddReaders(lists, transactions, transactionId, anomalies);
   }
   for (const list of lists.values()) {
-    reportWrongElements(list, transactions, anomalies);
+    reportWrongElements(list, list.longestRead, list.longestReader, transactions, anomalies);
     for (const [length, readers] of list.readersByLength)
       reportWrongReaders(list, length, readers, transactions, anomalies);
   }
@@ -38,57 +41,57 @@ export function findListAnomalies(lists: Lists, transactions: readonly Transacti
 /** Checks that each list that the transaction read is a prefix of the longest read of that key. */
 function checkOrderAndAddReaders(
   lists: Lists,
-  transaction: Transaction,
+  transactions: readonly Transaction[],
   transactionId: number,
   anomalies: AnomalyList,
 ): void {
-  const appendedKeys = new Set<string | number>();
+  const transaction = must(transactions[transactionId], 'transaction');
   for (const step of transaction.steps) {
-    const [, key] = step;
-    const keyId = toMapKey(key);
-    const list = lists.get(keyId);
-    if (!isRead(step)) appendedKeys.add(keyId);
-    if (list === undefined || !isRead(step)) continue;
+    const list = isRead(step) ? lists.get(toMapKey(step[1])) : undefined;
+    if (list === undefined) continue;
     const readList = getReadList(transaction, step);
     const index = readList.findIndex((element, i) => !isSameJson(element, list.longestRead[i]));
     if (index >= 0) {
       const explain = (reader: string, otherReader: string) =>
         `${reader} reads ${formatValue(readList[index])} at place ${index + 1} of ${formatValue(list.key)}, and ${otherReader} reads ${formatValue(list.longestRead[index])}`;
       anomalies.add('incompatible order', [transactionId, list.longestReader], explain);
+      // The weakest level allows the order, but not every element.
+      reportWrongElements(list, readList, transactionId, transactions, anomalies);
     }
-    // A read after the transaction's own append does not show the list as the transaction found it.
-    else if (!appendedKeys.has(keyId)) list.addReader(readList.length, transactionId);
+    // A list that ends with the transaction's own append depends on others only through that append.
+    else if (list.findAppend(readList.at(-1))?.transactionId !== transactionId) list.addReader(readList.length, transactionId);
   }
 }
 
-/** Reports elements of the longest read that are duplicates, never appended, or from a failed transaction. */
+/** Reports elements of a read that are duplicates, never appended, out of turn, or of a failed transaction. */
 function reportWrongElements(
-  { key, longestRead, longestReader, findAppend }: AppendedList,
+  { key, findAppend }: AppendedList,
+  elements: readonly Json[],
+  readerId: number,
   transactions: readonly Transaction[],
   anomalies: AnomalyList,
 ): void {
-  const keyText = formatValue(key);
-  if (new Set(longestRead.map(toMapKey)).size < longestRead.length)
-    anomalies.add(
-      'duplicate element',
-      [longestReader],
-      (reader) => `${reader} reads an element of ${keyText} twice`,
-    );
-  for (const element of longestRead) {
+  const earlierAppends = new Set<Append>();
+  for (const element of elements) {
     const append = findAppend(element);
-    if (append !== undefined && transactions[append.transactionId]?.operation.outcome !== 'failed') continue;
-    const read = `reads ${formatValue(element)} from ${keyText}`;
-    if (append === undefined)
-      anomalies.add(
-        'fabricated element',
-        [longestReader],
-        (reader) => `${reader} ${read}, which nobody appended`,
-      );
-    else {
-      const explain = (writer: string, reader: string) =>
-        `${reader} ${read}, and ${writer}, which appended it, failed`;
-      anomalies.add('G1a aborted read', [append.transactionId, longestReader], explain);
+    const formatRead = (reader: string) => `${reader} reads ${formatValue(element)} from ${formatValue(key)}`;
+    if (append === undefined) {
+      anomalies.add('fabricated element', [readerId], (reader) => `${formatRead(reader)}, which nobody appended`);
+      continue;
     }
+    const { transactionId: writerId, previous } = append;
+    if (earlierAppends.has(append))
+      anomalies.add('duplicate element', [readerId], (reader) => `${reader} reads an element of ${formatValue(key)} twice`);
+    if (previous !== undefined && !earlierAppends.has(previous)) {
+      const explain = (writer: string, reader: string) =>
+        `${formatRead(reader)} without ${formatValue(previous.element)} before it, which ${writer} appended first`;
+      anomalies.add('reordered appends', [writerId, readerId], explain);
+    }
+    if (transactions[writerId]?.operation.outcome === 'failed') {
+      const explain = (writer: string, reader: string) => `${formatRead(reader)}, and ${writer}, which appended it, failed`;
+      anomalies.add('G1a aborted read', [writerId, readerId], explain);
+    }
+    earlierAppends.add(append);
   }
 }
 
@@ -101,8 +104,7 @@ function reportWrongReaders(
   anomalies: AnomalyList,
 ): void {
   const lastAppend = findAppend(longestRead[length - 1]);
-  // A transaction may read its own intermediate append.
-  const otherReader = readers.find((reader) => reader !== lastAppend?.transactionId);
+  const [otherReader] = readers;
   if (lastAppend !== undefined && !lastAppend.isFinal && otherReader !== undefined) {
     const explain = (writer: string, reader: string) =>
       `${reader} reads ${formatValue(key)} up to ${formatValue(lastAppend.element)}, after which ${writer} appended more`;

@@ -1,4 +1,5 @@
 /** Builds the dependency graph for the `list-append` model, and explains its edges. */
+import type { KeyVersion, VersionedKey } from '../order/serial-order.ts';
 import type { Append, AppendedList, Lists } from './appended-list.ts';
 import type { DependencyExplainer, ExplainedGraph } from './cycle-anomaly.ts';
 import { DEPENDENCY, DependencyGraph } from './dependency-graph.ts';
@@ -12,11 +13,7 @@ export function buildListGraph(lists: Lists, transactions: readonly Transaction[
   const graph = new DependencyGraph(transactions.length);
   // The helpers below add each append that an edge concerns. The edge's `writeIndex` points to it.
   const appends: Append[] = [];
-  // A transaction with an unknown outcome counts as committed if any of its appends was read.
-  const isCommitted = transactions.map(({ operation }) => operation.outcome === 'ok');
-  for (const list of lists.values())
-    for (const { transactionId, isObserved } of list.appends)
-      if (isObserved) isCommitted[transactionId] = true;
+  const isCommitted = findCommitted(lists, transactions);
   for (const list of lists.values()) {
     addObservedEdges(graph, list, appends);
     const unobserved = [...list.appends].filter(
@@ -26,6 +23,34 @@ export function buildListGraph(lists: Lists, transactions: readonly Transaction[
   }
   addRealTimeEdges(graph, transactions);
   return { graph, explainer: createExplainer(appends, lists, transactions) };
+}
+
+/** A transaction with an unknown outcome counts as committed if any of its appends was read. */
+function findCommitted(lists: Lists, transactions: readonly Transaction[]): readonly boolean[] {
+  const isCommitted = transactions.map(({ operation }) => operation.outcome === 'ok');
+  for (const list of lists.values())
+    for (const { transactionId, isObserved } of list.appends) if (isObserved) isCommitted[transactionId] = true;
+  return isCommitted;
+}
+
+/** Returns the versions of each list: those that were read in their order, and then the others. */
+export function listListVersions(lists: Lists, transactions: readonly Transaction[]): readonly VersionedKey[] {
+  const isCommitted = findCommitted(lists, transactions);
+  return [...lists.values()].map(({ longestRead, readersByLength, findAppend, appends }) => {
+    const getReaders = (length: number): readonly number[] => readersByLength.get(length) ?? [];
+    const versions: KeyVersion[] = [{ writer: undefined, readers: getReaders(0) }];
+    for (const [index, element] of longestRead.entries()) {
+      const append = findAppend(element);
+      // A transaction may be the only one to have read the first of its appends.
+      if (append?.isFinal === true || index === longestRead.length - 1)
+        versions.push({ writer: append?.transactionId, readers: getReaders(index + 1) });
+    }
+    const orderedCount = versions.length;
+    for (const { transactionId, isFinal, isObserved } of appends)
+      if (isFinal && !isObserved && isCommitted[transactionId] && transactionId !== versions[orderedCount - 1]?.writer)
+        versions.push({ writer: transactionId, readers: [] });
+    return { versions, orderedCount };
+  });
 }
 
 /** Adds the edges implied by the element order in the longest read of the list. */

@@ -15,46 +15,39 @@ export function getReadList({ operation }: Transaction, [, , value]: Step): read
 }
 
 /**
- * Returns `own append missing` if a read lacks an element that the same transaction appended earlier, and
- * `non-repeatable read` if a read shows that another transaction modified the list in the meantime.
+ * Returns `own append missing` if a read lacks an element that the same transaction appended earlier, `future
+ * read` if it has one that the transaction appends only later, and `non-repeatable read` if it shows that
+ * another transaction modified the list in the meantime.
  */
 export function findInternalContradiction(
   transaction: Transaction,
-): 'own append missing' | 'non-repeatable read' | undefined {
+): 'own append missing' | 'future read' | 'non-repeatable read' | undefined {
   if (!hasKnownReads(transaction)) return undefined;
   const { steps } = transaction;
   let contradiction: 'non-repeatable read' | undefined;
-  for (const [index, step] of steps.entries()) {
-    // The first step has nothing to contradict.
-    if (index === 0 || !isRead(step)) continue;
-    const { previousRead, ownAppends } = findEarlierSteps(steps, index);
-    const list = getReadList(transaction, step);
-    if (ownAppends.some((element) => !includes(list, element))) return 'own append missing';
+  for (const [readIndex, read] of steps.entries()) {
+    if (!isRead(read)) continue;
+    const list = getReadList(transaction, read);
+    const keyId = toMapKey(read[1]);
+    let previousList: readonly Json[] | undefined;
+    // The transaction's own appends since its previous read.
+    let ownAppends: Json[] = [];
+    for (let index = 0; index < steps.length; index++) {
+      const step = must(steps[index], 'step');
+      if (index === readIndex || toMapKey(step[1]) !== keyId) continue;
+      if (index > readIndex) {
+        if (!isRead(step) && includes(list, step[2])) return 'future read';
+      } else if (isRead(step)) [previousList, ownAppends] = [getReadList(transaction, step), []];
+      else if (includes(list, step[2])) ownAppends.push(step[2]);
+      else return 'own append missing';
+    }
     // Without a previous read, only the end of the list is known.
-    const expectedEnd =
-      previousRead === undefined ? ownAppends : [...getReadList(transaction, previousRead), ...ownAppends];
-    const hasExtraElements = previousRead !== undefined && list.length !== expectedEnd.length;
-    // Keep looking, because a missing append is the more serious anomaly.
+    const expectedEnd = previousList === undefined ? ownAppends : [...previousList, ...ownAppends];
+    const hasExtraElements = previousList !== undefined && list.length !== expectedEnd.length;
+    // Keep looking, because the other anomalies are more serious.
     if (hasExtraElements || !endsWith(list, expectedEnd)) contradiction = 'non-repeatable read';
   }
   return contradiction;
-}
-
-/** For the read at `readIndex`, returns the previous read of the same key and the appends in between. */
-function findEarlierSteps(
-  steps: readonly Step[],
-  readIndex: number,
-): { readonly previousRead?: Step; readonly ownAppends: readonly Json[] } {
-  const [, readKey] = must(steps[readIndex], 'step');
-  const ownAppends: Json[] = [];
-  for (let index = readIndex - 1; index >= 0; index--) {
-    const step = must(steps[index], 'step');
-    const [, key, element] = step;
-    if (toMapKey(key) !== toMapKey(readKey)) continue;
-    if (isRead(step)) return { previousRead: step, ownAppends };
-    ownAppends.unshift(element);
-  }
-  return { ownAppends };
 }
 
 function includes(list: readonly Json[], element: Json): boolean {

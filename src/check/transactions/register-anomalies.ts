@@ -1,11 +1,12 @@
+import { isCommonDefault } from '../json-shapes.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { type Anomaly, AnomalyList } from './anomaly.ts';
 import { findVersion, type Registers, type Version } from './register-history.ts';
 import { hasKnownReads, isRead, type Step, type Transaction, toMapKey } from './transaction.ts';
 
 /**
- * Finds the `rw-register` anomalies that need no dependency graph: internal inconsistencies, non-repeatable,
- * aborted and intermediate reads, fabricated values, and lost updates.
+ * Finds the `rw-register` anomalies that need no dependency graph: internal inconsistencies, future,
+ * non-repeatable, aborted and intermediate reads, fabricated values, and lost updates.
  */
 export function findRegisterAnomalies(
   registers: Registers,
@@ -23,13 +24,12 @@ export function findRegisterAnomalies(
       if (!isRead(step)) continue;
       if (lastAccess !== undefined) reportInternalAnomaly(step, lastAccess, transactionId, anomalies);
       const version = findVersion(registers, key, value);
-      if (version !== undefined) reportDirtyRead(version, transactionId, transactions, anomalies);
-      else
-        anomalies.add(
-          'fabricated value',
-          [transactionId],
-          (reader) => `${reader} ${formatRead(key, value)}, which nobody wrote`,
-        );
+      if (version === undefined) reportFabricatedValue(registers, step, transactionId, anomalies);
+      else if (version.writer !== transactionId) reportDirtyRead(version, transactionId, transactions, anomalies);
+      else if (!hasWritten) {
+        const explain = (reader: string) => `${reader} ${formatRead(key, value)}, which it writes only later`;
+        anomalies.add('future read', [transactionId], explain);
+      }
     }
   }
   for (const { initial, versions } of registers.values())
@@ -60,6 +60,15 @@ function reportInternalAnomaly(
   }
 }
 
+function reportFabricatedValue(registers: Registers, [, key, value]: Step, reader: number, anomalies: AnomalyList): void {
+  const startsEmpty = registers.get(toMapKey(key))?.initial.value === null;
+  const hint =
+    startsEmpty && isCommonDefault(value)
+      ? ` (${JSON.stringify(value)} was answered for a key without a value; expected null)`
+      : '';
+  anomalies.add('fabricated value', [reader], (name) => `${name} ${formatRead(key, value)}, which nobody wrote${hint}`);
+}
+
 /** Reports a read of a version that was aborted or that its own transaction overwrote. */
 function reportDirtyRead(
   { key, value, writer, isFinal }: Version,
@@ -67,7 +76,7 @@ function reportDirtyRead(
   transactions: readonly Transaction[],
   anomalies: AnomalyList,
 ): void {
-  if (writer === undefined || writer === reader) return;
+  if (writer === undefined) return;
   const hasFailed = transactions[writer]?.operation.outcome === 'failed';
   if (!hasFailed && isFinal) return;
   anomalies.add(

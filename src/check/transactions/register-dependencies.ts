@@ -23,19 +23,22 @@ export function buildRegisterGraph(
   // Returns the `writeIndex` for the edges that concern this version.
   const addWrite = (version: Version): number => versions.push(version) - 1;
   // A write with an unknown outcome counts as committed if somebody read it.
-  const hasCommitted = ({ writer, readers }: Version): boolean =>
-    writer !== undefined && (transactions[writer]?.operation.outcome === 'ok' || readers.length > 0);
+  const hasCommitted = ({ writer, readers, laterReaders }: Version): boolean =>
+    writer !== undefined && (transactions[writer]?.operation.outcome === 'ok' || readers.length + laterReaders.length > 0);
   for (const register of registers.values()) {
     for (const version of [register.initial, ...register.versions.values()]) {
       const writeIndex = addWrite(version);
-      if (version.writer !== undefined)
+      if (version.writer !== undefined) {
         for (const reader of version.readers) graph.addEdge(version.writer, reader, writeRead, writeIndex);
+        for (const reader of version.laterReaders) graph.addEdge(version.writer, reader, writeRead, writeIndex);
+      }
       // Whoever overwrote the version comes after both its writer and its readers.
-      for (const nextVersion of version.successors.filter(hasCommitted).slice(0, MAX_OVERWRITERS)) {
+      for (const [rank, nextVersion] of version.successors.filter(hasCommitted).entries()) {
         if (nextVersion.writer === undefined) continue;
         const nextIndex = addWrite(nextVersion);
         if (version.writer !== undefined)
           graph.addEdge(version.writer, nextVersion.writer, writeWrite, nextIndex);
+        if (rank >= MAX_OVERWRITERS) continue;
         for (const reader of version.readers) graph.addEdge(reader, nextVersion.writer, readWrite, nextIndex);
       }
     }

@@ -2,6 +2,7 @@
  * Indexes an `rw-register` history by version: which transaction wrote each value, which read it, and which
  * versions are known to follow it. Transactions are identified by their index in call order.
  */
+import type { VersionedKey } from '../order/serial-order.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { hasKnownReads, isRead, type Transaction, toMapKey } from './transaction.ts';
@@ -16,6 +17,8 @@ export interface Version {
   isFinal: boolean;
   /** The committed transactions whose first access to the register read this value. */
   readonly readers: number[];
+  /** The committed transactions that read this value after another one. */
+  readonly laterReaders: number[];
   /** Versions known to come later, because their transaction read or wrote this version first. */
   readonly successors: Version[];
 }
@@ -67,7 +70,7 @@ function newRegister(key: Json, initial: Json): Register {
 }
 
 function newVersion(key: Json, value: Json, writer: number | undefined): Version {
-  return { key, value, writer, isFinal: true, readers: [], successors: [] };
+  return { key, value, writer, isFinal: true, readers: [], laterReaders: [], successors: [] };
 }
 
 /** Returns the version with this value, or undefined if it was never written and is not the initial value. */
@@ -92,8 +95,24 @@ function recordAccesses(registers: Registers, transaction: Transaction, transact
     latestVersions.set(toMapKey(key), version);
     const isFirstAccess = previousVersion === undefined;
     if (isRead(step) && isFirstAccess) version.readers.push(transactionId);
+    else if (isRead(step) && version !== previousVersion) version.laterReaders.push(transactionId);
     if (isRead(step) || isFirstAccess) continue;
     previousVersion.successors.push(version);
     if (previousVersion.writer === transactionId) previousVersion.isFinal = false;
   }
+}
+
+/** Returns the versions of each register that other transactions may have seen. */
+export function listRegisterVersions(
+  registers: Registers,
+  transactions: readonly Transaction[],
+): readonly VersionedKey[] {
+  // A transaction with an unknown outcome counts as committed if any of its writes was read.
+  const isCommitted = transactions.map(({ operation }) => operation.outcome === 'ok');
+  for (const { versions } of registers.values())
+    for (const { writer = 0, readers } of versions.values()) if (readers.length > 0) isCommitted[writer] = true;
+  return [...registers.values()].map(({ initial, versions }) => ({
+    versions: [initial, ...[...versions.values()].filter(({ writer = 0, isFinal }) => isFinal && isCommitted[writer])],
+    orderedCount: 1,
+  }));
 }

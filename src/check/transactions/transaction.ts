@@ -1,4 +1,5 @@
 /** Parses a `txn` operation into a list of read and write steps. Shared by the transaction models. */
+import { isPresent } from '../json-shapes.ts';
 import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import { createValueError } from '../models/expect-value.ts';
 import type { ClientOperation } from '../operation.ts';
@@ -26,6 +27,8 @@ export function toTransaction(
   const { output, input, outcome } = operation;
   const value = (outcome === 'ok' ? output : undefined) ?? input;
   if (!isStepList(value, verbs)) throw createValueError(operation, value, example);
+  if (outcome === 'ok' && !isPresent(output) && value.some(isRead))
+    throw createValueError(operation, output, 'its steps with the values that it read');
   return { operation, steps: value };
 }
 

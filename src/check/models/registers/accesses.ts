@@ -1,6 +1,7 @@
 /** Parses a multi-register operation into its individual reads and writes, called accesses. */
+import type { ModelOptions } from '../object-model.ts';
 import { canonicalJson, isList, type Json } from '../../../base/lib/json.ts';
-import { isPresent } from '../../json-shapes.ts';
+import { isObject, isPresent } from '../../json-shapes.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { createValueError, expectObject } from '../expect-value.ts';
 
@@ -68,4 +69,14 @@ export function formatRegisterName(register: Json): string {
 /** Combines an access's register and value into one string, for use as a map key. */
 export function toAccessKey({ register, value = null }: Access): string {
   return `${register} ${canonicalJson(value)}`;
+}
+
+/**
+ * Returns the initial value of a register of the object `key`. The option `initial` is either one value for all
+ * registers, or an object of values by name, in which case the others start as `null`.
+ */
+export function getInitialRegister({ initial = null, getInitial }: ModelOptions, key: string | undefined, register: string): Json {
+  if (getInitial !== undefined) return getInitial(key, register);
+  if (!isObject(initial)) return initial;
+  return Object.hasOwn(initial, register) ? (initial[register] ?? null) : null;
 }
