@@ -1,4 +1,5 @@
-import { NotTextError, TextFileDecoder } from '../base/os/decode-text.ts';
+import { GzipTextDecoder } from '../base/os/decode-gzip.ts';
+import { NotTextError } from '../base/os/decode-text.ts';
 import { badUsage } from '../base/os/user-error.ts';
 import { EventReader } from '../check/formats/event-reader.ts';
 import { addRecord } from '../check/formats/record.ts';
@@ -15,6 +16,7 @@ import { rejectUnknownOptions } from './options.ts';
 import { toPlainRecord } from './plain-record.ts';
 
 export type { Json } from '../base/lib/json.ts';
+export type { ReadingOptions } from '../check/history/readings.ts';
 export type { ModelName } from '../check/judge-model.ts';
 export type { CheckOptions } from '../check/judged-events.ts';
 export type { Budget } from '../check/linearizable/round-robin.ts';
@@ -43,6 +45,8 @@ export interface CheckResult {
   readonly notes: readonly string[];
   /** One-sentence reason, present unless the verdict is `holds`. */
   readonly why?: string;
+  /** For a broken history: the flags of a more lenient reading under which it passes, if there is one. */
+  readonly passesWith?: string;
   /** The smallest set of contradictory operations found, with their line numbers. */
   readonly witness?: readonly ClientOperation[];
   /** Formats the result as text, for use as an assertion message. */
@@ -87,7 +91,8 @@ function readEvents(history: string | Uint8Array | readonly object[]): EventTabl
     throw badUsage(`history is ${String(history)}; allowed: a text, bytes or a list of objects`);
   const reader = new EventReader();
   // The pattern matches a byte order mark, which `readFileSync` leaves in a string.
-  reader.push(typeof history === 'string' ? history.replace(/^\uFEFF/, '') : decodeText(history));
+  if (typeof history === 'string') reader.push(history.replace(/^\uFEFF/, ''));
+  else decodeText(history, (text) => reader.push(text));
   reader.finish();
   return reader.table;
 }
@@ -100,12 +105,11 @@ function createEventTable(records: readonly object[]): EventTable {
   return table;
 }
 
-function decodeText(bytes: Uint8Array): string {
-  const decoder = new TextFileDecoder();
+function decodeText(bytes: Uint8Array, onText: (text: string) => void): void {
+  const decoder = new GzipTextDecoder(onText);
   try {
-    const text = decoder.write(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
+    onText(decoder.write(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)));
     decoder.end();
-    return text;
   } catch (error) {
     if (error instanceof NotTextError) throw new HistoryError(error.line, error.message);
     throw error;

@@ -41,6 +41,8 @@ export interface Check {
   readonly expected: string;
   /** Whether the expectation was met. A check that expects a violation passes if it finds one. */
   readonly verdict: Verdict;
+  /** Set if the run had nothing for this check to look at. A check that nobody asked for then still passes. */
+  readonly vacuous?: true;
   /** The reason in one sentence. */
   readonly why: string;
   /** The few events that prove a violation; empty if there is none. */
@@ -66,11 +68,12 @@ export function listChecks({ rows, points }: Pick<ScenarioResult, 'rows' | 'poin
   return [...rows.map(createExpectationCheck), ...(points?.rows ?? []).map(createPointsCheck)];
 }
 
-function createExpectationCheck({ checker, wanted, verdict, met, seen, witness }: JudgedRow): Check {
+function createExpectationCheck({ checker, wanted, verdict, met, seen, witness, vacuous }: JudgedRow): Check {
   return {
     name: checker,
     expected: wanted,
     verdict: decideVerdict({ isMet: met, isUndecided: !met && verdict === 'undecided' }),
+    ...(vacuous ? { vacuous } : {}),
     why: witness?.why ?? seen,
     witness: (witness?.events ?? []).map(toPlainEvent),
   };

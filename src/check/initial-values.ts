@@ -10,7 +10,7 @@ import { HistoryError } from './history/history-error.ts';
 import { isCommonDefault, isPair } from './json-shapes.ts';
 import type { ModelName } from './judge-model.ts';
 import type { CheckOptions, Finding } from './judged-events.ts';
-import type { ModelOptions } from './models/object-model.ts';
+import type { ModelOptions, Violation } from './models/object-model.ts';
 import { parseAccesses } from './models/registers/accesses.ts';
 import { returnPosition } from './models/timeline.ts';
 import type { ClientOperation } from './operation.ts';
@@ -41,24 +41,32 @@ export function judgeFromInitialValues(history: RegisterHistory, options: CheckO
   const { model, verbs } = history;
   const hasRegisters = [...SINGLE_REGISTER_MODELS, ...MULTI_REGISTER_MODELS].includes(model);
   const isGiven = options.initial !== undefined || options.absent !== undefined;
-  if (!hasRegisters || isGiven || verbs.some((verb) => VERBS_WITHOUT_INITIAL.includes(verb))) return history.judge();
+  if (!hasRegisters || isGiven || verbs.some((verb) => VERBS_WITHOUT_INITIAL.includes(verb)))
+    return history.judge();
   if (options.initialFromReads === true) return history.judge(toLookup(guessInitialValues(history)));
   const assumed = assumeCommonDefault(history, history.judge());
   const { verdict } = assumed;
   if (verdict.kind !== 'broken') return assumed;
   const guesses = guessInitialValues(history);
-  const values = [...new Map([...guesses.values()].map(({ value }) => [canonicalJson(value), value])).values()];
+  const values = [
+    ...new Map([...guesses.values()].map(({ value }) => [canonicalJson(value), value])).values(),
+  ];
   // Otherwise the guess is what has been tried already.
   const isNew = values.length > 1 || values.some((value) => value !== null && !isCommonDefault(value));
   const guessed = isNew ? tryJudge(history, toLookup(guesses)) : undefined;
   if (guessed === undefined) return assumed;
   const example = canonicalJson(values.find((value) => value !== null) ?? null);
-  const flag = values.length === 1 && !example.startsWith('{') ? `--initial ${quoteJson(example)}` : '--initial-from-reads';
+  const flag =
+    values.length === 1 && !example.startsWith('{')
+      ? `--initial ${quoteJson(example)}`
+      : '--initial-from-reads';
   const advice = `a read found ${example} before any write of it; if it was there from the start, say so (${flag})`;
   // A value that the history writes later, or failed to write, is more likely a fault than an initial value.
   const isPlausible = [...guesses.values()].some(({ value, isUnwritten }) => value !== null && isUnwritten);
   if (guessed.verdict.kind === 'broken')
-    return isPlausible ? addNote(guessed, 'the history is broken even if each key started with what its first read found') : assumed;
+    return isPlausible && !hasSameEvidence(verdict, guessed.verdict)
+      ? addNote(guessed, 'the history is broken even if each key started with what its first read found')
+      : assumed;
   if (isPlausible) return { verdict: { kind: 'undecided', why: advice }, notes: guessed.notes };
   return { ...addNote(assumed, advice), ...(guessed.verdict.kind === 'holds' ? { passesWith: flag } : {}) };
 }
@@ -75,16 +83,20 @@ function assumeCommonDefault(history: RegisterHistory, fromNull: Finding): Findi
   if (assumed.verdict.kind === 'broken') {
     // Keep the first verdict if the assumption does not explain its evidence, or if keys were found empty.
     const { operations } = assumed.verdict;
-    const isSame = verdict.operations.every(({ call }) => operations.some((other) => other.call === call));
     const findsNull = operations
       .flatMap((operation) => listValues(history.model, operation))
       .some((access) => access.kind === 'read' && access.value === null);
-    if (isSame || findsNull) return fromNull;
+    if (hasSameEvidence(verdict, assumed.verdict) || findsNull) return fromNull;
   }
   return addNote(
     assumed,
     `every key is assumed to start as ${canonicalJson(value)}, which the first reads found (--initial null starts them empty)`,
   );
+}
+
+/** Returns true if the second violation still involves all operations of the first. */
+function hasSameEvidence(first: Violation, second: Violation): boolean {
+  return first.operations.every(({ call }) => second.operations.some((other) => other.call === call));
 }
 
 /** Returns undefined if the model rejects these initial values, as `rw-register` does if one is also written. */
@@ -114,11 +126,15 @@ interface ValueAccess {
 /** Returns the values that an operation found, and those that it tried to write. */
 function listValues(model: ModelName, operation: ClientOperation): readonly ValueAccess[] {
   if (MULTI_REGISTER_MODELS.includes(model))
-    return parseAccesses(operation).flatMap(({ kind, register, value }) => (value === undefined ? [] : [{ kind, register, value }]));
+    return parseAccesses(operation).flatMap(({ kind, register, value }) =>
+      value === undefined ? [] : [{ kind, register, value }],
+    );
   const { f, input = null, output = null, outcome } = operation;
   const toAccess = (kind: ValueAccess['kind'], value: Json): readonly ValueAccess[] =>
     // For a store, the empty text is one more way to say that a key is missing.
-    kind === 'read' && outcome !== 'ok' ? [] : [{ kind, register: undefined, value: model === 'kv' && value === '' ? null : value }];
+    kind === 'read' && outcome !== 'ok'
+      ? []
+      : [{ kind, register: undefined, value: model === 'kv' && value === '' ? null : value }];
   if (f === 'read' || f === 'get') return toAccess('read', output);
   const pair = f === 'cas' ? findCasPair(input) : undefined;
   if (isPair(pair)) return [...toAccess('read', pair[0]), ...toAccess('write', pair[1])];
@@ -153,7 +169,8 @@ function guessInitialValues({ model, listOperations }: RegisterHistory): Readonl
       if (kind === 'write' || guesses.get(id)?.isUnwritten === true) continue;
       const firstCall = firstWriteCalls.get(id)?.get(toText(value));
       if (firstCall === undefined) guesses.set(id, { value, isUnwritten: true });
-      else if (firstCall > returnPosition(operation) && !guesses.has(id)) guesses.set(id, { value, isUnwritten: false });
+      else if (firstCall > returnPosition(operation) && !guesses.has(id))
+        guesses.set(id, { value, isUnwritten: false });
     }
   return guesses;
 }

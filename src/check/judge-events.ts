@@ -4,7 +4,12 @@ import { iterateOperations } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
 import { HistoryError } from './history/history-error.ts';
 import { splitTuples } from './history/independent-keys.ts';
-import { addLatestCalls, clearResultsInCalls, hasOnlyCompletions, moveCallsEarly } from './history/missing-calls.ts';
+import {
+  addLatestCalls,
+  clearResultsInCalls,
+  hasOnlyCompletions,
+  moveCallsEarly,
+} from './history/missing-calls.ts';
 import { findOutOfOrderRow, orderByTime } from './history/order-by-time.ts';
 import { type PairedEvents, pairEvents } from './history/pair-events.ts';
 import { applyReadings, withReadings } from './history/readings.ts';
@@ -16,6 +21,7 @@ import { canJudgeAsRegisters, judgeRegisters } from './judge-registers.ts';
 import type { CheckOptions, Finding, HistoryCheckResult, HistoryCheckVerdict } from './judged-events.ts';
 import { addLenientReading } from './lenient-readings.ts';
 import type { ModelVerdict } from './models/object-model.ts';
+import { NO_SUCCESSFUL_READ } from './observations.ts';
 import type { ClientOperation } from './operation.ts';
 
 /**
@@ -31,7 +37,9 @@ export function judgeEvents(table: EventTable, options: CheckOptions = {}): Hist
   const sortsByTime = options.sortByTime === true || table.isOrderedByTime;
   if (sortsByTime) orderByTime(table);
   else if (table.unreadableTime !== undefined)
-    notes.push(`times such as that of line ${table.unreadableTime.line} are not understood; the order of the lines is used`);
+    notes.push(
+      `times such as that of line ${table.unreadableTime.line} are not understood; the order of the lines is used`,
+    );
   const outOfOrderRow = sortsByTime ? undefined : findOutOfOrderRow(table);
   if (outOfOrderRow !== undefined)
     notes.push(
@@ -50,36 +58,49 @@ export function judgeEvents(table: EventTable, options: CheckOptions = {}): Hist
   markRefusedAsFailed(table, pairs);
   applyReadings(table, pairs, options);
   const result = (lacksCalls ? judgeWithoutCalls : judgePairs)(table, pairs, options);
-  return { ...result, verdict: downgradeIfTruncated(table, result.verdict), notes: [...notes, ...result.notes] };
+  return {
+    ...result,
+    verdict: downgradeIfTruncated(table, result.verdict),
+    notes: [...notes, ...result.notes],
+  };
 }
 
 /** A pass must hold for the latest possible calls, and a violation for the earliest. */
-function judgeWithoutCalls(table: EventTable, pairs: PairedEvents, options: CheckOptions): HistoryCheckResult {
+function judgeWithoutCalls(
+  table: EventTable,
+  pairs: PairedEvents,
+  options: CheckOptions,
+): HistoryCheckResult {
   const latest = judgePairs(table, pairs, options);
   const note = 'the history has no invoke events, so only the order in which operations ended is known';
   if (latest.verdict.kind !== 'broken') return { ...latest, notes: [note, ...latest.notes] };
   moveCallsEarly(table, pairs);
   const earliest = judgePairs(table, pairEvents(table), { ...options, model: latest.model });
   if (earliest.verdict.kind === 'broken') return { ...earliest, notes: [note, ...earliest.notes] };
-  const advice = latest.model === 'list-append' || latest.model === 'rw-register' ? ', or name a level without real time (--isolation serializable)' : '';
+  const advice =
+    latest.model === 'list-append' || latest.model === 'rw-register'
+      ? ', or name a level without real time (--isolation serializable)'
+      : '';
   const why = `unless operations overlapped: ${latest.verdict.why}; record their invoke events${advice}`;
   return { ...earliest, verdict: { kind: 'undecided', why }, notes: [note] };
 }
 
 function judgePairs(table: EventTable, pairs: PairedEvents, options: CheckOptions): HistoryCheckResult {
   const history = new PairedHistory(table, pairs);
-  const model = options.model ?? guessColumnModel(table, history.verbs) ?? guessObjectModel(history.getOperations());
+  const model =
+    options.model ?? guessColumnModel(table, history.verbs) ?? guessObjectModel(history.getOperations());
   const finding = addLenientReading(history.judge(model, options), {
     model,
     options,
     listOperations: () => iterateOperations(table, pairs),
-    passesWith: (reading) =>
+    judgeWith: (reading) =>
       withReadings(table, pairs, reading, () => {
         try {
-          return new PairedHistory(table, pairs).judge(reading.model ?? model, options).verdict.kind === 'holds';
+          return new PairedHistory(table, pairs).judge(reading.model ?? model, options);
         } catch (error) {
           // The reading does not fit this history, as when texts that are appended become numbers.
-          if (error instanceof HistoryError) return false;
+          if (error instanceof HistoryError)
+            return { verdict: { kind: 'undecided', why: error.problem }, notes: [] };
           throw error;
         }
       }),
@@ -92,7 +113,8 @@ function judgePairs(table: EventTable, pairs: PairedEvents, options: CheckOption
   return { model, operations: pairs.size, keys, ...finding, notes };
 }
 
-const FINAL_READS_NOTE = 'only final reads are checked, as in Maelstrom; use --model counter to check all reads';
+const FINAL_READS_NOTE =
+  'only final reads are checked, as in Maelstrom; use --model counter to check all reads';
 
 /** Registers and stores are checked on the table's columns, all other models on one object per operation. */
 class PairedHistory {
@@ -114,7 +136,7 @@ class PairedHistory {
 
   judge(model: ModelName, options: CheckOptions): Finding {
     const { verbs } = this;
-    return judgeFromInitialValues(
+    const finding = judgeFromInitialValues(
       {
         model,
         verbs,
@@ -126,6 +148,14 @@ class PairedHistory {
       },
       options,
     );
+    // The system did answer reads. It is the user who has asked to accept all of them.
+    const { verdict, notes } = finding;
+    if (!this.#table.hasIgnoredReads || verdict.kind !== 'undecided' || verdict.why !== NO_SUCCESSFUL_READ)
+      return finding;
+    return {
+      verdict: { kind: 'holds' },
+      notes: [...notes, 'every read returned nil, and none of them is checked'],
+    };
   }
 }
 
@@ -165,8 +195,12 @@ function guessObjectModel(operations: readonly ClientOperation[]): ModelName {
 }
 
 function toFinding(verdict: ModelVerdict): Finding {
-  if (verdict.kind === 'holds') return { verdict: { kind: 'holds' }, notes: verdict.note === undefined ? [] : [verdict.note] };
-  return { verdict: verdict.kind === 'undecided' ? { kind: 'undecided', why: verdict.reason } : verdict, notes: [] };
+  if (verdict.kind === 'holds')
+    return { verdict: { kind: 'holds' }, notes: verdict.note === undefined ? [] : [verdict.note] };
+  return {
+    verdict: verdict.kind === 'undecided' ? { kind: 'undecided', why: verdict.reason } : verdict,
+    notes: [],
+  };
 }
 
 /** Like `pairEvents`, for timestamps that contradict the order of the lines, which may be why it fails. */

@@ -2,13 +2,7 @@
  * The registry of models, the object types (register, lock, queue, ...) that `--model` can name. Guesses the
  * model of a history and dispatches to its checker.
  */
-import { broadcast, gSet } from './models/maelstrom/broadcast.ts';
-import { kafka } from './models/maelstrom/kafka.ts';
-import { gCounter, pnCounter } from './models/maelstrom/pn-counter.ts';
-import { echo, uniqueIds } from './models/maelstrom/replies.ts';
-import { sequential } from './models/weak/sequential.ts';
-import { monotonicReads, monotonicWrites, readYourWrites } from './models/weak/sessions.ts';
-import { findMissingObservation, requireResults } from './observations.ts';
+
 import { must } from '../base/lib/assert.ts';
 import { groupBy } from './collections.ts';
 import { HistoryError } from './history/history-error.ts';
@@ -19,6 +13,10 @@ import { fifoQueue } from './models/fifo-queue.ts';
 import { kv } from './models/kv.ts';
 import { linearizableCounter } from './models/linearizable-counter.ts';
 import { linearizableSet } from './models/linearizable-set.ts';
+import { broadcast, gSet } from './models/maelstrom/broadcast.ts';
+import { kafka } from './models/maelstrom/kafka.ts';
+import { gCounter, pnCounter } from './models/maelstrom/pn-counter.ts';
+import { echo, uniqueIds } from './models/maelstrom/replies.ts';
 import { multiRegister } from './models/multi-register.ts';
 import { mutex } from './models/mutex.ts';
 import type { ModelOptions, ModelVerdict, ObjectModel } from './models/object-model.ts';
@@ -27,6 +25,9 @@ import { casRegister, register } from './models/register.ts';
 import { set, setFull } from './models/set.ts';
 import { totalQueue } from './models/total-queue.ts';
 import { unorderedQueue } from './models/unordered-queue.ts';
+import { sequential } from './models/weak/sequential.ts';
+import { monotonicReads, monotonicWrites, readYourWrites } from './models/weak/sessions.ts';
+import { findMissingObservation, requireResults } from './observations.ts';
 import type { ClientOperation } from './operation.ts';
 import { listAppend } from './transactions/list-append.ts';
 import { rwRegister } from './transactions/rw-register.ts';

@@ -5,17 +5,24 @@ import { clientOperationAt, iterateOperations } from './history/client-operation
 import type { EventTable } from './history/event-table.ts';
 import { type History, type Operation, operationAt, outcomeCode } from './history/history.ts';
 import { HistoryError } from './history/history-error.ts';
-import { VERBS_WITHOUT_INITIAL } from './initial-values.ts';
-import { findMissingObservation } from './observations.ts';
-import type { ModelOptions } from './models/object-model.ts';
 import type { PairedEvents } from './history/pair-events.ts';
 import { toHistory } from './history/to-history.ts';
 import { ABSENT } from './history/value-table.ts';
-import { dependsOnUnnamedValue, isBlindWrite, isReadOnly, isReadVerb, MISMATCH, verbCode } from './history/verb.ts';
+import {
+  dependsOnUnnamedValue,
+  isBlindWrite,
+  isReadOnly,
+  isReadVerb,
+  MISMATCH,
+  verbCode,
+} from './history/verb.ts';
+import { VERBS_WITHOUT_INITIAL } from './initial-values.ts';
 import { isPresent } from './json-shapes.ts';
 import type { ModelName } from './judge-model.ts';
 import type { CheckOptions, Finding, HistoryCheckVerdict } from './judged-events.ts';
 import { addLongestOrder, checkLinearizable } from './linearizable/check.ts';
+import type { ModelOptions } from './models/object-model.ts';
+import { findMissingObservation } from './observations.ts';
 import type { ClientOperation } from './operation.ts';
 import type { HistoryWitness } from './verdict.ts';
 
@@ -38,18 +45,30 @@ export function canJudgeAsRegisters(model: ModelName, verbs: readonly string[]):
  * If it succeeds and strict mode is on, the second pass also treats each failed compare-and-set as proof that
  * the key did not hold the expected value.
  */
-export function judgeRegisters(table: EventTable, pairs: PairedEvents, options: CheckOptions & ModelOptions): Finding {
+export function judgeRegisters(
+  table: EventTable,
+  pairs: PairedEvents,
+  options: CheckOptions & ModelOptions,
+): Finding {
   const notes: string[] = [];
   if (options.isolation !== undefined)
-    return { verdict: { kind: 'undecided', why: 'registers have no isolation levels; for weaker guarantees name a model, such as sequential' }, notes };
+    return {
+      verdict: {
+        kind: 'undecided',
+        why: 'registers have no isolation levels; for weaker guarantees name a model, such as sequential',
+      },
+      notes,
+    };
   const recorded = resolveAbsentValues(toHistory(table, pairs), options, notes);
   const { history, initial } = resolveInitialValues(withIdempotentDeletes(recorded), options);
   const toVerdict = (checked: History, witness: HistoryWitness) =>
     toBrokenVerdict(addLongestOrder(checked, witness, initial), recorded, table, pairs);
 
   const lenientVerdict = checkLinearizable(history, { initial });
-  if (lenientVerdict.kind === 'undecided') return { verdict: { kind: 'undecided', why: lenientVerdict.reason }, notes };
-  if (lenientVerdict.kind === 'broken') return { verdict: relabelIfStaleRead(toVerdict(history, lenientVerdict.witness)), notes };
+  if (lenientVerdict.kind === 'undecided')
+    return { verdict: { kind: 'undecided', why: lenientVerdict.reason }, notes };
+  if (lenientVerdict.kind === 'broken')
+    return { verdict: relabelIfStaleRead(toVerdict(history, lenientVerdict.witness)), notes };
 
   // Strict mode is the default for formats that tell a refused `cas` from one that hit an error.
   const isStrict = options.strictCas ?? table.hasValuesInFailures;
@@ -65,8 +84,15 @@ export function judgeRegisters(table: EventTable, pairs: PairedEvents, options: 
     if (options.strictCas === true) return { verdict: { kind: 'undecided', why }, notes };
     notes.push(`${why}; they are left out`);
   }
-  const missing = findMissingObservation(iterateOperations(table, pairs));
-  return { verdict: missing === undefined ? { kind: 'holds' } : { kind: 'undecided', why: missing.reason }, notes };
+  // A refused `cas` is an answer about the register, even where the user has asked to believe every one.
+  const hasRefusals =
+    strictVerdict?.kind === 'holds' ||
+    (options.strictCas === false && withMismatches(history, table, pairs) !== undefined);
+  const missing = hasRefusals ? undefined : findMissingObservation(iterateOperations(table, pairs));
+  return {
+    verdict: missing === undefined ? { kind: 'holds' } : { kind: 'undecided', why: missing.reason },
+    notes,
+  };
 }
 
 type BrokenVerdict = Extract<HistoryCheckVerdict, { kind: 'broken' }>;
@@ -125,16 +151,26 @@ interface HistoryWithInitial {
 const INITIAL_MARK = { '\0': 'initial' };
 
 /** A store whose keys have initial values is treated as a set of registers. */
-function resolveInitialValues(history: History, { initial, absent, getInitial }: ModelOptions): HistoryWithInitial {
+function resolveInitialValues(
+  history: History,
+  { initial, absent, getInitial }: ModelOptions,
+): HistoryWithInitial {
   const isStore = history.family === 'store';
-  if (getInitial !== undefined) return { history: markInitialValues(history, getInitial), initial: INITIAL_MARK };
+  if (getInitial !== undefined)
+    return { history: markInitialValues(history, getInitial), initial: INITIAL_MARK };
   // In a store, an initial value of null means that keys start out missing.
   if (isStore && !isPresent(initial)) return { history, initial: null };
   if (isStore && history.verb.some(dependsOnUnnamedValue))
     // The problem concerns the whole history, so report it at line 1.
-    throw new HistoryError(1, `an initial value needs registers, or a store without ${VERBS_WITHOUT_INITIAL.join(', ')}; omit it`);
+    throw new HistoryError(
+      1,
+      `an initial value needs registers, or a store without ${VERBS_WITHOUT_INITIAL.join(', ')}; omit it`,
+    );
   // A register is never missing, so its "not found" value is just its initial value.
-  return { history: { ...history, family: 'register' }, initial: initial === undefined ? (absent ?? null) : initial };
+  return {
+    history: { ...history, family: 'register' },
+    initial: initial === undefined ? (absent ?? null) : initial,
+  };
 }
 
 /** Replaces the initial value of each key by `INITIAL_MARK`, wherever it is read or written. */
@@ -146,7 +182,9 @@ function markInitialValues(history: History, getInitial: (key: string | undefine
     return family === 'store' && value === null ? ABSENT : values.intern(value);
   });
   const replace = (column: Int32Array, isUsed: (code: number) => boolean): Int32Array =>
-    column.map((value, id) => (isUsed(verb[id] ?? 0) && value === initialNumbers[key[id] ?? 0] ? mark : value));
+    column.map((value, id) =>
+      isUsed(verb[id] ?? 0) && value === initialNumbers[key[id] ?? 0] ? mark : value,
+    );
   return {
     ...history,
     family: 'register',

@@ -1,6 +1,7 @@
 /** The options and the result of `judgeEvents` in `judge-events.ts`. The library exposes their fields. */
-import type { ReadingOptions } from './history/readings.ts';
+
 import type { Operation } from './history/history.ts';
+import type { ReadingOptions } from './history/readings.ts';
 import type { ModelName } from './judge-model.ts';
 import type { ObjectOptions, Violation } from './models/object-model.ts';
 import type { ClientOperation } from './operation.ts';

@@ -15,7 +15,7 @@ export interface BrokenHistory {
   readonly options: CheckOptions;
   listOperations(): Iterable<ClientOperation>;
   /** Checks the history again, with these options in addition. */
-  passesWith(options: CheckOptions): boolean;
+  judgeWith(options: CheckOptions): Finding;
 }
 
 interface Reading {
@@ -36,16 +36,35 @@ export function addLenientReading(finding: Finding, history: BrokenHistory): Fin
   const { verdict, notes } = finding;
   if (verdict.kind !== 'broken') return finding;
   const readings = listReadings(verdict, history);
-  const combinations = [...readings.map((reading) => [reading]), ...(readings.length > 1 ? [readings] : [])];
-  const passing = combinations.find((combination) =>
-    history.passesWith(Object.assign({}, ...combination.map(({ options }) => options))),
-  );
+  const passes = (combination: readonly Reading[]): boolean =>
+    judgeWith(combination).verdict.kind === 'holds';
+  const judgeWith = (combination: readonly Reading[]): Finding =>
+    history.judgeWith(Object.assign({}, ...combination.map(({ options }) => options)));
+  let passing: readonly Reading[] | undefined;
+  for (const reading of readings) {
+    const next = judgeWith([reading]).verdict;
+    // One reading may uncover evidence that another one explains.
+    const others =
+      next.kind === 'broken' ? listReadings(next, history).filter(({ flag }) => flag !== reading.flag) : [];
+    if (next.kind === 'holds') passing = [reading];
+    else if (others.length > 0 && passes([reading, ...others])) passing = [reading, ...others];
+    if (passing !== undefined) break;
+  }
   if (passing === undefined) {
     // A mix-up of types is worth knowing even if the history has other faults.
     const mixUps = readings.filter(({ options }) => options.textIsNumber === true);
-    return { ...finding, notes: [...notes, ...mixUps.map(({ explanation, flag }) => `${explanation} (${flag} takes them as equal)`)] };
+    return {
+      ...finding,
+      notes: [
+        ...notes,
+        ...mixUps.map(({ explanation, flag }) => `${explanation} (${flag} takes them as equal)`),
+      ],
+    };
   }
-  const flags = passing.map(({ flag }) => flag).join(' ');
+  const flags = passing
+    .map(({ flag }) => flag)
+    .sort()
+    .join(' ');
   const note = `${passing.map(({ explanation }) => explanation).join('; ')}; with ${flags} the history passes`;
   return { verdict, notes: [...notes, note], passesWith: flags };
 }
@@ -54,7 +73,10 @@ function listReadings({ operations, anomaly }: Violation, history: BrokenHistory
   const { model, options } = history;
   const readings: Reading[] = [];
   const readsNil = ({ f, outcome, output = null }: ClientOperation): boolean =>
-    outcome === 'ok' && (isReadVerb(f) ? output === null : model === 'multi-register' && isList(output) && output.some(isNilRead));
+    outcome === 'ok' &&
+    (isReadVerb(f)
+      ? output === null
+      : model === 'multi-register' && isList(output) && output.some(isNilRead));
   if (options.nilIsUnknown !== true && model !== 'kv' && operations.some(readsNil))
     readings.push({
       options: { nilIsUnknown: true },
@@ -62,7 +84,8 @@ function listReadings({ operations, anomaly }: Violation, history: BrokenHistory
       explanation: 'Knossos takes a read of nil for a read with an unknown result',
     });
   const mixUp = options.textIsNumber === true ? undefined : findMixUp(operations, history);
-  if (mixUp !== undefined) readings.push({ options: { textIsNumber: true }, flag: '--text-is-number', explanation: mixUp });
+  if (mixUp !== undefined)
+    readings.push({ options: { textIsNumber: true }, flag: '--text-is-number', explanation: mixUp });
   // A refused compare-and-set has a note of its own.
   if (anomaly !== 'failed compare-and-set' && operations.some(({ outcome }) => outcome === 'failed'))
     readings.push({
@@ -70,22 +93,29 @@ function listReadings({ operations, anomaly }: Violation, history: BrokenHistory
       flag: '--fail-is-unknown',
       explanation: 'fail says that an operation did not happen, and one that timed out must end with info',
     });
-  const [weakerModel, explanation = ''] = (options.model === undefined ? WEAKER_MODELS[model] : undefined) ?? [];
-  if (weakerModel !== undefined) readings.push({ options: { model: weakerModel }, flag: `--model ${weakerModel}`, explanation });
+  const [weakerModel, explanation = ''] =
+    (options.model === undefined ? WEAKER_MODELS[model] : undefined) ?? [];
+  if (weakerModel !== undefined)
+    readings.push({ options: { model: weakerModel }, flag: `--model ${weakerModel}`, explanation });
   return readings;
 }
 
 /** Describes a value in the evidence that was written as a number and read as a text, or the reverse. */
-function findMixUp(evidence: readonly ClientOperation[], { listOperations }: BrokenHistory): string | undefined {
+function findMixUp(
+  evidence: readonly ClientOperation[],
+  { listOperations }: BrokenHistory,
+): string | undefined {
   // By the value that would have been written: the value that was found.
   const suspects = new Map<Json, Json>();
   for (const { f, input, output, outcome } of evidence)
     for (const found of listScalars(f === 'cas' && outcome === 'ok' ? input : output)) {
       if (typeof found === 'number') suspects.set(String(found), found);
-      else if (typeof found === 'string' && parseNumericText(found) !== found) suspects.set(Number(found), found);
+      else if (typeof found === 'string' && parseNumericText(found) !== found)
+        suspects.set(Number(found), found);
     }
   if (suspects.size === 0) return undefined;
-  const describe = (value: Json): string => `the ${typeof value === 'number' ? 'number' : 'text'} ${JSON.stringify(value)}`;
+  const describe = (value: Json): string =>
+    `the ${typeof value === 'number' ? 'number' : 'text'} ${JSON.stringify(value)}`;
   for (const { input } of listOperations())
     for (const written of listScalars(input)) {
       const found = suspects.get(written);

@@ -5,10 +5,23 @@ import type { ClientOperation } from './operation.ts';
 import { type Undecided, vacuous } from './verdict.ts';
 
 /** These succeed in any state, so their success shows nothing. */
-const BLIND_VERBS = new Set(['write', 'put', 'append', 'delete', 'add', 'increment', 'decrement', 'enqueue', 'transfer', 'w']);
+const BLIND_VERBS = new Set([
+  'write',
+  'put',
+  'append',
+  'delete',
+  'add',
+  'increment',
+  'decrement',
+  'enqueue',
+  'transfer',
+  'w',
+]);
 
 /** These exist for their result. A `get` or a `dequeue` without one has found nothing. */
 const RESULT_VERBS = new Set(['read', 'drain', 'generate', 'echo']);
+
+export const NO_SUCCESSFUL_READ = 'no read ended ok, so the writes cannot be checked';
 
 function isObserver({ f, input, output }: ClientOperation): boolean {
   if (f !== 'txn') return !BLIND_VERBS.has(f);
@@ -27,11 +40,14 @@ export function findMissingObservation(operations: Iterable<ClientOperation>): U
     hasObserver ||= observes;
   }
   if (!hasSuccess) return vacuous('no operation ended ok, so there is nothing to check');
-  return vacuous(`${hasObserver ? 'no read ended ok' : 'nothing was read'}, so the writes cannot be checked`);
+  return vacuous(hasObserver ? NO_SUCCESSFUL_READ : 'nothing was read, so the writes cannot be checked');
 }
 
 /** @throws HistoryError if an operation that exists for its result succeeded without one */
 export function requireResults(operations: readonly ClientOperation[]): void {
-  const empty = operations.find(({ f, outcome, output }) => outcome === 'ok' && output === undefined && RESULT_VERBS.has(f));
-  if (empty !== undefined) throw createValueError(empty, undefined, 'the result in its ok, even if that is null');
+  const empty = operations.find(
+    ({ f, outcome, output }) => outcome === 'ok' && output === undefined && RESULT_VERBS.has(f),
+  );
+  if (empty !== undefined)
+    throw createValueError(empty, undefined, 'the result in its ok, even if that is null');
 }

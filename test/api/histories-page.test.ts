@@ -8,6 +8,8 @@ import { repositoryRoot } from '../tidy/repository.ts';
 
 const PAGE = readFileSync(join(repositoryRoot, 'docs/guide/histories.md'), 'utf8');
 
+const NEVER_GUESSED = ['read-your-writes', 'monotonic-reads', 'monotonic-writes'];
+
 /** The cells of the first table below a heading, row by row. */
 function rowsBelow(heading: string): readonly (readonly string[])[] {
   const [, section = ''] = PAGE.split(`\n${heading}\n`);
@@ -43,7 +45,7 @@ test('docs/guide/histories.md: the example of each model is one of it, and corre
     const [, other] = /^as `(.*)`$/.exec(example) ?? [];
     const lines = linesIn(other === undefined ? example : must(examples.get(other), 'example', other));
     t.is(checkHistory(lines, { model }).verdict, 'holds', model);
-    if (other === undefined) t.is(checkHistory(lines).model, model);
+    if (other === undefined && !NEVER_GUESSED.includes(model)) t.is(checkHistory(lines).model, model);
   }
 });
 

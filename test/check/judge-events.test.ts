@@ -96,15 +96,15 @@ test('a register begins with what the first reads found, which is said, unless a
   t.is(kindOf([...done('cas', [0, 4]), ...done('read', null, 4)]), 'holds');
 });
 
-test('a value that one read alone found before any write comes from nowhere, unless it is said to be there', (t) => {
+test('another value that reads found before any write is only a guess, unless it is said to be there', (t) => {
   const oneRead = [...done('read', null, 3), ...done('write', 5)];
-  const { verdict, notes } = judge(oneRead);
-  t.deepEqual(
-    [verdict.kind, notes],
-    ['broken', ['a first read found 3; if it was there before, say so (--initial 3)']],
-  );
+  t.deepEqual(judge(oneRead).verdict, {
+    kind: 'undecided',
+    why: 'a read found 3 before any write of it; if it was there from the start, say so (--initial 3)',
+  });
   t.is(kindOf(oneRead, { initial: 3 }), 'holds');
-  t.is(kindOf([...done('read', null, 3), ...oneRead]), 'holds');
+  t.is(kindOf(oneRead, { initial: null }), 'broken');
+  t.is(kindOf([...done('read', null, 3), ...oneRead]), 'undecided');
   const failed = [
     { type: 'invoke', process: 1, f: 'write', value: 3 },
     { type: 'fail', process: 1, f: 'write', value: 3 },
@@ -121,38 +121,26 @@ test('one key of many does not begin with what one read found there', (t) => {
   const zeros = ['p', 'q'].flatMap((key) => done('read', null, 0, 0, key));
   const phantoms = [...done('read', null, 7, 0, 'z'), ...done('read', null, 7, 0, 'z')];
   t.is(kindOf([...written, ...reads, ...zeros]), 'holds');
-  for (const history of [phantoms, [...phantoms, ...zeros]]) {
-    const { verdict } = judge([...written, ...reads, ...history]);
-    t.deepEqual(verdict.kind === 'broken' && verdict.operations.map(({ key, output }) => [key, output]), [
-      ['z', 7],
-    ]);
-  }
+  for (const history of [phantoms, [...phantoms, ...zeros]])
+    t.is(kindOf([...written, ...reads, ...history]), 'undecided');
 });
 
-test('keys may begin with a value each, but not some of them with nothing', (t) => {
+test('keys may begin with a value each if that is asked for', (t) => {
   const history = [
     ...done('read', null, 1, 0, 'a'),
     ...done('read', null, 2, 0, 'b'),
     ...done('write', 1, 1, 0, 'b'),
     ...done('read', null, 1, 0, 'b'),
   ];
-  const { verdict, notes } = judge(history);
-  t.deepEqual(
-    [verdict.kind, notes],
-    [
-      'holds',
-      [
-        'each key is assumed to start with the value that its first read found (--initial null starts them empty)',
-      ],
-    ],
-  );
+  t.is(kindOf(history), 'undecided');
+  t.is(kindOf(history, { initialFromReads: true }), 'holds');
   const broken = judge([...history, ...done('read', null, 2, 0, 'b')]).verdict;
   t.like(broken, { kind: 'broken', why: 'a read returned 2 after 1 had taken its place' });
   t.deepEqual(broken.kind === 'broken' && broken.rows?.operations.map(({ observed }) => observed), [
     undefined,
     2,
   ]);
-  t.is(kindOf([...history, ...done('read', null, null, 0, 'c')]), 'broken');
+  t.is(kindOf([...history, ...done('read', null, null, 0, 'c')], { initialFromReads: true }), 'holds');
 });
 
 test('a store whose keys were there before is one of registers', (t) => {
@@ -162,7 +150,8 @@ test('a store whose keys were there before is one of registers', (t) => {
     ...done('put', 'y', null, 0, 'a'),
     ...done('get', null, 'y', 0, 'a'),
   ];
-  t.is(kindOf(history), 'holds');
+  t.is(kindOf(history), 'undecided');
+  t.is(kindOf(history, { initial: 'x' }), 'holds');
   t.is(kindOf(history, { initial: 'z' }), 'broken');
 });
 
@@ -297,9 +286,10 @@ test('a history without an answer proves nothing, and one of writes alone says t
     kind: 'undecided',
     why: 'no read ended ok, so the writes cannot be checked',
   });
-  const { verdict, notes } = judge(done('write', 1));
-  t.is(verdict.kind, 'holds');
-  t.deepEqual(notes, ['nothing was read, so the writes cannot be checked']);
+  t.deepEqual(judge(done('write', 1)).verdict, {
+    kind: 'undecided',
+    why: 'nothing was read, so the writes cannot be checked',
+  });
   t.deepEqual(judge([...done('write', 1), ...done('read', null, 1)]).notes, []);
   t.is(kindOf([{ type: 'invoke', process: 1, f: 'acquire' }, open]), 'undecided');
 });

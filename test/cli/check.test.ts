@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { modelNames } from '../../src/check/judge-model.ts';
@@ -42,13 +43,16 @@ test('check --json prints the verdict as JSON', async (t) => {
   const { model, operations, verdict, witness } = JSON.parse(broken.stdout);
   t.deepEqual({ model, operations, verdict }, { model: 'register', operations: 2, verdict: 'broken' });
   t.like(witness[0], { process: 1, verb: 'read', key: 'x', observed: 2, outcome: 'ok' });
-  t.is(JSON.parse((await check(t, WRITE, '--json')).stdout).verdict, 'holds');
+  t.is(JSON.parse((await check(t, WRITE + READ('1'), '--json')).stdout).verdict, 'holds');
 });
 
 test('check: the model is detected from the operations, and one that does not allow them is refused', async (t) => {
   t.regex((await check(t, WRITE + CAS)).stdout, /model cas-register\n {2}holds/);
   t.regex((await check(t, GET)).stdout, /model kv\n {2}holds/);
-  t.regex((await check(t, WRITE, '--model', 'cas-register')).stdout, /model cas-register\n {2}holds/);
+  t.regex(
+    (await check(t, WRITE + READ('1'), '--model', 'cas-register')).stdout,
+    /model cas-register\n {2}holds/,
+  );
   const cas = await check(t, WRITE + CAS, '--model', 'register');
   t.is(cas.status, 3);
   t.regex(cas.stderr, /history\.ndjson:3:1: "cas" is no operation of register; expected one of read, write/);
@@ -81,17 +85,17 @@ test('check: invalid UTF-8 is refused with its position, and never makes two key
   t.regex(stderr, /keys-in-latin1\.ndjson:1:58: not a text; allowed: a text file in UTF-8 or UTF-16/);
 });
 
-test('check: a set that was never read passes, with a note that its content is unknown', async (t) => {
+test('check: a set that was never read is undecided', async (t) => {
   const { status, stdout } = await follow(['check', join(CASES, 'set-add.ndjson')], temporaryFolder(t));
-  t.is(status, 0);
-  t.regex(stdout, /model set\n {2}holds: .*\n {2}note: the set was never read/);
+  t.is(status, 2);
+  t.regex(stdout, /model set\n {2}undecided: nothing was read/);
 });
 
 test('check: a folder gets a line for each history and a total, and other files are counted', async (t) => {
   const folder = temporaryFolder(t);
   mkdirSync(join(folder, 'runs/one'), { recursive: true });
   const files = {
-    'runs/a.ndjson': WRITE,
+    'runs/a.ndjson': WRITE + READ('1'),
     'runs/b.txt': '0 :invoke :read nil\n0 :ok :read 1\n1 :invoke :read nil\n1 :ok :read 2\n',
     'runs/notes': 'nothing',
     'runs/README.md': '-',
@@ -172,7 +176,7 @@ test('check: an unreadable history in a folder is reported, and changes the exit
   const folder = temporaryFolder(t);
   mkdirSync(join(folder, 'runs'));
   const files = {
-    'a.ndjson': WRITE,
+    'a.ndjson': WRITE + READ('1'),
     'logfmt.log': 'time=1 client=a type=invoke op=put key=x value=1\n',
     'phases.jsonl': '{"t":1,"client":"a","phase":"start","op":"put","key":"x","value":"1"}\n',
     'server.log': 'time=1 level=info pid=7 method=GET path=/\n',
@@ -184,4 +188,25 @@ test('check: an unreadable history in a folder is reported, and changes the exit
   t.regex(stdout, /\nnot read {2}runs\/logfmt\.log: 1:1: no known format/);
   t.regex(stdout, /\nnot read {2}runs\/phases\.jsonl: 1:1: .* has neither a type nor a time of its call/);
   t.regex(stdout, /1 holds, .*, 2 files not read, 2 other files without any event\n$/);
+});
+
+test('check: a folder may hold compressed histories, and its lines name a reading that passes', async (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'a.ndjson.gz'), gzipSync(WRITE + READ('1')));
+  writeFileSync(join(folder, 'b.ndjson'), WRITE + READ('1') + READ('null'));
+  const { stdout } = await follow(['check', '.', '--no-merge'], folder);
+  t.regex(stdout, /^holds +a\.ndjson\.gz .*\nbroken +b\.ndjson .*; passes with --nil-is-unknown\n/);
+  t.is((await follow(['check', '.', '--no-merge', '--nil-is-unknown'], folder)).status, 0);
+});
+
+test('--config is read in UTF-16, and refused in Latin-1', async (t) => {
+  const folder = temporaryFolder(t);
+  const latin1 = await follow(
+    ['health', '--config', join(repositoryRoot, 'test/check/cases/config-in-latin1.yaml')],
+    folder,
+  );
+  t.is(latin1.status, 3);
+  t.regex(latin1.stderr, /config-in-latin1\.yaml:2:11: not a text; allowed: a text file in UTF-8 or UTF-16/);
+  writeFileSync(join(folder, 'wide.yaml'), Buffer.from('\uFEFFdonnées: 1\n', 'utf16le'));
+  t.regex((await follow(['health', '--config', 'wide.yaml'], folder)).stderr, /données/);
 });

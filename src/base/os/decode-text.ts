@@ -1,12 +1,9 @@
 /** Streaming decoder for UTF-8 and UTF-16 files, which reports the position of the first invalid byte. */
 import { isUtf8 } from 'node:buffer';
-
-type Encoding = 'utf8' | 'utf16le' | 'utf16be';
+import { detectEncoding, type Encoding, NOT_TEXT } from '../lib/detect-encoding.ts';
 
 const NEWLINE = 10;
 const BYTE_ORDER_MARK = '\uFEFF';
-/** The encoding of a file without a byte order mark is detected from this many bytes. */
-const SAMPLE_BYTES = 1024;
 
 /** Thrown if a file is neither UTF-8 nor UTF-16, or contains a NUL. `line` and `column` are 1-based. */
 export class NotTextError extends Error {
@@ -14,8 +11,8 @@ export class NotTextError extends Error {
   readonly line: number;
   readonly column: number;
 
-  constructor(line: number, column: number) {
-    super('not a text; allowed: a text file in UTF-8 or UTF-16');
+  constructor(line: number, column: number, problem = NOT_TEXT) {
+    super(problem);
     this.line = line;
     this.column = column;
   }
@@ -29,7 +26,7 @@ export interface FileDecoder {
 
 /**
  * Decodes UTF-8 or UTF-16, detecting the encoding from the first chunk, and drops a byte order mark. The
- * first chunk must have at least `SAMPLE_BYTES` bytes, unless it is the whole file.
+ * first chunk must have at least 1024 bytes, unless it is the whole file.
  */
 export class TextFileDecoder implements FileDecoder {
   #encoding: Encoding | undefined;
@@ -80,21 +77,6 @@ export class TextFileDecoder implements FileDecoder {
 /** Rounds a byte count down to whole UTF-16 code units. */
 function roundDownToEven(length: number): number {
   return length - (length % 2);
-}
-
-/**
- * Uses the byte order mark if present. Otherwise only Latin text is recognized as UTF-16, by a NUL in every
- * other byte.
- */
-function detectEncoding(head: Buffer): Encoding {
-  // The byte order mark U+FEFF, in either byte order.
-  if (head[0] === 0xff && head[1] === 0xfe) return 'utf16le';
-  if (head[0] === 0xfe && head[1] === 0xff) return 'utf16be';
-  const sample = head.subarray(0, roundDownToEven(Math.min(head.length, SAMPLE_BYTES)));
-  const hasNulsAt = (parity: 0 | 1): boolean =>
-    sample.length > 0 && sample.every((byte, index) => (byte === 0) === (index % 2 === parity));
-  if (hasNulsAt(1)) return 'utf16le';
-  return hasNulsAt(0) ? 'utf16be' : 'utf8';
 }
 
 /** Returns the length of `bytes` without a trailing incomplete UTF-8 character. */

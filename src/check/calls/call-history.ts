@@ -84,7 +84,17 @@ export function toOperations(
     const process = unknownCount === 0 ? client : `${client}.${unknownCount}`;
     // An operation's `call` and `return` are logical times: positions in the trace.
     const end = outcome === 'unknown' || returned === undefined ? {} : { return: returned.position };
-    return [{ ...fields, process, call: called.position, ...end, outcome, ...(call.isFinal ? { final: true as const } : {}), line: index + 1 }];
+    return [
+      {
+        ...fields,
+        process,
+        call: called.position,
+        ...end,
+        outcome,
+        ...(call.isFinal ? { final: true as const } : {}),
+        line: index + 1,
+      },
+    ];
   });
 }
 

@@ -58,9 +58,14 @@ export function findMalformedReply(
 /** Returns a witness for the first reply to a transaction that does not repeat the steps of its request. */
 export function findChangedTransaction(calls: readonly CallRecord[]): TraceWitness | undefined {
   const withoutResults = (steps: Json = null): string =>
-    canonicalJson(isList(steps) ? steps.map((step) => (isList(step) && step[0] === 'r' ? step.slice(0, 2) : step)) : steps);
+    canonicalJson(
+      isList(steps)
+        ? steps.map((step) => (isList(step) && step[0] === 'r' ? step.slice(0, 2) : step))
+        : steps,
+    );
   const call = calls.find(
-    ({ request, reply }) => reply !== undefined && withoutResults(request['txn']) !== withoutResults(reply['txn']),
+    ({ request, reply }) =>
+      reply !== undefined && withoutResults(request['txn']) !== withoutResults(reply['txn']),
   );
   if (call === undefined) return undefined;
   const why = `${call.nodeName} replied to ${JSON.stringify(call.request)} with ${JSON.stringify(call.reply)} (${formatCallTick(call)}); expected the same steps, with the values that were read`;

@@ -1,14 +1,20 @@
 import { must } from '../../base/lib/assert.ts';
-import type { ClientOperation } from '../operation.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { judgeModel, type ModelName } from '../judge-model.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { IsolationLevel } from '../models/isolation.ts';
+import type { ClientOperation } from '../operation.ts';
 import type { Judgement, TraceWitness } from '../trace/witness.ts';
 import { broken, type Verdict, vacuous } from '../verdict.ts';
-import { type CallRecord, createCallWitness, formatCallTick, type OperationFields, toOperations } from './call-history.ts';
+import {
+  type CallRecord,
+  createCallWitness,
+  formatCallTick,
+  type OperationFields,
+  toOperations,
+} from './call-history.ts';
 import { findChangedTransaction, findMalformedReply, type ReadReplyShape } from './check-replies.ts';
 
 /** About a second of search and 64 MiB. Kept small because a sweep checks thousands of runs. */
@@ -50,7 +56,10 @@ export function judgeWorkload(
   if (calls.length === 0) return { verdict: vacuous('no client sent a request'), seen };
   if (successCount === 0)
     return { verdict: vacuous(`none of ${formatCount(calls.length, 'request')} succeeded`), seen };
-  return { verdict: checkByModel(calls, WORKLOADS[workload], workload.startsWith('txn-') ? isolation : undefined), seen };
+  return {
+    verdict: checkByModel(calls, WORKLOADS[workload], workload.startsWith('txn-') ? isolation : undefined),
+    seen,
+  };
 }
 
 function checkByModel(
@@ -58,7 +67,9 @@ function checkByModel(
   { model, toFields, readReplyShape }: Workload,
   isolation: IsolationLevel | undefined,
 ): Verdict<TraceWitness> {
-  const malformed = findMalformedReply(calls, readReplyShape) ?? (isolation === undefined ? undefined : findChangedTransaction(calls));
+  const malformed =
+    findMalformedReply(calls, readReplyShape) ??
+    (isolation === undefined ? undefined : findChangedTransaction(calls));
   if (malformed !== undefined) return broken(malformed);
   // `toOperations` sets `line` to the call's 1-based index.
   const locate = ({ line }: ClientOperation) => {
@@ -78,7 +89,9 @@ function checkByModel(
 }
 
 function toEcho({ request, reply }: CallRecord): OperationFields | undefined {
-  return request['type'] === 'echo' ? { f: 'echo', input: request['echo'] ?? null, ...toOutput(reply) } : undefined;
+  return request['type'] === 'echo'
+    ? { f: 'echo', input: request['echo'] ?? null, ...toOutput(reply) }
+    : undefined;
 }
 
 function toGenerate({ request, reply }: CallRecord): OperationFields | undefined {
@@ -97,7 +110,11 @@ function toAddOrRead(argumentField: string, resultField: string): Workload['toFi
 function toLogOperation({ request, reply }: CallRecord): OperationFields | undefined {
   const { type, key = null, msg = null, offsets = {} } = request;
   if (type === 'send')
-    return { f: 'send', input: [['send', key, msg]], ...toOutput(reply && [['send', key, [reply['offset'] ?? null, msg]]]) };
+    return {
+      f: 'send',
+      input: [['send', key, msg]],
+      ...toOutput(reply && [['send', key, [reply['offset'] ?? null, msg]]]),
+    };
   if (type !== 'poll') return undefined;
   return { f: 'poll', input: [['poll', offsets]], ...toOutput(reply && [['poll', reply['msgs'] ?? null]]) };
 }

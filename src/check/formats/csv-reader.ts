@@ -98,7 +98,8 @@ export class CsvReader implements FormatReader {
 
   /** Also reads numbers as spreadsheets write them. `1,234` stays a text while its comma may mean either. */
   #parseTimeCell(cell: string): Json | undefined {
-    if (/^[1-9]\d{0,2}((,\d{3}){2,}(\.\d+)?|,\d{3}\.\d+)$/.test(cell)) return parseCell(cell.replaceAll(',', ''));
+    if (/^[1-9]\d{0,2}((,\d{3}){2,}(\.\d+)?|,\d{3}\.\d+)$/.test(cell))
+      return parseCell(cell.replaceAll(',', ''));
     if (!/^-?\d+([.,]\d+)?(e[+-]?\d+)?$/i.test(cell)) return parseCell(cell);
     this.#hasDecimalComma ||= cell.includes(',') && !/^-?[1-9]\d{0,2},\d{3}$/.test(cell);
     const text = this.#hasDecimalComma ? cell.replace(',', '.') : cell;

@@ -1,6 +1,7 @@
 /** Parses the start and end of an operation, from either two timestamps or a timestamp and a duration. */
-import type { EventTable } from '../history/event-table.ts';
+
 import type { Json } from '../../base/lib/json.ts';
+import type { EventTable } from '../history/event-table.ts';
 import type { CanonicalFields } from '../history/field-names.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { readTime, readTimeRemainder } from './time.ts';

@@ -59,7 +59,10 @@ function parseCompletion(
   // Reading a missing key succeeds with no value. Any other operation on a missing key fails.
   const typeIfNotFound = isReadVerb(verb) ? 'ok' : 'fail';
   // A register always has a value, so a `read` of nothing returns `null`. A `get` returns no value.
-  return [status === 'not-found' ? typeIfNotFound : status, verb === 'read' || verb === 'r' ? (value ?? null) : value];
+  return [
+    status === 'not-found' ? typeIfNotFound : status,
+    verb === 'read' || verb === 'r' ? (value ?? null) : value,
+  ];
 }
 
 /** Reads the status and error fields. An error leaves the outcome unknown, which Jepsen calls `info`. */

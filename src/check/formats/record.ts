@@ -56,7 +56,10 @@ function addEvent(table: EventTable, record: RawRecord, type: EventType, line: n
   if (!Array.isArray(value) && typeof verbField === 'string' && isCas(verbField))
     value = toCasPair(canonicalizeFields(record)) ?? value;
   if (!isProcess(process))
-    throw new HistoryError(line, `process ${formatShortValue(process)}; expected a whole number from 0 or a text`);
+    throw new HistoryError(
+      line,
+      `process ${formatShortValue(process)}; expected a whole number from 0 or a text`,
+    );
   const verb = parseVerb(verbField, type, value, line);
   const eventType = type === 'ok' ? parseEndType(record, verb, line) : type;
   const parsedTime = readEventTime(table, time, line);
@@ -122,5 +125,8 @@ function isTransaction(value: Json | undefined, type: EventType): boolean {
   if (value === undefined || !isList(value)) return false;
   if (type === 'invoke') return value.every(isList);
   // The result of another operation may be a list of lists, too.
-  return value.length > 0 && value.every((step) => isList(step) && step.length === 3 && /^(r|w|append)$/.test(String(step[0])));
+  return (
+    value.length > 0 &&
+    value.every((step) => isList(step) && step.length === 3 && /^(r|w|append)$/.test(String(step[0])))
+  );
 }

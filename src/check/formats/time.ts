@@ -1,6 +1,7 @@
 /** Parses timestamps in history files: numbers and dates. Deterministic code may not use `Date`. */
-import type { EventTable } from '../history/event-table.ts';
+
 import type { Json } from '../../base/lib/json.ts';
+import type { EventTable } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
 /** A date, and optionally a time of day and a zone. Go adds the name of the zone and a monotonic clock. */
@@ -80,7 +81,8 @@ function parseTime(table: EventTable, value: Json | undefined): number | TimePro
   const days = parts === undefined ? 'unknown form' : parseDays(table, parts);
   if (typeof days !== 'number') return days;
   const { hour = '0', minute = '0', seconds = '0', fraction = '', half, zone = 'Z' } = parts ?? {};
-  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half.toUpperCase() === 'PM' ? 12 : 0);
+  const hours =
+    half === undefined ? Number(hour) : (Number(hour) % 12) + (half.toUpperCase() === 'PM' ? 12 : 0);
   const minutes = (days * 24 + hours) * 60 + Number(minute);
   const microseconds = Number(fraction.padEnd(MICROSECOND_DIGITS, '0').slice(0, MICROSECOND_DIGITS));
   return (
@@ -94,7 +96,10 @@ function parseTime(table: EventTable, value: Json | undefined): number | TimePro
  * Returns the days since 1970. 03/04/2025 is in March or in April, which does not matter to the order of the
  * events as long as all of them have this date.
  */
-function parseDays({ yearLastDates }: EventTable, parts: Readonly<Record<string, string | undefined>>): number | TimeProblem {
+function parseDays(
+  { yearLastDates }: EventTable,
+  parts: Readonly<Record<string, string | undefined>>,
+): number | TimeProblem {
   const { date = '', first = '', second = '', third = '', separator } = parts;
   const [a, b, c] = [Number(first), Number(second), Number(third)];
   if (first.length === 4) return countDaysSinceEpoch(a, b, c);

@@ -22,7 +22,9 @@ export function clientOperationAt(table: EventTable, pairs: PairedEvents, id: nu
     call: callRow,
     ...(outcome === 'unknown' ? {} : { return: endRow }),
     outcome,
-    ...(table.finalReads.size > 0 && (table.finalReads.has(callRow) || table.finalReads.has(endRow)) ? { final: true } : {}),
+    ...(table.finalReads.size > 0 && (table.finalReads.has(callRow) || table.finalReads.has(endRow))
+      ? { final: true }
+      : {}),
     line: table.line[callRow] ?? 0,
   };
 }

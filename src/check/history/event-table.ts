@@ -1,9 +1,9 @@
-import type { HistoryError } from './history-error.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { growBytes, growFloats, growInts } from '../collections.ts';
 import { isPair } from '../json-shapes.ts';
 import type { EventType, ProcessName } from './event.ts';
 import type { Outcome } from './history.ts';
+import type { HistoryError } from './history-error.ts';
 import { ABSENT, ValueTable } from './value-table.ts';
 
 /** Numeric codes for the `type` column. */
@@ -45,6 +45,8 @@ export class EventTable {
   unreadableTime: HistoryError | undefined;
   /** The dates so far that have their year last, and whether each leaves open which number is the month. */
   readonly yearLastDates = new Map<string, boolean>();
+  /** True if an option has turned successful reads into ones with an unknown result. */
+  hasIgnoredReads = false;
   /** Assumptions made while parsing, one sentence each. */
   readonly notes = new Set<string>();
   /** Rows of reads that Maelstrom marks as final. These must reflect all earlier updates. */

@@ -17,7 +17,8 @@ export function addLatestCalls(table: EventTable): void {
   table.reorder(Int32Array.from({ length: 2 * table.size }, (_, row) => row >> 1));
   for (let row = 0; row < table.size; row += 2) {
     table.type[row] = eventCode.invoke;
-    if (table.processAt(row) === UNNAMED_PROCESS) table.process.fill(table.addProcess(table.line[row] ?? 0), row, row + 2);
+    if (table.processAt(row) === UNNAMED_PROCESS)
+      table.process.fill(table.addProcess(table.line[row] ?? 0), row, row + 2);
   }
 }
 

@@ -20,25 +20,37 @@ export function applyReadings(table: EventTable, pairs: PairedEvents, options: R
       const value = table.valueAt(row);
       if (value !== undefined) table.setValue(row, convertNumericTexts(value));
     }
-  if (options.failIsUnknown === true) table.type = table.type.map((type) => (type === eventCode.fail ? eventCode.info : type));
+  if (options.failIsUnknown === true)
+    table.type = table.type.map((type) => (type === eventCode.fail ? eventCode.info : type));
   if (options.nilIsUnknown === true)
     forEachSuccess(table, pairs, (callRow, endRow) => {
       const value = table.valueAt(endRow) ?? null;
       const verb = table.verbAt(callRow);
-      if (isReadVerb(verb) && value === null) table.type[endRow] = eventCode.info;
-      else if (verb === 'txn' && isList(value)) table.setValue(endRow, value.filter((step) => !isNilRead(step)));
+      if (isReadVerb(verb) && value === null) {
+        table.type[endRow] = eventCode.info;
+        table.hasIgnoredReads = true;
+      } else if (verb === 'txn' && isList(value))
+        table.setValue(
+          endRow,
+          value.filter((step) => !isNilRead(step)),
+        );
     });
 }
 
 /** Calls `work` with the readings applied, and then restores the table. */
-export function withReadings<Result>(table: EventTable, pairs: PairedEvents, options: ReadingOptions, work: () => Result): Result {
-  const { type, value, pairFirst } = table;
+export function withReadings<Result>(
+  table: EventTable,
+  pairs: PairedEvents,
+  options: ReadingOptions,
+  work: () => Result,
+): Result {
+  const { type, value, pairFirst, hasIgnoredReads } = table;
   Object.assign(table, { type: type.slice(), value: value.slice(), pairFirst: pairFirst.slice() });
   try {
     applyReadings(table, pairs, options);
     return work();
   } finally {
-    Object.assign(table, { type, value, pairFirst });
+    Object.assign(table, { type, value, pairFirst, hasIgnoredReads });
   }
 }
 
@@ -56,5 +68,7 @@ function convertNumericTexts(value: Json): Json {
   if (typeof value === 'string') return parseNumericText(value);
   if (isList(value)) return value.map(convertNumericTexts);
   if (!isObject(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, convertNumericTexts(member)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([name, member]) => [name, convertNumericTexts(member)]),
+  );
 }

@@ -45,7 +45,10 @@ function judgeReads(
   const reads = operations.flatMap(toBankRead);
   const firstRead = reads.find(({ balances }) => Object.keys(balances).length > 0);
   if (firstRead === undefined)
-    return createVacuousVerdict(operations, 'no account was ever read, so nothing shows where the money went');
+    return createVacuousVerdict(
+      operations,
+      'no account was ever read, so nothing shows where the money went',
+    );
   const givenTotal = isObject(initial) ? sumBalances(initial) : initial;
   const expectedTotal = typeof givenTotal === 'number' ? givenTotal : findMostFrequentTotal(reads);
   const accounts = Object.keys(isObject(initial) ? initial : firstRead.balances);
@@ -65,7 +68,10 @@ function toBankRead(operation: ClientOperation): readonly BankRead[] {
   const { f, outcome, output } = operation;
   if (f !== 'read' || outcome !== 'ok') return [];
   // Older Jepsen tests return an array, indexed by account number.
-  const balances = output !== undefined && isList(output) ? Object.fromEntries(output.entries()) : expectObject(operation, output ?? {});
+  const balances =
+    output !== undefined && isList(output)
+      ? Object.fromEntries(output.entries())
+      : expectObject(operation, output ?? {});
   const invalid = Object.values(balances).find((balance) => balance !== null && typeof balance !== 'number');
   if (invalid !== undefined) throw createValueError(operation, output, 'a number for each account');
   return [{ operation, balances, total: sumBalances(balances) }];

@@ -33,9 +33,7 @@ export function getAmount(operation: ClientOperation): number {
 /** Returns the value of a successful read, or undefined for any other operation. */
 export function getReadValue(operation: ClientOperation): number | undefined {
   const { f, outcome, output } = operation;
-  return f === 'read' && outcome === 'ok'
-    ? expectNumber(operation, output)
-    : undefined;
+  return f === 'read' && outcome === 'ok' ? expectNumber(operation, output) : undefined;
 }
 
 /** Returns the counter's initial value, which defaults to 0. */

@@ -38,7 +38,10 @@ function judgeRegisters(histories: readonly ObjectHistory[], options: ModelOptio
   for (const operations of histories) {
     const names = [...new Set(operations.flatMap(getAccesses).map(({ register }) => register))];
     for (const read of operations.filter(({ f, output }) => f === 'read' && output === null))
-      accesses.set(read, names.map((register) => ({ kind: 'read', register, value: null })));
+      accesses.set(
+        read,
+        names.map((register) => ({ kind: 'read', register, value: null })),
+      );
     const initialRegisters = new Map(
       names
         .map((name) => [name, getInitialRegister(options, operations[0]?.key, name)] as const)

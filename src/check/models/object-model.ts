@@ -26,7 +26,9 @@ export interface ModelOptions extends ObjectOptions {
    */
   readonly getInitial?: ((key: string | undefined, register?: string) => Json) | undefined;
   /** Says for a message who answered an operation, and when. By default its process and its line. */
-  readonly locate?: ((operation: ClientOperation) => { readonly who: string; readonly when: string }) | undefined;
+  readonly locate?:
+    | ((operation: ClientOperation) => { readonly who: string; readonly when: string })
+    | undefined;
 }
 
 export type ModelVerdict =

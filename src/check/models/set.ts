@@ -77,5 +77,8 @@ function judgeElements(operations: ObjectHistory): ModelVerdict {
   }
   return survivingCount > 0
     ? holds
-    : createVacuousVerdict(operations, 'no read began after a successful add, so a lost element could not show');
+    : createVacuousVerdict(
+        operations,
+        'no read began after a successful add, so a lost element could not show',
+      );
 }

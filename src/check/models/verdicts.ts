@@ -25,7 +25,10 @@ export function createVacuousVerdict([first]: ObjectHistory, reason: string): Mo
 }
 
 /** Says who answered an operation and when, for a message. */
-export function locateOperation(operation: ClientOperation, { locate }: ModelOptions): { readonly who: string; readonly when: string } {
+export function locateOperation(
+  operation: ClientOperation,
+  { locate }: ModelOptions,
+): { readonly who: string; readonly when: string } {
   return locate?.(operation) ?? { who: `process ${operation.process}`, when: `line ${operation.line}` };
 }
 

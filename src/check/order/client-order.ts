@@ -7,7 +7,9 @@ import type { ClientOperation } from '../operation.ts';
  * operation with an unknown outcome precedes nothing, since it may take effect at any later time.
  * @param operations in call order
  */
-export function findSessionPredecessors(operations: readonly ClientOperation[]): readonly (number | undefined)[] {
+export function findSessionPredecessors(
+  operations: readonly ClientOperation[],
+): readonly (number | undefined)[] {
   const lastByProcess = new Map<number | string, number>();
   return operations.map(({ process, outcome }, index) => {
     const predecessor = lastByProcess.get(process);

@@ -14,6 +14,8 @@ export class IncrementalOrder {
   /** The work done so far, for budgets. */
   steps = 0;
   edgeCount = 0;
+  /** No node before this position has moved since the caller last raised it. */
+  firstMoved = 0;
   readonly #positions: Int32Array;
   readonly #nodes: Int32Array;
   /** By node: its latest incoming edge. The earlier ones follow in `#previousEdges`. */
@@ -23,6 +25,7 @@ export class IncrementalOrder {
   #sources = new Int32Array(16);
   #targets = new Int32Array(16);
   #previousEdges = new Int32Array(16);
+  readonly #isFree: boolean[] = [];
 
   /** @param times by node: where it starts out. Nodes only move earlier, so give the latest likely time. */
   constructor(times: readonly number[]) {
@@ -37,15 +40,20 @@ export class IncrementalOrder {
     return this.#positions[node] ?? 0;
   }
 
+  getNode(position: number): number | undefined {
+    return this.#nodes[position];
+  }
+
   getTarget(edge: number): number {
     return this.#targets[edge] ?? 0;
   }
 
   /**
    * Adds an edge, unless it would close a cycle.
-   * @returns undefined if it was added; otherwise the edges of a shortest path from `to` to `from`
+   * @param length of the edge in a path; 0 for edges of which any number is as easy to read as one
+   * @returns undefined if it was added; otherwise the edges of a short path from `to` to `from`
    */
-  add(from: number, to: number): readonly number[] | undefined {
+  add(from: number, to: number, length: 0 | 1 = 1): readonly number[] | undefined {
     this.steps++;
     if (from === to) return [];
     const edge = this.edgeCount;
@@ -58,6 +66,7 @@ export class IncrementalOrder {
       this.#targets = growInts(this.#targets);
       this.#previousEdges = growInts(this.#previousEdges);
     }
+    this.#isFree[edge] = length === 0;
     this.#sources[edge] = from;
     this.#targets[edge] = to;
     this.#previousEdges[edge] = this.#lastEdges[to] ?? NO_EDGE;
@@ -79,14 +88,23 @@ export class IncrementalOrder {
     const visitedBy = this.#visitedBy;
     const start = this.getPosition(to);
     const ancestors = [from];
-    for (const node of ancestors) {
-      if (visitedBy[to] !== NO_EDGE) break;
-      for (let edge = this.#lastEdges[node] ?? NO_EDGE; edge !== NO_EDGE; edge = this.#previousEdges[edge] ?? NO_EDGE) {
+    // Breadth-first, except that nodes behind free edges go first.
+    const queue = [from];
+    const urgent: number[] = [];
+    for (let next = 0; visitedBy[to] === NO_EDGE; ) {
+      const node = urgent.pop() ?? queue[next++];
+      if (node === undefined) break;
+      for (
+        let edge = this.#lastEdges[node] ?? NO_EDGE;
+        edge !== NO_EDGE;
+        edge = this.#previousEdges[edge] ?? NO_EDGE
+      ) {
         this.steps++;
         const source = this.#sources[edge] ?? 0;
         if (this.getPosition(source) < start || visitedBy[source] !== NO_EDGE) continue;
         visitedBy[source] = edge;
         ancestors.push(source);
+        (this.#isFree[edge] ? urgent : queue).push(source);
       }
     }
     const path = visitedBy[to] === NO_EDGE ? undefined : this.#tracePath(to, from);
@@ -115,6 +133,7 @@ export class IncrementalOrder {
       if (this.#visitedBy[node] === NO_EDGE) place(node, free--);
     }
     for (const [index, node] of ancestors.entries()) place(node, start + index);
+    this.firstMoved = Math.min(this.firstMoved, start);
     this.steps += Math.floor((end - start) / SHIFTS_PER_STEP);
   }
 }

@@ -63,7 +63,7 @@ export class OrderSearch {
   /** @param kind `transitive` for an order that needs no explanation, such as real time */
   addFact(from: number, to: number, kind: 'direct' | 'transitive' = 'direct'): void {
     if (this.#contradiction !== undefined) return;
-    const path = this.order.add(from, to);
+    const path = this.order.add(from, to, kind === 'direct' ? 1 : 0);
     if (path === undefined) this.#origins.push(kind === 'direct' ? FACT : TRANSITIVE_FACT);
     else this.#contradiction = this.#addCycle(createConflict(), { from, to }, path);
   }

@@ -104,7 +104,9 @@ class VersionGraph {
     const { versions } = key;
     const successors = findSuccessors(key);
     const followers = new Set(successors.values());
-    const ends = new Map(versions.map((version) => [version, this.#addVersion(version, successors.get(version))]));
+    const ends = new Map(
+      versions.map((version) => [version, this.#addVersion(version, successors.get(version))]),
+    );
     const [initialLast, ...runs] = versions
       .filter((version) => !followers.has(version))
       .map((first) => {
@@ -117,7 +119,12 @@ class VersionGraph {
       const firstCommit = must(first.writer, 'writer');
       this.#addOverwrite(initial, must(ends.get(initial), 'end of a version'), firstCommit);
       const end = must(ends.get(last), 'end of a version');
-      return { begin: this.#getBegin(firstCommit), firstCommit, lastCommit: must(last.writer, 'writer'), end };
+      return {
+        begin: this.#getBegin(firstCommit),
+        firstCommit,
+        lastCommit: must(last.writer, 'writer'),
+        end,
+      };
     });
   }
 
@@ -188,26 +195,44 @@ function listPrecedences(earlier: Run, later: Run): readonly Precedence[] {
   ];
 }
 
-/** Yields a choice for two runs of a key that overlap in the current order, until no runs do. */
-function* listOverlaps(runsByKey: readonly Run[][], order: IncrementalOrder): Generator<Choice, undefined> {
+/**
+ * Walks along the order, and yields a choice wherever a run begins before the previous one of its key has ended.
+ * It goes back as far as a choice has moved nodes. Choices thus come in the order of time, and a dead end undoes
+ * only recent ones.
+ */
+function* listOverlaps(
+  runsByKey: readonly (readonly Run[])[],
+  order: IncrementalOrder,
+): Generator<Choice, undefined> {
   const at = (node: number): number => order.getPosition(node);
-  const precedes = (a: Run, b: Run): boolean => at(a.lastCommit) < at(b.begin) && at(a.end) < at(b.firstCommit);
   const getMiddle = (run: Run): number => at(run.firstCommit) + Math.max(at(run.lastCommit), at(run.end));
-  // The number of keys in a row that had no overlap.
-  let cleanCount = 0;
-  for (let keyIndex = 0; cleanCount < runsByKey.length; ) {
-    const runs = must(runsByKey[keyIndex], 'key').sort((a, b) => at(a.firstCommit) - at(b.firstCommit));
-    order.steps += runs.length;
-    cleanCount++;
-    for (let index = 1; index < runs.length; index++) {
-      const [a, b] = [must(runs[index - 1], 'run'), must(runs[index], 'run')];
-      if (precedes(a, b) || precedes(b, a)) continue;
-      cleanCount = 0;
-      const alternatives = [listPrecedences(a, b), listPrecedences(b, a)];
-      // Try first the order that moves the runs less.
-      yield { alternatives: getMiddle(a) <= getMiddle(b) ? alternatives : alternatives.reverse(), subjects: [] };
+  // For each node, the runs that it starts, each with the runs of its key that have been passed.
+  const starts: { readonly run: Run; readonly passed: Run[] }[][] = [];
+  for (const runs of runsByKey) {
+    const passed: Run[] = [];
+    for (const run of runs) {
+      while (starts.length <= run.firstCommit) starts.push([]);
+      starts[run.firstCommit]?.push({ run, passed });
     }
-    if (cleanCount > 0) keyIndex = (keyIndex + 1) % runsByKey.length;
+  }
+  const trail: { readonly position: number; readonly passed: Run[] }[] = [];
+  for (let position = 0; order.getNode(position) !== undefined; position++) {
+    order.steps++;
+    for (const { run, passed } of starts[order.getNode(position) ?? 0] ?? []) {
+      const last = passed.at(-1);
+      if (last === undefined || (at(last.lastCommit) < at(run.begin) && at(last.end) < position)) {
+        passed.push(run);
+        trail.push({ position, passed });
+        continue;
+      }
+      // Try first the order that moves the runs less.
+      const [first, second] = getMiddle(last) <= getMiddle(run) ? [last, run] : [run, last];
+      order.firstMoved = position;
+      yield { alternatives: [listPrecedences(first, second), listPrecedences(second, first)], subjects: [] };
+      position = order.firstMoved - 1;
+      while ((trail.at(-1)?.position ?? -1) > position) trail.pop()?.passed.pop();
+      break;
+    }
   }
   return undefined;
 }

@@ -24,6 +24,7 @@ export function checkAvailability(trace: TraceIndex, options: AvailabilityOption
   const seen = `${answeredRequests.length} of ${formatCount(requests.length, 'operation')} answered`;
   if (!hasIntactMajority)
     return { verdict: vacuous('faults touched a majority of some key’s replicas'), seen };
+  if (requests.length === 0) return { verdict: vacuous('no client sent a request'), seen };
   // Cross-multiply to compare the fractions exactly.
   const meetsMinShare =
     answeredRequests.length * minShare.denominator >= minShare.numerator * requests.length;

@@ -47,7 +47,14 @@ export class AppendedList {
   addAppend(transactionId: number, element: Json): Append | undefined {
     const elementId = toMapKey(element);
     if (this.#appends.has(elementId)) return undefined;
-    const append = { transactionId, key: this.key, element, previous: undefined, isFinal: true, isObserved: false };
+    const append = {
+      transactionId,
+      key: this.key,
+      element,
+      previous: undefined,
+      isFinal: true,
+      isObserved: false,
+    };
     this.#appends.set(elementId, append);
     return append;
   }

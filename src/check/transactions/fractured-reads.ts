@@ -30,7 +30,10 @@ function createAnomaly(
   return anomalies.all()[0];
 }
 
-export function findFracturedListRead(lists: Lists, transactions: readonly Transaction[]): Anomaly | undefined {
+export function findFracturedListRead(
+  lists: Lists,
+  transactions: readonly Transaction[],
+): Anomaly | undefined {
   for (const [reader, transaction] of transactions.entries()) {
     if (!hasKnownReads(transaction)) continue;
     const seenWriters = new Set<number>();

@@ -21,7 +21,11 @@ export function findListAnomalies(lists: Lists, transactions: readonly Transacti
         (reader) => `${reader} does not read what it appended itself`,
       );
     if (contradiction === 'future read')
-      anomalies.add(contradiction, [transactionId], (reader) => `${reader} reads an element that it appends only later`);
+      anomalies.add(
+        contradiction,
+        [transactionId],
+        (reader) => `${reader} reads an element that it appends only later`,
+      );
     if (contradiction === 'non-repeatable read')
       anomalies.add(
         contradiction,
@@ -59,7 +63,8 @@ function checkOrderAndAddReaders(
       reportWrongElements(list, readList, transactionId, transactions, anomalies);
     }
     // A list that ends with the transaction's own append depends on others only through that append.
-    else if (list.findAppend(readList.at(-1))?.transactionId !== transactionId) list.addReader(readList.length, transactionId);
+    else if (list.findAppend(readList.at(-1))?.transactionId !== transactionId)
+      list.addReader(readList.length, transactionId);
   }
 }
 
@@ -76,19 +81,28 @@ function reportWrongElements(
     const append = findAppend(element);
     const formatRead = (reader: string) => `${reader} reads ${formatValue(element)} from ${formatValue(key)}`;
     if (append === undefined) {
-      anomalies.add('fabricated element', [readerId], (reader) => `${formatRead(reader)}, which nobody appended`);
+      anomalies.add(
+        'fabricated element',
+        [readerId],
+        (reader) => `${formatRead(reader)}, which nobody appended`,
+      );
       continue;
     }
     const { transactionId: writerId, previous } = append;
     if (earlierAppends.has(append))
-      anomalies.add('duplicate element', [readerId], (reader) => `${reader} reads an element of ${formatValue(key)} twice`);
+      anomalies.add(
+        'duplicate element',
+        [readerId],
+        (reader) => `${reader} reads an element of ${formatValue(key)} twice`,
+      );
     if (previous !== undefined && !earlierAppends.has(previous)) {
       const explain = (writer: string, reader: string) =>
         `${formatRead(reader)} without ${formatValue(previous.element)} before it, which ${writer} appended first`;
       anomalies.add('reordered appends', [writerId, readerId], explain);
     }
     if (transactions[writerId]?.operation.outcome === 'failed') {
-      const explain = (writer: string, reader: string) => `${formatRead(reader)}, and ${writer}, which appended it, failed`;
+      const explain = (writer: string, reader: string) =>
+        `${formatRead(reader)}, and ${writer}, which appended it, failed`;
       anomalies.add('G1a aborted read', [writerId, readerId], explain);
     }
     earlierAppends.add(append);

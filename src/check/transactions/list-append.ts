@@ -1,10 +1,10 @@
 import { isList, type Json } from '../../base/lib/json.ts';
+import { type IsolationLevel, includesLevel } from '../models/isolation.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../models/object-model.ts';
 import { judgeEach } from '../models/verdicts.ts';
-import { findFracturedListRead } from './fractured-reads.ts';
-import { type IsolationLevel, includesLevel } from '../models/isolation.ts';
 import { collectLists } from './appended-list.ts';
 import { findCycleAnomalies } from './cycle-anomaly.ts';
+import { findFracturedListRead } from './fractured-reads.ts';
 import { findListAnomalies } from './list-anomalies.ts';
 import { buildListGraph, listListVersions } from './list-dependencies.ts';
 import { isStepList, toTransaction } from './transaction.ts';
@@ -29,7 +29,9 @@ export const listAppend = {
     // Without any append, lists that were read tell it from `rw-register`.
     (operations.some(({ input, output }) => hasAppend(output ?? input)) ||
       (operations.every(({ input, output }) => isStepList(output ?? input, ['r'])) &&
-        operations.some(({ output }) => isStepList(output, ['r']) && output.some(([, , value]) => isList(value))))),
+        operations.some(
+          ({ output }) => isStepList(output, ['r']) && output.some(([, , value]) => isList(value)),
+        ))),
   judge: (histories, options) => judgeEach(histories, (operations) => judgeTransactions(operations, options)),
 } as const satisfies ObjectModel;
 
@@ -49,7 +51,8 @@ function judgeTransactions(operations: ObjectHistory, options: ModelOptions): Mo
   const isProven = (level: IsolationLevel): boolean =>
     SERIAL_LEVELS.some(
       (serial) =>
-        includesLevel(serial, level) && !anomalies.some(({ forbiddenBy }) => includesLevel(serial, forbiddenBy)),
+        includesLevel(serial, level) &&
+        !anomalies.some(({ forbiddenBy }) => includesLevel(serial, forbiddenBy)),
     );
   const findFracturedRead = () => findFracturedListRead(lists, transactions);
   const listKeys = () => listListVersions(lists, transactions);

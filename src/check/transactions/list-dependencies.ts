@@ -29,12 +29,16 @@ export function buildListGraph(lists: Lists, transactions: readonly Transaction[
 function findCommitted(lists: Lists, transactions: readonly Transaction[]): readonly boolean[] {
   const isCommitted = transactions.map(({ operation }) => operation.outcome === 'ok');
   for (const list of lists.values())
-    for (const { transactionId, isObserved } of list.appends) if (isObserved) isCommitted[transactionId] = true;
+    for (const { transactionId, isObserved } of list.appends)
+      if (isObserved) isCommitted[transactionId] = true;
   return isCommitted;
 }
 
 /** Returns the versions of each list: those that were read in their order, and then the others. */
-export function listListVersions(lists: Lists, transactions: readonly Transaction[]): readonly VersionedKey[] {
+export function listListVersions(
+  lists: Lists,
+  transactions: readonly Transaction[],
+): readonly VersionedKey[] {
   const isCommitted = findCommitted(lists, transactions);
   return [...lists.values()].map(({ longestRead, readersByLength, findAppend, appends }) => {
     const getReaders = (length: number): readonly number[] => readersByLength.get(length) ?? [];
@@ -47,7 +51,12 @@ export function listListVersions(lists: Lists, transactions: readonly Transactio
     }
     const orderedCount = versions.length;
     for (const { transactionId, isFinal, isObserved } of appends)
-      if (isFinal && !isObserved && isCommitted[transactionId] && transactionId !== versions[orderedCount - 1]?.writer)
+      if (
+        isFinal &&
+        !isObserved &&
+        isCommitted[transactionId] &&
+        transactionId !== versions[orderedCount - 1]?.writer
+      )
         versions.push({ writer: transactionId, readers: [] });
     return { versions, orderedCount };
   });

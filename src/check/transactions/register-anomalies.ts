@@ -1,5 +1,5 @@
-import { isCommonDefault } from '../json-shapes.ts';
 import type { Json } from '../../base/lib/json.ts';
+import { isCommonDefault } from '../json-shapes.ts';
 import { type Anomaly, AnomalyList } from './anomaly.ts';
 import { findVersion, type Registers, type Version } from './register-history.ts';
 import { hasKnownReads, isRead, type Step, type Transaction, toMapKey } from './transaction.ts';
@@ -25,7 +25,8 @@ export function findRegisterAnomalies(
       if (lastAccess !== undefined) reportInternalAnomaly(step, lastAccess, transactionId, anomalies);
       const version = findVersion(registers, key, value);
       if (version === undefined) reportFabricatedValue(registers, step, transactionId, anomalies);
-      else if (version.writer !== transactionId) reportDirtyRead(version, transactionId, transactions, anomalies);
+      else if (version.writer !== transactionId)
+        reportDirtyRead(version, transactionId, transactions, anomalies);
       else if (!hasWritten) {
         const explain = (reader: string) => `${reader} ${formatRead(key, value)}, which it writes only later`;
         anomalies.add('future read', [transactionId], explain);
@@ -60,13 +61,22 @@ function reportInternalAnomaly(
   }
 }
 
-function reportFabricatedValue(registers: Registers, [, key, value]: Step, reader: number, anomalies: AnomalyList): void {
+function reportFabricatedValue(
+  registers: Registers,
+  [, key, value]: Step,
+  reader: number,
+  anomalies: AnomalyList,
+): void {
   const startsEmpty = registers.get(toMapKey(key))?.initial.value === null;
   const hint =
     startsEmpty && isCommonDefault(value)
       ? ` (${JSON.stringify(value)} was answered for a key without a value; expected null)`
       : '';
-  anomalies.add('fabricated value', [reader], (name) => `${name} ${formatRead(key, value)}, which nobody wrote${hint}`);
+  anomalies.add(
+    'fabricated value',
+    [reader],
+    (name) => `${name} ${formatRead(key, value)}, which nobody wrote${hint}`,
+  );
 }
 
 /** Reports a read of a version that was aborted or that its own transaction overwrote. */

@@ -24,13 +24,15 @@ export function buildRegisterGraph(
   const addWrite = (version: Version): number => versions.push(version) - 1;
   // A write with an unknown outcome counts as committed if somebody read it.
   const hasCommitted = ({ writer, readers, laterReaders }: Version): boolean =>
-    writer !== undefined && (transactions[writer]?.operation.outcome === 'ok' || readers.length + laterReaders.length > 0);
+    writer !== undefined &&
+    (transactions[writer]?.operation.outcome === 'ok' || readers.length + laterReaders.length > 0);
   for (const register of registers.values()) {
     for (const version of [register.initial, ...register.versions.values()]) {
       const writeIndex = addWrite(version);
       if (version.writer !== undefined) {
         for (const reader of version.readers) graph.addEdge(version.writer, reader, writeRead, writeIndex);
-        for (const reader of version.laterReaders) graph.addEdge(version.writer, reader, writeRead, writeIndex);
+        for (const reader of version.laterReaders)
+          graph.addEdge(version.writer, reader, writeRead, writeIndex);
       }
       // Whoever overwrote the version comes after both its writer and its readers.
       for (const [rank, nextVersion] of version.successors.filter(hasCommitted).entries()) {

@@ -2,9 +2,10 @@
  * Indexes an `rw-register` history by version: which transaction wrote each value, which read it, and which
  * versions are known to follow it. Transactions are identified by their index in call order.
  */
-import type { VersionedKey } from '../order/serial-order.ts';
+
 import type { Json } from '../../base/lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
+import type { VersionedKey } from '../order/serial-order.ts';
 import { hasKnownReads, isRead, type Transaction, toMapKey } from './transaction.ts';
 
 /** One value of a register. Each value may be written to a register only once. */
@@ -110,9 +111,13 @@ export function listRegisterVersions(
   // A transaction with an unknown outcome counts as committed if any of its writes was read.
   const isCommitted = transactions.map(({ operation }) => operation.outcome === 'ok');
   for (const { versions } of registers.values())
-    for (const { writer = 0, readers } of versions.values()) if (readers.length > 0) isCommitted[writer] = true;
+    for (const { writer = 0, readers } of versions.values())
+      if (readers.length > 0) isCommitted[writer] = true;
   return [...registers.values()].map(({ initial, versions }) => ({
-    versions: [initial, ...[...versions.values()].filter(({ writer = 0, isFinal }) => isFinal && isCommitted[writer])],
+    versions: [
+      initial,
+      ...[...versions.values()].filter(({ writer = 0, isFinal }) => isFinal && isCommitted[writer]),
+    ],
     orderedCount: 1,
   }));
 }

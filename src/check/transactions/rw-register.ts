@@ -29,7 +29,9 @@ export const rwRegister = {
 } as const satisfies ObjectModel;
 
 function judgeTransactions(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
-  const transactions = operations.map((operation) => toTransaction(operation, STEP_VERBS, EXAMPLE_FOR_ERRORS));
+  const transactions = operations.map((operation) =>
+    toTransaction(operation, STEP_VERBS, EXAMPLE_FOR_ERRORS),
+  );
   const registers = collectRegisters(transactions, (key) =>
     getInitialRegister(options, operations[0]?.key, formatRegisterName(key)),
   );

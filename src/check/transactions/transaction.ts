@@ -1,6 +1,7 @@
 /** Parses a `txn` operation into a list of read and write steps. Shared by the transaction models. */
-import { isPresent } from '../json-shapes.ts';
+
 import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
+import { isPresent } from '../json-shapes.ts';
 import { createValueError } from '../models/expect-value.ts';
 import type { ClientOperation } from '../operation.ts';
 

@@ -33,7 +33,8 @@ export function judgeIsolation(evidence: IsolationEvidence, options: ModelOption
     getOrAdd(verdicts, level, () => judgeLevel(evidence, level, options));
   const heldIndex = LEVEL_CHAIN.findLastIndex((level) => judge(level).kind === 'holds');
   const [held, nextLevel] = [LEVEL_CHAIN[heldIndex], LEVEL_CHAIN[heldIndex + 1]];
-  const levelText = held === undefined ? 'no isolation level held' : `strongest isolation level that held: ${held}`;
+  const levelText =
+    held === undefined ? 'no isolation level held' : `strongest isolation level that held: ${held}`;
   if (nextLevel === undefined)
     return includesLevel(promised, STRONGEST_LEVEL) ? holds : { kind: 'holds', note: levelText };
   // The violation of the weakest level is the most severe one, and the easiest to understand.
@@ -48,7 +49,11 @@ export function judgeIsolation(evidence: IsolationEvidence, options: ModelOption
   return { kind: 'holds', note: `${levelText}; the next level ${nextText}` };
 }
 
-function judgeLevel(evidence: IsolationEvidence, level: IsolationLevel, { budget }: ModelOptions): ModelVerdict {
+function judgeLevel(
+  evidence: IsolationEvidence,
+  level: IsolationLevel,
+  { budget }: ModelOptions,
+): ModelVerdict {
   const { base, respects } = defineLevel(level);
   // An anomaly is the more severe, the weaker the level that already forbids it.
   const anomaly =
@@ -57,15 +62,26 @@ function judgeLevel(evidence: IsolationEvidence, level: IsolationLevel, { budget
       (a, b) => LEVEL_CHAIN.indexOf(b.forbiddenBy) - LEVEL_CHAIN.indexOf(a.forbiddenBy),
     ) ?? (level === 'monotonic-atomic-view' ? evidence.findFracturedRead() : undefined);
   if (anomaly !== undefined)
-    return createBrokenVerdict(anomaly.name, `${anomaly.name}: ${anomaly.why}`, anomaly.operations, anomaly.cycle);
+    return createBrokenVerdict(
+      anomaly.name,
+      `${anomaly.name}: ${anomaly.why}`,
+      anomaly.operations,
+      anomaly.cycle,
+    );
   if (!includesLevel(level, 'snapshot-isolation') || evidence.isProven(level)) return holds;
   const hasSnapshots = base === 'snapshot-isolation';
   const operations = evidence.transactions.map(({ operation }) => operation);
   const result = findSerialOrder(operations, evidence.listKeys(), { hasSnapshots, respects }, budget?.steps);
   if (result.kind !== 'impossible')
-    return result.kind === 'found' ? holds : undecided('the search for an order of the writes came to its limit');
+    return result.kind === 'found'
+      ? holds
+      : undecided('the search for an order of the writes came to its limit');
   const name = hasSnapshots ? 'no order of snapshots' : 'no serial order';
-  const condition = { nothing: '', sessions: ' that keeps the order of each process', 'real-time': ' in real time' };
+  const condition = {
+    nothing: '',
+    sessions: ' that keeps the order of each process',
+    'real-time': ' in real time',
+  };
   const why = `${name}: no order${condition[respects]} explains what these transactions read and wrote`;
   return createBrokenVerdict(name, why, result.operations);
 }

@@ -75,7 +75,7 @@ function addMergeNote({ result, ...history }: CheckedHistory): CheckedHistory {
 
 /** Converts a checked history to its `--json` output. */
 function toHistoryJson({ name, result }: CheckedHistory): { readonly [name: string]: Json } {
-  const { model, operations, keys, verdict, notes } = result;
+  const { model, operations, keys, verdict, notes, passesWith } = result;
   const commonFields = {
     file: name,
     model,
@@ -92,6 +92,7 @@ function toHistoryJson({ name, result }: CheckedHistory): { readonly [name: stri
     ...commonFields,
     why,
     anomaly,
+    ...(passesWith === undefined ? {} : { passesWith }),
     witness: toOperationsJson(witness, rows?.operations),
     ...(longest === undefined ? {} : { longest: toOperationsJson(longest, rows?.longest) }),
   };

@@ -1,4 +1,5 @@
 import { statSync } from 'node:fs';
+import { GzipTextDecoder } from '../../base/os/decode-gzip.ts';
 import { readInChunks } from '../../base/os/read-in-chunks.ts';
 import { badInput, type UserError } from '../../base/os/user-error.ts';
 import { EventReader, looksLikeHistory } from '../../check/formats/event-reader.ts';
@@ -45,7 +46,8 @@ export class HistoryReader {
     const reader = new EventReader(this.table, linesBefore + 1);
     const sizeBefore = this.table.size;
     let isFirstChunk = true;
-    readInChunks(path, EXPECTED_INPUT, (chunk) => {
+    const onChunk = (chunk: string): void => {
+      if (chunk === '') return;
       if (isFirstChunk) this.#head = chunk.slice(0, HEAD_LENGTH);
       reader.push(chunk);
       // Size the table once, from the first chunk, so that it need not grow repeatedly.
@@ -54,7 +56,8 @@ export class HistoryReader {
         this.table.reserve(sizeBefore + estimateEventCount(path, eventsPerCharacter));
       }
       isFirstChunk = false;
-    });
+    };
+    readInChunks(path, EXPECTED_INPUT, onChunk, new GzipTextDecoder(onChunk));
     reader.finish();
   }
 
@@ -84,9 +87,8 @@ export class HistoryReader {
 
 /**
  * Estimates the number of events in a file from the density of its first chunk. Returns 0 for stdin.
- * @param eventsPerCharacter NaN for an empty file
  */
 function estimateEventCount(path: string, eventsPerCharacter: number): number {
   const size = path === '-' ? 0 : statSync(path).size;
-  return Math.ceil(RESERVE_FACTOR * size * (eventsPerCharacter || 0));
+  return Math.ceil(RESERVE_FACTOR * size * eventsPerCharacter);
 }

@@ -13,9 +13,9 @@ export interface InputFile {
 
 /** File and folder names to skip when scanning a folder. */
 const IGNORED_NAMES =
-  /^\.|^(readme|license|node_modules)\b|\.(md|html?|png|svg|jpe?g|gif|pdf|gz|zip|tar|fressian|jepsen|ts|js|go|py|clj)$/i;
+  /^\.|^(readme|license|node_modules)\b|\.(md|html?|png|svg|jpe?g|gif|pdf|tgz|zip|tar|fressian|jepsen|ts|js|go|py|clj)(\.gz)?$/i;
 /** Jepsen writes the same history in several formats. Of these, only the first that exists is read. */
-const JEPSEN_HISTORY_NAMES = ['history.edn', 'history.txt'];
+const JEPSEN_HISTORY_NAMES = ['history.edn', 'history.edn.gz', 'history.txt', 'history.txt.gz'];
 
 /** Expands the path arguments of `check` to files. Folders are scanned recursively, in name order. */
 export function findInputs(paths: readonly string[]): readonly InputFile[] {

@@ -4,6 +4,7 @@ import type { ModelName } from '../../check/judge-model.ts';
 import { ISOLATION_LEVELS } from '../../check/models/isolation.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
 import { defineCommand, switchFlag, textFlag } from '../flags.ts';
+import { parseConsistencyModels } from '../parse-levels.ts';
 
 /** Repeats `modelNames`, so that `--help` need not load the checkers. A test keeps the two in sync. */
 export const MODELS = [
@@ -27,6 +28,16 @@ export const MODELS = [
   'overdraft-bank',
   'list-append',
   'rw-register',
+  'sequential',
+  'read-your-writes',
+  'monotonic-reads',
+  'monotonic-writes',
+  'echo',
+  'unique-ids',
+  'broadcast',
+  'g-counter',
+  'pn-counter',
+  'kafka',
 ] as const satisfies readonly ModelName[];
 
 /** The `check` command: checks histories of client operations recorded from another system. */
@@ -45,10 +56,8 @@ export const checkCommand = defineCommand({
         requiresArg: true,
         describe: 'kind of object that was tested; guessed from the operations if not given',
       })
-      .option(
-        'initial',
-        textFlag('value before the first write; for registers, guessed from the first reads'),
-      )
+      .option('initial', textFlag('value before the first write; for registers, nothing or 0 if not given'))
+      .option('initial-from-reads', switchFlag('start each register with what its first read found'))
       .option('absent', {
         type: 'string',
         describe: 'value that a get returns for a missing key, such as ""',
@@ -62,11 +71,16 @@ export const checkCommand = defineCommand({
         type: 'boolean',
         describe: 'treat a failed cas as a read of another value; on for Jepsen logs',
       })
+      .option('nil-is-unknown', switchFlag('treat a read of nil as one without a result, as Knossos does'))
+      .option('fail-is-unknown', switchFlag('treat a failed operation as one that may have happened'))
+      .option('text-is-number', switchFlag('treat the text "4" and the number 4 as the same value'))
       .option('isolation', {
         choices: ISOLATION_LEVELS,
         requiresArg: true,
         describe: 'isolation level of transactions; strict-serializable if not given',
       })
+      .option('consistency-models', textFlag('isolation levels as a list with commas, as in Elle'))
+      .conflicts('isolation', 'consistency-models')
       .option('merge', {
         type: 'boolean',
         describe: 'merge all files into one history by time; detected if not given',
@@ -84,14 +98,16 @@ export const checkCommand = defineCommand({
           'Exit status: 0 correct, 1 incorrect, 2 undecided, 3 no history, 64 bad usage.',
         ].join('\n'),
       ),
-  run: async ({ history = [], initial, absent, report, ...flags }) => {
+  run: async ({ history = [], initial, absent, report, consistencyModels, ...flags }) => {
     // Before parsing, each `-` was replaced with `STANDARD_INPUT`, since yargs would have dropped it.
     const paths = history.map((path) => (path === STANDARD_INPUT ? '-' : path));
     if (paths.length === 0)
       throw badUsage('missing argument: history files, folders, or - for the standard input');
     const { check } = await import('../check/check.ts');
     const values = { initial: parseJsonOrText(initial), absent: parseJsonOrText(absent) };
-    return check({ ...flags, ...values, paths, reportPath: report });
+    const isolation =
+      consistencyModels === undefined ? flags.isolation : parseConsistencyModels(consistencyModels);
+    return check({ ...flags, ...values, isolation, paths, reportPath: report });
   },
 });
 

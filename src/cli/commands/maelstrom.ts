@@ -1,3 +1,4 @@
+import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { TOPOLOGIES, WORKLOAD_NAMES } from '../../sim/scenario/maelstrom/call-workload.ts';
 import {
@@ -9,13 +10,16 @@ import {
   textFlagWithDefault,
 } from '../flags.ts';
 
+const MAX_PORT = 65_535;
+const DEFAULT_NODE_COUNT = '5';
+
 /** The `maelstrom test` command: simulates a program written for Jepsen's Maelstrom, with the same flags. */
 export const maelstromCommand = defineCommand({
   command: 'maelstrom [action] [args..]',
   describe: 'test programs that were written for Maelstrom',
   builder: (parser) =>
     parser
-      .positional('action', { type: 'string', describe: 'action to take; must be test' })
+      .positional('action', { type: 'string', describe: 'test, or serve to show the last run in a browser' })
       .positional('args', { type: 'string', array: true, describe: 'arguments of the program, after --' })
       .option('workload', {
         alias: 'w',
@@ -23,7 +27,11 @@ export const maelstromCommand = defineCommand({
         choices: WORKLOAD_NAMES,
       })
       .option('bin', textFlag('program that runs a node'))
-      .option('node-count', textFlagWithDefault('number of nodes, n0 to nN', '5'))
+      .option(
+        'node-count',
+        textFlag('number of nodes, from n0 on; overrides --nodes', `"${DEFAULT_NODE_COUNT}"`),
+      )
+      .option('nodes', textFlag('names of the nodes, such as n1,n2,n3'))
       .option('time-limit', textFlagWithDefault('seconds in which clients send requests', '60'))
       .option('rate', textFlagWithDefault('requests per second, across all clients', '5'))
       .option('concurrency', textFlagWithDefault('number of clients; 3n means three per node', '1n'))
@@ -41,7 +49,7 @@ export const maelstromCommand = defineCommand({
       .option('availability', textFlag('share of requests that must succeed: 0 to 1, or "total" for all'))
       .option(
         'consistency-models',
-        textFlagWithDefault('isolation level of transactions', 'strict-serializable'),
+        textFlagWithDefault('isolation levels of transactions, with commas', 'strict-serializable'),
       )
       .option('key-count', textFlagWithDefault('number of keys that transactions use at a time', '10'))
       .option('max-txn-length', textFlagWithDefault('maximum number of steps in a transaction', '4'))
@@ -49,6 +57,7 @@ export const maelstromCommand = defineCommand({
       .option('test-count', textFlagWithDefault('number of runs, each with the next seed', '1'))
       .option('seed', textFlagWithDefault('random seed of the first run', '1'))
       .option('out', textFlagWithDefault('folder for the files of each run', DEFAULT_OUT))
+      .option('port', textFlagWithDefault('for serve: port on 127.0.0.1; 0: any free port', '0'))
       .option('log-stderr', switchFlag('print what nodes write to stderr'))
       // Maelstrom logs sends and receipts separately. The trace has both, so either flag turns it on.
       .option('log-net-send', switchFlag('write each message to trace.ndjson'))
@@ -63,12 +72,19 @@ export const maelstromCommand = defineCommand({
         ),
       ),
   run: async ({ action, args = [], bin, ...flags }) => {
+    if (action === 'serve') {
+      const port = parseInteger(flags.port, '--port', 0, MAX_PORT);
+      const { findLatestRun } = await import('../maelstrom/latest-run.ts');
+      const { playInBrowser } = await import('../play/play-in-browser.ts');
+      return playInBrowser({ target: findLatestRun(flags.out), seed: undefined, changes: [], port });
+    }
     if (action !== 'test')
       throw badUsage(
-        `${action === undefined ? 'missing action' : `unknown action '${action}'`}; allowed: maelstrom test`,
+        `${action === undefined ? 'missing action' : `unknown action '${action}'`}; allowed: maelstrom test, maelstrom serve`,
       );
     if (bin === undefined) throw badUsage('missing --bin FILE, the executable that runs a node');
     const { runMaelstromTests } = await import('../maelstrom/test-programs.ts');
-    return runMaelstromTests({ ...flags, bin, args });
+    const nodeCount = flags.nodeCount ?? (flags.nodes === undefined ? DEFAULT_NODE_COUNT : undefined);
+    return runMaelstromTests({ ...flags, nodeCount, bin, args });
   },
 });

@@ -1,10 +1,9 @@
 /** Reads the settings of `serve` and `cluster` from flags, `ORRERY_*` variables and a config file. */
-import { readFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { parseDocument } from 'yaml';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { parseInteger } from '../../base/os/parse-number.ts';
-import { explainFileError } from '../../base/os/system-error.ts';
+import { readText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { Configuration, ConfigurationSource } from '../../store/server/configuration.ts';
 import { readConfiguration, toKebabCase } from '../../store/server/configuration.ts';
@@ -131,7 +130,7 @@ function readEnvironment(environment: NodeJS.ProcessEnv): ConfigurationSource {
 
 /** Reads a YAML or JSON config file. Keys may be in kebab case, like flags, or in camel case. */
 function readConfigFile(path: string): ConfigurationSource {
-  const document = parseDocument(explainFileError(path, () => readFileSync(path, 'utf8')));
+  const document = parseDocument(readText(path, 'configuration'));
   const [error] = document.errors;
   // Keep only the first line: the rest quotes the file, which may contain a token.
   if (error !== undefined) throw badInput(`${path}: ${error.message.split('\n')[0]}`);

@@ -1,8 +1,9 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
 import { quote } from '../../base/os/quote.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { ISOLATION_LEVELS } from '../../sim/scenario/file/expectation-fields.ts';
 import type { TopologyName, WorkloadName } from '../../sim/scenario/maelstrom/call-workload.ts';
+import { listNodeNames } from '../../sim/scenario/maelstrom/node-names.ts';
+import { parseConsistencyModels } from '../parse-levels.ts';
 
 /** The flags of `maelstrom test`, which mirror those of Jepsen's Maelstrom. Numbers are still unparsed. */
 export interface MaelstromOptions {
@@ -12,7 +13,9 @@ export interface MaelstromOptions {
   /** The same path, relative to the scenario file. */
   readonly program: string;
   readonly args: readonly string[];
-  readonly nodeCount: string;
+  /** If undefined, `nodes` is set. */
+  readonly nodeCount: string | undefined;
+  readonly nodes: string | undefined;
   readonly timeLimit: string;
   readonly rate: string;
   readonly concurrency: string;
@@ -39,15 +42,19 @@ const MAX_LATENCY_MS = 100_000;
 /** Converts Maelstrom's flags to the fields of an equivalent scenario file, or throws a `UserError`. */
 export function createScenarioFile(options: MaelstromOptions): object {
   const { workload, bin, args, program, topology, nemesis, availability } = options;
-  const nodes = parseInteger(options.nodeCount, '--node-count', 1, MAX_COUNT);
-  const rate = parseInteger(options.rate, '--rate', 0, MAX_RATE);
+  const { nodes, firstNode } = parseNodes(options);
+  const rate = parseDecimal(options.rate, '--rate', 0, MAX_RATE);
   const clients = parseConcurrency(options.concurrency, nodes);
-  const isolation = parseConsistencyModel(options.consistencyModels);
+  const isolation = parseConsistencyModels(options.consistencyModels);
   const nemesisIntervalTicks = parseSecondsToTicks(options.nemesisInterval, '--nemesis-interval');
   const isTransactional = workload.startsWith('txn-');
   return {
     title: `${workload} by ${[bin, ...args].join(' ')}`,
-    protocol: { command: [program, ...args].map(quote).join(' '), speaks: 'maelstrom' },
+    protocol: {
+      command: [program, ...args].map(quote).join(' '),
+      speaks: 'maelstrom',
+      ...(firstNode === 0 ? {} : { firstNode }),
+    },
     // All nodes start at tick 0.
     cluster: { nodes, starts: 0 },
     network: { latency: parseLatency(options) },
@@ -93,10 +100,20 @@ function parseLatency({ latency, latencyDist }: MaelstromOptions): unknown {
   return latencyDist === 'uniform' ? { min: 1, max: 2 * mean } : mean;
 }
 
-function parseConsistencyModel(text: string): string {
-  const model = ISOLATION_LEVELS.find((level) => level === text);
-  if (model !== undefined) return model;
-  throw badUsage(`--consistency-models is '${text}'; allowed: ${ISOLATION_LEVELS.join(', ')}`);
+function parseNodes({ nodeCount, nodes = '' }: MaelstromOptions): {
+  readonly nodes: number;
+  readonly firstNode: number;
+} {
+  if (nodeCount !== undefined)
+    return { nodes: parseInteger(nodeCount, '--node-count', 1, MAX_COUNT), firstNode: 0 };
+  const names = nodes.split(',').map((name) => name.trim());
+  const firstNode = names.includes('n0') ? 0 : 1;
+  if (
+    names.length <= MAX_COUNT &&
+    listNodeNames(names.length, firstNode).every((name) => names.includes(name))
+  )
+    return { nodes: names.length, firstNode };
+  throw badUsage(`--nodes is '${nodes}'; allowed: names from n0 or n1 on without a gap, such as n1,n2,n3`);
 }
 
 /** Converts `total` or a fraction from 0 to 1 to the scenario's `availability` syntax. */
@@ -108,7 +125,7 @@ function parseAvailability(text: string): string {
 
 /** Parses a decimal number from `min` to `max`, or throws a `UserError` that names the flag. */
 function parseDecimal(text: string, flag: string, min: number, max: number): number {
-  const value = /^\d{1,9}(\.\d{1,9})?$/.test(text) ? Number(text) : Number.NaN;
+  const value = /^(\d{1,9}\.?|\d{0,9}\.\d{1,9})(e-?\d)?$/i.test(text) ? Number(text) : Number.NaN;
   if (value >= min && value <= max) return value;
   throw badUsage(`${flag} is '${text}'; allowed: a number from ${min} to ${max}`);
 }

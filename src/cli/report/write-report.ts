@@ -1,4 +1,5 @@
 /** Writes `report.html`: a self-contained page with a run's verdicts, its explanation, and the player. */
+
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { formatCount } from '../../base/lib/words.ts';
@@ -21,6 +22,7 @@ import { formatRecordedRun, type RecordedRun } from '../../runner/recording/reco
 import { simulateStoredRecords } from '../../runner/recording/stored-records.ts';
 import { formatPage, type ReportContent, type ReportRow } from '../../runner/report/html/page.ts';
 import { formatTotal } from '../../runner/report/terminal/points.ts';
+import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
 import type { JudgedRow } from '../../runner/run/judge.ts';
 import { createRenamer } from '../../runner/run/program-names.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
@@ -89,7 +91,7 @@ function createContent(report: RunReport, folder: string): ReportContent {
     points: points === undefined ? '' : formatTotal(points),
     rows: [
       ...(points?.rows ?? []).map(createPointsRow),
-      ...judged.rows.map((row) => createClaimRow(row, renameHosts)),
+      ...withoutIdleRows(judged.rows).map((row) => createClaimRow(row, renameHosts)),
     ],
     remarks: scenario.remarks,
     headline,

@@ -8,12 +8,14 @@ import { formatCount } from '../../base/lib/words.ts';
 import { type Key, type RequestId, requestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import { checkNoFabricatedValue } from '../../check/consistency/no-fabricated-value.ts';
+import { outcomeCode } from '../../check/history/history.ts';
+import { isReadOnly, verbCode } from '../../check/history/verb.ts';
 import { checkAgreement } from '../../check/trace/agreement.ts';
 import { checkAlways } from '../../check/trace/always.ts';
 import { checkAvailability } from '../../check/trace/availability.ts';
 import { checkExpectedReads } from '../../check/trace/expected-reads.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
-import { mergeVerdicts } from '../../check/verdict.ts';
+import { mergeVerdicts, vacuous } from '../../check/verdict.ts';
 import type { CheckerName } from '../../sim/scenario/expectation.ts';
 import { parseShare } from '../../sim/scenario/file/exact-ratio.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -181,7 +183,15 @@ function createPreferenceListsFactory(
 function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
   const history = clients.history();
   const records = checkNoFabricatedRecord(trace);
-  const verdict = mergeVerdicts([toTraceVerdict(checkNoFabricatedValue(history), clients), records.verdict]);
+  // Only a successful read or compare-and-set shows a value.
+  const hasObserved = history.verb.some(
+    (code, id) => history.outcome[id] === outcomeCode.ok && (isReadOnly(code) || code === verbCode.cas),
+  );
+  const verdicts = [
+    ...(hasObserved ? [toTraceVerdict(checkNoFabricatedValue(history), clients)] : []),
+    ...(records.verdict.kind === 'undecided' ? [] : [records.verdict]),
+  ];
+  const verdict = verdicts.length === 0 ? vacuous('no value was read or stored') : mergeVerdicts(verdicts);
   const operations = formatCount(history.size, 'operation');
   // A survey is a dump of a node's final state. Without one, no records were checked.
   return { verdict, seen: trace.finalStates.length === 0 ? operations : `${operations}, ${records.seen}` };

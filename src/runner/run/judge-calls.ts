@@ -29,10 +29,15 @@ export function createWorkloadCheckers(): Readonly<Record<WorkloadName, (run: Ch
 }
 
 /** Returns the calls of a run, using the node names that the programs see (n0, n1, ...). */
-export function collectCalls(trace: TraceIndex, { hosts }: Pick<Scenario, 'hosts'>): readonly CallRecord[] {
+export function collectCalls(
+  trace: TraceIndex,
+  { hosts, protocol }: Pick<Scenario, 'hosts' | 'protocol'>,
+): readonly CallRecord[] {
   // Maelstrom's built-in services, such as `seq-kv`, have hosts too, but are not numbered.
   const programCount = hosts.filter(({ service }) => service === undefined).length;
-  return readCalls(trace, (node) => getNodeName(hostNumber(node, hosts.length), programCount));
+  return readCalls(trace, (node) =>
+    getNodeName(hostNumber(node, hosts.length), programCount, protocol?.firstNode),
+  );
 }
 
 /** Checks that at least the given share of calls succeeded, despite faults. See maelstrom/checker.clj. */

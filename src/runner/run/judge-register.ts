@@ -7,6 +7,7 @@ import type { SingleModel } from '../../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../../check/consistency/check-model.ts';
 import { findConsistencyByKey } from '../../check/consistency/consistency-by-key.ts';
 import { outcomeCode } from '../../check/history/history.ts';
+import { isBlindWrite } from '../../check/history/verb.ts';
 import type { Budget } from '../../check/linearizable/round-robin.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import type { HistoryWitness, Verdict } from '../../check/verdict.ts';
@@ -112,6 +113,8 @@ function checkModels(
   if (history.size === 0) return { verdict: vacuous('no client sent a request'), seen: '' };
   if (!history.outcome.includes(outcomeCode.ok))
     return { verdict: vacuous('no operation was answered with ok'), seen: '' };
+  if (history.verb.every((code, id) => isBlindWrite(code) || history.outcome[id] !== outcomeCode.ok))
+    return { verdict: vacuous('no read was answered with ok'), seen: '' };
   const sessions = clientHistory.buildClientSessions();
   const verdict = mergeVerdicts(
     models.map((model) =>

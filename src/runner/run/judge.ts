@@ -27,7 +27,10 @@ export interface JudgedRow {
   readonly verdict: 'holds' | 'broken' | 'undecided';
   /** Whether the verdict is the expected one. */
   readonly met: boolean;
-  /** Set if the verdict is undecided because the run contained nothing to check. */
+  /**
+   * Set if the run contained nothing to check. The verdict is then `undecided`, except that it stays `holds` for
+   * a checker of every run that the scenario does not name.
+   */
   readonly vacuous?: true;
   /** Summary of the checked events, such as `3 acknowledged writes`. */
   readonly seen: string;
@@ -82,6 +85,14 @@ export class Judge {
   #runChecker({ checker, wanted }: Expectation): JudgedRow {
     const run = { trace: this.#trace, clients: this.#clients, scenario: this.#scenario, wanted };
     const { verdict, seen } = CHECKER_FUNCTIONS[checker](run);
+    const isAskedFor = this.#scenario.expectations.some((named) => named.checker === checker);
+    if (
+      verdict.kind === 'undecided' &&
+      verdict.vacuous &&
+      !isAskedFor &&
+      REQUIRED_STORE_CHECKERS.includes(checker)
+    )
+      return { checker, wanted, verdict: 'holds', met: true, seen, vacuous: true };
     // Any other expectation than `broken`, such as a model, is a parameter with which the checker must hold.
     const met = verdict.kind === (wanted === 'broken' ? 'broken' : 'holds');
     const row = { checker, wanted, verdict: verdict.kind, met };

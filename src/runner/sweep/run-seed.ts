@@ -8,6 +8,7 @@ import { isMissed, type PointsRow } from '../../check/points-table.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { formatFingerprint } from '../run/fingerprint.ts';
+import { withoutIdleRows } from '../run/idle-rows.ts';
 import { fingerprint } from '../run/judge.ts';
 import { gradeRun, runAndJudge } from '../run/judge-run.ts';
 import { crashedOutcome, NO_DIGEST, type SeedOutcome } from './batch.ts';
@@ -54,7 +55,7 @@ function identifyPointsRow({ claim }: PointsRow): string {
 /** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
 function runScenario(scenario: Scenario): SeedOutcome {
   const { judged, points, digest, unreachedGoals } = runAndJudge(scenario);
-  const { rows: checks } = judged;
+  const checks = withoutIdleRows(judged.rows);
   const missedPoints = points?.rows.filter(isMissed) ?? [];
   const vacuous = [
     ...checks.filter((check) => check.vacuous).map(({ checker }) => checker),

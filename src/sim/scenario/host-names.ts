@@ -10,5 +10,5 @@ export function listHostNames({ hosts, protocol }: Pick<Scenario, 'hosts' | 'pro
   if (protocol?.speaks !== 'maelstrom') return nameServiceHosts(hosts);
   // A host's `service` is not a user's service, but one that is built into Maelstrom, such as lin-kv.
   const nodeCount = hosts.filter(({ service }) => service === undefined).length;
-  return hosts.map(({ number, service }) => service ?? getNodeName(number, nodeCount));
+  return hosts.map(({ number, service }) => service ?? getNodeName(number, nodeCount, protocol.firstNode));
 }

@@ -15,6 +15,8 @@ export interface CustomProtocol {
   readonly speaks?: 'maelstrom';
   /** Environment variables for the external program. */
   readonly env?: Readonly<Record<string, string>>;
+  /** 1 if the nodes of the external program count from n1. By default they count from n0. */
+  readonly firstNode?: number | undefined;
   /** Launches the external program. Attached just before the run; not part of the scenario file. */
   readonly runner?: ProgramRunner;
   /** Makes an uncaught exception crash the node, not end the run. `restart` is the ticks until it restarts. */

@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
-import { broken, holds, type Verdict } from '../../check/verdict.ts';
+import { broken, holds, type Verdict, vacuous } from '../../check/verdict.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import type { StoreTrace } from './store-trace.ts';
 import { formatVersion } from './writes.ts';
@@ -11,7 +11,10 @@ import { WrittenValues } from './written-values.ts';
 export function checkNoFabricatedRecord(trace: StoreTrace): Judgement {
   const copies = [...findCopiesByKey(trace).values()].flat();
   return {
-    verdict: checkEachCopy(copies, new WrittenValues(trace)),
+    verdict:
+      copies.length === 0
+        ? vacuous('no live node holds a record')
+        : checkEachCopy(copies, new WrittenValues(trace)),
     seen: formatCount(copies.length, 'copy', 'copies'),
   };
 }

@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { IndexedEvent, IndexedNote } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
-import { broken, holds } from '../../check/verdict.ts';
+import { broken, holds, vacuous } from '../../check/verdict.ts';
 import type { StoreRequest, StoreTrace } from './store-trace.ts';
 import { compareVersions } from './writes.ts';
 
@@ -16,7 +16,7 @@ export function checkOneOutcome(trace: StoreTrace): Judgement {
     const violation = findViolation(request);
     if (violation !== undefined) return { verdict: broken(createWitness(request, violation)), seen };
   }
-  return { verdict: holds, seen };
+  return { verdict: trace.requests.size === 0 ? vacuous('no client sent a request') : holds, seen };
 }
 
 type ReplicaResult = IndexedNote<'operation-judged'>;

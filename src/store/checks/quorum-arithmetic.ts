@@ -3,7 +3,7 @@ import type { Operation } from '../../base/model/operation.ts';
 import type { IndexedNote } from '../../check/trace/trace-index.ts';
 import { listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
-import { broken, holds, type Verdict } from '../../check/verdict.ts';
+import { broken, holds, type Verdict, vacuous } from '../../check/verdict.ts';
 import type { CreatePreferenceLists } from './preference-lists.ts';
 import { type Quorum, RequiredReplicas } from './required-replicas.ts';
 import type { Decision, StoreRequest, StoreTrace } from './store-trace.ts';
@@ -51,6 +51,7 @@ export function checkQuorumArithmetic(trace: StoreTrace, options: QuorumOptions)
         : findViolation(request, decision, findQuorums(decision, operation), required);
     if (witness !== undefined) verdict = broken(witness);
   }
+  if (successCount === 0) verdict = vacuous('no operation succeeded with a quorum');
   return { verdict, seen: formatCount(successCount, 'success', 'successes') };
 }
 

@@ -4,7 +4,7 @@ import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import { getOrAdd, groupBy } from '../../check/collections.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
-import { broken, holds } from '../../check/verdict.ts';
+import { broken, holds, vacuous } from '../../check/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import type { Decision, StoreRequest, StoreTrace } from './store-trace.ts';
@@ -24,8 +24,9 @@ export function checkUniqueVersions(trace: StoreTrace): Judgement {
   const { versionCount, reuse } = findReusedVersion(trace);
   const decisions = listDecidedWrites(trace);
   const witness = reuse ?? findWrongWriter(decisions) ?? findDecreasingVersion(decisions);
+  const passed = versionCount === 0 ? vacuous('no write got a version') : holds;
   return {
-    verdict: witness === undefined ? holds : broken(witness),
+    verdict: witness === undefined ? passed : broken(witness),
     seen: formatCount(versionCount, 'version'),
   };
 }

@@ -11,21 +11,27 @@ export class HostNames {
   readonly nodes: readonly string[];
   readonly #world: World<MaelstromNode>;
   readonly #hosts: readonly HostPlan[];
+  readonly #firstNode: number;
 
-  constructor(hosts: readonly HostPlan[], world: World<MaelstromNode>) {
+  constructor(hosts: readonly HostPlan[], world: World<MaelstromNode>, firstNode = 0) {
+    this.#firstNode = firstNode;
     this.#hosts = hosts;
     this.#world = world;
-    this.nodes = listNodeNames(hosts.filter(({ service }) => service === undefined).length);
+    this.nodes = listNodeNames(hosts.filter(({ service }) => service === undefined).length, firstNode);
   }
 
   getName(host: number): string {
-    return must(this.#hosts[host - 1], 'host', host).service ?? getNodeName(host, this.nodes.length);
+    return (
+      must(this.#hosts[host - 1], 'host', host).service ??
+      getNodeName(host, this.nodes.length, this.#firstNode)
+    );
   }
 
   /** Returns the current node ID for a name, or undefined if the name is unknown. */
   findNode(name: string): NodeId | undefined {
     const host =
-      findHost(name, this.nodes.length) ?? this.#hosts.find(({ service }) => service === name)?.number;
+      findHost(name, this.nodes.length, this.#firstNode) ??
+      this.#hosts.find(({ service }) => service === name)?.number;
     return host === undefined ? undefined : this.#world.host(host).nodeId;
   }
 }

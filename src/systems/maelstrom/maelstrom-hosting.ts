@@ -51,7 +51,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
 
   constructor(
     { hosts }: Scenario,
-    { file, runner, onError, env = {} }: CustomProtocol,
+    { file, runner, onError, env = {}, firstNode }: CustomProtocol,
     world: World<MaelstromNode>,
     options: { readonly queue: RequestQueue; readonly recorder: Recorder },
   ) {
@@ -64,7 +64,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     this.#onError = onError;
     this.#hosts = hosts;
     this.#world = world;
-    this.#names = new HostNames(hosts, world);
+    this.#names = new HostNames(hosts, world, firstNode);
     this.#requestQueue = options.queue;
     this.#callers = new Callers(world, options.recorder);
     this.#preparePrograms();

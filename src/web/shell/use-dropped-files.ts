@@ -1,9 +1,7 @@
 import { type Ref, ref } from 'vue';
 import { useWindowEvent } from '../controls/use-window-event.ts';
 import type { Player } from '../player/player.ts';
-
-/** File size limit. Reading a larger file would freeze the page for too long. */
-const MAX_BYTES = 64_000_000;
+import { readDroppedFile } from './read-dropped-file.ts';
 
 /**
  * Opens files dropped onto the page and text pasted into it: a testcase is run, and an operation history is
@@ -38,9 +36,9 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
     const file = event.dataTransfer?.files[0];
     if (file === undefined) return;
     event.preventDefault();
-    if (file.size > MAX_BYTES)
-      player.errorMessage.value = `${file.name} is larger than 64 MB; check it with orrery check`;
-    else await openText(file.name, await file.text());
+    const content = await readDroppedFile(file);
+    if ('text' in content) await openText(file.name.replace(/\.gz$/, ''), content.text);
+    else player.errorMessage.value = `${file.name} is ${content.problem}`;
   }
 
   function handlePaste(event: ClipboardEvent): void {

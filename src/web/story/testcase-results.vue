@@ -3,6 +3,7 @@
 // the verdict of each checker. `seen` says what a criterion or checker observed.
 
 import type { RunOutcome, VerdictRow } from '../../runner/recording/playback.ts';
+import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
 import LegibleText from '../style/legible-text.vue';
 
 defineProps<{ outcome: RunOutcome }>();
@@ -35,8 +36,8 @@ function getCheckStatus({ met, verdict }: VerdictRow): Status {
         <span class="numbers muted">{{ criterion.earned }}/{{ criterion.points }}</span>
       </li>
     </ul>
-    <ul v-if="outcome.rows.length > 0" class="small" data-verdicts>
-      <li v-for="check in outcome.rows" :key="check.checker" :class="getCheckStatus(check)">
+    <ul v-if="withoutIdleRows(outcome.rows).length > 0" class="small" data-verdicts>
+      <li v-for="check in withoutIdleRows(outcome.rows)" :key="check.checker" :class="getCheckStatus(check)">
         <span class="mark" aria-hidden="true">{{ MARKS[getCheckStatus(check)] }}</span>
         <span>
           {{ check.checker.replaceAll('-', ' ') }} <b>{{ check.verdict }}</b>

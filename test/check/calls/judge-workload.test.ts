@@ -119,7 +119,8 @@ const CASES: readonly (readonly [WorkloadName, string, string, readonly Exchange
     'holds',
     [
       [1, broadcast(1)],
-      [2, READ, messages(), true],
+      [1, broadcast(2), BROADCAST_OK],
+      [2, READ, messages(2), true],
     ],
   ],
   [
@@ -252,6 +253,23 @@ const CASES: readonly (readonly [WorkloadName, string, string, readonly Exchange
       [2, txn(['r', 1, null]), txnReply(['r', 1, [2]])],
     ],
   ],
+  ['txn-list-append', 'a reply without the steps', 'malformed reply', [[1, txn(['r', 1, null]), txnReply()]]],
+  [
+    'lin-kv',
+    'no read that succeeds',
+    'undecided',
+    [[1, { type: 'write', key: 0, value: 1 }, { type: 'write_ok' }]],
+  ],
+  [
+    'kafka',
+    'a message that no poll finds in the end',
+    'lost write',
+    [
+      [1, send(7), sent(0)],
+      [2, poll(0), polled(), true],
+    ],
+  ],
+  ['kafka', 'a message that nobody sent', 'unexpected', [[2, poll(0), polled([0, 7])]]],
   [
     'txn-rw-register',
     'a value that is read',

@@ -15,15 +15,16 @@ function judge(text: string): HistoryCheckResult {
   return judgeEvents(reader.table);
 }
 
-const UNREAD = ['nothing was read, so the writes cannot be checked'];
+/** The files of one operation have only a write. */
+const UNREAD = { kind: 'undecided', why: 'nothing was read, so the writes cannot be checked' };
 
 /** Files with the expected model, numbers of operations and keys, and assumptions. */
 const cases: readonly (readonly [string, string, number, number, readonly string[]])[] = [
   ['register.edn', 'register', 2, 1, []],
   ['jepsen-history.txt', 'register', 2, 1, []],
-  ['jepsen-logger.txt', 'register', 1, 1, UNREAD],
-  ['array-pretty.json', 'register', 1, 1, UNREAD],
-  ['array-one-line.json', 'register', 1, 1, UNREAD],
+  ['jepsen-logger.txt', 'register', 1, 1, []],
+  ['array-pretty.json', 'register', 1, 1, []],
+  ['array-one-line.json', 'register', 1, 1, []],
   ['operations-with-call-and-return.json', 'kv', 2, 1, []],
   ['jepsen-independent-keys.ndjson', 'register', 3, 2, []],
   [
@@ -40,6 +41,12 @@ const cases: readonly (readonly [string, string, number, number, readonly string
 for (const [file, model, operations, keys, notes] of cases) {
   test(`the format and the model of ${file} are detected`, (t) => {
     const judged = judge(readFileSync(join(FOLDER, file), 'utf8'));
-    t.deepEqual(judged, { model, operations, keys, verdict: { kind: 'holds' }, notes } as HistoryCheckResult);
+    t.deepEqual(judged, {
+      model,
+      operations,
+      keys,
+      verdict: operations === 1 ? UNREAD : { kind: 'holds' },
+      notes,
+    } as HistoryCheckResult);
   });
 }

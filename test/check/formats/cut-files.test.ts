@@ -11,9 +11,9 @@ const REST = '{"client":"a","op":"put","key":"x","val';
 const histories: Readonly<Record<string, string>> = {
   'JSON operations': put(1, 1) + get(1, 3) + REST,
   'JSON events':
-    '{"type":"invoke","process":0,"f":"write","value":1}\n{"type":"ok","process":0}\n{"type":"inv',
-  EDN: '{:type :invoke, :f :write, :value 1, :process 0}\n{:type :ok, :f :write, :process 0}\n{:type :inv',
-  "Jepsen's history.txt": '0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n0\t:invo',
+    '{"type":"invoke","process":0,"f":"read"}\n{"type":"ok","process":0,"value":null}\n{"type":"inv',
+  EDN: '{:type :invoke, :f :read, :process 0}\n{:type :ok, :f :read, :value nil, :process 0}\n{:type :inv',
+  "Jepsen's history.txt": '0\t:invoke\t:read\tnil\n0\t:ok\t:read\tnil\n0\t:invo',
   'CSV operations': 'client,op,key,value,start,end\na,put,x,1,1,2\nb,get,x,1,3,4\na,put,x,2,12',
 };
 

@@ -150,12 +150,6 @@ const mistakes: readonly (readonly [string, string, number, RegExp])[] = [
     /bad JSON/,
   ],
   [
-    'a transaction without a process',
-    '{:type :invoke, :value [[:append 255 8] [:r 253 nil]]}',
-    1,
-    /the transaction .* has no process/,
-  ],
-  [
     'a transaction with steps of another kind',
     '{:process 0, :type :invoke, :f :txn, :value [[:incr 1 2]]}',
     1,

@@ -113,10 +113,10 @@ const mistakes: readonly { mistake: string; text: string; line: number; says: Re
     says: /unknown operation nothing/,
   },
   {
-    mistake: 'no process',
-    text: '{"type":"invoke","operation":"read"}',
+    mistake: 'a process of null',
+    text: '{"type":"invoke","process":null,"operation":"read"}',
     line: 1,
-    says: /process nothing; expected a whole number from 0 or a text/,
+    says: /process null; expected a whole number from 0 or a text/,
   },
   {
     mistake: 'a key that is a list',
@@ -126,7 +126,7 @@ const mistakes: readonly { mistake: string; text: string; line: number; says: Re
   },
   {
     mistake: 'a time in words',
-    text: '{"type":"invoke","process":0,"operation":"read","time":"now"}',
+    text: '{"process":0,"operation":"read","start":"now"}',
     line: 1,
     says: /time "now"; expected a number/,
   },

@@ -165,14 +165,21 @@ test('the verdict names the failed cas, and the option by which it proves nothin
 
 test('a cas that failed because of an error proves nothing', (t) => {
   for (const end of ['[1 2]\t:timeout', ':timeout', 'nil', '[:error "x"]', '{:status 307}'])
-    t.is(judge([...FAILED.slice(0, 3), `1 :fail :cas ${end}`].join('\n')).verdict.kind, 'holds', end);
+    t.is(
+      judge([...FAILED.slice(0, 3), `1 :fail :cas ${end}`, '0 :invoke :read nil', '0 :ok :read 1'].join('\n'))
+        .verdict.kind,
+      'holds',
+      end,
+    );
 });
 
 test('a failed cas of other formats proves nothing, unless the option says so', (t) => {
   const history = `{"type":"invoke","process":0,"f":"write","value":1}
 {"type":"ok","process":0,"f":"write","value":1}
 {"type":"invoke","process":0,"f":"cas","value":[1,2]}
-{"type":"fail","process":0,"f":"cas","value":[1,2]}`;
+{"type":"fail","process":0,"f":"cas","value":[1,2]}
+{"type":"invoke","process":0,"f":"read"}
+{"type":"ok","process":0,"f":"read","value":1}`;
   t.is(judge(history).verdict.kind, 'holds');
   t.is(judge(history, { strictCas: true }).verdict.kind, 'broken');
 });

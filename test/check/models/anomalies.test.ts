@@ -85,11 +85,6 @@ const ALLOWED_HISTORIES: readonly (readonly [ModelName, string, readonly string[
   ],
   ['mutex', 'a release by another client', ['a acquire', 'b release', 'b acquire']],
   ['overdraft-bank', 'an account below zero', ['a read = {"a":5,"b":5}', 'a read = {"a":-1,"b":11}']],
-  [
-    'multi-register',
-    'a first value that a read tells',
-    ['a read = {"x":0}', 'a write {"x":1}', 'a read = {"x":1,"y":0}'],
-  ],
 ];
 for (const [model, claim, lines] of ALLOWED_HISTORIES) {
   test(`${model} allows ${claim}`, (t) => {

@@ -15,7 +15,8 @@ test('balances may be a list with one number for each account', (t) => {
     return: call + 1,
     line: call + 1,
   });
-  t.is(judgeModel('bank', [read(0, [10, 10]), read(2, [15, 5]), read(4, null)]).kind, 'holds');
+  t.is(judgeModel('bank', [read(0, [10, 10]), read(2, [15, 5])]).kind, 'holds');
+  t.like(judgeModel('bank', [read(0, [10, 10]), read(2, null)]), { anomaly: 'wrong total' });
   t.like(judgeModel('bank', [read(0, [10, 10]), read(2, [15, 10])]), { anomaly: 'wrong total' });
   t.like(judgeModel('bank', [read(0, [10, 10]), read(2, [10, 5, 5])]), { anomaly: 'unexpected account' });
 });
@@ -33,7 +34,6 @@ for (const [model, least] of [
   test(`each read of a bank gets the verdict of Jepsen's rule: ${model}`, (t) => {
     compareVerdicts(t, model, smallBank, (operations) => {
       const reads = balancesIn(operations);
-      if (reads.length === 0) return 'holds';
       const totals = reads.map((read) => read.reduce<number>((sum, one) => sum + Number(one), 0));
       return new Set(totals).size === 1 && reads.every((read) => read.every((one) => Number(one) >= least));
     });

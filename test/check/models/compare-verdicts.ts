@@ -1,34 +1,103 @@
 import type { ExecutionContext } from 'ava';
 import { judgeModel, type ModelName } from '../../../src/check/judge-model.ts';
-import type { ModelOptions, ModelVerdict } from '../../../src/check/models/object-model.ts';
+import type { ModelOptions } from '../../../src/check/models/object-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
+import { createRandom } from '../small-history.ts';
+import { createArbitraryOperations } from './arbitrary-operations.ts';
 import { createRandomOperations, type SmallObject } from './small-operations.ts';
 
-const HISTORY_COUNT = 10_000;
+const DAMAGED_COUNT = 10_000;
+/** `make soak` compares more. */
+const ARBITRARY_COUNT = process.env['SOAK'] === undefined ? 1_000 : 20_000;
 
-/** Checks small random histories, many of them broken, and compares the verdicts with those of `findExpected`. */
+/** Says by the definition of a model whether a history is legal, or `vacuous` if the definition says nothing. */
+export type Oracle = (operations: readonly ClientOperation[]) => boolean | 'vacuous';
+
+/** Compares a model with its oracle on histories of an object that lies now and then, and on arbitrary ones. */
 export function compareVerdicts(
   t: ExecutionContext,
   model: ModelName,
   createObject: (seed: number) => SmallObject,
-  findExpected: (operations: readonly ClientOperation[]) => ModelVerdict['kind'] | boolean,
+  oracle: Oracle,
   options: ModelOptions = {},
 ): void {
-  let brokenOnes = 0;
-  for (let seed = 0; seed < HISTORY_COUNT; seed++) {
-    const operations = createRandomOperations(seed, createObject(seed));
+  const createDamaged = (seed: number) => createRandomOperations(seed, createObject(seed));
+  compare(t, {
+    model,
+    options,
+    oracle,
+    create: createDamaged,
+    count: DAMAGED_COUNT,
+    minIllegalShare: 1 / 10,
+  });
+  compareArbitrary(t, model, createObject, oracle, options);
+}
+
+export function compareArbitrary(
+  t: ExecutionContext,
+  model: ModelName,
+  createObject: (seed: number) => Pick<SmallObject, 'chooseRequest' | 'chooseWrongResult'>,
+  oracle: Oracle,
+  options: ModelOptions = {},
+  maxOperations = 7,
+): void {
+  const create = (seed: number) =>
+    createArbitraryOperations(createRandom(seed), createObject(seed), maxOperations);
+  compare(t, { model, options, oracle, create, count: ARBITRARY_COUNT, minIllegalShare: 1 / 4 });
+}
+
+interface Comparison {
+  readonly model: ModelName;
+  readonly options: ModelOptions;
+  readonly oracle: Oracle;
+  readonly create: (seed: number) => readonly ClientOperation[];
+  /** Histories with nothing to check come on top. Each of them must be undecided. */
+  readonly count: number;
+  readonly minIllegalShare: number;
+}
+
+function compare(
+  t: ExecutionContext,
+  { model, options, oracle, create, count, minIllegalShare }: Comparison,
+): void {
+  const counts = { holds: 0, broken: 0, undecided: 0 };
+  for (let seed = 0; counts.holds + counts.broken < count; seed++) {
+    const operations = create(seed);
     const verdict = judgeModel(model, operations, options);
-    const expectedVerdict = findExpected(operations);
-    const expected =
-      typeof expectedVerdict === 'string' ? expectedVerdict : expectedVerdict ? 'holds' : 'broken';
-    if (verdict.kind !== expected)
-      return t.fail(`seed ${seed}: ${expected}, not ${JSON.stringify(verdict)} for\n${print(operations)}`);
-    if (expected === 'broken') brokenOnes++;
+    const isLegal = operations.some(observes) ? oracle(operations) : 'vacuous';
+    const expected = isLegal === 'vacuous' ? 'undecided' : isLegal ? 'holds' : 'broken';
+    if (expected !== 'undecided') counts[expected]++;
+    if (verdict.kind === expected) continue;
+    if (verdict.kind !== 'undecided') {
+      t.fail(`seed ${seed}: ${expected}, not ${JSON.stringify(verdict)} for\n${print(operations)}`);
+      return;
+    }
+    counts.undecided++;
   }
-  t.true(
-    brokenOnes > HISTORY_COUNT / 10 && brokenOnes < (9 * HISTORY_COUNT) / 10,
-    `${brokenOnes} of them broken`,
-  );
+  const summary = `${count} histories, ${counts.broken} illegal, ${counts.undecided} undecided`;
+  if (count === ARBITRARY_COUNT && process.env['SOAK'] !== undefined) t.log(summary);
+  t.true(counts.broken >= minIllegalShare * count && counts.holds >= count / 10, summary);
+  t.true(counts.undecided <= count / 100, summary);
+}
+
+const OBSERVERS = [
+  'read',
+  'get',
+  'cas',
+  'create',
+  'update',
+  'dequeue',
+  'drain',
+  'acquire',
+  'release',
+  'echo',
+  'generate',
+  'send',
+  'poll',
+];
+
+function observes({ f, outcome, input }: ClientOperation): boolean {
+  return outcome === 'ok' && (f === 'txn' ? /"(r|read)"/.test(JSON.stringify(input)) : OBSERVERS.includes(f));
 }
 
 function print(operations: readonly ClientOperation[]): string {

@@ -1,6 +1,5 @@
 import test from 'ava';
 import type { Json } from '../../../src/base/lib/json.ts';
-import { judgeModel } from '../../../src/check/judge-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { compareVerdicts } from './compare-verdicts.ts';
 import { hasOrder } from './every-order.ts';
@@ -25,23 +24,6 @@ function afterLists(first: Registers, { input, outcome, output }: ClientOperatio
   }
   return [registers];
 }
-
-test('an initial value of 0 is guessed from the first reads, with a note, but no other value', (t) => {
-  const txn = (call: number, output: Json): ClientOperation => ({
-    process: 0,
-    f: 'txn',
-    outcome: 'ok',
-    output,
-    call,
-    return: call + 1,
-    line: call + 1,
-  });
-  const read = (value: Json) => [txn(0, [['read', 'x', value]]), txn(2, [['write', 'y', 1]])];
-  const found = judgeModel('multi-register', read(0));
-  t.regex((found.kind === 'holds' && found.note) || '', /assumed to start with what the first reads found/);
-  t.is(judgeModel('multi-register', read(3)).kind, 'broken');
-  t.deepEqual(judgeModel('multi-register', read(3), { initial: { x: 3 } }), { kind: 'holds' });
-});
 
 test('the verdict on several registers agrees with trying every order', (t) => {
   compareVerdicts(

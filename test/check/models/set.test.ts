@@ -26,7 +26,7 @@ test("the last read of a set gets the verdict of Jepsen's rule", (t) => {
     const lastRead = readsIn(operations)
       .toSorted((a, b) => ended(a) - ended(b))
       .at(-1);
-    if (lastRead === undefined) return 'holds';
+    if (lastRead === undefined) return 'vacuous';
     const attempts = operations.filter(({ f }) => f === 'add');
     const lost = attempts.some(
       ({ outcome, input = null }) => outcome === 'ok' && !found(lastRead).includes(input),
@@ -42,7 +42,8 @@ test("each element of a set gets the verdict of Jepsen's rule", (t) => {
     const isUnexpected = reads.some((read) =>
       found(read).some((element) => !adds.some(({ input, call }) => input === element && call < ended(read))),
     );
-    if (isUnexpected || reads.some(hasTwice)) return 'broken';
+    if (isUnexpected || reads.some(hasTwice)) return false;
+    let isAnyKept = false;
     for (const element of new Set(adds.map(({ input = null }) => input))) {
       const elementAdds = adds.filter(({ input }) => input === element);
       const laterReads = reads.filter((read) => ended(read) > (elementAdds[0]?.call ?? 0));
@@ -56,9 +57,10 @@ test("each element of a set gets the verdict of Jepsen's rule", (t) => {
         ...present.map(ended),
         ...elementAdds.filter(({ outcome }) => outcome === 'ok').map(ended),
       );
-      if (lastPresent < lastAbsent && provenAt < lastAbsent) return 'broken';
+      if (lastPresent < lastAbsent && provenAt < lastAbsent) return false;
+      isAnyKept ||= lastPresent > lastAbsent;
     }
-    return 'holds';
+    return isAnyKept || 'vacuous';
   });
 });
 

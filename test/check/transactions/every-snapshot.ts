@@ -1,8 +1,18 @@
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { applySteps, type Lists, type Steps } from './small-transactions.ts';
 
-/** Whether snapshot isolation explains all reads: tries every order of beginnings and commits. */
-export function hasSnapshots(operations: readonly ClientOperation[]): boolean {
+/** Whether `earlier` must commit before `later` begins. */
+export type MustPrecede = (earlier: ClientOperation, later: ClientOperation) => boolean;
+
+/**
+ * Whether snapshot isolation explains all reads: tries every order of beginnings and commits.
+ * @param maxOpen how many transactions may run at once; 1 gives serializability
+ */
+export function hasSnapshots(
+  operations: readonly ClientOperation[],
+  mustPrecede: MustPrecede = () => false,
+  maxOpen = Number.POSITIVE_INFINITY,
+): boolean {
   const extend = (
     lists: Lists,
     snapshots: ReadonlyMap<ClientOperation, Lists>,
@@ -17,13 +27,15 @@ export function hasSnapshots(operations: readonly ClientOperation[]): boolean {
       const snapshot = snapshots.get(transaction);
       if (snapshot === undefined)
         return (
+          snapshots.size - ended.size < maxOpen &&
+          !remaining.some((other) => other.outcome === 'ok' && mustPrecede(other, transaction)) &&
           applySteps(lists, steps, transaction.outcome === 'ok') !== undefined &&
           extend(lists, new Map([...snapshots, [transaction, lists]]), ended)
         );
-      const appended = steps.filter(([verb]) => verb === 'append');
+      const writes = steps.filter(([verb]) => verb !== 'r');
       // The first to commit wins.
-      const isLate = appended.some(([, key]) => lists[key]?.length !== snapshot[key]?.length);
-      const after = applySteps(lists, appended, true);
+      const isLate = writes.some(([, key]) => lists[key] !== snapshot[key]);
+      const after = applySteps(lists, writes, true);
       return !isLate && after !== undefined && extend(after, snapshots, new Set([...ended, transaction]));
     });
   };

@@ -6,35 +6,26 @@ import type { ClientOperation } from '../../../src/check/operation.ts';
 import { createRandom } from '../small-history.ts';
 import { isSerializable, withoutTime } from './every-serial-order.ts';
 import { hasSnapshots } from './every-snapshot.ts';
-import { createRandomTransactions, type Steps } from './small-transactions.ts';
+import { createRandomTransactions, getPassingVerdict, type Steps } from './small-transactions.ts';
 
 const HISTORIES = 2_000;
 
-const TRUTH: readonly (readonly [
-  IsolationLevel,
-  (operations: readonly ClientOperation[]) => boolean,
-  mostMissed: number,
-])[] = [
-  ['strict-serializable', isSerializable, 0],
-  ['serializable', (operations) => isSerializable(withoutTime(operations)), 0],
-  // Where two transactions wrote a key and nobody read in which order, it is not known which snapshot was possible.
-  ['snapshot-isolation', hasSnapshots, HISTORIES / 1000],
+const TRUTH: readonly (readonly [IsolationLevel, (operations: readonly ClientOperation[]) => boolean])[] = [
+  ['strict-serializable', isSerializable],
+  ['serializable', (operations) => isSerializable(withoutTime(operations))],
+  ['snapshot-isolation', (operations) => hasSnapshots(operations)],
 ];
 
-for (const [isolation, isRight, mostMissed] of TRUTH)
+for (const [isolation, isRight] of TRUTH)
   test(`the verdict on transactions on lists agrees with trying every order: ${isolation}`, (t) => {
     let broken = 0;
-    let missed = 0;
     for (let seed = 0; seed < HISTORIES; seed++) {
       const operations = createRandomTransactions(createRandom(seed));
       const { kind } = judgeModel('list-append', operations, { isolation });
-      const expected = isRight(operations) ? 'holds' : 'broken';
+      const expected = isRight(operations) ? getPassingVerdict(operations) : 'broken';
       if (expected === 'broken') broken++;
-      if (kind === expected) continue;
-      if (expected === 'holds') return t.fail(`seed ${seed} holds, and is told to be ${kind}`);
-      missed++;
+      if (kind !== expected) return t.fail(`seed ${seed}: ${expected}, not ${kind}`);
     }
-    t.true(missed <= mostMissed, `${missed} not found`);
     t.true(broken > HISTORIES / 10 && broken < (9 * HISTORIES) / 10, `${broken} broken`);
   });
 
@@ -94,12 +85,12 @@ const PLANTED: readonly (readonly [name: string, held: string, readonly ClientOp
   ],
   [
     'lost update',
-    ': read-committed',
+    ': monotonic-atomic-view',
     createHistory('together', [read('x'), append('x', 1)], [read('x'), append('x', 2)], [read('x', 1, 2)]),
   ],
   [
     'G-single read skew',
-    ': read-committed',
+    ': monotonic-atomic-view',
     createHistory('together', [append('x', 1), append('y', 1)], [read('x'), read('y', 1)]),
   ],
   [
@@ -111,6 +102,17 @@ const PLANTED: readonly (readonly [name: string, held: string, readonly ClientOp
     'G-single read skew, in real time',
     ': serializable',
     createHistory('apart', [append('x', 1)], [read('x')]),
+  ],
+  [
+    'fractured read',
+    ': read-committed',
+    createHistory('together', [append('x', 1), append('y', 1)], [read('y', 1), read('x')]),
+  ],
+  ['future read', 'no isolation level held', createHistory('together', [read('x', 1), append('x', 1)])],
+  [
+    'reordered appends',
+    'no isolation level held',
+    createHistory('together', [append('x', 1), append('x', 2)], [read('x', 2)]),
   ],
   ['internal', 'no isolation level held', createHistory('together', [append('x', 1), read('x')])],
   [

@@ -4,7 +4,7 @@ import { judgeModel } from '../../../src/check/judge-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { createRandom } from '../small-history.ts';
 import { isSerializable, withoutTime } from './every-serial-order.ts';
-import { createRandomTransactions, onRegisters } from './small-transactions.ts';
+import { createRandomTransactions, getPassingVerdict, onRegisters } from './small-transactions.ts';
 
 const HISTORIES = 2_000;
 
@@ -16,7 +16,8 @@ for (const isolation of ['strict-serializable', 'serializable'] as const)
       const { kind } = judgeModel('rw-register', operations, { isolation });
       const isRight = isSerializable(isolation === 'serializable' ? withoutTime(operations) : operations);
       if (!isRight) broken++;
-      if ((kind === 'holds') !== isRight) return t.fail(`seed ${seed}: ${kind}`);
+      if (kind !== (isRight ? getPassingVerdict(operations) : 'broken'))
+        return t.fail(`seed ${seed}: ${kind}`);
     }
     t.true(broken > HISTORIES / 10 && broken < (9 * HISTORIES) / 10, `${broken} broken`);
   });
@@ -136,12 +137,6 @@ for (const [initial, kind] of [
   test(`registers that reads find at 0 begin with ${JSON.stringify(initial)}: ${kind}`, (t) => {
     t.is(judgeModel('rw-register', FROM_ZERO, { initial }).kind, kind);
   });
-
-test('initial values of registers are guessed from first reads', (t) => {
-  const verdict = judgeModel('rw-register', FROM_ZERO);
-  t.like(verdict, { kind: 'holds' });
-  t.regex(verdict.kind === 'holds' ? (verdict.note ?? '') : '', /what the first reads found/);
-});
 
 test('a read of the initial value after a write is stale', (t) => {
   const stale = createConcurrent([['w', 'x', 1]], [['r', 'x', 1]], [['r', 'x', 0]]).map(

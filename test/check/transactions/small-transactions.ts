@@ -107,3 +107,9 @@ function commit(snapshots: Lists[], snapshot: Lists, steps: Steps): Json {
   snapshots.push(newest);
   return output;
 }
+
+/** The verdict on a legal history: one in which no committed transaction reads proves nothing. */
+export function getPassingVerdict(operations: readonly ClientOperation[]): 'holds' | 'undecided' {
+  const hasRead = operations.some(({ output = [] }) => (output as Steps).some(([verb]) => verb === 'r'));
+  return hasRead ? 'holds' : 'undecided';
+}

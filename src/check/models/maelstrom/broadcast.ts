@@ -18,7 +18,8 @@ export const broadcast = {
   name: 'broadcast',
   claim: 'every final read has every element that was acknowledged or read, once, and no other',
   verbs: ['add', 'read'],
-  autoDetect: (operations) => hasFinalReads(operations) && operations.some(({ output, f }) => f === 'read' && Array.isArray(output)),
+  autoDetect: (operations) =>
+    hasFinalReads(operations) && operations.some(({ output, f }) => f === 'read' && Array.isArray(output)),
   judge: (histories, options) => judgeEach(histories, (operations) => judgeFinalSets(operations, options)),
 } as const satisfies ObjectModel;
 
@@ -39,16 +40,23 @@ function judgeFinalSets(operations: ObjectHistory, options: ModelOptions): Model
   const adds = operations.filter(({ f }) => f === 'add');
   const addByElement = new Map(adds.map((add) => [canonicalJson(expectInput(add)), add]));
   // Elements that are definitely in the set, each with the operation that proves it.
-  const provenBy = new Map(adds.filter(({ outcome }) => outcome === 'ok').map((add) => [canonicalJson(expectInput(add)), add]));
+  const provenBy = new Map(
+    adds.filter(({ outcome }) => outcome === 'ok').map((add) => [canonicalJson(expectInput(add)), add]),
+  );
   const finalReads = new Map<ClientOperation, ReadonlySet<string>>();
   for (const read of operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok')) {
     const { who, when } = locateOperation(read, options);
     const elements = new Set<string>();
     for (const element of expectList(read, read.output ?? []).map((value) => canonicalJson(value))) {
       if (elements.has(element))
-        return createBrokenVerdict('duplicated', `${who} has ${element} twice at ${when}`, [addByElement.get(element), read]);
+        return createBrokenVerdict('duplicated', `${who} has ${element} twice at ${when}`, [
+          addByElement.get(element),
+          read,
+        ]);
       if (!addByElement.has(element))
-        return createBrokenVerdict('unexpected', `${who} has ${element} at ${when}, which nobody had sent`, [read]);
+        return createBrokenVerdict('unexpected', `${who} has ${element} at ${when}, which nobody had sent`, [
+          read,
+        ]);
       elements.add(element);
       if (!provenBy.has(element)) provenBy.set(element, read);
     }
@@ -56,7 +64,8 @@ function judgeFinalSets(operations: ObjectHistory, options: ModelOptions): Model
   }
   if (finalReads.size === 0) return undecided(NO_FINAL_READ);
   if (provenBy.size === 0) return createVacuousVerdict(operations, 'no element was acknowledged or read');
-  const listReadsWithout = (element: string) => [...finalReads].filter(([, elements]) => !elements.has(element)).map(([read]) => read);
+  const listReadsWithout = (element: string) =>
+    [...finalReads].filter(([, elements]) => !elements.has(element)).map(([read]) => read);
   const lostElements = [...provenBy.keys()].filter((element) => listReadsWithout(element).length > 0);
   const [element] = lostElements;
   if (element === undefined) return holds;
@@ -64,7 +73,8 @@ function judgeFinalSets(operations: ObjectHistory, options: ModelOptions): Model
   const add = must(addByElement.get(element), 'add of an element');
   const { who, when } = locateOperation(add, options);
   const readers = [...new Set(reads.map((read) => locateOperation(read, options).who))].join(', ');
-  const total = lostElements.length === 1 ? '' : `; ${lostElements.length} of ${provenBy.size} elements are lost`;
+  const total =
+    lostElements.length === 1 ? '' : `; ${lostElements.length} of ${provenBy.size} elements are lost`;
   const why = `${element}, sent to ${who} at ${when}, is missing from the final reads of ${readers}${total}`;
   return createBrokenVerdict('lost', why, [add, provenBy.get(element), reads[0]]);
 }

@@ -37,11 +37,17 @@ function judgeLogs(operations: ObjectHistory, options: ModelOptions): ModelVerdi
   if (polls.every(({ messages }) => messages.length === 0))
     return vacuous('no poll returned a message, so the sends cannot be checked');
   if (unseenCount === 0) return holds;
-  return { kind: 'holds', note: `no poll came as far as ${formatCount(unseenCount, 'acknowledged message')}` };
+  return {
+    kind: 'holds',
+    note: `no poll came as far as ${formatCount(unseenCount, 'acknowledged message')}`,
+  };
 }
 
 /** A poll, and where its consumer stood before it, if that is known. */
-type PositionedPoll = Poll & { readonly position: number | undefined; readonly previous?: ClientOperation | undefined };
+type PositionedPoll = Poll & {
+  readonly position: number | undefined;
+  readonly previous?: ClientOperation | undefined;
+};
 
 /** A consumer continues after its last poll, unless it was assigned anew or a poll had no result. */
 function listPolls(operations: ObjectHistory): readonly PositionedPoll[] {
@@ -82,7 +88,9 @@ class Log {
     this.#sends = sends;
     this.#polls = polls;
     this.#options = options;
-    this.#polled = polls.flatMap(({ operation, messages }) => messages.map(([offset, message]) => ({ offset, message, operation })));
+    this.#polled = polls.flatMap(({ operation, messages }) =>
+      messages.map(([offset, message]) => ({ offset, message, operation })),
+    );
   }
 
   findViolation(): Violation | undefined {
@@ -109,7 +117,9 @@ class Log {
     const acknowledged = this.#sends.flatMap(({ offset, message, operation }) =>
       offset === undefined ? [] : [{ offset, message, operation }],
     );
-    for (const entry of [...acknowledged, ...this.#polled].sort((a, b) => a.operation.call - b.operation.call)) {
+    for (const entry of [...acknowledged, ...this.#polled].sort(
+      (a, b) => a.operation.call - b.operation.call,
+    )) {
       const { offset, message, operation } = entry;
       const known = this.#entries.get(offset);
       if (known !== undefined && known.message !== message) {
@@ -141,7 +151,10 @@ class Log {
       if (before === undefined ? offset >= (position ?? offset) : offset > before) continue;
       const problem = before === undefined ? `when asked for ${position}` : `after ${before}`;
       const why = `${this.#formatPoll(operation)} returned offset ${offset} ${problem}`;
-      return createBrokenVerdict('nonmonotonic poll', why, [before === undefined ? previous : undefined, operation]);
+      return createBrokenVerdict('nonmonotonic poll', why, [
+        before === undefined ? previous : undefined,
+        operation,
+      ]);
     }
     return undefined;
   }
@@ -167,7 +180,10 @@ class Log {
       const proof = this.#polls.find(({ operation: poll, requestedOffset, messages }) =>
         requestedOffset === undefined
           ? (messages.at(-1)?.[0] ?? offset) > offset
-          : poll.final && messages.length === 0 && requestedOffset <= offset && returnPosition(operation) < poll.call,
+          : poll.final &&
+            messages.length === 0 &&
+            requestedOffset <= offset &&
+            returnPosition(operation) < poll.call,
       );
       if (proof === undefined) continue;
       const found = proof.messages.length === 0 ? 'found the end of the log' : 'returned a later offset';

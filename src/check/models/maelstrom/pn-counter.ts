@@ -17,7 +17,11 @@ export const pnCounter = {
   judge: (histories, options) => judgeEach(histories, (operations) => judgeFinalSums(operations, options)),
 } as const satisfies ObjectModel;
 
-export const gCounter = { ...pnCounter, name: 'g-counter', autoDetect: () => false } as const satisfies ObjectModel;
+export const gCounter = {
+  ...pnCounter,
+  name: 'g-counter',
+  autoDetect: () => false,
+} as const satisfies ObjectModel;
 
 function judgeFinalSums(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const adds = operations.filter(({ f, outcome }) => f !== 'read' && outcome !== 'failed');
@@ -31,13 +35,19 @@ function judgeFinalSums(operations: ObjectHistory, options: ModelOptions): Model
   for (const read of reads) {
     const value = getReadValue(read) ?? 0;
     const excess = value - acknowledgedSum;
-    if (ranges.some(([min, max]) => excess >= min && excess <= max && Number.isInteger(excess - min))) continue;
+    if (ranges.some(([min, max]) => excess >= min && excess <= max && Number.isInteger(excess - min)))
+      continue;
     const [min, max] = [acknowledgedSum + (ranges[0]?.[0] ?? 0), acknowledgedSum + (ranges.at(-1)?.[1] ?? 0)];
-    const expected = min === max ? `${min}` : `${min} to ${max}, depending on which unacknowledged adds took effect`;
+    const expected =
+      min === max ? `${min}` : `${min} to ${max}, depending on which unacknowledged adds took effect`;
     const { who, when } = locateOperation(read, options);
     // An add of the same size as the error may have been lost or applied twice.
     const suspect = adds.find((add) => Math.abs(getAmount(add)) === Math.abs(excess));
-    return createBrokenVerdict('wrong sum', `${who} counts ${value} in the end (${when}); expected ${expected}`, [suspect, read]);
+    return createBrokenVerdict(
+      'wrong sum',
+      `${who} counts ${value} in the end (${when}); expected ${expected}`,
+      [suspect, read],
+    );
   }
   return adds.length === 0 ? createVacuousVerdict(operations, 'nothing was added to the counter') : holds;
 }
@@ -56,7 +66,8 @@ function listPossibleSums(amounts: readonly number[]): readonly Range[] | undefi
     ranges = [];
     for (const [min, max] of sorted) {
       const last = ranges.at(-1);
-      if (last === undefined || min > last[1] + 1 || !Number.isInteger(min - last[0])) ranges.push([min, max]);
+      if (last === undefined || min > last[1] + 1 || !Number.isInteger(min - last[0]))
+        ranges.push([min, max]);
       else ranges[ranges.length - 1] = [last[0], Math.max(last[1], max)];
     }
     if (ranges.length > MAX_RANGES) return undefined;

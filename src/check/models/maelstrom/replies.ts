@@ -23,7 +23,9 @@ function judgeEcho(operation: ClientOperation, options: ModelOptions): ModelVerd
   const replied = canonicalJson(isObject(output) ? (output['echo'] ?? null) : output);
   if (sent === replied || sent === canonicalJson(output)) return holds;
   const { who, when } = locateOperation(operation, options);
-  return createBrokenVerdict('wrong echo', `${who} was sent ${sent} at ${when}, and replied ${replied}`, [operation]);
+  return createBrokenVerdict('wrong echo', `${who} was sent ${sent} at ${when}, and replied ${replied}`, [
+    operation,
+  ]);
 }
 
 /** As Jepsen's `unique-ids` checker. */

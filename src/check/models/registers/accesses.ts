@@ -1,9 +1,10 @@
 /** Parses a multi-register operation into its individual reads and writes, called accesses. */
-import type { ModelOptions } from '../object-model.ts';
+
 import { canonicalJson, isList, type Json } from '../../../base/lib/json.ts';
 import { isObject, isPresent } from '../../json-shapes.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { createValueError, expectObject } from '../expect-value.ts';
+import type { ModelOptions } from '../object-model.ts';
 
 /** A read or write of one register. `value` is undefined for a read whose result is unknown. */
 export interface Access {
@@ -75,7 +76,11 @@ export function toAccessKey({ register, value = null }: Access): string {
  * Returns the initial value of a register of the object `key`. The option `initial` is either one value for all
  * registers, or an object of values by name, in which case the others start as `null`.
  */
-export function getInitialRegister({ initial = null, getInitial }: ModelOptions, key: string | undefined, register: string): Json {
+export function getInitialRegister(
+  { initial = null, getInitial }: ModelOptions,
+  key: string | undefined,
+  register: string,
+): Json {
   if (getInitial !== undefined) return getInitial(key, register);
   if (!isObject(initial)) return initial;
   return Object.hasOwn(initial, register) ? (initial[register] ?? null) : null;

@@ -67,7 +67,12 @@ class Interleaving {
       this.#sessions.push(session);
       for (const access of ofProcess) {
         if (access.operation.outcome === 'ok') successful.push(access);
-        else this.#sessions.push({ accesses: [access], position: 0, after: { session, position: successful.length } });
+        else
+          this.#sessions.push({
+            accesses: [access],
+            position: 0,
+            after: { session, position: successful.length },
+          });
         this.#values.set(access.key, access.key);
         this.#count(access, 1);
       }
@@ -83,7 +88,9 @@ class Interleaving {
   }
 
   isComplete(): boolean {
-    return this.#sessions.every(({ accesses, position, after }) => after !== undefined || position === accesses.length);
+    return this.#sessions.every(
+      ({ accesses, position, after }) => after !== undefined || position === accesses.length,
+    );
   }
 
   format(): string {
@@ -108,13 +115,17 @@ class Interleaving {
     const deadline = writeOrder === 'any' ? Number.POSITIVE_INFINITY : this.#findFirstWriteReturn();
     const moves = waiting.filter(({ session, access: { operation, key, observed, written } }) => {
       const current = must(this.#values.get(key), 'value');
-      if (written === undefined || operation.call > deadline || (observed ?? current) !== current) return false;
+      if (written === undefined || operation.call > deadline || (observed ?? current) !== current)
+        return false;
       if (session.after !== undefined && (!wanted.has(written) || written === current)) return false;
       // A value that is still to be read must not be replaced for good.
       const ownDemand = observed !== undefined && session.after === undefined ? 1 : 0;
-      return written === current || (this.#demand[current] ?? 0) === ownDemand || (this.#supply[current] ?? 0) > 0;
+      return (
+        written === current || (this.#demand[current] ?? 0) === ownDemand || (this.#supply[current] ?? 0) > 0
+      );
     });
-    const getUrgency = ({ operation }: RegisterAccess): number => Math.min(returnPosition(operation), Number.MAX_SAFE_INTEGER);
+    const getUrgency = ({ operation }: RegisterAccess): number =>
+      Math.min(returnPosition(operation), Number.MAX_SAFE_INTEGER);
     return moves.sort((a, b) => getUrgency(b.access) - getUrgency(a.access)).map(({ session }) => session);
   }
 
@@ -148,7 +159,8 @@ class Interleaving {
   }
 
   #count({ operation, observed, written }: RegisterAccess, change: 1 | -1): void {
-    if (observed !== undefined && operation.outcome === 'ok') this.#demand[observed] = (this.#demand[observed] ?? 0) + change;
+    if (observed !== undefined && operation.outcome === 'ok')
+      this.#demand[observed] = (this.#demand[observed] ?? 0) + change;
     if (written !== undefined) this.#supply[written] = (this.#supply[written] ?? 0) + change;
   }
 }

@@ -32,7 +32,9 @@ export function listRegisterAccesses(
     };
     const key = toNumber(getInitial === undefined ? initial : getInitial(operations[0]?.key));
     return operations.flatMap((operation): readonly RegisterAccess[] => {
-      const [observed, written] = parseValues(operation).map((value) => (value === undefined ? undefined : toNumber(value)));
+      const [observed, written] = parseValues(operation).map((value) =>
+        value === undefined ? undefined : toNumber(value),
+      );
       const counts = operation.outcome === 'ok' || (operation.outcome === 'unknown' && written !== undefined);
       return counts ? [{ operation, key, observed, written }] : [];
     });
@@ -40,7 +42,9 @@ export function listRegisterAccesses(
   return accesses.sort((a, b) => a.operation.call - b.operation.call);
 }
 
-function parseValues(operation: ClientOperation): readonly [observed: Json | undefined, written: Json | undefined] {
+function parseValues(
+  operation: ClientOperation,
+): readonly [observed: Json | undefined, written: Json | undefined] {
   const { f, output = null } = operation;
   if (f === 'read' || f === 'get') return [output, undefined];
   if (f === 'cas') return expectCasPair(operation);

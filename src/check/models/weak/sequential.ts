@@ -5,7 +5,12 @@ import { holds, undecided, vacuous } from '../../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../object-model.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
 import { hasInterleaving } from './interleaving.ts';
-import { isLinearizable, listRegisterAccesses, type RegisterAccess, WEAK_MODEL_VERBS } from './register-accesses.ts';
+import {
+  isLinearizable,
+  listRegisterAccesses,
+  type RegisterAccess,
+  WEAK_MODEL_VERBS,
+} from './register-accesses.ts';
 
 /**
  * The `sequential` model: one order of all operations explains every result, and keeps the order of each
@@ -33,12 +38,16 @@ function judgeSequential(histories: readonly ObjectHistory[], options: ModelOpti
   const writes = accesses.filter(({ written }) => written !== undefined);
   const writtenValues = new Set(writes.map(({ written }) => written));
   const unexpected = accesses.find(
-    ({ operation, key, observed = key }) => operation.outcome === 'ok' && observed !== key && !writtenValues.has(observed),
+    ({ operation, key, observed = key }) =>
+      operation.outcome === 'ok' && observed !== key && !writtenValues.has(observed),
   );
   if (unexpected !== undefined)
-    return createBrokenVerdict('unexpected value', 'a read returned a value that no write stored', [unexpected.operation]);
+    return createBrokenVerdict('unexpected value', 'a read returned a value that no write stored', [
+      unexpected.operation,
+    ]);
   const operations = accesses.map(({ operation }) => operation);
-  const isUnique = writtenValues.size === writes.length && writes.every(({ key, written }) => written !== key);
+  const isUnique =
+    writtenValues.size === writes.length && writes.every(({ key, written }) => written !== key);
   const verdict = isUnique ? judgeUniqueValues(accesses, options) : judgeRepeatedValues(accesses, options);
   return verdict.kind === 'holds' && findSessionPredecessors(operations).every((index) => index === undefined)
     ? vacuous('no process made two requests, so every order is allowed; name the client of each operation')
@@ -67,7 +76,12 @@ function judgeUniqueValues(accesses: readonly RegisterAccess[], { budget }: Mode
     orderedCount: 1,
   }));
   const operations = effective.map(({ operation }) => operation);
-  const result = findSerialOrder(operations, keys, { hasSnapshots: false, respects: 'sessions' }, budget?.steps);
+  const result = findSerialOrder(
+    operations,
+    keys,
+    { hasSnapshots: false, respects: 'sessions' },
+    budget?.steps,
+  );
   if (result.kind === 'impossible') return createBrokenVerdict(ANOMALY, WHY, result.operations);
   return result.kind === 'found' ? holds : undecided(OUT_OF_BUDGET);
 }
@@ -79,11 +93,17 @@ function judgeRepeatedValues(accesses: readonly RegisterAccess[], { budget }: Mo
   // A violation within one key is found sooner, and is easier to read.
   const keys = [...groupBy(accesses, ({ key }) => key).values()];
   const keyBudget = { steps };
-  const brokenKey = keys.length === 1 ? undefined : keys.find((ofKey) => hasInterleaving(ofKey, 'any', keyBudget) === false);
+  const brokenKey =
+    keys.length === 1 ? undefined : keys.find((ofKey) => hasInterleaving(ofKey, 'any', keyBudget) === false);
   const exists = brokenKey === undefined && hasInterleaving(accesses, 'any', { steps });
-  if (exists === undefined) return undecided(`${OUT_OF_BUDGET}; it is much faster if no value is written twice`);
+  if (exists === undefined)
+    return undecided(`${OUT_OF_BUDGET}; it is much faster if no value is written twice`);
   if (exists) return holds;
-  return createBrokenVerdict(ANOMALY, WHY, shrink(brokenKey ?? accesses).map(({ operation }) => operation));
+  return createBrokenVerdict(
+    ANOMALY,
+    WHY,
+    shrink(brokenKey ?? accesses).map(({ operation }) => operation),
+  );
 }
 
 /** Leaves out operations as long as the rest has no order, and keeps every write of a value that it observes. */
@@ -97,7 +117,8 @@ function shrink(accesses: readonly RegisterAccess[]): readonly RegisterAccess[] 
       const needed = new Set(kept.flatMap((access) => (removed.has(access) ? [] : (access.observed ?? []))));
       // A compare-and-set that stays needs its own source in turn.
       for (const value of needed)
-        for (const { written, observed } of removed) if (written === value && observed !== undefined) needed.add(observed);
+        for (const { written, observed } of removed)
+          if (written === value && observed !== undefined) needed.add(observed);
       const rest = kept.filter((access) => !removed.has(access) || needed.has(access.written ?? -1));
       budget.steps -= kept.length;
       if (rest.length < kept.length && hasInterleaving(rest, 'any', budget) === false) kept = rest;

@@ -54,17 +54,26 @@ export const monotonicWrites = createModel('monotonic-writes');
 const MIN_STEPS = 10_000_000;
 const STEPS_PER_OPERATION = 500;
 
-function judgeGuarantee(guarantee: Guarantee, histories: readonly ObjectHistory[], options: ModelOptions): ModelVerdict {
+function judgeGuarantee(
+  guarantee: Guarantee,
+  histories: readonly ObjectHistory[],
+  options: ModelOptions,
+): ModelVerdict {
   const accesses = listRegisterAccesses(histories, options);
   const sessions = new SessionSearch(guarantee, accesses);
   const { violation, nothing } = GUARANTEES[guarantee];
   const unexpected = sessions.findUnexpectedRead();
   if (unexpected !== undefined)
-    return createBrokenVerdict('unexpected value', 'a read returned a value that no write had stored', [unexpected.operation]);
+    return createBrokenVerdict('unexpected value', 'a read returned a value that no write had stored', [
+      unexpected.operation,
+    ]);
   const result = sessions.run(options.budget?.steps ?? MIN_STEPS + STEPS_PER_OPERATION * accesses.length);
   if (result.kind === 'out-of-budget')
-    return undecided('the search for an order came to its limit; it is much faster if no value is written twice');
-  if (result.kind === 'found') return sessions.isExercised() ? holds : vacuous(`${nothing}, so there is nothing to check`);
+    return undecided(
+      'the search for an order came to its limit; it is much faster if no value is written twice',
+    );
+  if (result.kind === 'found')
+    return sessions.isExercised() ? holds : vacuous(`${nothing}, so there is nothing to check`);
   const operations = [...result.nodes].map((node) => accesses[node]?.operation);
   return createBrokenVerdict(`not ${guarantee}`, `in any order of the writes, ${violation}`, operations);
 }
@@ -123,7 +132,10 @@ class SessionSearch {
     const read = this.#reads.find(({ index }) => {
       const { operation, key, observed = key } = this.#at(index);
       const first = this.#writesByValue.get(observed)?.find((write) => write !== index);
-      return observed !== key && (first === undefined || this.#at(first).operation.call > returnPosition(operation));
+      return (
+        observed !== key &&
+        (first === undefined || this.#at(first).operation.call > returnPosition(operation))
+      );
     });
     return read && this.#at(read.index);
   }
@@ -134,7 +146,8 @@ class SessionSearch {
 
   /** Returns true if the history has operations that the guarantee relates to each other. */
   isExercised(): boolean {
-    if (this.#guarantee === 'read-your-writes') return this.#reads.some((read) => this.#listFloors(read).length > 0);
+    if (this.#guarantee === 'read-your-writes')
+      return this.#reads.some((read) => this.#listFloors(read).length > 0);
     const readsTwice = this.#reads.some(({ previous }) => previous !== undefined);
     if (this.#guarantee === 'monotonic-reads') return readsTwice;
     const writes = this.#accesses.filter(({ written }) => written !== undefined);
@@ -149,9 +162,19 @@ class SessionSearch {
     const writes = (this.#writesByValue.get(observed) ?? []).filter(
       (write) => write !== index && this.#at(write).operation.call < returnPosition(operation),
     );
-    read.sources = observed === key ? [this.#initial, ...writes] : writes;
     if (this.#guarantee === 'monotonic-writes') read.seen = this.#collectSeenWrites(read);
     const floors = this.#listFloors(read);
+    // The oldest write that is not behind a floor is likeliest to fit, and leaves later reads the most room.
+    const { order } = this.#search;
+    const floor = floors.reduce((latest, { from }) => Math.max(latest, order.getPosition(from)), 0);
+    const getRank = (write: number): number => {
+      const distance = order.getPosition(write) - floor;
+      return distance >= 0 ? distance : this.#accesses.length * 2 - distance;
+    };
+    read.sources = (observed === key ? [this.#initial, ...writes] : writes).sort(
+      (a, b) => getRank(a) - getRank(b),
+    );
+    order.steps += writes.length;
     const alternatives = read.sources.map((source) => [
       ...[...floors, ...this.#listLaterWrites(read, source)]
         .filter(({ from }) => from !== source)
@@ -183,7 +206,9 @@ class SessionSearch {
     const later = earlier?.operation.outcome === 'ok' ? seen.get(earlier.operation.process) : undefined;
     if (later === undefined || later.write < source) return [];
     const { operation, key } = this.#at(later.write);
-    return key === earlier?.key && operation.outcome === 'ok' ? [{ from: later.write, dependsOn: later.depth }] : [];
+    return key === earlier?.key && operation.outcome === 'ok'
+      ? [{ from: later.write, dependsOn: later.depth }]
+      : [];
   }
 
   #collectSeenWrites({ previous }: Read): Read['seen'] {

@@ -31,7 +31,7 @@ export function formatCheck(history: CheckedHistory, paint: Paint): readonly str
     `${paint.strong(name)}  ${formatCount(result.operations, 'operation')} on ${formatCount(result.keys, 'key')}, model ${model}`,
     `  ${formatVerdict(result, paint)}`,
     ...(verdict.kind === 'broken' ? formatWitness(model, verdict, formatLocation, paint) : []),
-    ...notes.map((note) => `  note: ${note}`),
+    ...notes.map((note) => `  note: ${sanitize(note)}`),
   ];
 }
 
@@ -123,7 +123,7 @@ export function formatCheckedFiles(
     { text: name },
     { text: formatCount(result.operations, 'operation'), right: true },
     { text: result.model, paint: paint.faint },
-    { text: formatReason(result.verdict, formatLocation) },
+    { text: formatReason(result, formatLocation) },
   ]);
   return [
     ...formatTable(rows),
@@ -133,8 +133,14 @@ export function formatCheckedFiles(
 }
 
 /** Formats why a history did not pass, with the location of the first conflicting operation, if any. */
-function formatReason(verdict: HistoryCheckVerdict, formatLocation: LocationFormatter): string {
+function formatReason(
+  { verdict, passesWith }: HistoryCheckResult,
+  formatLocation: LocationFormatter,
+): string {
   if (verdict.kind === 'holds') return '';
   const [first] = verdict.kind === 'broken' ? verdict.operations : [];
-  return `${sanitize(verdict.why)}${first === undefined ? '' : ` (${formatLocation(first.line)})`}`;
+  const location = first === undefined ? '' : ` (${formatLocation(first.line)})`;
+  return sanitize(
+    `${verdict.why}${location}${passesWith === undefined ? '' : `; passes with ${passesWith}`}`,
+  );
 }

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { RequestCounts, ScenarioResult } from '../../run/result.ts';
 import { formatCallStatistics } from './calls.ts';
 import { type Paint, paintVerdict } from './paint.ts';
@@ -43,11 +44,11 @@ export function formatScenarioResult(
   output: { readonly files: string; readonly command: string },
   paint: Paint,
 ): readonly string[] {
-  const { rows: checkerResults, requestCounts, points, calls, messages } = result;
+  const { requestCounts, points, calls, messages } = result;
+  const checkerResults = withoutIdleRows(result.rows);
   return [
     ...(requestCounts.asked === 0 ? [] : [`  ${formatRequestCounts(requestCounts, clients)}`]),
-    '',
-    ...formatVerdicts(checkerResults, paint),
+    ...(checkerResults.length === 0 ? [] : ['', ...formatVerdicts(checkerResults, paint)]),
     ...(calls === undefined ? [] : ['', ...formatCallStatistics(calls, messages.sent, paint)]),
     ...(points === undefined ? [] : ['', ...formatPointsTable(points, paint)]),
     ...formatWitnesses(checkerResults, paint),
@@ -59,8 +60,9 @@ export function formatScenarioResult(
 
 /** Formats a score such as `5/6 claims met`, with one claim per checker, and the points if there are any. */
 export function formatScore({ rows, points }: Pick<ScenarioResult, 'rows' | 'points'>): string {
-  const metCount = rows.filter((row) => row.met).length;
-  const score = `${metCount}/${rows.length} claims met`;
+  const shownRows = withoutIdleRows(rows);
+  if (shownRows.length === 0) return points === undefined ? 'nothing was checked' : formatTotal(points);
+  const score = `${shownRows.filter((row) => row.met).length}/${shownRows.length} claims met`;
   return points === undefined ? score : `${score}, ${formatTotal(points)}`;
 }
 

@@ -41,20 +41,25 @@ export function planMaelstromActs(file: ScenarioFile, context: ExpansionContext)
   const { maelstrom } = file;
   if (maelstrom === undefined) return [];
   const { endTick } = planCallTimes(maelstrom);
-  const callActs = createCallActs(maelstrom, endTick, chooseTimeout(file), context);
+  const nodes = listNodeNames(
+    context.hostCount,
+    typeof file.protocol === 'object' ? file.protocol.firstNode : 0,
+  );
+  const callActs = createCallActs(maelstrom, nodes, endTick, chooseTimeout(file), context);
   return [...numberActs(callActs, FIRST_CALL_NUMBER), ...createPartitionActs(maelstrom, endTick, context)];
 }
 
 /** Returns a workload's setup calls, its random calls up to `endTick`, and its final reads. */
 function createCallActs(
   maelstrom: MaelstromFields,
+  nodes: readonly string[],
   endTick: number,
   timeoutTicks: number,
   context: ExpansionContext,
 ): readonly UnnumberedAct[] {
   const { hostCount: nodeCount } = context;
   const { clients: clientCount = nodeCount } = maelstrom;
-  const plan: WorkloadParameters = { ...maelstrom, nodes: listNodeNames(nodeCount), clientCount };
+  const plan: WorkloadParameters = { ...maelstrom, nodes, clientCount };
   const { createSetupCall, createGenerator, finalCalls = [] } = WORKLOADS[maelstrom.workload];
   const callActs: UnnumberedAct[] = [];
   const addCall = (at: number, client: number, body: CallBody, options: { isFinal?: true } = {}): void => {

@@ -26,8 +26,14 @@ const REGISTER_EXPECTATIONS = [
 export const ISOLATION_LEVELS = [
   'read-uncommitted',
   'read-committed',
+  'monotonic-atomic-view',
   'snapshot-isolation',
+  'strong-session-snapshot-isolation',
+  'strong-snapshot-isolation',
+  'repeatable-read',
   'serializable',
+  'strong-session-serializable',
+  'strong-serializable',
   'strict-serializable',
 ];
 

@@ -1,7 +1,21 @@
 import type * as v from 'valibot';
 import { TOPOLOGIES, WORKLOAD_NAMES } from '../maelstrom/call-workload.ts';
 import { duration, integer, oneOf, tick } from './scalars.ts';
-import { objectOf, optional, required } from './schema-builders.ts';
+import { objectOf, optional, required, scalar } from './schema-builders.ts';
+
+const MIN_RATE = 0.001;
+const MAX_RATE = 1_000_000;
+
+const requestRate = scalar<number>(
+  (input) =>
+    typeof input === 'number' && (input === 0 || (input >= MIN_RATE && input <= MAX_RATE))
+      ? input
+      : undefined,
+  {
+    allowed: `0, or a number from ${MIN_RATE} to ${MAX_RATE}`,
+    json: { type: 'number', minimum: 0, maximum: MAX_RATE },
+  },
+);
 
 /**
  * The schema of a scenario file's `maelstrom` section, which configures the client workload for programs that
@@ -10,7 +24,7 @@ import { objectOf, optional, required } from './schema-builders.ts';
 export const maelstromField = objectOf({
   workload: required(oneOf(WORKLOAD_NAMES), 'name of the Maelstrom workload'),
   ticks: optional(duration, 'how long clients send requests', 60_000),
-  rate: optional(integer(0, 1_000_000), 'mean number of requests per 1000 ticks, across all clients', 5),
+  rate: optional(requestRate, 'mean number of requests per 1000 ticks, across all clients', 5),
   start: optional(tick, 'time of the first request', 1000),
   clients: optional(integer(1, 10_000), 'number of clients; by default one for each node'),
   topology: optional(oneOf(TOPOLOGIES), 'topology that the broadcast workload suggests to nodes', 'grid'),

@@ -65,7 +65,8 @@ function getSchema(content: unknown, settingsField: SettingsField): ScenarioSche
 function findMaelstromNodeNames(content: unknown): readonly string[] | undefined {
   if (getMember(getMember(content, 'protocol'), 'speaks') === undefined) return undefined;
   const hostCount = guessHostCount(content);
-  return Array.from({ length: hostCount }, (_, index) => getNodeName(index + 1, hostCount));
+  const firstNode = getMember(getMember(content, 'protocol'), 'firstNode') === 1 ? 1 : 0;
+  return Array.from({ length: hostCount }, (_, index) => getNodeName(index + 1, hostCount, firstNode));
 }
 
 /** Returns the number of hosts, as far as the unvalidated content tells. For a random cluster, the minimum. */

@@ -29,6 +29,7 @@ const programCommand = objectOf({
   command: required(pathOrCommand, 'command that starts a node; paths are relative to the testcase'),
   speaks: required(oneOf(['maelstrom']), 'protocol that the program speaks on standard input and output'),
   env: envField,
+  firstNode: optional(integer(0, 1), 'number in the name of the first node: n0, or n1'),
 });
 const protocolField = valueOrObject('a file, or { command, speaks, env }', pathOrCommand, programCommand);
 

@@ -78,9 +78,9 @@ function toHealFields({ heal }: Scenario, healAct: Act | undefined): Fields {
 
 function toProtocolField({ protocol }: Scenario): Fields {
   if (protocol === undefined || protocol.file === SERVICES_PLACEHOLDER) return {};
-  const { file, speaks, env } = protocol;
+  const { file, speaks, env, firstNode } = protocol;
   if (speaks === undefined) return { protocol: file };
-  return { protocol: omitUndefined({ command: file, speaks, env }) };
+  return { protocol: omitUndefined({ command: file, speaks, env, firstNode }) };
 }
 
 /** Returns a `join` entry for each host that joins late, numbered above all other entries. */

@@ -59,14 +59,15 @@ export function isTopology({ body }: Pick<ProgramCall, 'body'>): boolean {
 export function withoutNode(body: string, removedHost: number, hostCount: number): string {
   if (!isTopology({ body })) return body;
   const { topology } = JSON.parse(body) as { readonly topology: Topology };
-  const removedName = getNodeName(removedHost, hostCount);
+  const firstNode = 'n0' in topology ? 0 : 1;
+  const removedName = getNodeName(removedHost, hostCount, firstNode);
   const removedNeighbors = topology[removedName] ?? [];
   const newNames = new Map(
     Array.from({ length: hostCount }, (_, index) => index + 1)
       .filter((host) => host !== removedHost)
       .map((host) => [
-        getNodeName(host, hostCount),
-        getNodeName(host > removedHost ? host - 1 : host, hostCount - 1),
+        getNodeName(host, hostCount, firstNode),
+        getNodeName(host > removedHost ? host - 1 : host, hostCount - 1, firstNode),
       ]),
   );
   const getNewName = (node: string): string => newNames.get(node) ?? node;

@@ -1,0 +1,34 @@
+import { detectEncoding, isGzip, NOT_TEXT } from '../../base/lib/detect-encoding.ts';
+
+/** Size limit of the text. Reading a larger one would freeze the page for too long. */
+const MAX_BYTES = 64_000_000;
+const TOO_LARGE = 'larger than 64 MB; check it with orrery check';
+const DECODER_LABELS = { utf8: 'utf-8', utf16le: 'utf-16le', utf16be: 'utf-16be' } as const;
+
+/** Reads a file in the encodings that the command line accepts, compressed with gzip or not. */
+export async function readDroppedFile(
+  file: Blob,
+): Promise<{ readonly text: string } | { readonly problem: string }> {
+  if (file.size > MAX_BYTES) return { problem: TOO_LARGE };
+  try {
+    const stored = new Uint8Array(await file.arrayBuffer());
+    const bytes = isGzip(stored) ? await unpack(file) : stored;
+    if (bytes === undefined) return { problem: TOO_LARGE };
+    return { text: new TextDecoder(DECODER_LABELS[detectEncoding(bytes)], { fatal: true }).decode(bytes) };
+  } catch {
+    return { problem: NOT_TEXT };
+  }
+}
+
+/** Returns undefined as soon as the result exceeds the limit. */
+async function unpack(file: Blob): Promise<Uint8Array | undefined> {
+  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
+  const chunks: BlobPart[] = [];
+  let size = 0;
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    size += chunk.value.length;
+    if (size > MAX_BYTES) return undefined;
+    chunks.push(chunk.value);
+  }
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
+}
