@@ -84,15 +84,14 @@ export function judgeRegisters(
     if (options.strictCas === true) return { verdict: { kind: 'undecided', why }, notes };
     notes.push(`${why}; they are left out`);
   }
-  // A refused `cas` is an answer about the register, even where the user has asked to believe every one.
-  const hasRefusals =
-    strictVerdict?.kind === 'holds' ||
-    (options.strictCas === false && withMismatches(history, table, pairs) !== undefined);
-  const missing = hasRefusals ? undefined : findMissingObservation(iterateOperations(table, pairs));
-  return {
-    verdict: missing === undefined ? { kind: 'holds' } : { kind: 'undecided', why: missing.reason },
-    notes,
-  };
+  // A refused `cas` that was checked is an observation, too.
+  const missing =
+    strictVerdict?.kind === 'holds' ? undefined : findMissingObservation(iterateOperations(table, pairs));
+  if (missing === undefined) return { verdict: { kind: 'holds' }, notes };
+  // The system did answer, if the user has asked to accept every refusal.
+  const isAccepted = options.strictCas === false && withMismatches(history, table, pairs) !== undefined;
+  if (isAccepted) return { verdict: { kind: 'holds' }, notes: [...notes, missing.reason] };
+  return { verdict: { kind: 'undecided', why: missing.reason }, notes };
 }
 
 type BrokenVerdict = Extract<HistoryCheckVerdict, { kind: 'broken' }>;
