@@ -40,7 +40,9 @@ test('copies are only counted after a survey', (t) => {
   const seenIn = (events: readonly RareEvent[]) =>
     run(expectToHold('no-fabricated-value'), events).rows[0]?.seen;
   t.is(seenIn(KEPT_WRITE), '1 operation, 3 copies');
-  t.is(seenIn(acknowledgedWrite(0, 'put a', '5@n1')), '1 operation');
+  const write = acknowledgedWrite(0, 'put a', '5@n1');
+  t.is(seenIn([...write, requested(1, 'read'), replied(1, 'ok a')]), '2 operations');
+  t.is(seenIn(write), 'no value was read or stored');
 });
 
 test('a run meets its expectations if every checker returns the expected verdict', (t) => {
@@ -124,10 +126,17 @@ test('each key is checked by the weakest level of its operations', (t) => {
     seen: 'level one guarantees nothing',
   });
   t.like(
-    verdictOf(...at('linearizable', acknowledgedWrite(0, 'put a', '5@n1')), ...at('one', elsewhere, 'z')),
+    verdictOf(
+      ...at('linearizable', [
+        ...acknowledgedWrite(0, 'put a', '5@n1'),
+        requested(1, 'read'),
+        replied(1, 'ok a'),
+      ]),
+      ...at('one', elsewhere, 'z'),
+    ),
     {
       verdict: 'holds',
-      seen: '1 operation, linearizable; 1 key without a guarantee',
+      seen: '2 operations, linearizable; 1 key without a guarantee',
     },
   );
 });

@@ -152,7 +152,7 @@ testChecker('quorum arithmetic', quorum, [
   {
     title: 'one replica, and a keeper for a sloppy write',
     events: [sloppy(requested(0, 'put a')), votes.slice(1), decided(0, 'put a', '5@n1'), replied(0, 'ok')],
-    expected: 'holds',
+    expected: 'undecided',
   },
   {
     title: 'one replica that spoke twice',
@@ -197,7 +197,7 @@ testChecker('quorum arithmetic', quorum, [
   {
     title: 'failing needs nobody',
     events: [requested(0, 'put a'), replied(0, 'failed unavailable')],
-    expected: 'holds',
+    expected: 'undecided',
   },
   {
     title: 'a read of two replicas, one of which knew',

@@ -82,8 +82,20 @@ function judgeUniqueValues(accesses: readonly RegisterAccess[], { budget }: Mode
     { hasSnapshots: false, respects: 'sessions' },
     budget?.steps,
   );
-  if (result.kind === 'impossible') return createBrokenVerdict(ANOMALY, WHY, result.operations);
-  return result.kind === 'found' ? holds : undecided(OUT_OF_BUDGET);
+  if (result.kind !== 'impossible') return result.kind === 'found' ? holds : undecided(OUT_OF_BUDGET);
+  // The proof has every dead end of the search. With the writes that it reads, it can be made smaller.
+  const involved = new Set(result.operations);
+  const proof = new Set(effective.filter(({ operation }) => involved.has(operation)));
+  for (const { observed = -1 } of proof) {
+    const writer = writerByValue.get(observed);
+    if (writer !== undefined) proof.add(writer);
+  }
+  const witness = shrink(effective.filter((access) => proof.has(access)));
+  return createBrokenVerdict(
+    ANOMALY,
+    WHY,
+    witness.map(({ operation }) => operation),
+  );
 }
 
 function judgeRepeatedValues(accesses: readonly RegisterAccess[], { budget }: ModelOptions): ModelVerdict {

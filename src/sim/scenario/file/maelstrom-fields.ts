@@ -7,10 +7,13 @@ const MIN_RATE = 0.001;
 const MAX_RATE = 1_000_000;
 
 const requestRate = scalar<number>(
-  (input) =>
-    typeof input === 'number' && (input === 0 || (input >= MIN_RATE && input <= MAX_RATE))
-      ? input
-      : undefined,
+  (input) => {
+    // The YAML reader keeps fractions as text.
+    const rate = typeof input === 'string' && /^\d*\.\d+$/.test(input) ? Number(input) : input;
+    return typeof rate === 'number' && (rate === 0 || (rate >= MIN_RATE && rate <= MAX_RATE))
+      ? rate
+      : undefined;
+  },
   {
     allowed: `0, or a number from ${MIN_RATE} to ${MAX_RATE}`,
     json: { type: 'number', minimum: 0, maximum: MAX_RATE },
