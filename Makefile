@@ -35,7 +35,7 @@ test-real: Application dist/.tests dist/.site dist/.package ## run those with re
 	@$(call run-tests,$(real))
 
 soak: dist/.tests ## run the long versions of the tests with random inputs
-	@SOAK=1 $(bin)/ava --timeout=20m 'dist/test/check/models/*.test.js' dist/test/check/transactions/levels.test.js
+	@SOAK=1 $(bin)/ava --timeout=20m $(patsubst %.ts,dist/%.js,$(wildcard test/check/models/*.test.ts) test/check/transactions/levels.test.ts)
 
 site: dist/.site ## build the player: dist/site works from any web server, offline
 

@@ -109,10 +109,12 @@ function drawCallTicks(
 ): readonly number[] {
   if (rate === 0) return [];
   const dice = new Dice(openStream(context.seed, 'maelstrom/times'));
-  const meanInterval = (TICKS_PER_SECOND * FRACTIONS_PER_TICK) / rate;
+  // Gaps of more than a second are drawn in whole ticks, since a draw has a limited range.
+  const unit = rate < 1 ? FRACTIONS_PER_TICK : 1;
+  const meanInterval = (TICKS_PER_SECOND * FRACTIONS_PER_TICK) / (rate * unit);
   const ticks: number[] = [];
   for (let time = start * FRACTIONS_PER_TICK; ; ) {
-    time += dice.below(Math.max(1, Math.floor(2 * meanInterval) + 1));
+    time += unit * dice.below(Math.max(1, Math.floor(2 * meanInterval) + 1));
     const tick = Math.floor(time / FRACTIONS_PER_TICK);
     if (tick >= endTick) return ticks;
     ticks.push(tick);
