@@ -14,11 +14,11 @@ function runTest(t: ExecutionContext, flags: string, folder = temporaryFolder(t)
 
 test('maelstrom test --nodes n1 runs one node of that name, at a rate below 1', async (t) => {
   const folder = temporaryFolder(t);
-  t.is((await runTest(t, '-w echo --nodes n1 --time-limit 10 --rate 0.5 --log-net-send', folder)).status, 0);
+  t.is((await runTest(t, '-w echo --nodes n1 --time-limit 100 --rate 0.5 --log-net-send', folder)).status, 0);
   const run = findLatestRun(join(folder, 'out'));
   t.is(run, join(folder, 'out/echo/1'));
   const { requests } = JSON.parse(readFileSync(join(run, 'result.json'), 'utf8')).counts.calls;
-  t.true(requests >= 2 && requests <= 10, `${requests} requests`);
+  t.true(requests >= 35 && requests <= 65, `${requests} requests`);
   const { stdout } = await runTest(t, '-w unique-ids --nodes n1 --time-limit 1', folder);
   t.regex(stdout, /unique-ids: n1 replied to/);
 });

@@ -39,7 +39,7 @@ const plants: readonly (readonly [ModelName, () => SmallObject, string, ResultFa
 ];
 for (const [model, begin, anomaly, changeResult] of plants) {
   test(`one wrong result among 4 000 operations of 10 clients is found, with a short witness: ${model}`, (t) => {
-    const load = { operations: 4_000, processes: 10, lies: 0, isSure: model === 'mutex' };
+    const load = { operations: 4_000, processes: 10, lies: 0, isSure: model.endsWith('mutex') };
     const operations = createRandomOperations(7, begin(), load);
     t.is(judgeModel(model, operations).kind, 'holds');
     const faultyIndex = operations.findLastIndex(

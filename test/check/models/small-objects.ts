@@ -170,14 +170,18 @@ export function smallRegisters(kinds: readonly string[]): SmallObject {
       },
       lie(draw, { f, input = null }) {
         if (f === 'write') return undefined;
-        if (f === 'read') return Object.fromEntries(pick(input).map((name) => [name, draw(3)]));
+        if (f === 'read') return Object.fromEntries(pick(input).map((name) => [name, drawValue(draw)]));
         return pick(input).map((access) => {
           const [verb = '', name = '', value = null] = access as unknown as readonly string[];
-          return [verb, name, verb === 'write' ? value : draw(3)];
+          return [verb, name, verb === 'write' ? value : drawValue(draw)];
         });
       },
     },
   );
+}
+
+function drawValue(draw: RandomBelow): Json {
+  return draw(3) === 0 ? null : draw(3);
 }
 
 function pick(input: Json): readonly string[] {
