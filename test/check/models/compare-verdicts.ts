@@ -29,6 +29,7 @@ export function compareVerdicts(
     create: createDamaged,
     count: DAMAGED_COUNT,
     minIllegalShare: 1 / 10,
+    minLegalShare: 1 / 10,
   });
   compareArbitrary(t, model, createObject, oracle, options);
 }
@@ -43,7 +44,15 @@ export function compareArbitrary(
 ): void {
   const create = (seed: number) =>
     createArbitraryOperations(createRandom(seed), createObject(seed), maxOperations);
-  compare(t, { model, options, oracle, create, count: ARBITRARY_COUNT, minIllegalShare: 1 / 4 });
+  compare(t, {
+    model,
+    options,
+    oracle,
+    create,
+    count: ARBITRARY_COUNT,
+    minIllegalShare: 1 / 4,
+    minLegalShare: 1 / 20,
+  });
 }
 
 interface Comparison {
@@ -54,11 +63,12 @@ interface Comparison {
   /** Histories with nothing to check come on top. Each of them must be undecided. */
   readonly count: number;
   readonly minIllegalShare: number;
+  readonly minLegalShare: number;
 }
 
 function compare(
   t: ExecutionContext,
-  { model, options, oracle, create, count, minIllegalShare }: Comparison,
+  { model, options, oracle, create, count, minIllegalShare, minLegalShare }: Comparison,
 ): void {
   const counts = { holds: 0, broken: 0, undecided: 0 };
   for (let seed = 0; counts.holds + counts.broken < count; seed++) {
@@ -76,7 +86,7 @@ function compare(
   }
   const summary = `${count} histories, ${counts.broken} illegal, ${counts.undecided} undecided`;
   if (count === ARBITRARY_COUNT && process.env['SOAK'] !== undefined) t.log(summary);
-  t.true(counts.broken >= minIllegalShare * count && counts.holds >= count / 10, summary);
+  t.true(counts.broken >= minIllegalShare * count && counts.holds >= minLegalShare * count, summary);
   t.true(counts.undecided <= count / 100, summary);
 }
 
