@@ -10,8 +10,13 @@ const REPEATABLE_OPERANDS = ['_', 'testcases', 'names', 'history', 'args'];
 /** Placeholder for the operand `-`, which yargs would drop. */
 export const STANDARD_INPUT = '/dev/stdin';
 
+/** The commands whose operands are keys and values. `-` is one of those too. */
+const KEY_COMMANDS = ['get', 'put', 'delete', 'list', 'watch'];
+
 /** Removes `--` from the arguments, and prefixes each operand after it with `OPERAND_MARK`. */
-export function markOperands(args: readonly string[]): string[] {
+export function markOperands(typedArgs: readonly string[]): string[] {
+  const takesKeys = KEY_COMMANDS.includes(typedArgs[typedArgs[0] === 'store' ? 1 : 0] ?? '');
+  const args = typedArgs.map((arg) => (takesKeys && arg === '-' ? OPERAND_MARK + arg : arg));
   const separatorIndex = args.indexOf('--');
   if (separatorIndex === -1) return [...args];
   return [
@@ -70,10 +75,11 @@ export function checkSwitches(args: readonly string[], switchNames: readonly str
   }
 }
 
-/** For `check`, replaces each `-` with `STANDARD_INPUT`, unless it is the value of a flag. */
+/** For commands that take a pipe, replaces each `-` with `STANDARD_INPUT`, unless it is the value of a flag. */
 export function replaceDashWithStdin(args: readonly string[]): readonly string[] {
-  if (args[0] !== 'check') return args;
+  const command = args[0] === 'store' ? args[1] : args[0];
+  if (!['check', 'snapshot', 'restore'].includes(command ?? '')) return args;
   return args.map((arg, i) =>
-    arg === '-' && !/^--(absent|initial)$/.test(args[i - 1] ?? '') ? STANDARD_INPUT : arg,
+    arg === '-' && !/^--(absent|initial|token|cluster|data)$/.test(args[i - 1] ?? '') ? STANDARD_INPUT : arg,
   );
 }

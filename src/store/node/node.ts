@@ -1,8 +1,10 @@
 import { must, unreachable } from '../../base/lib/assert.ts';
+import type { BatchedRequest } from '../../base/model/client-input.ts';
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick, Ticks } from '../../base/model/time.ts';
+import { TOMBSTONE_LIMIT_TIMER } from './cache/tombstone-limit.ts';
 import type { Effects } from './effect.ts';
 import type { Identity } from './identity/identity.ts';
 import type { Input } from './input.ts';
@@ -17,6 +19,8 @@ import type { Epoch } from './ownership/epoch.ts';
 import { stampEpoch } from './ownership/epoch-fence.ts';
 import type { Ownership } from './ownership/ownership.ts';
 import { isOwnershipMessage } from './ownership/ownership-message.ts';
+import { BUILD_TREES_TIMER } from './repair/anti-entropy.ts';
+import { EXPIRY_TIMER } from './repair/expiry.ts';
 import type { StorageSize } from './replication/record-store.ts';
 import type { Settings } from './settings.ts';
 import { type Timer, timerInstance, timerPurpose } from './timer.ts';
@@ -174,20 +178,21 @@ export class Node {
         parts.relearning.start(effects);
         parts.hintedHandoff.start(effects);
         parts.antiEntropy?.start(effects);
+        parts.expiry.schedule(effects);
+        parts.tombstoneLimit?.schedule(effects);
         parts.ownership?.start(input.now, effects);
         return parts.membership.start(input.now, effects);
       case 'elapsed':
         return this.#handleTimer(input.timer, input.now);
       case 'requested':
-        return this.#handleRequest(input.request, input.operation, input.now);
+        return this.#handleRequest(input, input.now);
       case 'requested-keys':
         // After disk damage, the node may not know who owns which keys.
         if (!parts.relearning.knowsRing) return effects.replyKeys(input.request, UNAVAILABLE);
         return parts.lister.start(input.request, input.listing, effects);
       case 'requested-many':
         this.#beginBatch();
-        for (const { request, operation } of input.requests)
-          this.#handleRequest(request, operation, input.now);
+        for (const request of input.requests) this.#handleRequest(request, input.now);
         return this.#sendBatch();
       case 'watched':
       case 'watch-wanted':
@@ -198,6 +203,8 @@ export class Node {
       case 'appended':
         parts.log.markDurable(input.index, effects);
         parts.capacity?.evict(effects);
+        parts.expiry.schedule(effects);
+        parts.tombstoneLimit?.schedule(effects);
         return parts.watches.onRecordsDurable(input.now, effects);
       case 'snapshotted':
         return parts.log.markSnapshotDurable(input.upTo, effects);
@@ -206,14 +213,14 @@ export class Node {
     }
   }
 
-  #handleRequest(request: RequestId, operation: Operation, now: Tick): void {
+  #handleRequest({ request, operation, timeouts }: BatchedRequest, now: Tick): void {
     const { relearning, caching, dispatcher } = this.#parts;
     const effects = this.#effects;
     if (!relearning.knowsRing || this.#lacksOwners(operation, now))
       return effects.reply(request, UNAVAILABLE);
     if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);
     else if (caching?.cache.read(request, operation, now, effects) === true) return;
-    dispatcher.start(request, operation, now, effects);
+    dispatcher.start(request, operation, now, effects, timeouts);
   }
 
   /** Whether to reject a write because the ring has too few owners. Reads and level `one` are exempt. */
@@ -246,7 +253,10 @@ export class Node {
       case 'stabilize':
         return parts.stabilizer.onTimer(now, effects);
       case 'anti-entropy':
-        return parts.antiEntropy?.onTimer(instance, now, effects);
+        if (timer === BUILD_TREES_TIMER) return parts.antiEntropy?.continueBuilding(now, effects);
+        if (timer === EXPIRY_TIMER) return parts.expiry.onTimer(now, effects);
+        if (timer === TOMBSTONE_LIMIT_TIMER) return parts.tombstoneLimit?.onTimer(now, effects);
+        return parts.antiEntropy?.onTimer(now, effects);
       case 'hand-off':
         return parts.hintedHandoff.onTimer(now, effects);
       case 'relearn':
@@ -329,6 +339,7 @@ export class Node {
     parts.view.invalidate();
     parts.stabilizer.onRingChanged(effects);
     parts.antiEntropy?.onEpochChanged();
+    parts.tombstoneLimit?.onEpochChanged();
     parts.caching?.cache.onRingChanged(now, effects);
     parts.dispatcher.onRingChanged(now, effects);
     parts.lister.onRingChanged(effects);

@@ -7,6 +7,7 @@ import type { Input } from '../../node/input.ts';
 import type { RecoveredLog } from '../../node/log-entry.ts';
 import type { Node } from '../../node/node.ts';
 import type { NodeOptions } from '../../node/node-options.ts';
+import { LAN } from '../../node/profiles.ts';
 import { type FlightHeader, openFlight } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 
@@ -41,6 +42,8 @@ export function createNodeOptions(header: FlightHeader, recovered: RecoveredLog)
   const { seed, id, incarnation } = header;
   return {
     ...header,
+    // The record of an earlier version lacks the settings that were added since.
+    settings: { ...LAN, ...header.settings },
     recovered,
     openStream: (name) => openStream(seed, `node/n${id}/${incarnation}/${name}`),
   };
