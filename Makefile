@@ -34,8 +34,9 @@ test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint) Applicat
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
 	@$(call run-tests,$(real))
 
-soak: Application ## run long tests: many seeds, many keys
+soak: Application dist/.tests ## run long tests: many seeds, many keys
 	@for swarm in one-or-two-nodes watches-resume bounded-replicas; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..1000 || exit; done
+	@SOAK=1 $(bin)/ava --timeout=20m $(patsubst %.ts,dist/%.js,$(wildcard test/check/models/*.test.ts) test/check/transactions/levels.test.ts)
 
 site: dist/.site ## build the player: dist/site works from any web server, offline
 
