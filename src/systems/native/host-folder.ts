@@ -38,8 +38,13 @@ export interface HostIdentity {
 /** Used to give each folder a unique name. */
 let folderCount = 0;
 
+function nextFolderPath(): string {
+  folderCount += 1;
+  return join(realpathSync(getLauncher().folder), `host${folderCount}`);
+}
+
 export class HostFolder {
-  readonly path = join(realpathSync(getLauncher().folder), `host${(folderCount += 1)}`);
+  readonly path = nextFolderPath();
   /** The file for the standard error of the host's programs. */
   readonly errorFile = `${this.path}.log`;
 

@@ -4,7 +4,6 @@
 import { computed } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
 import { getNodeName } from '../../runner/recording/playback.ts';
-import type { MessageCounts } from '../../runner/run/simulate.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
@@ -13,7 +12,7 @@ import { getRingView } from '../ring/views.ts';
 import { hostColorName } from '../style/palette.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { describeHostFaults, getOpinion, listCurrentNodes, OPINION } from '../world/world-state.ts';
-import { countMessages } from './count-messages.ts';
+import { countMessages, type MessageCounts } from './count-messages.ts';
 import NodeDetail from './node-detail.vue';
 
 /** The window, in ticks, over which messages are counted. */

@@ -20,7 +20,7 @@ const HOSTS = {
     names: ['n1', 'n2'],
     fields: { cluster: { nodes: 4 }, workload: { operations: 200, start: 150, think: 5 } },
   },
-  protocol: { names: ['n1', 'n2'], fields: { protocol: 'protocol.js', cluster: { nodes: 2 } } },
+  protocol: { names: ['n1', 'n2'], fields: { protocol: 'protocol.js#saver', cluster: { nodes: 2 } } },
   maelstrom: {
     names: ['n1', 'n0'],
     fields: { protocol: { command: 'perl maelstrom.pl', speaks: 'maelstrom' }, cluster: { nodes: 2 } },

@@ -2,5 +2,8 @@
 import { connect } from 'node:net';
 
 setInterval(() => {
-  connect(6379, 'app').on('error', () => {}).resume().end('INCR n\r\nTIME\r\nQUIT\r\n');
+  connect(6379, 'app')
+    .on('error', () => {})
+    .resume()
+    .end('INCR n\r\nTIME\r\nQUIT\r\n');
 }, 20);

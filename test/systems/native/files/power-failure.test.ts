@@ -4,7 +4,7 @@ import { traced } from '../tracer/traced.ts';
 import { createFiles, runIn } from './run-command.ts';
 
 /** `make soak` tries more. */
-const SEEDS = Number(process.env['SOAK_SEEDS'] ?? 2);
+const SEEDS = process.env['SOAK'] ? 100 : 2;
 const crash = { at: 500, until: 600, crash: 'app1' };
 
 /** Runs `change`, cuts the power, and returns the different outputs of `show` under some seeds. */
